@@ -44,7 +44,7 @@ const HeadSchema = closed({
       ignoring: Type.Optional(Texts),
       entry: Count,
       version: Type.Optional(Type.Literal(2)),
-    } satisfies FieldsOf<Omit<KnownPattern, 'path' | 'test' | 'alsoIn' | 'isEverywhere'>>),
+    } satisfies FieldsOf<Omit<KnownPattern, 'path' | 'test' | 'alsoIn' | 'isRated'>>),
   ),
 });
 const RangeWork = closed({ range: RangeSchema });
@@ -72,9 +72,7 @@ export function queueOf({ version, checksum }: Identity): string {
 export function portablePatterns(patterns: readonly KnownPattern[] = []): JobHead['patterns'] {
   return patterns
     .filter(isSpecific)
-    .map(
-      ({ path: _path, test: _test, alsoIn: _alsoIn, isEverywhere: _isEverywhere, ...rest }) => rest,
-    );
+    .map(({ path: _path, test: _test, alsoIn: _alsoIn, isRated: _isRated, ...rest }) => rest);
 }
 
 /** Why a worker does not take a job; undefined if it does. */

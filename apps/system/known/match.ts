@@ -15,9 +15,14 @@ export interface KnownPattern extends FindingPattern, TestPlace {
   readonly entry: number;
   /** Further tests of the suite in which it counts. */
   readonly alsoIn?: readonly string[];
-  /** Whether it counts in every test of the suite. */
-  readonly isEverywhere?: boolean;
+  /** Whether its list has rates, which notice a look-alike where no test can. */
+  readonly isRated?: boolean;
 }
+
+/** A bug that shows in so many tests of the suite needs nothing that they set up. */
+const EVERYWHERE = 20;
+/** The topic whose tests are random runs. */
+const RANDOM_TOPIC = 'random/';
 
 /** What is known about a result. */
 export interface Match {
@@ -47,9 +52,13 @@ export function findingsOf({ tolerated = [], failure }: TestResult): readonly Fi
 /** The patterns that count in a test. A random run has no place. */
 export function patternsIn(patterns: readonly KnownPattern[], place?: TestPlace): KnownPattern[] {
   const name = place && suiteNameOf(place);
-  const isNamed = ({ version, alsoIn, isEverywhere = false }: KnownPattern): boolean =>
-    version === undefined || name === undefined || isEverywhere || alsoIn?.includes(name) === true;
-  return patterns.filter((one) => isAt(one, place) || (isSpecific(one) && isNamed(one)));
+  return patterns.filter((one) => isAt(one, place) || (isSpecific(one) && countsIn(one, name)));
+}
+
+/** Where timing alone decides which test meets a bug, any refactoring moves it, so only its rate tells it from a look-alike. */
+function countsIn({ version, alsoIn = [], isRated = false }: KnownPattern, name?: string): boolean {
+  if (version === undefined || name === undefined || alsoIn.includes(name)) return true;
+  return isRated && (alsoIn.length >= EVERYWHERE || name.startsWith(RANDOM_TOPIC));
 }
 
 /** `path` is that of the test's file; a random run has none. */

@@ -19,12 +19,6 @@ import {
 import { movedFinding } from './moved.ts';
 import type { ScenarioRun, Scenarios } from './scenarios.ts';
 
-/**
- * A bug that shows in so many tests of the suite needs nothing that they set up, and any change of timing moves it into
- * others. So its tests cannot tell it from a look-alike, and only its rate does.
- */
-const EVERYWHERE = 20;
-
 /** What the scenario of a case does instead, on its own seed. */
 export interface Stale {
   readonly problem: string;
@@ -129,9 +123,8 @@ export class Verifier {
     const own = { entry, test, path: this.scenarios.pathOf(one) };
     const newer =
       version === 1 ? {} : { version: 2 as const, ...(one.alsoIn && { alsoIn: one.alsoIn }) };
-    const hasRates = (this.file.rates?.length ?? 0) > 0;
-    const wide = hasRates && (one.alsoIn?.length ?? 0) >= EVERYWHERE && { isEverywhere: true };
-    return formsOf(one, version).map((form) => ({ ...form, ...own, ...newer, ...wide }));
+    const rated = (this.file.rates?.length ?? 0) > 0 && { isRated: true };
+    return formsOf(one, version).map((form) => ({ ...form, ...own, ...newer, ...rated }));
   }
 
   private inTurn(work: () => Promise<void>): Promise<void> {

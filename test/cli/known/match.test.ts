@@ -1,9 +1,13 @@
 // Which findings a case accepts in a random run.
 
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { parseFile } from '../../../dsl/index.ts';
 import { crashFacts, type Finding, type FindingPattern } from '../../../sim/index.ts';
-import { matchOf } from '../../../apps/system/known/match.ts';
+import { matchOf, patternsIn } from '../../../apps/system/known/match.ts';
+import { shippedFolder } from '../../../apps/system/known/suite-tests.ts';
 import { failureOf, resultOf } from '../surroundings.ts';
 
 const READ: Finding = {
@@ -41,4 +45,24 @@ test('panics differ by their words, and not by numbers, addresses or stacks', ()
   const facts = crashFacts('1f: tocommit(7) is out of range [1 2] at 0xc00ab\nstack');
   expect(crashFacts('3: tocommit(120) is out of range [4 5 6] at 0xff\nother')).toEqual(facts);
   expect(crashFacts('3: applied(120) is out of range [4 5 6] at 0xff')).not.toEqual(facts);
+});
+
+test.each<[string, number, boolean, boolean]>([
+  ['commit/figure-8.raft', 19, true, false],
+  ['commit/figure-8.raft', 20, true, true],
+  ['commit/figure-8.raft', 20, false, false],
+  ['random/bad-disks.raft', 0, true, true],
+  ['random/bad-disks.raft', 0, false, false],
+])('in %s, with %i other tests, and rates %s: %s', (scenario, count, isRated, counts) => {
+  const alsoIn = Array.from({ length: count }, (_, at) => `other.raft: ${at}`);
+  const own = { entry: 0, path: '/a.raft', test: 'a', version: 2 as const };
+  const place = { path: join(shippedFolder(), scenario), test: 'b' };
+  expect(patternsIn([{ ...READ, ...own, alsoIn, isRated }], place).length === 1).toBe(counts);
+});
+
+test('the topic `random` has all random runs of the suite, and nothing else', () => {
+  const names = globSync('**/*.raft', { cwd: shippedFolder() });
+  const isRandom = (name: string) =>
+    /^\s*run random/m.test(readFileSync(join(shippedFolder(), name), 'utf8'));
+  expect(names.filter(isRandom)).toEqual(names.filter((name) => name.startsWith('random/')));
 });
