@@ -96,7 +96,7 @@ export class FailureFolder {
   }
 
   write(name: string, text: string): void {
-    replaceFile(join(this.path, name), text, this.shownFile(name));
+    replaceFile(join(this.path, name), text, this.shownFile(name), this.hint);
   }
 
   remove(name: string): void {

@@ -8,7 +8,7 @@ import { refuseOddFile } from './target.ts';
  * Replaces a file's contents in one step, so that an interruption leaves the old or the new ones. Errors: a `UsageError`
  * when it cannot be written, or something else than an ordinary file is there.
  */
-export function replaceFile(path: string, text: string, shown: string): void {
+export function replaceFile(path: string, text: string, shown: string, hint?: string): void {
   refuseOddFile(path, shown);
   const draft = `${path}.${process.pid}.tmp`;
   try {
@@ -18,6 +18,6 @@ export function replaceFile(path: string, text: string, shown: string): void {
     renameSync(draft, path);
   } catch (error) {
     rmSync(draft, { force: true });
-    throw new UsageError(`cannot write ${shown}: ${systemReason(error, 'write')}`);
+    throw new UsageError(`cannot write ${shown}: ${systemReason(error, 'write')}`, hint);
   }
 }
