@@ -1,6 +1,9 @@
 // How much work the failures of a session get. Work is what `Meter` counts.
 
-/** What a search costs, for each run and for each of its ticks. Measured on etcd's raft, raft-rs and hashicorp/raft. */
+/**
+ * What a search costs: the final checks of a run, which a failed one mostly skips, and a tick. Measured on etcd's raft,
+ * raft-rs and hashicorp/raft.
+ */
 const RUN_WORK = 3_000;
 const TICK_WORK = 17;
 /** The share of that for shrinking. Easy bugs leave most of theirs unused, and the search for causes needs some. */
@@ -33,10 +36,10 @@ interface Failed {
  * runs. The sum is bounded by the search, however many bugs there are.
  */
 export function allotWork(
-  search: { readonly runs: number; readonly ticks: number },
+  search: { readonly runs: number; readonly failed: number; readonly ticks: number },
   bugs: readonly Failed[],
 ): number[] {
-  const searched = search.runs * RUN_WORK + search.ticks * TICK_WORK;
+  const searched = (search.runs - search.failed) * RUN_WORK + search.ticks * TICK_WORK;
   const total = Math.max(
     Math.floor((searched * SESSION_PERCENT) / 100),
     BUG_FLOOR * Math.min(bugs.length, FLOOR_BUGS),

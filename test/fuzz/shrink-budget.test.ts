@@ -8,7 +8,7 @@ import { stillAdapter } from './still-adapter.ts';
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 describe('the work of a session', () => {
-  const search = { runs: 1_000, ticks: 200_000 };
+  const search = { runs: 1_000, failed: 0, ticks: 200_000 };
   const bug = { ticks: 100, statements: 30 };
 
   it('does not grow with the number of bugs, and goes to the first ones', () => {
@@ -20,12 +20,18 @@ describe('the work of a session', () => {
 
   it('grows with the search, above a floor', () => {
     const [none, short, usual] = [0, 4, 1_000].map(
-      (runs) => allotWork({ runs, ticks: 200 * runs }, [bug])[0],
+      (runs) => allotWork({ runs, failed: 0, ticks: 200 * runs }, [bug])[0],
     );
     expect(none).toBeGreaterThan(0);
     expect(short).toBe(none);
     expect(usual).toBeGreaterThan(short);
     expect(allotWork(search, [])).toEqual([]);
+  });
+
+  it('is less if most runs fail, because they end early', () => {
+    expect(allotWork({ ...search, failed: 600 }, [bug])[0]).toBeLessThan(
+      allotWork(search, [bug])[0],
+    );
   });
 
   it('favours long runs and stalls', () => {
