@@ -49,7 +49,8 @@ export function topFrames(frames: readonly StackFrame[]): StackFrame[] {
 }
 
 /** A type or a package that logs or asserts. `log` alone is often the Raft log. */
-const OF_HELPERS = /logger\b|\b(?:logging|slf4j|slog|hclog|zap|logrus|asserts?|preconditions)\W/i;
+const OF_HELPERS =
+  /logger\b|\b(?:logging|slf4j|slog|hclog|zap|logrus|asserts?|preconditions|validit)\W/i;
 /** A function that panics on behalf of its caller. */
 const HELPER =
   /^_*(?:(?:[Aa]ssert|[Pp]anic|[Ff]atal|[Mm]ust|[Rr]equire)(?:f|ln)?(?![a-z])|(?:[Ii]nvariant|[Uu]nreachable|[Ff]ail|check(?:State|Argument|NotNull))$)/;

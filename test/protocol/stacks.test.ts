@@ -51,6 +51,7 @@ test('panics in one function are one bug, whatever their words, and keep their f
 
 test.each([
   [['raft.assertConfStatesEquivalent', 'raft.restore'], 'raft.restore'],
+  [['validit::valid::Valid::deref', 'openraft::Engine::startup'], 'openraft::Engine::startup'],
   [['Preconditions.checkState', 'LeaderState.<init>'], 'LeaderState.<init>'],
   [['slog::Logger::log', 'raft::must_load', 'raft::log::Log::term'], 'raft::log::Log::term'],
   [['lib.<lambda>', 'lib._require', 'lib.required_votes'], 'lib.required_votes'],
