@@ -2,6 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { SINCE } from '../../apps/system/known/format.ts';
 import { LIBRARIES } from './libraries.ts';
 import type { Bug } from './list.ts';
 
@@ -14,7 +15,7 @@ export function knownFindingsFor({ library, after }: Bug, root: string): string 
     join(root, `adapters/known/${library}-${version}.json`);
   const path = existsSync(pathOf(after)) ? pathOf(after) : pathOf(LIBRARIES[library].newest);
   const list = JSON.parse(readFileSync(path, 'utf8'), (key, value: unknown) => {
-    if (key === 'details' || key === 'alsoIn') return undefined;
+    if (Object.hasOwn(SINCE, key)) return undefined;
     const isPath = key === 'scenario' && typeof value === 'string';
     return isPath && !value.startsWith('whitewater:') ? resolve(dirname(path), value) : value;
   }) as { implementation: { name: string } };

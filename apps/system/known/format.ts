@@ -134,7 +134,7 @@ export function readKnownFile(path: string, shown: string): KnownFile {
 }
 
 /** The version that brought each later field. */
-const SINCE = { details: 2, alsoIn: 2, site: 3, reports: 3, rates: 3 };
+export const SINCE = { details: 2, alsoIn: 2, site: 3, reports: 3, rates: 3 };
 
 function newerFieldIn(file: KnownFile): string | undefined {
   const objects = [file, ...file.findings.flatMap((entry) => entry.cases)];
