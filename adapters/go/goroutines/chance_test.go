@@ -55,6 +55,24 @@ var chances = map[string]func(out io.Writer){
 			time.AfterFunc(time.Millisecond, func() { fmt.Fprintln(out, i) })
 		}
 	},
+	"selects with two timers": func(out io.Writer) {
+		var late [600]<-chan time.Time
+		for i := range late {
+			late[i] = time.After(time.Hour)
+		}
+		for i := range late {
+			// These leave gaps in memory, so that the channels of later nodes are in another order.
+			kept = append(kept, make(chan *int, 1))
+			soon := time.After(time.Millisecond)
+			go func() {
+				select {
+				case <-soon:
+					fmt.Fprintln(out, i)
+				case <-late[i]:
+				}
+			}()
+		}
+	},
 	"goroutines and a mutex": func(out io.Writer) {
 		var mutex sync.Mutex
 		for i := range 600 {
@@ -68,6 +86,8 @@ var chances = map[string]func(out io.Writer){
 		}
 	},
 }
+
+var kept []chan *int
 
 func draw(name string, seed uint64) string {
 	var out strings.Builder
@@ -109,5 +129,23 @@ func TestAGuessedWriteChangesNothing(t *testing.T) {
 	n.call("propose")
 	if out.String() != draw("select", 1) {
 		t.Error("the choices differ")
+	}
+}
+
+// A select starts a timer only in modules of Go 1.23 or later, and this one is older.
+func TestAddressesDoNotOrderTimers(t *testing.T) {
+	if output, err := outputOf("differing orders", "GODEBUG=asynctimerchan=0"); err != nil || output != "1" {
+		t.Errorf("one seed gives %s orders (%v)", output, err)
+	}
+}
+
+func init() {
+	programs["differing orders"] = func() {
+		orders := map[string]bool{}
+		for range 8 {
+			orders[draw("selects with two timers", 1)] = true
+			runtime.GC()
+		}
+		fmt.Print(len(orders))
 	}
 }

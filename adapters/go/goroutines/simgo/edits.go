@@ -36,6 +36,11 @@ var edits = []edit{
 	{"runtime/select.go", "cheaprandn(uint32(norder + 1))", "simChoice(getg().bubble) % uint32(norder+1)"},
 	{"runtime/time.go", "t.rand = cheaprand()", "t.rand = simChoice(getg().bubble)"},
 
+	// A select starts the timers of its channels in the order of these keys, and each timer draws a number.
+	{"runtime/chan.go", "elemtype *_type", "simNumber uintptr; $"},
+	{"runtime/chan.go", "c.dataqsiz = uint(size)", "$; if getg().bubble != nil { c.simNumber = sim.channels.Add(1) }"},
+	{"runtime/select.go", "func (c *hchan) sortkey() uintptr {", "$ if c.simNumber != 0 { return c.simNumber }"},
+
 	// After SimClock or SimJitter, the clock is ahead of the timers. After SimJitter, generators ignore their seeds.
 	{"runtime/synctest.go", "bubble.now = next", "$; if bubble.sim.ahead > 0 { bubble.sim.ahead++ }"},
 	{"runtime/time.go", "sec = bubble.now / (1000 * 1000 * 1000)", "now := simNow(bubble); sec = now / 1e9"},

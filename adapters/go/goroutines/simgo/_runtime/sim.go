@@ -13,6 +13,8 @@ var sim struct {
 	// The goroutines of the node that can run. They have a queue of their own, so that those of the
 	// runtime cannot change their order. There is one P, so it needs no lock.
 	ready gQueue
+	// How many channels all nodes have made. A channel's number takes the place of its address.
+	channels atomic.Uintptr
 
 	call      atomic.Uint64 // odd during a call
 	watched   uint64        // the call that simWatch saw last, and when
