@@ -8,6 +8,10 @@ const LENGTH_MAX = { log: 300, view: 600 };
 /** The most log lines in a row. Each tick and each other event then allows two more. */
 const LINES_MAX = 200;
 
+/** Takes the place of the first log line that is one too many. */
+export const LINES_LEFT_OUT =
+  '(lines are left out here: lower the library’s log level, or log to standard error)';
+
 /** Characters that control a terminal, change the direction of text, or end a line. */
 const UNSAFE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
@@ -35,7 +39,7 @@ export class LibraryText {
     if (this.allowance === 0) return undefined;
     this.allowance -= 1;
     if (this.allowance > 0) return harmless(text, LENGTH_MAX.log);
-    return '(lines are left out here: lower the library’s log level, or log to standard error)';
+    return LINES_LEFT_OUT;
   }
 
   private view(node: NodeId, text: string): string | undefined {

@@ -8,7 +8,7 @@ import { timelineOf } from '../../apps/cli/lab/timeline.ts';
 import { trialFindings } from '../../apps/cli/lab/trials.ts';
 import { Wording } from '../../apps/cli/lab/wording.ts';
 import { type Action, parseFile, runTest, type TestResult } from '../../dsl/index.ts';
-import { type TraceEvent, WORLD } from '../../sim/index.ts';
+import { LINES_LEFT_OUT, type TraceEvent, WORLD } from '../../sim/index.ts';
 
 const builtWith = (fields: object): Built => ({ timing: { timeoutMs: 300 }, ...fields }) as Built;
 const wording = new Wording(builtWith({}));
@@ -110,10 +110,15 @@ test.each([
 });
 
 /** A failure about some servers, after each of three servers has printed five lines. */
-function failedAbout(nodes: number[]): TestResult {
+function failedAbout(nodes: number[], last = 'line 5'): TestResult {
   const result = runTest(parseFile('a.raft', 'cluster of 3\ncheck one leader\n').tests[0]);
   const printed = [0, 1, 2].flatMap((node) =>
-    [1, 2, 3, 4, 5].map((line) => ({ kind: 'note', said: 'log', node, text: `line ${line}` })),
+    ['line 1', 'line 2', 'line 3', 'line 4', last].map((text) => ({
+      kind: 'note',
+      said: 'log',
+      node,
+      text,
+    })),
   );
   const events = [...printed, { kind: 'phase', node: WORLD }].map(
     (event, i) => ({ ...event, i, tick: i, message: null }) as TraceEvent,
@@ -131,4 +136,9 @@ test.each([
 ])('a timeline about %j has the last lines of those servers, and the recovery', (nodes, lines) => {
   const texts = timelineOf(failedAbout(nodes), wording, 2).map(({ text }) => text);
   expect(texts).toEqual([...lines, expect.stringContaining('final recovery begins')]);
+});
+
+test('the note that lines are left out is not quoted as a line of the student', () => {
+  const [{ text }] = timelineOf(failedAbout([0], LINES_LEFT_OUT), wording, 1);
+  expect(text).toMatchInlineSnapshot(`"n0 prints so much that lines are left out here"`);
 });

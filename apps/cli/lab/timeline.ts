@@ -2,7 +2,14 @@
 // and what their own code has printed.
 
 import type { Failure, TestResult } from '../../../dsl/index.ts';
-import { endpointName, isClient, type Packet, type TraceEvent, WORLD } from '../../../sim/index.ts';
+import {
+  endpointName,
+  isClient,
+  LINES_LEFT_OUT,
+  type Packet,
+  type TraceEvent,
+  WORLD,
+} from '../../../sim/index.ts';
 import { pauseEvents, pauseText } from './pauses.ts';
 import type { Wording } from './wording.ts';
 
@@ -50,7 +57,7 @@ export function timelineOf(
       if (event.kind === 'phase') return { time, text: RECOVERY, isPrinted: false };
       const isPrinted = event.said === 'log';
       const deed = isPrinted
-        ? `prints: ${event.text}`
+        ? printedText(event)
         : isFrozen(event, events)
           ? 'is cut off for good'
           : (pauseText(event) ?? milestoneText(event) ?? rpcText(event, wording));
@@ -62,6 +69,12 @@ export function timelineOf(
       };
     });
   return [...moments, ...lastWords(failure, wording.ms(end), most)];
+}
+
+function printedText({ text }: TraceEvent): string {
+  return text === LINES_LEFT_OUT
+    ? 'prints so much that lines are left out here'
+    : `prints: ${text}`;
 }
 
 /** The servers that a failure is about. Empty if it is about the whole cluster. */

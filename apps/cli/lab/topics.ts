@@ -92,7 +92,7 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
     shownBy: ['leader-repeats-snapshot'],
   },
   'no-leader': {
-    title: 'No leader is elected',
+    title: 'No leader is elected, or none lasts',
     rule: `Figure 2, Followers and Candidates: a server that hears no leader for its random election timeout starts an election. ${STALLS}, one must win and stay leader.`,
     shownBy: ['no-leader', 'leaders-change'],
   },
