@@ -51,6 +51,13 @@ describe('while a node writes its term', () => {
     world.node(2).disk.pending = [];
     expect(rulesOfSending(world, HEARTBEAT_ANSWER)).toEqual(['term-not-durable']);
   });
+
+  it('a candidate may begin its write after a rejection, but not after a vote request', () => {
+    const world = worldAfter('cluster of 3 with preVote off\ndisk 2 slow 20\ncampaign 2');
+    world.node(2).disk.pending = [];
+    expect(rulesOfSending(world, { ...HEARTBEAT_ANSWER, success: false })).toEqual([]);
+    expect(rulesOfSending(world, { kind: 'vote-request' })).toContain('term-not-durable');
+  });
 });
 
 it.each([

@@ -23,6 +23,8 @@ export const termNotDurable = rule({
           : 'matchIndex' in message && message.matchIndex === 0;
       // A rejection may also repeat the term of its request without adopting it.
       if (isEmpty && (isWriting || term > (core?.currentTerm ?? term))) return;
+      // A candidate may put off its write until it asks for votes.
+      if (isEmpty && core?.role.kind === 'candidate') return;
       const isAlone = core !== null && isSoleVoter(core.configuration, id);
       check.fail(id, {
         facts: [
