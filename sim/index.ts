@@ -229,6 +229,7 @@ export { pathColumns, type PathLine, pathLines, pathSummary } from './trace/path
 export { type PathStep, RequestPath } from './trace/request-path.ts';
 export { callNode } from './call.ts';
 export { firstChange, isOfNote, positionOf } from './server/output-handler.ts';
+export { STOPPED_AT_REMOVAL } from './server/server-lifecycle.ts';
 export type { Condition, Server } from './server/server.ts';
 export { type ApplyResult, StateMachine } from './server/state-machine.ts';
 export { roleText, type StateRow, stateRows } from './explain/state-rows.ts';

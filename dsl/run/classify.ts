@@ -48,8 +48,10 @@ export function classify(
 }
 
 /** How a violation ends a test. An assertion of the built-in Raft is our error, and so is its livelock, but not a library's. */
-export function verdictOf({ property, rule }: Violation, { raft }: World): Verdict {
-  const isOurs = property === 'assertion' && (raft.library === undefined || rule === 'crash');
+export function verdictOf({ property, rule, about }: Violation, { raft }: World): Verdict {
+  // A crash names a node if that node's library has stopped it.
+  const isOwnCrash = rule === 'crash' && about === undefined;
+  const isOurs = property === 'assertion' && (raft.library === undefined || isOwnCrash);
   return isOurs ? 'broken' : 'violated';
 }
 

@@ -8,6 +8,7 @@ import {
   grouped,
   whyValue,
   requestName,
+  STOPPED_AT_REMOVAL,
   type World,
 } from '../../sim/index.ts';
 import { holds, markEvents, observe } from '../conditions/evaluate.ts';
@@ -67,6 +68,10 @@ export function untilRefused(error: string, awaited: Awaited): Wait {
     const { outcome } = answered;
     const refusal = errorOf(answered, awaited, world);
     if (refusal === error) return 'over';
+    // A node that its library has shut down at its removal serves no client either.
+    const asked = world.nodes.at(answered.operation.to ?? world.nodes.length);
+    const hasLeft = asked?.condition === 'down' && asked.reason === STOPPED_AT_REMOVAL;
+    if (error === 'not-leader' && refusal === 'timed-out' && hasLeft) return 'over';
     const wasRedirected = error === 'not-leader' && outcome.status === 'ok';
     return {
       message: `the request did not fail with ${error}`,

@@ -43,7 +43,7 @@ import type { SentVote, TermMessage, Vote } from './facts/votes.ts';
 import type { Breach } from './rule.ts';
 
 /** A crash or a failed assertion. `said`: the implementation's own words for it. */
-export interface Crash extends Pick<Breach, 'message' | 'expected' | 'observed'> {
+export interface Crash extends Pick<Breach, 'message' | 'expected' | 'observed' | 'about'> {
   readonly said: string;
 }
 

@@ -66,6 +66,7 @@ function stop(
   else {
     world.checks.rules.crashed({
       said: why,
+      about: { nodes: [server.id] },
       message: `${server.name} stops, although it is not being removed and had no error of its storage: ${why}`,
       expected:
         'a member keeps running; if a removed node cannot come back, declare `contract.ids` as `never-reused`',

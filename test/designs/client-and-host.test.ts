@@ -189,8 +189,20 @@ describe('a node that stops', () => {
     expect(endOf(run(lines, stopsAtSecondEntry, ['tells-removed']))).toBe('passed');
   });
 
+  test('counts as rejecting clients after its removal, but a crashed node does not', () => {
+    const asks = 'expect error not-leader: client 1 sends a to 2 without redirects';
+    const endAfter = (lines: string) =>
+      endOf(
+        run(`no convergence; ${LED}; ${lines}; ${asks}`, stopsAtSecondEntry, ['tells-removed']),
+      );
+    expect(endAfter('remove 2; eventually 2.state is down')).toBe('passed');
+    expect(endAfter('crash 2; remove 2')).toContain('did not fail with');
+  });
+
   test('is a finding while it is a member', () => {
-    expect(endOf(run(`${LED}; client a; tick 5`, stopsAtSecondEntry))).toMatchInlineSnapshot(
+    const result = run(`${LED}; client a; tick 5`, stopsAtSecondEntry);
+    expect(result.verdict).toBe('violated');
+    expect(endOf(result)).toMatchInlineSnapshot(
       `"n2 stops, although it is not being removed and had no error of its storage: goodbye"`,
     );
   });
