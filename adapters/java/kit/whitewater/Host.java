@@ -11,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -43,6 +44,7 @@ public final class Host {
   final Scheduler scheduler;
   final Rpc rpc;
   final boolean isProtocol3;
+  final Set<String> printedErrors = new HashSet<>();
   private final boolean isProtocol4;
   private final boolean wantsStacks;
   private final Blame blame;
@@ -387,6 +389,10 @@ public final class Host {
   /** A library with threads is always in the middle of something, so its adapter must judge. */
   boolean isStoring() {
     return storing > 0 && scheduler.runner == null;
+  }
+
+  boolean isWriting() {
+    return !writes.isEmpty();
   }
 
   long lastApplied() {

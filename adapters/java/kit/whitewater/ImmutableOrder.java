@@ -21,6 +21,11 @@ public final class ImmutableOrder {
 
   /** Called by {@code java -jar}, because the manifest names this class. */
   public static void agentmain(String arguments, Instrumentation given) {
+    use(given);
+    Sockets.watch(given);
+  }
+
+  static void use(Instrumentation given) {
     instrumentation = given;
   }
 

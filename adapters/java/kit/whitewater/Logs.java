@@ -13,8 +13,8 @@ import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
  * Gives what a library logs with SLF4J to the node that is running. An exception that it logs as an
- * error also goes to standard error, traced or not, because it may be a mistake of the adapter. If
- * it is a failed assertion, the node panics.
+ * error also goes to standard error, traced or not, because it may be a mistake of the adapter.
+ * Each node prints it once. If it is a failed assertion, the node panics.
  */
 public final class Logs implements SLF4JServiceProvider {
   private static Host host;
@@ -94,10 +94,11 @@ public final class Logs implements SLF4JServiceProvider {
       String line = text.strip().replaceAll("\\s+", " ");
       host.log(level + " " + line + (failure == null ? "" : ": " + failure));
       if (failure != null && level == Level.ERROR) {
-        System.err.println(line);
         if (failure instanceof AssertionError) {
+          System.err.println(line);
           host.crash(failure);
-        } else {
+        } else if (host.printedErrors.add(pattern + failure.getClass())) {
+          System.err.println(line);
           failure.printStackTrace();
         }
       }

@@ -28,6 +28,9 @@ final class Threads {
 
   private final Set<String> harmless = new HashSet<>();
 
+  /** Whether {@code main} has opened a socket, which is none of the nodes' business. */
+  private final boolean hadSocket = Sockets.wasOpened();
+
   /** How many threads the group had when all were last found harmless. */
   private int harmlessCount;
 
@@ -98,8 +101,12 @@ final class Threads {
     harmless.add(namePrefix);
   }
 
-  /** What to say if a thread runs that the kit does not control, or else null. */
+  /** What to say about a thread or a socket that the kit does not control, or else null. */
   String complaint() {
+    if (!hadSocket && Sockets.wasOpened()) {
+      return "the library has opened a socket, so runs would differ: replace its transport with"
+          + " Host.send or Host.call, or turn off the part that listens";
+    }
     Thread found = intruder == null ? stranger() : intruder;
     return found == null
         ? null

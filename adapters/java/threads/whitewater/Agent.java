@@ -39,7 +39,7 @@ public final class Agent {
     }
     System.setOut(System.err);
     Logs.install();
-    ImmutableOrder.agentmain(arguments, jvm);
+    ImmutableOrder.use(jvm);
     open(jvm, Set.of("jdk.internal.misc"), Agent.class.getModule());
     for (String name : BOOT_CLASSES) {
       defineForJdk("whitewater/boot/" + name);

@@ -69,6 +69,11 @@ public final class RealThreads implements Scheduler.Runner, Kit {
   }
 
   @Override
+  public boolean isWriting() {
+    return host.isWriting();
+  }
+
+  @Override
   public void post(Step step) {
     host.scheduler.post(step);
   }

@@ -111,6 +111,8 @@ final class Redirects {
           new Hook(THREADS, "unpark", "(Ljava/lang/Object;Ljava/lang/Object;)V"),
           "java/lang/Thread.currentThread()",
           new Hook(THREADS, "currentThread"),
+          "java/lang/ref/Cleaner.register(Ljava/lang/Object;Ljava/lang/Runnable;)",
+          new Hook(SYSTEM, "register"),
           "java/lang/System.nanoTime()",
           new Hook(SYSTEM, "nanoTime"),
           "java/lang/System.currentTimeMillis()",

@@ -13,6 +13,8 @@ final class Fiber implements Kit.Step {
   /** A thread that yields this often in a row is waiting for time to pass. */
   private static final int YIELDS_MAX = 100;
 
+  private static final long PAUSE_NANOS = 1_000_000;
+
   final Thread thread;
   final int number;
   final List<Fiber> joiners = new ArrayList<>();
@@ -103,12 +105,21 @@ final class Fiber implements Kit.Step {
 
   void giveWay() {
     if (++yields > YIELDS_MAX) {
-      waitUntil(() -> false, 1_000_000);
+      waitUntil(() -> false, PAUSE_NANOS);
       yields = YIELDS_MAX;
     } else {
       jvm.kit.post(this);
       jvm.suspend();
     }
+  }
+
+  /** A busy loop may be waiting for a thread that a write blocks. False if there is no write. */
+  boolean outwaitWrites() {
+    boolean wasWriting = jvm.kit.isWriting();
+    while (jvm.kit.isWriting()) {
+      waitUntil(() -> false, PAUSE_NANOS);
+    }
+    return wasWriting;
   }
 
   private void ring(long due) {

@@ -119,7 +119,7 @@ public final class Jvm {
   public static void turn() {
     if (++turns > TURNS_MAX) {
       turns = 0;
-      if (isInside() && running != null) {
+      if (isInside() && running != null && !running.outwaitWrites()) {
         current.panic("loops without blocking");
       }
     }

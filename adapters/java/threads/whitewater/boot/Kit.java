@@ -5,6 +5,9 @@ public interface Kit {
   /** Nanoseconds since the node started. */
   long now();
 
+  /** Whether a write is not durable yet. */
+  boolean isWriting();
+
   void post(Step step);
 
   void postAfter(long nanos, Step step);

@@ -3,6 +3,7 @@ package whitewater.boot;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.ref.Cleaner;
 import java.nio.channels.FileChannel;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Replaces time, randomness, and what a node sees of its process and its files. */
 public final class SystemHooks {
@@ -88,6 +90,19 @@ public final class SystemHooks {
 
   /** Nodes only crash, and the hook would keep this one in memory. */
   public static void addShutdownHook(Runtime runtime, Thread hook) {}
+
+  /** Runs only if it is asked to. The JDK's cleaner would keep a crashed node in memory. */
+  public static Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
+    if (!Jvm.isInside()) {
+      return cleaner.register(object, action);
+    }
+    AtomicBoolean isDone = new AtomicBoolean();
+    return () -> {
+      if (!isDone.getAndSet(true)) {
+        action.run();
+      }
+    };
+  }
 
   public static void deleteOnExit(File file) {}
 

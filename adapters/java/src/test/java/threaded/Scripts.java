@@ -1,6 +1,7 @@
 package threaded;
 
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.FileChannel;
@@ -49,6 +50,7 @@ public final class Scripts implements Node {
   static final class Shared {
     static final double DRAWN = Math.random();
     static final ExecutorService POOL = Executors.newSingleThreadExecutor();
+    static final List<WeakReference<Host>> HOSTS = new ArrayList<>();
 
     private Shared() {}
   }
@@ -257,6 +259,36 @@ public final class Scripts implements Node {
       count++;
     }
     return null;
+  }
+
+  void spinsDuringWrite() {
+    start("disk", () -> store() == null && (isSet = true));
+    start("worker", () -> spin() == null && sayEnded());
+  }
+
+  private boolean sayEnded() {
+    say("ended");
+    return true;
+  }
+
+  /** The JDK registers both with its cleaner. */
+  void leavesTasks() {
+    Shared.HOSTS.add(new WeakReference<>(host));
+    Executors.newSingleThreadExecutor().submit(() -> sleep(1000) == null && isSet);
+    new Timer()
+        .schedule(
+            new TimerTask() {
+              @Override
+              public void run() {
+                say("late");
+              }
+            },
+            1000);
+  }
+
+  void collects() {
+    System.gc();
+    say(Shared.HOSTS.stream().map(one -> one.refersTo(null)).toList());
   }
 
   void exits() {

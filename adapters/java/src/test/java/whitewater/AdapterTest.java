@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -481,6 +483,21 @@ class AdapterTest {
         answers(host -> logger.error("a", new Error("b")), PROPOSE));
     String answer = answers(host -> logger.error("a", new AssertionError("b")), PROPOSE).get(0);
     assertTrue(answer.contains("'panic':'java.lang.AssertionError: b'"), answer);
+  }
+
+  @Test
+  void aNodePrintsARepeatedErrorOnce() {
+    Logs.install();
+    Logger logger = LoggerFactory.getLogger("raft");
+    PrintStream original = System.err;
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(printed, true));
+    try {
+      answers(host -> logger.error("again", new Error("b")), PROPOSE, PROPOSE);
+    } finally {
+      System.setErr(original);
+    }
+    assertEquals(1, printed.toString().lines().filter("again"::equals).count());
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,25 +41,30 @@ class RealThreadsTest {
 
   @BeforeAll
   static void startAdapter(@TempDir Path folder) throws IOException {
-    Manifest manifest = new Manifest();
-    Attributes attributes = manifest.getMainAttributes();
-    attributes.putValue("Manifest-Version", "1.0");
-    attributes.putValue("Main-Class", "threaded.Main");
-    attributes.putValue("Launcher-Agent-Class", "whitewater.Agent");
-    attributes.putValue("Can-Retransform-Classes", "true");
-    attributes.putValue(
-        "Class-Path",
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .map(entry -> Path.of(entry).toUri().toString())
-            .collect(Collectors.joining(" ")));
-    jar = folder.resolve("adapter.jar");
-    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+    jar = jarWith("whitewater.Agent", folder);
     process =
         command(System.getProperty("java25"))
             .redirectError(new File("target/real-threads.log"))
             .start();
     answers = process.inputReader();
     firstDraws = linesOf("draws", 1);
+  }
+
+  private static Path jarWith(String agent, Path folder) throws IOException {
+    Manifest manifest = new Manifest();
+    Attributes attributes = manifest.getMainAttributes();
+    attributes.putValue("Manifest-Version", "1.0");
+    attributes.putValue("Main-Class", "threaded.Main");
+    attributes.putValue("Launcher-Agent-Class", agent);
+    attributes.putValue("Can-Retransform-Classes", "true");
+    attributes.putValue(
+        "Class-Path",
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .map(entry -> Path.of(entry).toUri().toString())
+            .collect(Collectors.joining(" ")));
+    Path file = folder.resolve("adapter.jar");
+    new JarOutputStream(Files.newOutputStream(file), manifest).close();
+    return file;
   }
 
   @AfterAll
@@ -206,6 +212,21 @@ class RealThreadsTest {
   }
 
   @Test
+  void aLoopMayWaitForAWrite() throws IOException {
+    assertLines("spinsDuringWrite");
+    assertEquals(List.of("stored"), ask("{'call':'written','node':NODE}", Output.class).log);
+    TickAnswer ticked = ask("{'call':'tick','nodes':[NODE],'count':1}", TickAnswer.class);
+    assertEquals(List.of("ended"), ticked.outputs.get(0).log);
+  }
+
+  @Test
+  void aCrashedNodeLeavesTheMemory() throws IOException {
+    assertLines("leavesTasks");
+    ask("{'call':'stop','node':NODE}", Output.class);
+    assertLines("collects", "[true]");
+  }
+
+  @Test
   void anExitEndsOnlyTheNode() throws IOException {
     assertLines("exits", "panic: the thread caller exits with status 3 at " + at("System.exit"));
   }
@@ -220,6 +241,20 @@ class RealThreadsTest {
         "starts a thread in the initializer of an enum or a shared class at " + at("() -> {}"));
     assertLines("sharesPool", "ran");
     assertRefused("sharesPool", "wakes a thread of another node at " + at("Shared.POOL.execute"));
+  }
+
+  @Test
+  void theKitWithoutThisPartAlsoNoticesASocket(@TempDir Path folder) throws IOException {
+    String java = Path.of(System.getProperty("java.home"), "bin/java").toString();
+    Path plain = jarWith("whitewater.ImmutableOrder", folder);
+    Process other = new ProcessBuilder(java, "-jar", "" + plain).start();
+    try (Writer calls = other.outputWriter()) {
+      calls.write("{call:start,node:1,id:0,seed:1,options:{electionTimeoutTicksMin:10}}\n");
+      calls.write("{call:propose,node:1,data:clocks}\n{call:propose,node:1,data:listens}\n");
+    }
+    List<String> said = other.inputReader().lines().toList();
+    assertEquals(List.of("{}", "{}"), said.subList(0, 2));
+    assertTrue(said.get(2).contains("\"adapterError\":\"the library has opened a socket"));
   }
 
   @Test
