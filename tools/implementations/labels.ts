@@ -137,8 +137,11 @@ export const LABELS: Readonly<Record<string, Label | undefined>> = {
   'A leader stops replicating to a follower that is just at the start of its log': {
     shownBy: ['appender-ends.raft', STALL],
   },
-  'A removed node shuts down instead of redirecting clients': {
-    exempt: [BY_DESIGN, 'The response to a vote request has the field `shouldShutdown` for this.'],
+  'A heartbeat without a previous entry commits the first entry': {
+    shownBy: ['first-entry-committed.raft', STALL],
+  },
+  'A sole voter that is adding a second one wins elections alone': {
+    exempt: [BY_DESIGN, 'The old voter is in every quorum, so no other node can win or commit.'],
   },
 
   // PySyncObj.

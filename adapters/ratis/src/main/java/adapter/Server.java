@@ -13,11 +13,13 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -112,15 +114,17 @@ final class Server implements Node {
 
   /** A removed leader closes itself, and so does a candidate that learns of its removal. */
   private void reportEnd() {
-    if (division.getInfo().isCandidate() || !isVoter()) {
+    RaftConfiguration members = division.getRaftConf();
+    RaftPeer self = members.getPeer(server.getId());
+    if (self == null) {
       host.out().stopped = "it is not in the configuration";
-    } else {
+    } else if (!division.getInfo().isCandidate()) {
       host.panic("the server closes itself after an error");
+    } else if (members.getCurrentPeers().contains(self)) {
+      host.out().stopped = "a leader tells it to shut down";
+    } else {
+      host.out().stopped = "it is only an outgoing voter";
     }
-  }
-
-  private boolean isVoter() {
-    return division.getRaftConf().getPeer(server.getId()) != null;
   }
 
   @Override

@@ -35,6 +35,7 @@ final class Settings {
     set.setBoolean(LeaderElection.MEMBER_MAJORITY_ADD_KEY, true);
     Read.setOption(set, Read.Option.LINEARIZABLE);
     Log.setSegmentSizeMax(set, SizeInBytes.valueOf(SEGMENT_BYTES));
+    Log.setSegmentCacheNumMax(set, Integer.MAX_VALUE);
     Log.setPurgeGap(set, 1);
     Log.setPurgeUptoSnapshotIndex(set, true);
     Log.setWriteBufferSize(set, SizeInBytes.valueOf(ENTRY_BYTES_MAX + 8));
