@@ -36,6 +36,11 @@ async fn a_crash_before_a_snapshot_brings_old_members_back() {
     cluster.node(1).get().stalls_at = &[Write::Purge, Write::Snapshot];
     cluster.cut(&[]);
     settle().await;
+    if cfg!(debug_assertions) {
+        // The library asserts that a committed membership is never truncated. A release build goes on.
+        assert_eq!(format!("{:?}", cluster.raft(1).is_initialized().await), "Err(Panicked)");
+        return;
+    }
     cluster.crash(1);
 
     // Now the old members have a leader too, and both sides confirm writes.
