@@ -78,7 +78,7 @@ check('every exhibit fails with its bug, and passes without', async (page) => {
 });
 
 check(
-  'every shipped scenario opens from its link, with the hash that Node computes',
+  'shipped scenarios open from their links, with the hash that Node computes',
   async (page) => {
     const files = shareIn(globSync('scenarios/**/*.raft', { cwd: ROOT }).sort());
     assert.ok(files.length > 0);
