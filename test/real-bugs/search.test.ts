@@ -4,7 +4,11 @@ import { expect, test } from 'vitest';
 import { type Failure, search, symptomOf, trialName } from '../../tools/real-bugs/search.ts';
 
 function failure(run: number, rule: string, ...facts: string[]): Failure {
-  return { trial: { run }, finding: { property: 'p', rule, facts, after: [] }, message: '' };
+  return {
+    trial: { seed: '1', run },
+    finding: { property: 'p', rule, facts, after: [] },
+    message: '',
+  };
 }
 
 /** Searches among `failures`. The runs in `shared` fail on the fixed version, too. */
@@ -46,7 +50,7 @@ test('a failure that both versions share neither counts nor ends the search', as
 });
 
 test('another bug that the same release fixed is no catch, and is reported once', async () => {
-  const limit = { trial: { run: 4 }, message: 'a limit was reached' };
+  const limit = { trial: { seed: '1', run: 4 }, message: 'a limit was reached' };
   const failures = [failure(1, 'b'), failure(2, 'a', 'other-cause'), failure(3, 'b'), limit];
   expect(await searched({ bug: ['p/a'] }, failures)).toMatchObject({
     caught: {},

@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { globSync } from 'tinyglobby';
 import { UsageError } from '../../apps/system/exit.ts';
@@ -13,7 +13,10 @@ import { type Edit, edited } from './ports.ts';
 export interface Order {
   readonly library: LibraryName;
   readonly version: string;
+  /** Of the adapter. */
   readonly edits: readonly Edit[];
+  /** Of the library. */
+  readonly planted?: readonly Edit[] | undefined;
 }
 
 export const OUTPUTS = '.whitewater/real-bugs';
@@ -23,18 +26,18 @@ const SHOWN_LINES = 8;
 
 /** Returns the adapter's path from `root`. Errors: a `UsageError` if the version is missing or does not build. */
 export function buildAdapter(order: Order, root: string, onStart: () => void): string {
-  const { library, version, edits } = order;
+  const { library, version, edits, planted = [] } = order;
   const recipe: Library = LIBRARIES[library];
   const adapters = join(root, 'adapters');
   // The same version can be in two pairs, with other edits.
-  const place = `${OUTPUTS}/${library}-${version}-${edits.length}`;
+  const place = `${OUTPUTS}/${library}-${version}-${edits.length}${planted.length > 0 ? '-planted' : ''}`;
   const program = `${place}/bin/${library}-${version}`;
   const folder = join(root, place);
   const stampFile = join(folder, 'stamp');
   const stamp = [
     hashOfFiles(recipe.sources, adapters),
     recipe.build.toString(),
-    ...edits.flatMap(({ file, find, replace }) => [file, String(find), replace]),
+    ...[...edits, ...planted].flatMap(({ file, find, replace }) => [file, String(find), replace]),
   ].join('\n');
   if (existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp) return program;
 
@@ -43,11 +46,19 @@ export function buildAdapter(order: Order, root: string, onStart: () => void): s
   mkdirSync(join(folder, 'bin'), { recursive: true });
   for (const file of globSync([...recipe.sources], { cwd: adapters, ignore: '**/target' }))
     cpSync(join(adapters, file), join(folder, file));
-  for (const edit of edits) {
-    const path = join(folder, edit.file);
-    writeFileSync(path, edited(readFileSync(path, 'utf8'), edit));
-  }
+  editIn(folder, edits);
+  const plant = (source: string): string => {
+    const copy = join(folder, 'library');
+    // The source may be read-only, and `cp` would keep that.
+    for (const file of globSync('**', { cwd: source })) {
+      mkdirSync(dirname(join(copy, file)), { recursive: true });
+      writeFileSync(join(copy, file), readFileSync(join(source, file)));
+    }
+    editIn(copy, planted);
+    return copy;
+  };
   recipe.build({
+    plant: planted.length > 0 ? plant : undefined,
     folder,
     version,
     program: join(root, program),
@@ -58,7 +69,14 @@ export function buildAdapter(order: Order, root: string, onStart: () => void): s
   return program;
 }
 
-function runTool({ library, version }: Order, cwd: string, [tool, ...words]: string[]): void {
+function editIn(folder: string, edits: readonly Edit[]): void {
+  for (const edit of edits) {
+    const path = join(folder, edit.file);
+    writeFileSync(path, edited(readFileSync(path, 'utf8'), edit));
+  }
+}
+
+function runTool({ library, version }: Order, cwd: string, [tool, ...words]: string[]): string {
   const env = {
     ...process.env,
     // It would replace the flag in .cargo/config.toml.
@@ -68,7 +86,7 @@ function runTool({ library, version }: Order, cwd: string, [tool, ...words]: str
   const { error, status, stdout, stderr } = spawnSync(tool, words, { cwd, env, encoding: 'utf8' });
   if (error !== undefined)
     throw new UsageError(`cannot run ${tool}: ${error.message}`, `install ${tool}`);
-  if (status === 0) return;
+  if (status === 0) return stdout;
   throw new UsageError(
     `cannot build ${library} ${version}, because \`${tool} ${words[0]}\` failed`,
     // Maven begins its standard output with the error. The other tools end their standard error with it.

@@ -3,14 +3,20 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { SINCE } from '../../apps/system/known/format.ts';
+import { type Finding, findingName } from '../../sim/index.ts';
 import { LIBRARIES } from './libraries.ts';
 import type { Bug } from './list.ts';
 
 /**
  * The shipped list of the fixed or the newest version, which has no entry for a fixed bug, as JSON for any version and folder.
  * It gets version 1 of the format, whose cases match in any test: an old library shows the same defect in other tests.
+ * It loses the cases with these `symptoms`, which are those of a bug that has no fix yet.
  */
-export function knownFindingsFor({ library, after }: Bug, root: string): string {
+export function knownFindingsFor(
+  { library, before, after = before }: Bug,
+  root: string,
+  symptoms: readonly string[] = [],
+): string {
   const pathOf = (version: string): string =>
     join(root, `adapters/known/${library}-${version}.json`);
   const path = existsSync(pathOf(after)) ? pathOf(after) : pathOf(LIBRARIES[library].newest);
@@ -18,7 +24,12 @@ export function knownFindingsFor({ library, after }: Bug, root: string): string 
     if (Object.hasOwn(SINCE, key)) return undefined;
     const isPath = key === 'scenario' && typeof value === 'string';
     return isPath && !value.startsWith('whitewater:') ? resolve(dirname(path), value) : value;
-  }) as { implementation: { name: string } };
+  }) as { implementation: { name: string }; findings: { cases: Partial<Finding>[] }[] };
+  const isOther = (one: Partial<Finding>): boolean =>
+    !symptoms.includes(findingName({ property: '', rule: '', facts: [], after: [], ...one }));
+  const findings = list.findings
+    .map((entry) => ({ ...entry, cases: entry.cases.filter(isOther) }))
+    .filter(({ cases }) => cases.length > 0);
   const implementation = { name: list.implementation.name };
-  return JSON.stringify({ ...list, version: 1, implementation });
+  return JSON.stringify({ ...list, version: 1, implementation, findings });
 }

@@ -2,6 +2,7 @@
 
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { quoted } from '../../sim/view/index.ts';
 
 /** A copy of `adapters/`, in which one version is built. */
 export interface Workshop {
@@ -11,8 +12,10 @@ export interface Workshop {
   readonly program: string;
   /** A folder that all builds share. */
   readonly shared: string;
-  /** Runs a tool in a folder of the copy. Errors: a `UsageError` if it fails. */
-  readonly run: (folder: string, ...command: string[]) => void;
+  /** Runs a tool in a folder of the copy, and returns its output. Errors: a `UsageError` if it fails. */
+  readonly run: (folder: string, ...command: string[]) => string;
+  /** If a bug is to be planted: copies the library's source, edits the copy, and returns its folder. */
+  readonly plant: ((source: string) => string) | undefined;
 }
 
 export interface Library {
@@ -41,24 +44,24 @@ export const LIBRARIES = {
   hashicorp: {
     sources: [...GO_KIT, 'hashicorp/*.{go,mod,sum}'],
     newest: '1.8.0',
-    build({ version, program, run }) {
+    build({ version, program, run, plant }) {
       const simgo = ['go', 'run', '-trimpath', 'whitewater/goroutines/simgo'];
-      run('hashicorp', 'go', 'get', `github.com/hashicorp/raft@v${version}`);
+      const module = 'github.com/hashicorp/raft';
+      run('hashicorp', 'go', 'get', `${module}@v${version}`);
+      if (plant !== undefined) {
+        const copy = plant(run('hashicorp', 'go', 'list', '-m', '-f', '{{.Dir}}', module).trim());
+        run('hashicorp', 'go', 'mod', 'edit', '-replace', `${module}=${copy}`);
+      }
       run('hashicorp', ...simgo, 'build', '-mod=mod', '-trimpath', '-o', program);
     },
   },
+  jraft: withThreads('jraft', 'SOFAJRaft', '1.4.1'),
+  ratis: withThreads('ratis', 'Ratis', '3.2.2'),
   microraft: {
     sources: ['java/kit/**', 'microraft/{pom.xml,launcher.sh,src/main/**}'],
     newest: '0.9',
-    build({ folder, version, program, run }) {
-      const main = join(folder, 'microraft/src/main/java/adapter/Main.java');
-      rewrite(main, /(?<="MicroRaft", ")[^"]+/, version);
-      const options = ['-q', '-B', '-Dmaven.test.skip', `-Dmicroraft.version=${version}`];
-      run('microraft', 'mvn', 'package', ...options);
-      const parts = ['launcher.sh', 'target/adapter.jar'].map((file) =>
-        readFileSync(join(folder, 'microraft', file)),
-      );
-      writeFileSync(program, Buffer.concat(parts), { mode: 0o755 });
+    build(workshop) {
+      buildJar(workshop, 'microraft', 'MicroRaft');
     },
   },
   openraft: {
@@ -84,6 +87,29 @@ export const LIBRARIES = {
 } as const satisfies Record<string, Library>;
 
 export type LibraryName = keyof typeof LIBRARIES;
+
+/** A Java library whose threads the kit takes over, which needs JDK 25. */
+function withThreads(name: string, title: string, newest: string): Library {
+  return {
+    sources: ['java/{kit,threads}/**', `${name}/{pom.xml,launcher.sh,src/main/**}`],
+    newest,
+    build(workshop) {
+      const java = workshop.run('.', join(workshop.shared, '../../adapters/jdk25.sh')).trim();
+      buildJar(workshop, name, title, `#!/bin/sh\njava=${quoted(java)}\n`);
+    },
+  };
+}
+
+function buildJar(workshop: Workshop, name: string, title: string, head = ''): void {
+  const { folder, version, program, run } = workshop;
+  const main = join(folder, name, 'src/main/java/adapter/Main.java');
+  rewrite(main, new RegExp(`(?<=${title}", ")[^"]+`), version);
+  run(name, 'mvn', 'package', '-q', '-B', '-Dmaven.test.skip', `-D${name}.version=${version}`);
+  const parts = ['launcher.sh', 'target/adapter.jar'].map((file) =>
+    readFileSync(join(folder, name, file)),
+  );
+  writeFileSync(program, Buffer.concat([Buffer.from(head), ...parts]), { mode: 0o755 });
+}
 
 function rewrite(path: string, pattern: RegExp, text: string): void {
   writeFileSync(path, readFileSync(path, 'utf8').replace(pattern, text));

@@ -20,7 +20,12 @@ const Entry = Type.Object(
       Type.String({ pattern: `^(${Object.keys(LIBRARIES).join('|')})$` }),
     ),
     before: Version,
-    after: Version,
+    /** Absent if there is no fix yet, or if the bug is planted. */
+    after: Type.Optional(Version),
+    /** Edits of the library that plant the bug in `before`. */
+    planted: Type.Optional(Type.Array(Type.Object({ file: Text, find: Text, replace: Text }))),
+    /** Rules that other defects of `before` break in every run. */
+    waive: Type.Optional(Type.Array(Text)),
     title: Text,
     upstream: Text,
     /** Failures that were traced to this bug, besides those of its scenario. See `symptomOf`. */

@@ -1,4 +1,4 @@
-// Measures the bugs that were fixed between the same two versions, with one search for all of them.
+// Measures the bugs that were fixed between the same two versions, with the same searches for all of them.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,58 +9,68 @@ import { buildAdapter } from './build.ts';
 import { knownFindingsFor } from './known.ts';
 import type { Bug } from './list.ts';
 import { editsFor } from './ports.ts';
-import { type Failure, type OnOther, search, symptomOf } from './search.ts';
-import { Version } from './version.ts';
+import { type Failure, type OnOther, search, symptomOf, type Trial } from './search.ts';
+import { type Search, Version } from './version.ts';
 
 export interface Measurement {
-  /** How many random runs follow the suite. Without it, only the scenarios are checked. */
-  readonly runs: number | undefined;
+  /** Without any, only the scenarios are checked. */
+  readonly searches: readonly Search[];
   readonly root: string;
   readonly host: Host;
   readonly onOther: OnOther;
 }
 
-/** Returns the catches by id. Errors: a `UsageError` if a version cannot be tested, or a scenario does not show its bug. */
+/**
+ * Returns the catches of each search, by id. Errors: a `UsageError` if a version cannot be tested, or a scenario does
+ * not show its bug.
+ */
 export async function measure(
   bugs: readonly Bug[],
-  { runs, root, host, onOther }: Measurement,
-): Promise<Map<string, Failure>> {
-  const [{ library, before, after }] = bugs;
+  { searches, root, host, onOther }: Measurement,
+): Promise<Map<string, Failure>[]> {
+  const [{ library, before, planted, after = planted && before, waive = [] }] = bugs;
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-real-bugs-'));
   const known = join(folder, 'known.json');
-  const surroundings = { root, known, out: join(folder, 'out'), signal: host.interrupted };
+  const surroundings = { root, known, waive, folder, signal: host.interrupted };
   // Both versions get the same adapter, so that a seed draws the same faults for both.
   const edits = editsFor(library, before);
-  const open = async (version: string): Promise<Version> => {
-    const name = `${library} ${version}`;
+  const open = async (version: string, planted?: Bug['planted']): Promise<Version> => {
+    const name = `${library} ${version}${planted ? ' with the planted bug' : ''}`;
     const onStart = (): void => host.err.write(`building ${name} …\n`);
-    const adapter = buildAdapter({ library, version, edits }, root, onStart);
+    const adapter = buildAdapter({ library, version, edits, planted }, root, onStart);
     const built = new Version(name, adapter, surroundings);
     await built.checkSanity(version);
     return built;
   };
   try {
-    const [old, fixed] = [await open(before), await open(after)];
-    writeFileSync(known, knownFindingsFor(bugs[0], root));
+    const old = await open(before, planted);
+    const fixed = after === undefined ? undefined : await open(after);
+    const listed = fixed ? [] : bugs.flatMap(({ symptoms = [] }) => symptoms);
+    writeFileSync(known, knownFindingsFor(bugs[0], root, listed));
     const symptoms = new Map<string, string[]>();
     for (const bug of bugs) symptoms.set(bug.id, await symptomsOf(bug, old, fixed));
-    if (runs === undefined) return new Map();
-    host.err.write(`searching ${old.name} …\n`);
-    const pair = { failures: () => old.failures(runs), passesWhenFixed: fixed.passes.bind(fixed) };
-    return await search(pair, symptoms, onOther);
+    const catches = [];
+    for (const one of searches) {
+      host.err.write(`searching ${old.name} with seed ${one.seed} …\n`);
+      const passesWhenFixed = async (trial: Trial): Promise<boolean> =>
+        (await fixed?.passes(trial, one)) ?? true;
+      const pair = { failures: () => old.failures(one), passesWhenFixed };
+      catches.push(await search(pair, symptoms, onOther));
+    }
+    return catches;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
 /** How the scenario of a bug fails. Errors: a `UsageError` unless each of its tests fails before the fix and passes after it. */
-async function symptomsOf(bug: Bug, old: Version, fixed: Version): Promise<string[]> {
+async function symptomsOf(bug: Bug, old: Version, fixed: Version | undefined): Promise<string[]> {
   const hint = `correct ${bug.scenario}, or the versions in the list`;
   const { failures, tests } = await old.run(bug.scenario);
   const shown = failures.flatMap((failure) => symptomOf(failure) ?? []);
   if (tests === 0 || shown.length < tests)
     throw new UsageError(`the scenario of ${bug.id} does not show a bug in ${old.name}`, hint);
-  if ((await fixed.run(bug.scenario)).passed < tests)
+  if (fixed !== undefined && (await fixed.run(bug.scenario)).passed < tests)
     throw new UsageError(`the scenario of ${bug.id} does not pass on ${fixed.name}`, hint);
   return [...shown, ...(bug.symptoms ?? [])];
 }

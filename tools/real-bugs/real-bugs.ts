@@ -1,15 +1,17 @@
 // `npm run real-bugs`: says which bugs Whitewater finds in the versions before their upstream fixes.
 
 import { join, resolve } from 'node:path';
+import { Option } from '@commander-js/extra-typings';
 import { newProgram, nonEmpty, runProgram, wholeNumber } from '../../apps/cli/commander.ts';
 import { explain } from '../../apps/cli/mistakes.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../apps/system/exit.ts';
 import type { Host } from '../../apps/system/host.ts';
 import { packageRoot } from '../../apps/system/version.ts';
+import { EDITION_NAMES, NEWEST_EDITION } from '../../sim/index.ts';
 import { printable } from '../../sim/view/index.ts';
 import { type Bug, readBugs } from './list.ts';
 import { measure } from './measure.ts';
-import { otherText, type Outcome, outcomeText, summaryText } from './report.ts';
+import { isFound, otherText, type Outcome, outcomeText, summaryText } from './report.ts';
 import type { OnOther } from './search.ts';
 
 const LIST = 'tools/real-bugs/bugs.json';
@@ -21,6 +23,7 @@ tools/real-bugs/README.md explains what counts as found.
 Examples:
   npm run real-bugs
   npm run real-bugs -- --only etcd-sole-voter
+  npm run real-bugs -- --seeds 1 2 3 --edition 0.7
 
 Exit status: 0 every bug was found, 1 some were missed, 2 a mistake in the command
 or the list, or a version that is missing or does not build, 130 interrupted.`;
@@ -31,6 +34,12 @@ function programFor(host: Host) {
     .option('--only <id...>', 'search only for these bugs')
     .option('--bugs <file>', `another list than ${LIST}`, nonEmpty)
     .option('-n, --runs <count>', 'random runs after the suite', wholeNumber(0, 1_000_000), 1_000)
+    .option('--seeds <seed...>', 'leave out the suite, and search once with each of these seeds')
+    .addOption(
+      new Option('--edition <name>', 'the edition of the random runs')
+        .choices(EDITION_NAMES)
+        .default(NEWEST_EDITION),
+    )
     .option('--check', 'only build the versions, and run the scenario of each bug on both')
     .addHelpText('after', HELP);
 }
@@ -52,24 +61,27 @@ export function runRealBugs(words: readonly string[], host: Host): Promise<ExitS
 
 async function measureAll(options: Options, host: Host): Promise<ExitStatus> {
   const root = packageRoot();
-  const runs = options.check ? undefined : options.runs;
+  const { runs, seeds, edition } = options;
+  const searches = options.check
+    ? []
+    : (seeds ?? ['1']).map((seed) => ({ hasSuite: seeds === undefined, runs, seed, edition }));
   const onOther: OnOther = (...other) => host.err.write(`${printable(otherText(...other))}\n`);
   const outcomes: Outcome[] = [];
   for (const bugs of byPair(chosenBugs(options, root, host))) {
-    const catches = await measure(bugs, { runs, root, host, onOther }).catch(async (error) => {
+    const catches = await measure(bugs, { searches, root, host, onOther }).catch(async (error) => {
       if (host.interrupted.aborted || !(error instanceof UsageError)) throw error;
       await explain(error, (text) => host.err.write(text));
       return undefined;
     });
     for (const bug of bugs) {
-      const outcome = { bug, isError: catches === undefined, caught: catches?.get(bug.id) };
+      const outcome = { bug, catches: catches?.map((ofSearch) => ofSearch.get(bug.id)) };
       outcomes.push(outcome);
-      for (const line of outcomeText(outcome, runs)) host.out.write(`${printable(line)}\n`);
+      for (const line of outcomeText(outcome, searches)) host.out.write(`${printable(line)}\n`);
     }
   }
-  if (runs !== undefined) host.out.write(`\n${summaryText(outcomes)}\n`);
-  if (outcomes.some(({ isError }) => isError)) return EXIT.usage;
-  return runs === undefined || outcomes.every(({ caught }) => caught) ? EXIT.ok : EXIT.failed;
+  if (!options.check) host.out.write(`\n${summaryText(outcomes)}\n`);
+  if (outcomes.some(({ catches }) => catches === undefined)) return EXIT.usage;
+  return options.check || outcomes.every(isFound) ? EXIT.ok : EXIT.failed;
 }
 
 /** Errors: a `UsageError` for a damaged list, or a bug that is not in it. */
@@ -83,6 +95,7 @@ function chosenBugs({ bugs: file, only }: Options, root: string, host: Host): Bu
 }
 
 function byPair(bugs: readonly Bug[]): Bug[][] {
-  const keyOf = ({ library, before, after }: Bug): string => `${library} ${before} ${after}`;
+  const keyOf = ({ library, before, after, planted, waive }: Bug): string =>
+    JSON.stringify([library, before, after, planted, waive]);
   return [...new Set(bugs.map(keyOf))].map((key) => bugs.filter((bug) => keyOf(bug) === key));
 }

@@ -4,30 +4,39 @@ import { findingName } from '../../sim/index.ts';
 import { counted } from '../../sim/view/index.ts';
 import type { Bug } from './list.ts';
 import { type Failure, trialName } from './search.ts';
+import type { Search } from './version.ts';
 
 export interface Outcome {
   readonly bug: Bug;
-  /** Whether its versions could not be tested. */
-  readonly isError: boolean;
-  readonly caught: Failure | undefined;
+  /** The first catch of each search. Absent if its versions could not be tested. */
+  readonly catches: readonly (Failure | undefined)[] | undefined;
 }
 
-/** Without `runs`, there was no search. */
-export function outcomeText({ bug, isError, caught }: Outcome, runs: number | undefined): string[] {
-  const { id, library, before, after, title } = bug;
-  const head = (word: string): string => `${word.padEnd(7)}${id}: ${title}`;
+/** Whether most of the searches have caught it. */
+export function isFound({ catches = [] }: Outcome): boolean {
+  return 2 * catches.filter((caught) => caught !== undefined).length > catches.length;
+}
+
+export function outcomeText(outcome: Outcome, searches: readonly Search[]): string[] {
+  const { bug, catches } = outcome;
+  const head = (word: string): string => `${word.padEnd(7)}${bug.id}: ${bug.title}`;
   const detail = (text: string): string => `       ${text}`;
-  if (isError)
-    return [head('error'), detail(`${library} ${before} and ${after} were not measured`)];
-  const scenario = detail(`its scenario fails on ${library} ${before}, and passes on ${after}`);
-  if (runs === undefined) return [head('ok'), scenario];
-  if (caught === undefined)
-    return [head('missed'), detail(`not found by the suite or ${counted(runs, 'run')}`), scenario];
-  return [
-    head('found'),
-    detail(`${trialName(caught.trial)} fails on ${library} ${before}, and passes on ${after}`),
-    detail(caught.message),
-  ];
+  if (catches === undefined) return [head('error'), detail(`${bug.library} was not measured`)];
+  const scenario = detail(`its scenario ${verdictsOf(bug)}`);
+  if (searches.length === 0) return [head('ok'), scenario];
+  const lines = searches.flatMap(({ hasSuite, runs, seed }, offset) => {
+    const caught = catches[offset];
+    if (caught) return [`${trialName(caught.trial)} ${verdictsOf(bug)}`, `  ${caught.message}`];
+    return `not found by ${hasSuite ? 'the suite or ' : ''}${counted(runs, 'run')} of seed ${seed}`;
+  });
+  return isFound(outcome)
+    ? [head('found'), ...lines.map(detail)]
+    : [head('missed'), ...lines.map(detail), scenario];
+}
+
+function verdictsOf({ library, before, after, planted }: Bug): string {
+  if (planted) return `fails on ${library} ${before} with the planted bug, and passes without it`;
+  return `fails on ${library} ${before}, ${after ? `and passes on ${after}` : 'which has no fix'}`;
 }
 
 export function otherText({ trial, finding, message }: Failure, isSymptom: boolean): string {
@@ -37,11 +46,11 @@ export function otherText({ trial, finding, message }: Failure, isSymptom: boole
 
 export function summaryText(outcomes: readonly Outcome[]): string {
   const share = (some: readonly Outcome[]): string =>
-    `${some.filter(({ caught }) => caught).length} of ${some.length}`;
+    `${some.filter(isFound).length} of ${some.length}`;
   const groups = [...new Set(outcomes.map(({ bug }) => bug.group))].sort((a, b) => a - b);
   const parts = groups.map(
     (group) => `group ${group}: ${share(outcomes.filter(({ bug }) => bug.group === group))}`,
   );
-  const errors = outcomes.filter(({ isError }) => isError).length;
+  const errors = outcomes.filter(({ catches }) => catches === undefined).length;
   return `${share(outcomes)} found (${parts.join(', ')})${errors > 0 ? `, ${errors} not measured` : ''}`;
 }

@@ -3,7 +3,9 @@
 import { type Finding, findingName } from '../../sim/index.ts';
 
 /** A test of the suite, or a random run. */
-export type Trial = { readonly scenario: string; readonly test: string } | { readonly run: number };
+export type Trial =
+  | { readonly scenario: string; readonly test: string }
+  | { readonly seed: string; readonly run: number };
 
 /** A failure that no known finding accepts. */
 export interface Failure {
@@ -58,5 +60,5 @@ export function symptomOf({ trial, finding }: Failure): string | undefined {
 
 /** `elections/split-vote.raft`, or `run 1.47`. */
 export function trialName(trial: Trial): string {
-  return 'run' in trial ? `run 1.${trial.run}` : trial.scenario;
+  return 'run' in trial ? `run ${trial.seed}.${trial.run}` : trial.scenario;
 }

@@ -2,9 +2,11 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { UsageError } from '../../apps/system/exit.ts';
-import type { Finding } from '../../sim/index.ts';
+import type { EditionName, Finding } from '../../sim/index.ts';
 import type { Failure, Trial } from './search.ts';
 
 /** The fields that are needed of a line of `--json`. */
@@ -26,8 +28,18 @@ export interface Surroundings {
   readonly root: string;
   /** The list of known findings, and a folder for what `fuzz` saves. */
   readonly known: string;
-  readonly out: string;
+  readonly folder: string;
+  /** Rules that are off. */
+  readonly waive: readonly string[];
   readonly signal: AbortSignal;
+}
+
+/** Random runs, perhaps after the suite. */
+export interface Search {
+  readonly hasSuite: boolean;
+  readonly runs: number;
+  readonly seed: string;
+  readonly edition: EditionName;
 }
 
 const SANITY = 'tools/real-bugs/sanity.raft';
@@ -66,26 +78,28 @@ export class Version {
     return { failures: tests.filter(isFailure).map(failureOf), passed, tests: tests.length };
   }
 
-  async *failures(runs: number): AsyncGenerator<Failure> {
-    const { known, out } = this.surroundings;
-    for await (const line of this.lines(['suite', '--known', known]))
+  async *failures({ hasSuite, runs, seed, edition }: Search): AsyncGenerator<Failure> {
+    const { known, folder } = this.surroundings;
+    for await (const line of hasSuite ? this.lines(['suite', '--known', known]) : [])
       // The list's own scenarios were written for a defect, and have no name in the suite.
       if (line.type === 'test' && line.scenario !== undefined && isFailure(line))
         yield failureOf(line);
     if (runs === 0) return;
-    // One thread, so that the first catch is always the same.
-    const options = ['--runs', String(runs), '--jobs', '1', '--no-shrink', '--out', out];
+    const options = ['--runs', String(runs), '--seed', seed, '--edition', edition, '--no-shrink'];
+    // One thread, so that the first catch is always the same. A new folder, so that no session is continued.
+    options.push('--jobs', '1', '--out', mkdtempSync(join(folder, 'out-')));
     for await (const line of this.lines(['fuzz', '--known', known, ...options])) {
       const { type, index, finding, message = '' } = line;
-      if (type === 'run' && isFailure(line)) yield { trial: { run: index }, finding, message };
+      if (type === 'run' && isFailure(line))
+        yield { trial: { seed, run: index }, finding, message };
     }
   }
 
   /** A trial that ends at a known finding has not passed, because it may have ended before the bug. */
-  async passes(trial: Trial): Promise<boolean> {
+  async passes(trial: Trial, { edition }: Search): Promise<boolean> {
     const words =
       'run' in trial
-        ? ['replay', `1.${trial.run}`]
+        ? ['replay', `${trial.seed}.${trial.run}`, '--edition', edition]
         : ['suite', trial.scenario, '--grep', trial.test];
     for await (const line of this.lines([...words, '--known', this.surroundings.known]))
       if (line.type === 'test' && ('run' in trial || line.test === trial.test))
@@ -101,8 +115,9 @@ export class Version {
 
   /** The command ends when the caller stops reading. Errors: a `UsageError` unless it reaches a verdict. */
   private async *lines(words: readonly string[]): AsyncGenerator<Line> {
-    const { root, signal } = this.surroundings;
-    const typed = [...words, '--adapter', this.adapter];
+    const { root, waive, signal } = this.surroundings;
+    const waivers = waive.flatMap((rule) => ['--waive', rule]);
+    const typed = [...words, ...waivers, '--adapter', this.adapter];
     const child = spawn(process.execPath, ['bin/whitewater.js', ...typed, '--no-cause', '--json'], {
       cwd: root,
       stdio: ['ignore', 'pipe', 'pipe'],
