@@ -240,6 +240,7 @@ export { functionOf, GOROUTINES, type Place } from './common/places.ts';
 export { IS_PLANTED } from './common/planted.ts';
 export { insideOf, type NodeView } from './common/node-view.ts';
 export type { Library, LogWrite, Notice, Stored } from './common/library.ts';
+export { STORAGE_ACCESSES, type StorageAccess } from './common/library.ts';
 export type { OtherMessage } from './common/packet.ts';
 export { withWrittenMembers } from './common/written-members.ts';
 export { isInFormerName, wouldElectItself } from './server/host-duties.ts';

@@ -40,6 +40,8 @@ export type Notice =
   | { readonly kind: 'late-read'; readonly name: string; readonly index: LogIndex }
   /** The library gives up. `isUnprovoked`: the test caused no error of its storage, so it may only at its removal. */
   | { readonly kind: 'stopped'; readonly why: string; readonly isUnprovoked?: boolean }
+  /** The library's own shutdown has returned, and so many requests still wait for it. */
+  | { readonly kind: 'shut-down'; readonly open: number }
   /** The library stores a snapshot that it was offered. */
   | { readonly kind: 'taken'; readonly snapshot: Snapshot }
   /** A library that does not report its writes has loaded a snapshot with these commands. */
@@ -77,6 +79,10 @@ export type LogWrite =
       readonly lastIndex: LogIndex;
       readonly covered: LogIndex;
     };
+
+/** What can return an error: a write or read of the storage, or a state machine that saves or loads a snapshot. */
+export const STORAGE_ACCESSES = ['write', 'read', 'save', 'load'] as const;
+export type StorageAccess = (typeof STORAGE_ACCESSES)[number];
 
 /** A call of the protocol, without its node. */
 export interface Order {

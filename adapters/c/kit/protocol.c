@@ -179,7 +179,8 @@ static const char *const capabilities_words[] = {
   "lease-reads", "changing-options", "exact-leader", "exact-snapshots", "stalled-disks",
   "probing-heartbeats", "prompt-answers", "steady-quorum-checks", "lost-messages",
   "explicit-joint", "slow-apply", "durable-state-machine", "write-errors", "read-errors",
-  "unreachable-peers", "aborted-transfers", NULL,
+  "unreachable-peers", "aborted-transfers", "late-write-errors", "snapshot-errors", "shutdown",
+  NULL,
 };
 static const char *const supported_options_words[] = {
   "electionTimeoutTicksMax", "preVote", "checkQuorum", "batchSizeMax", "inflightMax", "noOp",
@@ -324,6 +325,11 @@ static const ww_field stored_members_fields[] = {
 };
 WW_TYPE(stored_members);
 
+static const ww_field shut_down_fields[] = {
+  {"open", true, WW_VALUE, WW_INTEGER, offsetof(ww_shut_down, open), 0, NULL, NULL},
+};
+WW_TYPE(shut_down);
+
 static const ww_field output_fields[] = {
   {"status", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, status), 0, NULL, &ww_status_type},
   {"statusAfterWrite", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, status_after_write), 0, NULL, &ww_status_type},
@@ -349,19 +355,23 @@ static const ww_field output_fields[] = {
   {"diagnosis", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, diagnosis), 0, NULL, &ww_diagnosis_type},
   {"memory", false, WW_LIST, WW_STRUCT, offsetof(ww_output, memory), offsetof(ww_output, memory_count), NULL, &ww_memory_change_type},
   {"storedMembers", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, stored_members), 0, NULL, &ww_stored_members_type},
+  {"shutDown", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, shut_down), 0, NULL, &ww_shut_down_type},
 };
 WW_TYPE(output);
 
 static const char *const call_name_words[] = {
   "hello", "start", "stop", "tick", "step", "written", "propose", "read", "change", "transfer",
   "campaign", "stepDown", "forgetLeader", "configure", "timeout", "snapshot", "compact",
-  "delivered", "lost", "unreachable", "apply", "failStorage", "pause", NULL,
+  "delivered", "lost", "unreachable", "apply", "failStorage", "pause", "shutdown", NULL,
 };
 static const char *const joint_words[] = {
   "stay", "leave", NULL,
 };
 static const char *const access_words[] = {
-  "write", "read", NULL,
+  "write", "read", "save", "load", NULL,
+};
+static const char *const call_when_words[] = {
+  "late", "stored", NULL,
 };
 static const char *const call_goroutines_words[] = {
   "next", "all", "none", NULL,
@@ -401,6 +411,7 @@ static const ww_field call_fields[] = {
   {"arrived", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, arrived), 0, NULL, NULL},
   {"limit", false, WW_VALUE, WW_INTEGER, offsetof(ww_call, limit), 0, NULL, NULL},
   {"access", false, WW_VALUE, WW_WORD, offsetof(ww_call, access), 0, access_words, NULL},
+  {"when", false, WW_VALUE, WW_WORD, offsetof(ww_call, when), 0, call_when_words, NULL},
   {"place", false, WW_VALUE, WW_STRING, offsetof(ww_call, place), 0, NULL, NULL},
   {"goroutines", false, WW_VALUE, WW_WORD, offsetof(ww_call, goroutines), 0, call_goroutines_words, NULL},
 };

@@ -331,6 +331,9 @@ typedef uint64_t ww_capabilities;
 #define WW_CAN_READ_ERRORS (UINT64_C(1) << 26)
 #define WW_CAN_UNREACHABLE_PEERS (UINT64_C(1) << 27)
 #define WW_CAN_ABORTED_TRANSFERS (UINT64_C(1) << 28)
+#define WW_CAN_LATE_WRITE_ERRORS (UINT64_C(1) << 29)
+#define WW_CAN_SNAPSHOT_ERRORS (UINT64_C(1) << 30)
+#define WW_CAN_SHUTDOWN (UINT64_C(1) << 31)
 
 typedef uint64_t ww_supported_options;
 #define WW_OPTION_ELECTION_TIMEOUT_TICKS_MAX (UINT64_C(1) << 0)
@@ -581,6 +584,12 @@ typedef struct ww_stored_members {
   ww_members members;
 } ww_stored_members;
 
+// The library's shutdown has returned. Report it again whenever `open` changes.
+typedef struct ww_shut_down {
+  // How many of the calls `propose`, `read` and `change` still wait for it.
+  int64_t open;
+} ww_shut_down;
+
 // The library's output. Omit empty fields.
 typedef struct ww_output {
   // A node's Raft state. Report it in the answer to `start`, and after each change.
@@ -649,6 +658,8 @@ typedef struct ww_output {
   size_t memory_count;
   // A committed configuration that the node uses before it applies its entry again.
   const ww_stored_members *stored_members;
+  // The library's shutdown has returned. Report it again whenever `open` changes.
+  const ww_shut_down *shut_down;
 } ww_output;
 
 typedef enum ww_call_name {
@@ -675,6 +686,7 @@ typedef enum ww_call_name {
   WW_CALL_APPLY = 21,
   WW_CALL_FAIL_STORAGE = 22,
   WW_CALL_PAUSE = 23,
+  WW_CALL_SHUTDOWN = 24,
 } ww_call_name;
 
 typedef enum ww_joint {
@@ -685,7 +697,14 @@ typedef enum ww_joint {
 typedef enum ww_access {
   WW_ACCESS_WRITE = 1,
   WW_ACCESS_READ = 2,
+  WW_ACCESS_SAVE = 3,
+  WW_ACCESS_LOAD = 4,
 } ww_access;
+
+typedef enum ww_call_when {
+  WW_CALL_WHEN_LATE = 1,
+  WW_CALL_WHEN_STORED = 2,
+} ww_call_when;
 
 typedef enum ww_call_goroutines {
   WW_CALL_GOROUTINES_NEXT = 1,
@@ -765,6 +784,9 @@ typedef struct ww_call {
   // The last index that may be applied, or -1 for no limit.
   int64_t limit;
   ww_access access;
+  // For a `write`. `late`: report a write that changes nothing, and return the error once it is
+  // durable. `stored`: the same, but with the library's write.
+  ww_call_when when;
   // One of `places` in `hello`.
   const char *place;
   // Which of them wait there. With `none`, those that wait go on.

@@ -324,12 +324,20 @@ export interface ApplyCall {
   limit: number;
 }
 
-/** Makes the library’s next `write` or `read` of its storage return an error. */
+/**
+ * Makes the library’s next `write` or `read` of its storage return an error, or the next `save`
+ * or `load` of a snapshot by its state machine.
+ */
 export interface FailStorageCall {
   call: 'failStorage';
   /** The handle of the node, from `start`. */
   node: number;
-  access: 'write' | 'read';
+  access: 'write' | 'read' | 'save' | 'load';
+  /**
+   * For a `write`. `late`: report a write that changes nothing, and return the error once it is
+   * durable. `stored`: the same, but with the library’s write.
+   */
+  when?: 'late' | 'stored';
 }
 
 /** Makes goroutines that hold no lock wait at a place. */
@@ -341,6 +349,13 @@ export interface PauseCall {
   place: string;
   /** Which of them wait there. With `none`, those that wait go on. */
   goroutines: 'next' | 'all' | 'none';
+}
+
+/** Begins the library’s own shutdown. All other calls go on until `stop`. */
+export interface ShutdownCall {
+  call: 'shutdown';
+  /** The handle of the node, from `start`. */
+  node: number;
 }
 
 export type Report = 'status' | 'messages' | 'writes';
@@ -416,7 +431,10 @@ export type Capability =
   | 'write-errors'
   | 'read-errors'
   | 'unreachable-peers'
-  | 'aborted-transfers';
+  | 'aborted-transfers'
+  | 'late-write-errors'
+  | 'snapshot-errors'
+  | 'shutdown';
 
 export type Setting =
   | 'electionTimeoutTicksMax'
@@ -718,6 +736,12 @@ export interface StoredMembers {
   members: Members;
 }
 
+/** The library’s shutdown has returned. Report it again whenever `open` changes. */
+export interface ShutDown {
+  /** How many of the calls `propose`, `read` and `change` still wait for it. */
+  open: number;
+}
+
 /** The library’s output. Omit empty fields. */
 export interface Output {
   /** A node’s Raft state. Report it in the answer to `start`, and after each change. */
@@ -786,6 +810,8 @@ export interface Output {
   memory?: MemoryChange[];
   /** A committed configuration that the node uses before it applies its entry again. */
   storedMembers?: StoredMembers;
+  /** The library’s shutdown has returned. Report it again whenever `open` changes. */
+  shutDown?: ShutDown;
 }
 
 export interface NodeOutput {
@@ -857,6 +883,8 @@ export interface NodeOutput {
   memory?: MemoryChange[];
   /** A committed configuration that the node uses before it applies its entry again. */
   storedMembers?: StoredMembers;
+  /** The library’s shutdown has returned. Report it again whenever `open` changes. */
+  shutDown?: ShutDown;
 }
 
 /** The answer to `tick`. */
@@ -890,4 +918,5 @@ export type Call =
   | UnreachableCall
   | ApplyCall
   | FailStorageCall
-  | PauseCall;
+  | PauseCall
+  | ShutdownCall;

@@ -312,11 +312,17 @@ class ApplyCall(TypedDict):
     limit: int
 
 
-class FailStorageCall(TypedDict):
+class _FailStorageCall(TypedDict):
     call: Literal["failStorage"]
     # The handle of the node, from `start`.
     node: int
-    access: Literal["write", "read"]
+    access: Literal["write", "read", "save", "load"]
+
+
+class FailStorageCall(_FailStorageCall, total=False):
+    # For a `write`. `late`: report a write that changes nothing, and return the error once it is
+    # durable. `stored`: the same, but with the library’s write.
+    when: Literal["late", "stored"]
 
 
 class PauseCall(TypedDict):
@@ -327,6 +333,12 @@ class PauseCall(TypedDict):
     place: str
     # Which of them wait there. With `none`, those that wait go on.
     goroutines: Literal["next", "all", "none"]
+
+
+class ShutdownCall(TypedDict):
+    call: Literal["shutdown"]
+    # The handle of the node, from `start`.
+    node: int
 
 
 Report = Literal[
@@ -409,6 +421,9 @@ Capability = Literal[
     "read-errors",
     "unreachable-peers",
     "aborted-transfers",
+    "late-write-errors",
+    "snapshot-errors",
+    "shutdown",
 ]
 
 
@@ -701,6 +716,11 @@ class StoredMembers(TypedDict):
     members: Members
 
 
+class ShutDown(TypedDict):
+    # How many of the calls `propose`, `read` and `change` still wait for it.
+    open: int
+
+
 class Output(TypedDict, total=False):
     # A node’s Raft state. Report it in the answer to `start`, and after each change.
     status: Status
@@ -756,6 +776,8 @@ class Output(TypedDict, total=False):
     memory: list[MemoryChange]
     # A committed configuration that the node uses before it applies its entry again.
     storedMembers: StoredMembers
+    # The library’s shutdown has returned. Report it again whenever `open` changes.
+    shutDown: ShutDown
 
 
 class _NodeOutput(TypedDict):
@@ -818,6 +840,8 @@ class NodeOutput(_NodeOutput, total=False):
     memory: list[MemoryChange]
     # A committed configuration that the node uses before it applies its entry again.
     storedMembers: StoredMembers
+    # The library’s shutdown has returned. Report it again whenever `open` changes.
+    shutDown: ShutDown
 
 
 class _TickAnswer(TypedDict):

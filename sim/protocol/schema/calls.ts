@@ -1,7 +1,7 @@
 // What Whitewater asks of an adapter.
 
 import { type TProperties, Type } from '@sinclair/typebox';
-import { GOROUTINES } from '../../index.ts';
+import { GOROUTINES, STORAGE_ACCESSES } from '../../index.ts';
 import { EntrySchema, MembersSchema, SnapshotSchema } from './data.ts';
 import { choice, flag, natural, nodeId, nodeOrNone, object, text } from './parts.ts';
 
@@ -198,8 +198,20 @@ export const CALLS = {
   ),
   failStorage: call(
     'failStorage',
-    { node, access: Type.Union([Type.Literal('write'), Type.Literal('read')]) },
-    'Makes the library’s next `write` or `read` of its storage return an error.',
+    {
+      node,
+      access: Type.Union(STORAGE_ACCESSES.map((access) => Type.Literal(access))),
+      when: choice(
+        ['late', 'stored'],
+        'For a `write`. `late`: report a write that changes nothing, and return the error once it is durable. `stored`: the same, but with the library’s write.',
+      ),
+    },
+    'Makes the library’s next `write` or `read` of its storage return an error, or the next `save` or `load` of a snapshot by its state machine.',
   ),
   pause: call('pause', { node, ...pause }, 'Makes goroutines that hold no lock wait at a place.'),
+  shutdown: call(
+    'shutdown',
+    { node },
+    'Begins the library’s own shutdown. All other calls go on until `stop`.',
+  ),
 };

@@ -49,6 +49,9 @@ export const CAPABILITIES = {
   'read-errors': '`failStorage` for reads',
   'unreachable-peers': '`unreachable`',
   'aborted-transfers': '`transferAborted` in answers',
+  'late-write-errors': '`when` in `failStorage`',
+  'snapshot-errors': '`save` and `load` in `failStorage`',
+  shutdown: '`shutdown`, and `shutDown` in answers',
 } as const;
 
 /** Something that an implementation may be able to do. */

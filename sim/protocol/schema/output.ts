@@ -244,6 +244,12 @@ const output = {
       'A committed configuration that the node uses before it applies its entry again.',
     ),
   ),
+  shutDown: Type.Optional(
+    object(
+      { open: natural('How many of the calls `propose`, `read` and `change` still wait for it.') },
+      'The library’s shutdown has returned. Report it again whenever `open` changes.',
+    ),
+  ),
 };
 
 /** The library's output after a call. All parts are optional, and `{}` means nothing. */

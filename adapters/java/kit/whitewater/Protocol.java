@@ -34,6 +34,7 @@ public final class Protocol {
       @SerializedName("apply") APPLY,
       @SerializedName("failStorage") FAIL_STORAGE,
       @SerializedName("pause") PAUSE,
+      @SerializedName("shutdown") SHUTDOWN,
     }
 
     public enum Joint {
@@ -44,6 +45,13 @@ public final class Protocol {
     public enum Access {
       @SerializedName("write") WRITE,
       @SerializedName("read") READ,
+      @SerializedName("save") SAVE,
+      @SerializedName("load") LOAD,
+    }
+
+    public enum When {
+      @SerializedName("late") LATE,
+      @SerializedName("stored") STORED,
     }
 
     public enum Goroutines {
@@ -159,6 +167,12 @@ public final class Protocol {
     public Long limit;
 
     public Access access;
+
+    /**
+     * For a {@code write}. {@code late}: report a write that changes nothing, and return the error
+     * once it is durable. {@code stored}: the same, but with the library's write.
+     */
+    public When when;
 
     /** One of {@code places} in {@code hello}. */
     public String place;
@@ -432,6 +446,9 @@ public final class Protocol {
     @SerializedName("read-errors") READ_ERRORS,
     @SerializedName("unreachable-peers") UNREACHABLE_PEERS,
     @SerializedName("aborted-transfers") ABORTED_TRANSFERS,
+    @SerializedName("late-write-errors") LATE_WRITE_ERRORS,
+    @SerializedName("snapshot-errors") SNAPSHOT_ERRORS,
+    @SerializedName("shutdown") SHUTDOWN,
   }
 
   public enum Setting {
@@ -1155,6 +1172,9 @@ public final class Protocol {
   /** A committed configuration that the node uses before it applies its entry again. */
   public record StoredMembers(long index, Members members) {}
 
+  /** The library's shutdown has returned. Report it again whenever {@code open} changes. */
+  public record ShutDown(int open) {}
+
   /** The library's output. Omit empty fields. */
   public static final class Output {
     /** Set by the kit. */
@@ -1254,6 +1274,9 @@ public final class Protocol {
 
     /** A committed configuration that the node uses before it applies its entry again. */
     public StoredMembers storedMembers;
+
+    /** The library's shutdown has returned. Report it again whenever {@code open} changes. */
+    public ShutDown shutDown;
 
     public Output() {}
   }
