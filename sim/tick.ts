@@ -1,5 +1,5 @@
-// The order within a tick: nodes that restart, due deliveries, timers, disk completions, lagging state machines, clients,
-// operators and chaos; first in, first out, unless the order of deliveries and timers is drawn.
+// The order within a tick: nodes that restart, due deliveries, timers, disk completions, lagging state machines,
+// shutdowns, clients, operators and chaos; first in, first out, unless the order of deliveries and timers is drawn.
 
 import { tickChaos } from './faults/chaos.ts';
 import { tickClients } from './clients/simulated-clients.ts';
@@ -8,6 +8,8 @@ import { checkTraffic, extendTick } from './bounds.ts';
 import { completeDueWrites } from './server/output-handler.ts';
 import { startNode } from './server/server-lifecycle.ts';
 import { endClogs } from './faults/links.ts';
+import { tickLoad } from './faults/load.ts';
+import { advanceShutdown } from './faults/shutdown.ts';
 import { tickOperators } from './clients/operators.ts';
 import { lookAhead, lookAtDue } from './look-ahead.ts';
 import { drawBetween, type Salt } from './common/random.ts';
@@ -34,9 +36,11 @@ export function runTick(world: World): void {
   for (let id = 0; id < nodes.length; id++) {
     if (nodes[id].disk.pending.length > 0) completeDueWrites(world, nodes[id], now);
     if (nodes[id].applier.lag !== null) tickApplier(world, nodes[id]);
+    if (nodes[id].shutdown !== null) advanceShutdown(world, nodes[id]);
   }
   if (wheel.countDue(now) > 0) deliverDue(world, now);
   if (world.clients.size > 0 && !world.halted) tickClients(world);
+  if (world.busyClients > 0 && !world.halted) tickLoad(world);
   if (world.rejoining.size > 0 && !world.halted) tickOperators(world);
   if (world.chaos !== null && !world.halted) tickChaos(world, world.chaos);
   if (wheel.countDue(now) > 0) deliverDue(world, now);

@@ -99,6 +99,8 @@ export class World implements WorldView {
   rejoining = new Map<number, Rejoining>();
   /** The leader kills itself again and again; null when it does not. */
   chaos: Chaos | null = null;
+  /** @internal How many clients send one request after another. */
+  busyClients = 0;
   /** Draws the order of deliveries and timers in each tick; null leaves it as it comes. */
   shuffle: Shuffle | null = null;
   readonly settings: Settings = { ...DEFAULT_SETTINGS };
@@ -426,6 +428,7 @@ export class World implements WorldView {
     copy.now = this.now;
     copy.clients = new Map([...this.clients].map(([number, client]) => [number, client.copy()]));
     copy.rejoining = new Map(this.rejoining);
+    copy.busyClients = this.busyClients;
     copy.chaos = this.chaos === null ? null : { ...this.chaos };
     copy.shuffle = this.shuffle === null ? null : new Shuffle(this.seed);
     Object.assign(copy.settings, this.settings);

@@ -35,16 +35,26 @@ func (n *node) Do(call *protocol.Call) error {
 		return nil
 	case "failStorage":
 		n.store.failsNext[call.Access] = true
+		if call.Access == "write" {
+			n.store.failsWhen = call.When
+		}
 		return nil
+	case "shutdown":
+		return n.raft.Shutdown().Error()
 	}
 	panic("unknown call " + call.Call)
 }
 
-func refusalOf(future raft.Future) error {
-	if err := future.Error(); !errors.Is(err, raft.ErrLeadershipLost) {
-		return err
+// refusalOf is nil if the entry may be in a log, because the next leader may still commit it.
+func refusalOf(future raft.IndexFuture) error {
+	err := future.Error()
+	if errors.Is(err, raft.ErrLeadershipLost) || errors.Is(err, errStored) {
+		return nil
 	}
-	return nil // the next leader may still commit it
+	if errors.Is(err, raft.ErrRaftShutdown) && future.Index() > 0 {
+		return nil
+	}
+	return err
 }
 
 func (n *node) read(request string) error {

@@ -93,6 +93,10 @@ func (m *machine) handOut(log *raft.Log) {
 }
 
 func (m *machine) Restore(reader io.ReadCloser) error {
+	if m.store.failsRestore {
+		m.store.failsRestore = false
+		return protocol.ErrStorage
+	}
 	m.restored = reader.(raft.ReadCloserWrapper).WrappedReadCloser().(source).index
 	m.applied, m.offered = m.restored, nil
 	return nil
@@ -121,6 +125,9 @@ type state string
 func (state) Release() {}
 
 func (s state) Persist(sink raft.SnapshotSink) error {
+	if sink.(*snapshot).store.fails("save") {
+		return protocol.ErrStorage
+	}
 	sink.(*snapshot).isTaken = true
 	_, err := io.WriteString(sink, string(s))
 	return err

@@ -78,7 +78,7 @@ func (n *node) role(term uint64, sent []protocol.Message) string {
 	switch n.raft.State() {
 	case raft.Leader:
 		return "leader"
-	case raft.Follower:
+	case raft.Follower, raft.Shutdown:
 		return "follower"
 	}
 	for _, message := range sent {

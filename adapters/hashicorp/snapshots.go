@@ -4,6 +4,7 @@ package main
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -77,20 +78,25 @@ func (s *snapshot) Close() error {
 	if !s.isTaken {
 		store.onReceived()
 	}
+	// The write must say whether it replaces the state, so the fate of Restore is settled here.
+	failsToLoad := !s.isTaken && store.fails("load")
 	err := store.write(func(next *contents, write *protocol.Write) {
 		if s.isTaken {
 			write.Taken = stored
 			return
 		}
-		write.Snapshot, write.KeepsLog = stored, true
+		write.Snapshot, write.KeepsLog, write.DiskOnly = stored, true, failsToLoad
 		if store.termAt(meta.Index) != meta.Term {
 			next.Gap = max(next.Gap, meta.Index)
 		}
 	})
-	if err != nil {
+	if err != nil && !errors.Is(err, errStored) {
 		return err
+	}
+	if failsToLoad && err == nil {
+		store.failsRestore = true
 	}
 	offset := sort.Search(len(store.snapshots), func(i int) bool { return store.snapshots[i].meta.Index <= meta.Index })
 	store.snapshots = slices.Insert(store.snapshots, offset, s)
-	return nil
+	return err
 }

@@ -5,6 +5,7 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"sort"
 
@@ -16,16 +17,20 @@ import (
 
 type store struct {
 	contents
-	host        *goroutines.Host
-	hasStarted  bool
-	isMonotonic bool
-	failsNext   map[string]bool // by kind of access
-	staged      uint64          // the commit index for the next entries
-	onReceived  func()          // is called before a received snapshot is stored
-	voteWrites  voteWrites
+	host         *goroutines.Host
+	hasStarted   bool
+	isMonotonic  bool
+	failsNext    map[string]bool // by kind of access
+	failsWhen    string          // as in the call failStorage
+	failsRestore bool
+	staged       uint64 // the commit index for the next entries
+	onReceived   func() // is called before a received snapshot is stored
+	voteWrites   voteWrites
 	// snapshots are in the order of FileSnapshotStore, with the highest index first.
 	snapshots []*snapshot
 }
+
+var errStored = fmt.Errorf("%w, after the write", protocol.ErrStorage)
 
 // contents are what is on the disk. The exported fields are `write.state`.
 type contents struct {
@@ -66,13 +71,23 @@ func (s *store) fails(access string) bool {
 
 // write blocks until a change is durable.
 func (s *store) write(change func(next *contents, write *protocol.Write)) error {
+	var err error
 	if s.fails("write") {
-		return protocol.ErrStorage
+		switch err = protocol.ErrStorage; s.failsWhen {
+		case "late":
+			change = func(*contents, *protocol.Write) {}
+		case "stored":
+			err = errStored
+		default:
+			return err
+		}
 	}
 	var next contents
 	begin := func() (write protocol.Write) {
 		next = s.contents
 		change(&next, &write)
+		// After an error, the library takes its log for unchanged.
+		write.DiskOnly = write.DiskOnly || err != nil
 		next.BeforeGap = next.log[:next.log.offsetOf(next.Gap+1)]
 		vote := next.Vote.in(next.term)
 		write.Term, write.Vote, write.State = &next.term, &vote, textOf(encode(&next))
@@ -85,7 +100,7 @@ func (s *store) write(change func(next *contents, write *protocol.Write)) error 
 		s.host.StoreFirstEntry(write)
 	}
 	s.contents = next
-	return nil
+	return err
 }
 
 func (s *store) SetUint64(key []byte, term uint64) error {

@@ -8,8 +8,8 @@ const CAUSED_BY: Partial<Record<ExcludableFault, RegExp>> = {
   'disk-faults':
     /^(disk(Completes|Errs|Fails|Full|Loses|Slow)|corrupt.*|wipe|apply.*|pauseApply|torn|disk\.latency)$/,
   'timing-faults': /^(clock.*|pause|tickNode|network\.latency)$/,
-  crashes: /^(crash|torn|restart|chaos|wipe)$/,
-  clients: /^client/,
+  crashes: /^(crash|shutDown|torn|restart|chaos|wipe)$/,
+  clients: /^(client|keepBusy)/,
 };
 
 /** How a statement, or the one after its colon, leaves the model of an implementation. Undefined if it does not. */

@@ -579,6 +579,48 @@ const RECORDS = {
     needs: ['status'],
     drawnIf: 'variesHosts',
   },
+  shutdowns: {
+    help: 'A node shuts down cleanly, often with requests or writes pending.',
+    causes: ['crashes'],
+    family: 'nodes',
+    likelihood: 20,
+    weight: 3,
+    needs: ['shutdown'],
+    drawnIf: 'hasHarshHosts',
+  },
+  'snapshot-errors': {
+    help: 'A state machine cannot save or load a snapshot.',
+    family: 'disks',
+    likelihood: 15,
+    weight: 3,
+    needs: ['snapshot-errors'],
+    drawnIf: 'hasHarshHosts',
+  },
+  'steady-load': {
+    help: 'Clients keep writing and reading through the faults.',
+    family: 'clients',
+    likelihood: 20,
+    weight: 1,
+    drawnIf: 'hasHarshHosts',
+  },
+  'long-absences': {
+    help: 'Followers stay away while several leaders come and go.',
+    family: 'nodes',
+    likelihood: 30,
+    weight: 6,
+    isSequence: true,
+    needs: ['status'],
+    drawnIf: 'overlapsFaults',
+  },
+  'interrupted-changes': {
+    help: 'Reads, restarts and snapshots meet a membership change that a partition has stopped.',
+    family: 'operators',
+    likelihood: 30,
+    weight: 6,
+    isSequence: true,
+    needs: ['changes'],
+    drawnIf: 'overlapsFaults',
+  },
 } as const satisfies Record<string, FaultRecord>;
 
 /** A fault or an operation, by name. */

@@ -63,7 +63,7 @@ export function* lacksFor(
   const assumptions = assumptionsOf(statements);
   let mayBeDown = false;
   for (const [offset, { action, span }] of statements.entries()) {
-    mayBeDown ||= action.kind === 'crash' || action.kind === 'wipe';
+    mayBeDown ||= ['crash', 'shutDown', 'wipe'].includes(action.kind);
     // A node that is down gets its options as it starts, so only the run can tell.
     const needs = needsOf(action, about).filter(
       (need) => need !== 'changing-options' || !mayBeDown,

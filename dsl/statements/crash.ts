@@ -45,7 +45,7 @@ export const crash = statement({
   example: 'crash leader',
   needs: ({ how, kept }) => (how === 'with torn tail' || kept ? ['writes'] : []),
   also: {
-    '(crash/kill/stop/fail/terminate/halt/shutdown | shut/take/bring down | power off) NODES [FOR] | NODES (crash~/die~/fail~ | go~ down | is/are killed) [FOR]':
+    '(crash/kill/stop/fail/terminate/halt | take/bring down | power off) NODES [FOR] | NODES (crash~/die~/fail~ | go~ down | is/are killed) [FOR]':
       'crash NODES FOR',
     'crash/kill NODES (losing | and lose~) [its] unsynced/unflushed writes/data/entries':
       'crash NODES',

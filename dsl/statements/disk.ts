@@ -41,14 +41,38 @@ export const diskFails = statement({
   act: ({ nodes }, run) => always([nodes], run, (id) => faults.failNextSync(run.world, id)),
 });
 
+/** Of two that begin alike, the longer one must be first. */
+const ERRORS = {
+  'write after storing it': { of: 'write', needs: 'late-write-errors' },
+  write: { of: 'write', needs: 'write-errors' },
+  read: { of: 'read', needs: 'read-errors' },
+  'snapshot save': { of: 'save', needs: 'snapshot-errors' },
+  'snapshot load': { of: 'load', needs: 'snapshot-errors' },
+} as const;
+
 export const diskErrs = statement({
   family: 'disks and clocks',
-  syntax: ['disk', { nodes: node }, 'fails next', { access: oneOf('write', 'read') }],
-  help: 'Returns an error from the library’s next write or read. The library may continue or stop.',
+  syntax: [
+    'disk',
+    { nodes: node },
+    'fails next',
+    { access: oneOf(...(Object.keys(ERRORS) as (keyof typeof ERRORS)[])) },
+  ],
+  help: 'Returns an error to the library, which may continue or stop.',
+  options: {
+    write: 'from its next write; since edition 0.8, only after the disk’s latency',
+    'write after storing it': 'the same, although the write reaches the disk',
+    read: 'from its next read',
+    'snapshot save': 'when its state machine next takes a snapshot',
+    'snapshot load': 'when its state machine next installs one',
+  },
   example: 'disk 0 fails next write',
-  needs: ({ access }) => [`${access}-errors`],
-  act: ({ nodes, access }, run) =>
-    eachNode([nodes], run, 'runs', (id) => faults.failStorage(run.world, id, access)),
+  needs: ({ access }) => [ERRORS[access].needs],
+  act: ({ nodes, access }, run) => {
+    const { of, needs } = ERRORS[access];
+    const isStored = needs === 'late-write-errors';
+    return eachNode([nodes], run, 'runs', (id) => faults.failStorage(run.world, id, of, isStored));
+  },
 });
 
 export const diskFull = statement({

@@ -72,6 +72,11 @@ export function retries({ dice, world, profile }: Context): Step {
   return able.length > 0 && `client ${dice.pick(able)} retries`;
 }
 
+/** It ends by itself, because each request costs as much as several idle ticks. */
+export function steadyLoad({ dice }: Context): string {
+  return `keep ${dice.between(2, 4)} clients busy for ${dice.pick([20, 40, 80, 150])}`;
+}
+
 /** A node asks again for the reads that are not confirmed yet. */
 export function retriedReads({ dice, world }: Context): Step {
   const waiting = world.nodes.filter(

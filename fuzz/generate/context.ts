@@ -35,7 +35,7 @@ export function running({ world }: Context): Server[] {
 }
 
 /** Whether this run uses a kind of fault or operation. */
-export function isOn({ profile }: Context, fault: RandomFault): boolean {
+export function isOn({ profile }: Pick<Context, 'profile'>, fault: RandomFault): boolean {
   return profile.faults.some(([{ name }]) => name === fault);
 }
 

@@ -15,7 +15,7 @@ import {
   lackOf,
   type World,
 } from '../../sim/index.ts';
-import { cas, commands, reads, retriedReads, retries, writes } from './client-requests.ts';
+import { cas, commands, reads, retriedReads, retries, steadyLoad, writes } from './client-requests.ts';
 import type { Fault } from './context.ts';
 import * as sequences from './fault-sequences/index.ts';
 import * as hosts from './host-faults.ts';
@@ -114,6 +114,11 @@ const CHOOSERS: Readonly<Record<RandomFault, Fault>> = {
   'bad-requests': sequences.withLeader(sequences.badRequests),
   'overtaken-writes': sequences.withLeader(sequences.overtakenWrites),
   'second-terms': sequences.withLeader(sequences.secondTerms),
+  shutdowns: hosts.shutdowns,
+  'snapshot-errors': hosts.snapshotErrors,
+  'steady-load': steadyLoad,
+  'long-absences': sequences.withLeader(sequences.longAbsences),
+  'interrupted-changes': sequences.withLeader(sequences.interruptedChanges),
 };
 
 /** Whether the runs of an edition draw a kind. */

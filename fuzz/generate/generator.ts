@@ -13,6 +13,7 @@ import {
   SITUATIONS,
   type World,
 } from '../../sim/index.ts';
+import { steadyLoad } from './client-requests.ts';
 import { type Context, isOn, type Step } from './context.ts';
 import { type Dice, gapAround, streamsOf } from './dice.ts';
 import { canDoFault } from './fault-kinds.ts';
@@ -32,6 +33,9 @@ const TRIES = 4;
 const COVERED_TICKS_MAX = 20_000;
 /** It also ends after this many ticks without a new situation, because more will hardly follow. */
 const NOTHING_NEW_TICKS = 2_000;
+
+/** Not `tick 1`, of which a wait for a condition consists. */
+const WAIT = /^(settle|tick (?!1$)\d+)$/;
 
 /** Called with the kind of every fault and operation that a random run carries out. */
 export type FaultListener = (fault: RandomFault) => void;
@@ -72,6 +76,7 @@ export class Generator implements RandomStream {
   private readonly choice: Dice;
   private readonly steps: Dice;
   private readonly laterSteps: Dice;
+  private readonly overlap: Dice;
   /** Decisions so far. */
   private decisions = 0;
   /** Decisions so far that a step had put off. */
@@ -83,6 +88,7 @@ export class Generator implements RandomStream {
   /** A number is a tick to wait for. */
   private queue: (Step | number)[] = [];
   private hasEnded = false;
+  private hasOverlapped = false;
   /** Situations covered so far, and the time of the last new one. */
   private covered = 0;
   private coveredAt: number;
@@ -98,6 +104,7 @@ export class Generator implements RandomStream {
     this.choice = dice('choice');
     this.steps = dice('steps');
     this.laterSteps = dice('later steps');
+    this.overlap = dice('overlap');
   }
 
   next(world: World): Statement | null {
@@ -109,6 +116,10 @@ export class Generator implements RandomStream {
       } else if (typeof step === 'string' || typeof step === 'number') {
         this.statements += 1;
         if (typeof step === 'number') return tickTo(step);
+        if (this.overlaps(step)) {
+          this.queue.unshift(this.fault(world), step);
+          continue;
+        }
         const drawn = statementOf(aimed(step, world));
         const statement =
           this.profile.avoidsInvalidRequests === true ? validPartOf(drawn, world) : drawn;
@@ -131,6 +142,7 @@ export class Generator implements RandomStream {
     copy.values = this.values;
     copy.queue = this.queue.slice();
     copy.hasEnded = this.hasEnded;
+    copy.hasOverlapped = this.hasOverlapped;
     copy.covered = this.covered;
     copy.coveredAt = this.coveredAt;
     return copy;
@@ -139,9 +151,13 @@ export class Generator implements RandomStream {
   /** Adds a fault and a wait to the queue, or the last steps. */
   private decide(world: World): void {
     this.decisions += 1;
+    this.hasOverlapped = false;
     const until = this.order.until ?? this.order.from + COVERED_TICKS_MAX;
     if (world.now < until && !this.hasEnoughStatements(until) && !this.isCovered(world)) {
       if (reportsLess(world.raft.about)) this.queue.push(this.decisions === 1 ? opening : load);
+      // A steady load begins at once, so that it meets the first faults.
+      if (this.decisions === 1 && isOn({ profile: this.profile }, 'steady-load'))
+        this.queue.push(steadyLoad);
       const pause = goroutinePause(world, this.seed, this.order.words, this.decisions);
       this.queue.push(pause, this.fault(world), this.wait(world, until));
     } else if (this.order.until !== null && world.now < until) {
@@ -153,6 +169,17 @@ export class Generator implements RandomStream {
       if (majority === null) world.noteGap(checkGap('recover-alone', 'no-intact-majority'));
       else this.queue.push(`check {${majority.join(' ')}} recover alone`);
     }
+  }
+
+  /** Whether another fault begins before this step. That happens once in a sequence at most, where it waits. */
+  private overlaps(step: string): boolean {
+    const { overlapPercent = 0 } = this.profile;
+    // The last step in the queue is the wait between two faults.
+    if (overlapPercent === 0 || this.hasOverlapped || this.queue.length < 2) return false;
+    if (!WAIT.test(step) || !this.overlap.at(this.statements).chance(overlapPercent)) return false;
+    this.hasOverlapped = true;
+    this.decisions += 1;
+    return true;
   }
 
   /** Whether every situation occurred, or no new one for a long time, so that the run may end. */
@@ -186,6 +213,7 @@ export class Generator implements RandomStream {
     // Some faults leave traces for good, so only the start of a run is certain to be healthy.
     if (this.decisions === 1 && isOn(context, 'busy-phases')) {
       this.onFault('busy-phases');
+      this.hasOverlapped = true;
       return busyPhases;
     }
     choice.at(this.decisions);

@@ -11,6 +11,7 @@ import {
 } from '../../sim/index.ts';
 import { type Context, ids, pair, present, running, type Step, victim } from './context.ts';
 import {
+  compaction,
   election,
   requestsToLeader,
   wait,
@@ -91,7 +92,46 @@ export function storageErrors(context: Context): Step {
     world.raft.about.can.has(`${one}-errors`),
   );
   const id = victim(context);
-  return id !== null && accesses.length > 0 && `disk ${id} fails next ${dice.pick(accesses)}`;
+  if (id === null || accesses.length === 0) return false;
+  const access = dice.pick(accesses);
+  if (world.edition.hasHarshHosts !== true) return `disk ${id} fails next ${access}`;
+  const mayStore = access === 'write' && world.raft.about.can.has('late-write-errors');
+  // A disk that fails is often slow first, so that more work piles up behind the error.
+  return [
+    dice.chance(50) && `disk ${id} slow ${dice.between(2, 12)} for 30`,
+    `disk ${id} fails next ${access}${mayStore && dice.chance(30) ? ' after storing it' : ''}`,
+    dice.chance(60) && [requestsToLeader(context), wait(context, [1, 3, 8, 15])],
+  ];
+}
+
+/** Mostly, a snapshot is then brought about. */
+export function snapshotErrors(context: Context): Step {
+  const { dice, world } = context;
+  const id = victim(context);
+  if (id === null || !world.raft.about.can.has('snapshot-errors')) return null;
+  const others = ids(running(context)).filter((other) => other !== id);
+  const progress = [requestsToLeader(context), wait(context, [-1, 5, 8])];
+  if (id === presumedLeader(world)?.id || dice.chance(30))
+    return [`disk ${id} fails next snapshot save`, dice.chance(80) && [progress, compaction([id])]];
+  return [
+    `disk ${id} fails next snapshot load`,
+    dice.chance(80) && [`isolate ${id}`, progress, progress, compaction(others), `heal ${id}`],
+  ];
+}
+
+export function shutdowns(context: Context): Step {
+  const { dice, world } = context;
+  const id = victim(context);
+  if (id === null || !world.raft.about.can.has('shutdown')) return null;
+  return [
+    dice.chance(30) && `disk ${id} slow ${dice.between(2, 12)} for 30`,
+    dice.chance(60) && [requestsToLeader(context), wait(context, [1, 2, 3])],
+    // A shutdown would only wait for such a disk, until its host gives up.
+    ({ world: later }) => later.node(id).disk.fullSince >= 0 && `disk ${id} works`,
+    ({ world: later }) => later.node(id).applier.isSlow && `resume apply on ${id}`,
+    `shut down ${id} cleanly`,
+    dice.chance(80) && `restart ${id}${dice.pick(['', '', ' after 10'])}`,
+  ];
 }
 
 /** Mostly to the leader, and often while it has entries in flight. */

@@ -31,6 +31,8 @@ export interface Profile {
   readonly settlePercent: number;
   /** An earlier fault is repaired, instead of a new one injected. */
   readonly repairPercent: number;
+  /** Another fault begins where a sequence of faults waits. */
+  readonly overlapPercent?: number;
   readonly clients: number;
   /** How many keys the clients use: 1 to 3. */
   readonly keys: number;
@@ -88,6 +90,7 @@ export function drawProfile(
     // A run that injects no faults repairs none either, so faults set by the scenario stay in
     // place.
     repairPercent: hasFaults ? dice('repair').pick([5, 10, 20, 30]) : 0,
+    ...(edition.overlapsFaults === true && { overlapPercent: dice('overlap').pick([0, 0, 5, 15]) }),
     clients: overrides.clients ?? dice('clients').between(1, 4),
     keys: overrides.keys ?? dice('keys').between(1, 3),
     noRedirectPercent: dice('no redirect').pick([0, 20, 60]),

@@ -214,6 +214,8 @@ export interface RuleEvents {
   logsDue(): void;
   /** In the final check, a leader has kept a committed joint configuration for so many idle ticks. A write would end it. */
   idledInJoint(server: Server, node: NodeView, ticks: number): void;
+  /** Nothing has held up a shutdown for so many ticks. If it has returned, `open` requests still wait. */
+  shutdownOverdue(server: Server, ticks: number, open: number | undefined): void;
   /** The cluster has not recovered in time. The first rule that fails names the stall. */
   stalled(stall: Stall): void;
   /** No order of the clients' requests explains all answers. */
@@ -302,6 +304,7 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   overran: false,
   logsDue: false,
   idledInJoint: false,
+  shutdownOverdue: false,
   stalled: false,
   answeredWrongly: false,
 };

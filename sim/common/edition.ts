@@ -66,6 +66,12 @@ export interface Edition {
   readonly namesFalseLeaders?: boolean;
   /** An adapter with `wantsClock` learns at each start what the node's clock shows. Otherwise a restart resets that clock. */
   readonly keepsClocks?: boolean;
+  /** A write that returns an error takes the disk's time. Random runs also have shutdowns, snapshot errors and steady load. */
+  readonly hasHarshHosts?: boolean;
+  /** Plain `shut down` is the library's own shutdown. Otherwise it is a crash. */
+  readonly shutsDownCleanly?: boolean;
+  /** In random runs, faults overlap and outlast leaders. */
+  readonly overlapsFaults?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -136,6 +142,9 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     pausesGoroutines: true,
     namesFalseLeaders: true,
     keepsClocks: true,
+    hasHarshHosts: true,
+    shutsDownCleanly: true,
+    overlapsFaults: true,
   },
 };
 

@@ -17,6 +17,7 @@ import type { World } from '../world.ts';
 export function clearFaults(world: World, among: readonly NodeId[] | null = null): void {
   world.noteFault(WORLD, 'calm', 'all faults end');
   world.chaos = null;
+  world.busyClients = 0;
   world.network.clearFaults(world.now);
   endLinkFaults(world);
   // The test never asked for what is still held, so losing that is better than skipping the test.
@@ -27,10 +28,7 @@ export function clearFaults(world: World, among: readonly NodeId[] | null = null
     server.clock.ratePercent = 100;
     server.clock.stoppedUntil = 0;
     server.crashesBeforeSync = false;
-    server.disk.latency = null;
-    server.disk.fullSince = -1;
-    server.disk.failsNextSync = false;
-    server.disk.failsNextRead = false;
+    server.disk.mend();
     if (server.pausedSince >= 0) resume(world, server.id);
     resumeApply(world, server.id);
     resumeGoroutines(world, server.id);

@@ -43,11 +43,7 @@ export function completeWrites(world: World, id: NodeId, count: number): boolean
 
 /** Ends every fault of a disk that is not damage: slow, full, failing. */
 export function mendDisk(world: World, id: NodeId): void {
-  const { disk } = world.node(id);
-  disk.latency = null;
-  disk.fullSince = -1;
-  disk.failsNextSync = false;
-  disk.failsNextRead = false;
+  world.node(id).disk.mend();
   world.noteFault(id, 'disk-ok', 'its disk is in order');
 }
 

@@ -1,5 +1,5 @@
-// What only some hosts do to their nodes: they apply late, store a write in parts, pass on errors of
-// the storage, report peers as unreachable, and choose the library's own settings.
+// What only some hosts do to their nodes: they apply late, store a write in parts, report peers as
+// unreachable, and choose the library's own settings.
 
 import type { NodeId } from '../../core/index.ts';
 import { HELLO_DEFAULTS } from '../common/contract.ts';
@@ -82,24 +82,6 @@ export function crashKeeping(world: World, id: NodeId, kept: WriteParts): boolea
     for (const listener of world.on.written) listener.written(server, core, write);
     crashNode(world, server, 'in the middle of a write');
   });
-  return true;
-}
-
-/** Makes the next write or read of a node's storage return an error. Returns false if it does not run. */
-export function failStorage(world: World, id: NodeId, access: 'write' | 'read'): boolean {
-  const server = world.node(id);
-  const { core, disk } = server;
-  const { library } = world.raft;
-  if (core === null || !server.isLive) return false;
-  world.noteFault(id, `disk-fails ${access}`, `its next ${access} will return an error`);
-  world.noteHost('storage returns errors');
-  // The core leaves its disk to its host, which reads it only at the start.
-  if (library === undefined) disk[access === 'write' ? 'failsNextSync' : 'failsNextRead'] = true;
-  else {
-    server.hasStorageError = true;
-    const order = { call: 'failStorage', access };
-    world.guarded(() => world.call(server, core, (out) => library.order(core, order, out)));
-  }
   return true;
 }
 

@@ -22,12 +22,14 @@ export {
   applyEntries,
   chooseSetting,
   crashKeeping,
-  failStorage,
   lagApply,
   pauseApply,
   reportUnreachable,
   resumeApply,
 } from './hosts.ts';
+export { keepClientsBusy } from './load.ts';
+export { shutDown } from './shutdown.ts';
+export { failStorage } from './storage-errors.ts';
 export { clog, delay, setChance, setLatency, setQueue, setShuffle } from './links.ts';
 export {
   crash,

@@ -159,6 +159,8 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
 /** The rules whose bound an adapter can raise, each with its own in minimum election timeouts. */
 const BOUNDS = new Map([['leads-without-quorum', 2]]);
 
+const ABILITIES_OF_4 = ['late-write-errors', 'snapshot-errors', 'shutdown'];
+
 function contradictionInVersion4(hello: HelloAnswer): string | undefined {
   const { protocol, bounds = [], waivers = [] } = hello;
   const early = hello.wantsClock
@@ -168,6 +170,11 @@ function contradictionInVersion4(hello: HelloAnswer): string | undefined {
       : (['bounds', 'places'] as const).find((field) => (hello[field] ?? []).length > 0);
   if (protocol < 4 && early !== undefined)
     return `has \`${early}\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 4\``;
+  const ability = hello.can.find((capability) => ABILITIES_OF_4.includes(capability));
+  if (protocol < 4 && ability !== undefined)
+    return `has \`${ability}\` in \`can\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 4\``;
+  if (hello.can.includes('late-write-errors') && !hello.can.includes('write-errors'))
+    return 'has `late-write-errors` in `can`, but not `write-errors`: add the second, or remove the first';
   for (const { rule, timeouts, reason } of bounds) {
     const usual = BOUNDS.get(rule);
     if (usual === undefined)

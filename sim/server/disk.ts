@@ -75,6 +75,11 @@ export class Disk {
   failsNextSync = false;
   /** The next start of the node cannot read it. */
   failsNextRead = false;
+  /** @internal The write that fails is stored all the same. */
+  storesFailingWrite = false;
+  /** @internal The state machine cannot save its next snapshot, or load the next one that it receives. */
+  failsNextSave = false;
+  failsNextLoad = false;
   /** Entries that were damaged, here or in the node's memory. Known by identity, since entries are shared. */
   private damagedEntries: readonly Entry[] = [];
   /** Damage that is only on the disk, so that a node meets it when it starts. */
@@ -304,6 +309,17 @@ export class Disk {
     this.lostFrom = this.hasLost ? Math.min(this.lostFrom, from) : from;
     this.lostTo = this.lastIndex;
     return count;
+  }
+
+  /** @internal Ends every fault that is not damage: slow, full, failing. */
+  mend(): void {
+    this.latency = null;
+    this.fullSince = -1;
+    this.failsNextSync = false;
+    this.failsNextRead = false;
+    this.storesFailingWrite = false;
+    this.failsNextSave = false;
+    this.failsNextLoad = false;
   }
 
   /** Loses everything. */

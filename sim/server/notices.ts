@@ -44,6 +44,9 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
       case 'stored-members':
         world.checks.rules.libraryWrote(server, notice);
         break;
+      case 'shut-down':
+        if (server.shutdown !== null) server.shutdown = { ...server.shutdown, open: notice.open };
+        break;
       case 'stopped':
         return stop(world, server, notice);
       case 'violation':

@@ -59,6 +59,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     takeNotices(world, server, core, library);
     if (server.core !== core) return out.clear();
   }
+  if (out.install !== null && server.disk.failsNextLoad) return failLoad(world, server);
   for (let offset = 0; offset < on.called.length; offset++) {
     on.called[offset].called(server, core, before);
   }
@@ -93,6 +94,14 @@ export function isOfNote(before: Before, core: Node, changedFrom: LogIndex, peer
     core.commitIndex !== before.commitIndex ||
     !before.hasSameRole(core)
   );
+}
+
+/** A host cannot go on with half a state. It starts again from the disk, which lacks that snapshot. */
+function failLoad(world: World, server: Server): void {
+  server.disk.failsNextLoad = false;
+  world.out.clear();
+  crashNode(world, server, 'its state machine cannot load a snapshot');
+  server.restartAt = world.now + 1;
 }
 
 /** The state machine is replaced first, and what the call changed is seen from the end of the snapshot on. */
@@ -251,6 +260,7 @@ export function completeDueWrites(
       return;
     }
     if (disk.failsNextSync) {
+      if (disk.storesFailingWrite) storeWrite(world, server, server.core);
       for (const listener of world.on.writeFailed) listener.writeFailed(server);
       disk.failsNextSync = false;
       crashNode(world, server, 'a write failed, and nothing can be said of what is on the disk');
@@ -259,6 +269,14 @@ export function completeDueWrites(
     completeWrite(world, server, server.core);
     world.afterEvent?.();
   }
+}
+
+/** The oldest write reaches the disk, but the node never learns of that, and sends nothing. */
+function storeWrite(world: World, server: Server, core: Node): void {
+  server.disk.storesFailingWrite = false;
+  const write = server.disk.completeWrite();
+  if (write === undefined) return;
+  for (const listener of world.on.written) listener.written(server, core, write);
 }
 
 function completeWrite(world: World, server: Server, core: Node): void {

@@ -223,13 +223,13 @@ export const CRASHED_BY_SCENARIO = 'crashed by the scenario';
 /** Why a node is down whose library has ended it. An operator who adds it again starts it. */
 export const STOPPED_AT_REMOVAL = 'it stops, because it was removed';
 
+/** Why a node is down whose shutdown has ended. */
+export const SHUT_DOWN = 'it was shut down';
+
 /** Ends a node at once. What its disk had not made durable is lost, and so is all it held in memory. */
 export function crashNode(world: World, server: Server, reason: string, isTorn = false): void {
-  world.noteFault(
-    server.id,
-    'crash',
-    reason === CRASHED_BY_SCENARIO ? 'crashes' : `crashes: ${reason}`,
-  );
+  const text = reason === CRASHED_BY_SCENARIO ? 'crashes' : `crashes: ${reason}`;
+  world.noteFault(server.id, 'crash', reason === SHUT_DOWN ? 'has shut down' : text);
   for (const listener of world.on.crashing) listener.crashing(server);
   if (server.core !== null && world.setup.hasDurableMachines === true)
     keepApplied(server, server.core);
@@ -245,6 +245,7 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   server.lostBodies = [];
   server.crashesBeforeSync = false;
   server.hasStorageError = false;
+  server.shutdown = null;
   server.goroutines = { ...server.goroutines, untold: [], waiting: 0 };
   server.applier.beginAt(0);
   server.disk.losePending(isTorn);

@@ -117,6 +117,17 @@ export interface Clock {
   stoppedUntil: number;
 }
 
+/** A clean shutdown that is under way. */
+export interface Shutdown {
+  readonly since: number;
+  /** When the writes are due that were pending then. */
+  readonly writesDue: number;
+  /** The node's own tick in which it last had to wait for a fault or its disk. */
+  readonly freeSince: number;
+  /** Once the library's shutdown has returned: how many requests still wait for it. */
+  readonly open?: number;
+}
+
 const NO_SETTINGS: SettingValues = new Map();
 const KNOWN_TO_NOBODY: ReadonlyMap<NodeId, number> = new Map();
 
@@ -153,6 +164,8 @@ export class Server {
   crashesBeforeSync = false;
   /** Whether its library was told of a storage error since it started. It may meet that at any time. */
   hasStorageError = false;
+  /** @internal Replaced, never changed. */
+  shutdown: Shutdown | null = null;
   /** What it starts with of the library's own settings. */
   ownSettings: SettingValues = NO_SETTINGS;
   /** @internal */
@@ -242,6 +255,7 @@ export class Server {
       !disk.failsNextSync &&
       !disk.isSpoilt &&
       !this.hasStorageError &&
+      this.shutdown === null &&
       !this.applier.isSlow &&
       this.goroutines.waiting === 0 &&
       clock.ratePercent === 100 &&

@@ -49,6 +49,11 @@ function isBehindLibrary({ raft }: World, { applier }: Server): boolean {
 /** Takes a snapshot of all a node has applied. Returns false when the one before covers as much. */
 export function snapshotNow(world: World, server: Server, core: Node): boolean {
   if (isBehindLibrary(world, server)) return false;
+  if (server.disk.failsNextSave && core.lastApplied > (core.snapshot?.index ?? 0)) {
+    server.disk.failsNextSave = false;
+    world.noteFault(server.id, 'save-fails', 'cannot save a snapshot, and keeps its log');
+    return true;
+  }
   return world.call(server, core, (out) => {
     const state = server.machine.toText();
     const snapshot = world.raft.takeSnapshot(core, state, out);

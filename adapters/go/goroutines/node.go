@@ -15,6 +15,8 @@ type node struct {
 	library Library
 	current *protocol.Call   // the one whose answer can still refuse it
 	end     *protocol.Output // the last answer, once the node has failed
+	open    int              // requests that wait for the library
+	isDown  bool             // its shutdown has returned
 	// These two are made outside of the node, so its clock stands still while it waits for a call.
 	calls    chan *protocol.Call
 	answered chan struct{}
@@ -121,7 +123,16 @@ func (n *node) startLibrary(call protocol.Call) {
 }
 
 func (n *node) do(call *protocol.Call) {
+	isRequest := call.Call == "propose" || call.Call == "read" || call.Call == "change"
+	if isRequest {
+		n.count(1)
+		defer n.count(-1)
+	}
 	err := n.library.Do(call)
+	if call.Call == "shutdown" {
+		n.isDown = true
+		n.count(0)
+	}
 	if err == nil {
 		return
 	}
@@ -129,6 +140,12 @@ func (n *node) do(call *protocol.Call) {
 		n.host.Out.Refused = why
 	} else {
 		n.host.Out.Fail(call, why)
+	}
+}
+
+func (n *node) count(requests int) {
+	if n.open += requests; n.isDown {
+		n.host.Out.ShutDown = &protocol.ShutDown{Open: n.open}
 	}
 }
 

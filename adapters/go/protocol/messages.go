@@ -89,6 +89,11 @@ type Pause struct {
 	Goroutines string `json:"goroutines"`
 }
 
+// ShutDown says that the library's shutdown has returned, and how many requests still wait for it.
+type ShutDown struct {
+	Open int `json:"open"`
+}
+
 // Paused is a goroutine that begins to wait at a place, or goes on.
 type Paused struct {
 	Place string `json:"place"`
@@ -166,6 +171,7 @@ type Call struct {
 	Joint      string         `json:"joint"`
 	Limit      int            `json:"limit"`
 	Access     string         `json:"access"`
+	When       string         `json:"when"`
 	Place      string         `json:"place"`
 	Goroutines string         `json:"goroutines"`
 	Pauses     []Pause        `json:"pauses"`
@@ -363,6 +369,7 @@ type Output struct {
 	Paused        []Paused       `json:"paused,omitempty"`
 	Memory        []MemoryChange `json:"memory,omitempty"`
 	StoredMembers *StoredMembers `json:"storedMembers,omitempty"`
+	ShutDown      *ShutDown      `json:"shutDown,omitempty"`
 
 	earlier []Output // what came before each StoreSync, with its write
 }

@@ -63,6 +63,7 @@ func (o *Output) add(later *Output) {
 	o.Paused = append(o.Paused, later.Paused...)
 	o.Memory = append(o.Memory, later.Memory...)
 	o.StoredMembers = cmp.Or(later.StoredMembers, o.StoredMembers)
+	o.ShutDown = cmp.Or(later.ShutDown, o.ShutDown)
 	o.WantsSnapshot = o.WantsSnapshot || later.WantsSnapshot
 	o.TransferAborted = o.TransferAborted || later.TransferAborted
 }
@@ -103,7 +104,7 @@ func (o *Output) isEmpty() bool {
 		o.Refused == "" && o.View == "" && !o.hasEnded() && !o.TransferAborted && o.Restored == nil &&
 		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads) == 0 &&
 		len(o.Failed)+len(o.Progress)+len(o.Log)+len(o.Applied)+len(o.Stacks)+len(o.Paused) == 0 &&
-		len(o.Memory) == 0 && o.StoredMembers == nil
+		len(o.Memory) == 0 && o.StoredMembers == nil && o.ShutDown == nil
 }
 
 func clone[T any](pointer *T) *T {

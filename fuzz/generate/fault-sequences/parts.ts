@@ -3,7 +3,7 @@
 // single faults seldom do.
 
 import type { NodeId } from '../../../core/index.ts';
-import { faults, isReported, presumedLeader, type Server } from '../../../sim/index.ts';
+import { drawIsolatedQuorum, faults, isReported, presumedLeader, saltOf, type Server } from '../../../sim/index.ts';
 import { commands, key, writes } from '../client-requests.ts';
 import { type Context, type Fault, ids, running, type Step } from '../context.ts';
 
@@ -22,6 +22,17 @@ export function wait({ dice }: Context, waits: readonly number[] = WAITS): Step 
 /** Waits until something is true, but at most so many ticks. */
 export function waitUntil(isTrue: (context: Context) => boolean, ticks: number): Step {
   return (context) => ticks > 0 && !isTrue(context) && ['tick 1', waitUntil(isTrue, ticks - 1)];
+}
+
+/** Whether these nodes know this leader, and have its last entry. */
+export function follows(nodes: readonly NodeId[], leader: NodeId): (context: Context) => boolean {
+  return ({ world }) => {
+    const last = world.node(leader).core?.log.lastTerm;
+    return nodes.every((id) => {
+      const { core } = world.node(id);
+      return core === null || (core.leaderId === leader && core.log.lastTerm === last);
+    });
+  };
 }
 
 /** Some commands and writes. */
@@ -52,6 +63,12 @@ const BURST_CLIENT = 20;
 
 /** So many writes at once, each by a client of its own. */
 export function burst(count: number): Step {
+  return burstTo('leader', count);
+}
+
+/** The same for any node. If it is named, the writes stay with it. */
+export function burstTo(node: NodeId | 'leader', count: number): Step {
+  const to = node === 'leader' ? node : `${node} without redirects`;
   return (context) => {
     const { world, newValue } = context;
     const idle = Array.from({ length: 2 * count + 4 }, (_, offset) => BURST_CLIENT + offset).filter(
@@ -59,7 +76,7 @@ export function burst(count: number): Step {
     );
     return idle
       .slice(0, count)
-      .map((client) => `client ${client} writes ${key(context)} = ${newValue()} to leader`);
+      .map((client) => `client ${client} writes ${key(context)} = ${newValue()} to ${to}`);
   };
 }
 
@@ -203,4 +220,13 @@ export function writeThenRead(context: Context, node: NodeId): Step {
     'settle',
     laterRead(context, node, name),
   ];
+}
+
+/** A leader that cannot work goes unnoticed if it is replaced before the run ends. */
+export function recoveryWith(leader: NodeId): Step {
+  return ({ dice, world }) => {
+    const salt = saltOf(String(dice.between(0, 999)), 'isolated quorum');
+    const majority = drawIsolatedQuorum(world, salt, 0);
+    return majority?.includes(leader) === true && `check {${majority.join(' ')}} recover alone`;
+  };
 }

@@ -2,12 +2,12 @@
 // its first term, such as counters, waiting reads or the progress of peers, is wrong in the second.
 
 import type { NodeId } from '../../../core/index.ts';
-import { drawIsolatedQuorum, saltOf } from '../../../sim/index.ts';
 import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
 import {
   aftermath,
   election,
   laterRead,
+  recoveryWith,
   requestsToLeader,
   requestsToOldLeader,
   wait,
@@ -70,12 +70,3 @@ function evenLogs(old: NodeId): Step {
 
 /** Clients with lower numbers may still wait for the old leader. */
 const SPARE_CLIENT = 8;
-
-/** A leader that cannot work goes unnoticed if it is replaced before the run ends. */
-function recoveryWith(leader: NodeId): Step {
-  return ({ dice, world }) => {
-    const salt = saltOf(String(dice.between(0, 999)), 'isolated quorum');
-    const majority = drawIsolatedQuorum(world, salt, 0);
-    return majority?.includes(leader) === true && `check {${majority.join(' ')}} recover alone`;
-  };
-}

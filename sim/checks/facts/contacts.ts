@@ -358,9 +358,10 @@ function loseContact(contact: Contact): void {
 /** Why a leader that steps down in this call lets another be elected; undefined if it has no reason. */
 export function reasonToMakeWay(
   { out }: World,
-  { id, disk, hasStorageError }: Server,
+  { id, disk, hasStorageError, shutdown }: Server,
   { configuration }: NodeView,
-): 'removed' | 'transfer' | 'storage-error' | 'stalled-disk' | undefined {
+): 'removed' | 'transfer' | 'storage-error' | 'stalled-disk' | 'shutdown' | undefined {
+  if (shutdown !== null) return 'shutdown';
   if (!mayVote(configuration, id)) return 'removed';
   if ([...out.messages, ...out.messagesAfterWrite].some(({ kind }) => kind === 'timeout-now'))
     return 'transfer';

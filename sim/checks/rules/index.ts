@@ -65,6 +65,7 @@ export * from './commit-progress.ts';
 export * from './unanswered.ts';
 export * from './idle-member-behind.ts';
 export * from './idle-joint.ts';
+export * from './shutdown.ts';
 export * from './no-service.ts';
 export * from './no-promotion.ts';
 export * from './peer-behind.ts';

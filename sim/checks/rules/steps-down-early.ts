@@ -27,6 +27,7 @@ export const stepsDownEarly = rule({
       const known = Math.max(node.commitIndex, blocked);
       const committed = configurations.findLast(({ index }) => index <= known);
       if (committed !== undefined && !mayVote(committed.configuration, id)) return;
+      if (server.shutdown !== null) return;
       if (server.hasStorageError) return check.waive('storage-error');
       const reason = otherReason(world, server, node, leaderships);
       if (reason === 'unsteady-check') check.waive('not-promised');

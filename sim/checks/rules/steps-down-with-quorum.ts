@@ -8,7 +8,7 @@ export const stepsDownWithQuorum = rule({
   code: 'steps-down-with-quorum',
   headline: 'Leader steps down although it has a quorum',
   evidence: 'convention',
-  says: 'A leader that hears a quorum steps down only for a removal, a transfer or a stalled disk.',
+  says: 'A leader that hears a quorum steps down only for a removal, a transfer, a shutdown or a stalled disk.',
   source: 'thesis 6.2',
   waivers: ['storage-error'],
   on: {

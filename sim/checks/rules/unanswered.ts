@@ -37,6 +37,8 @@ function unanswered<const Kind extends Ask['kind']>(
         const { id, name, ownTicks } = server;
         const bound = options.electionTimeoutTicksMin;
         if (kindOf(packet) !== kind || world.halted) return;
+        // `open-after-shutdown` judges these.
+        if (server.shutdown !== null) return;
         if (waitsForDisk(world, server) && !isFinal) {
           if (world.now - arrivedAt > bound) check.waive('during-write');
           return;

@@ -83,6 +83,7 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
     if (status !== undefined) node.waitingCommit = status.commit;
   }
   takeOutcomes(node, output, node.leaderId !== leaderId, out);
+  if (output.shutDown !== undefined) mirror.notify({ kind: 'shut-down', ...output.shutDown });
   if (output.wantsSnapshot === true) mirror.wantsSnapshot = true;
   if (output.transferAborted === true && node.role.kind === 'leader') {
     node.role.transfer = null;

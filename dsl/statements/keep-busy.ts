@@ -1,0 +1,23 @@
+import { faults } from '../../sim/index.ts';
+import { noteEnd } from '../run/changes.ts';
+import { numberOf } from '../run/scope.ts';
+import { count, duration, statement } from '../syntax/index.ts';
+import { FOR } from './shared-options.ts';
+
+export const keepBusy = statement({
+  family: 'clients',
+  syntax: [
+    'keep',
+    { clients: count('the number of clients', 0, 100) },
+    'clients/client',
+    'busy',
+    { duration },
+  ],
+  help: 'Lets clients from 901 on write and read the key `x`, one request after another, until `calm`.',
+  options: FOR,
+  example: 'keep 3 clients busy for 20\ntick 30',
+  changes: (_, { world: { busyClients } }) => [
+    { key: 'load', undo: (world) => (world.busyClients = busyClients), note: noteEnd },
+  ],
+  act: ({ clients }, run) => faults.keepClientsBusy(run.world, numberOf(clients, run)),
+});

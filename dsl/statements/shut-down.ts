@@ -1,0 +1,33 @@
+import { faults } from '../../sim/index.ts';
+import { downtime, ofNodes } from '../run/changes.ts';
+import { eachNode } from '../run/each-node.ts';
+import { duration, nodes, oneOf, optional, statement } from '../syntax/index.ts';
+import { FOR } from './shared-options.ts';
+
+export const shutDown = statement({
+  family: 'nodes',
+  syntax: ['shut down', { nodes }, { how: optional(oneOf('cleanly')) }, { duration }],
+  help: 'Calls the library’s own shutdown, and advances time until it has ended. Pending writes are kept. Before edition 0.8, it means `crash`.',
+  options: { cleanly: 'is a clean shutdown in every edition', ...FOR },
+  example: 'shut down 2 cleanly',
+  also: {
+    'shutdown NODES [FOR]': 'shut down NODES FOR',
+    '(stop/shutdown | shut down) NODES cleanly/gracefully [FOR]': 'shut down NODES cleanly FOR',
+  },
+  needs: ({ how }) => (how === null ? [] : ['shutdown']),
+  changes: ({ nodes }, run) => ofNodes(nodes, run, downtime),
+  act: ({ nodes, how }, run) => {
+    const { world, place } = run;
+    if (how === null && world.edition.shutsDownCleanly !== true) {
+      const why = 'write `crash` for that, or `shut down NODE cleanly` to keep pending writes';
+      world.note(`in edition ${world.edition.name}, \`shut down\` is a crash`, why);
+      return eachNode(nodes, run, 'runs', (id) => faults.crash(world, id));
+    }
+    const problem = eachNode(nodes, run, 'runs', (id) => faults.shutDown(world, id));
+    // After a colon no time can pass, so the shutdown goes on beside the later lines.
+    if (problem !== undefined || place.isInside === true) return problem;
+    return run.wait((later) =>
+      later.nodes.some(({ shutdown }) => shutdown !== null) ? 'waiting' : 'over',
+    );
+  },
+});

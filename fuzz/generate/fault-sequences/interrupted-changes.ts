@@ -1,0 +1,95 @@
+// A partition stops a membership change in one of its phases: before its first entry spreads, while it is joint, or
+// before its last entry is committed. Reads, restarts, snapshots and elections then meet that phase, on both sides.
+
+import type { NodeId } from '../../../core/index.ts';
+import { newestConfiguration } from '../../../sim/index.ts';
+import { type Context, group, ids, leaderAndOthers, running, type Step } from '../context.ts';
+import { outsidersOf } from '../operations.ts';
+import {
+  compaction,
+  election,
+  follows,
+  laterRead,
+  recoveryWith,
+  requestsToLeader,
+  requestsToOldLeader,
+  wait,
+  waitUntil,
+  writeThenRead,
+} from './parts.ts';
+
+export function interruptedChanges(context: Context): Step {
+  const { dice, world } = context;
+  const cluster = leaderAndOthers(context);
+  if (cluster === null) return null;
+  const { leader, others } = cluster;
+  const { id, options } = leader;
+  const far = dice.take(others, dice.between((others.length >> 1) + 1, others.length));
+  const near = ids(world.nodes).filter((one) => !far.includes(one));
+  // Newcomers are in neither group, so they reach both sides.
+  const split = `cut ${group(near)} <-> ${group(far)}`;
+  const changes = dice.weighted([
+    [0, 5],
+    [1, 3],
+    [2, 2],
+  ]);
+  const timeout = options.electionTimeoutTicksMin;
+  const onOldSide = (): Step =>
+    dice.weighted<Step>([
+      [(later) => laterRead(later, later.dice.pick([id, id, ...near])), 4],
+      [(later) => requestsToOldLeader(later, id), 2],
+      [(later) => restart(later, near), 1],
+      [compaction(near), 1],
+    ]);
+  const onNewSide = (): Step =>
+    dice.weighted<Step>([
+      [(later) => writeThenRead(later, id), 2],
+      [[requestsToLeader, 'tick 6', requestsToLeader, 'tick 6', compactionOfAll(far)], 4],
+      [(later) => restart(later, far), 1],
+    ]);
+  const start = leader.core.configurationIndex;
+  const hasAppended = (later: Context): boolean =>
+    (later.world.node(id).core?.configurations.filter(({ index }) => index > start).length ?? 0) >=
+    Math.max(changes, 1);
+  return [
+    changes === 0 && split,
+    `${change(context, far)} through ${id}`,
+    waitUntil(hasAppended, timeout),
+    changes > 0 && split,
+    Array.from({ length: dice.between(1, 2) }, onOldSide),
+    dice.chance(75) && [election(far, 85), Array.from({ length: dice.between(1, 2) }, onNewSide)],
+    wait(context),
+    'heal',
+    // What a node has kept of a change that was lost shows only when it leads.
+    dice.chance(60) && [
+      waitUntil((later) => follows([id], later.world.leader()?.id ?? id)(later), 3 * timeout),
+      wait(context, [-1, 5, 12]),
+      dice.chance(60) ? [election([id], 85), requestsToLeader, 'tick 5'] : recoveryWith(id),
+    ],
+  ];
+}
+
+/** Mostly one that moves the majority towards the leader's side. */
+function change(context: Context, far: readonly NodeId[]): string {
+  const { dice, world } = context;
+  const { voters } = newestConfiguration(world);
+  const newcomers = dice.take(outsidersOf(context), dice.between(0, 2));
+  if (!world.raft.about.can.has('joint-consensus') || dice.chance(35)) {
+    const leaver = dice.pick(dice.chance(75) || voters.length === 0 ? far : voters);
+    return newcomers.length === 2 ? `add ${newcomers[0]}` : `remove ${leaver}`;
+  }
+  const leavers = dice.some(dice.chance(75) ? far : voters);
+  const next = [...voters.filter((id) => !leavers.includes(id)), ...newcomers];
+  return `reconfigure to {${(next.length === 0 ? far : next).join(' ')}}`;
+}
+
+function restart(context: Context, among: readonly NodeId[]): Step {
+  const able = ids(running(context)).filter((id) => among.includes(id));
+  if (able.length === 0) return null;
+  const id = context.dice.pick(able);
+  return [`crash ${id}`, `restart ${id}`];
+}
+
+function compactionOfAll(among: readonly NodeId[]): Step {
+  return among.map((id) => compaction([id]));
+}

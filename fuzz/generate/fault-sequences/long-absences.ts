@@ -1,0 +1,69 @@
+// A few followers stay away while several leaders come and go, and each leader reaches too few of the rest with its last
+// entries. So logs diverge as in Figure 8, and whatever a leader remembers of a follower is several terms old.
+
+import type { NodeId } from '../../../core/index.ts';
+import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
+import { resumption } from '../node-faults.ts';
+import { aftermath, burstTo, election, follows, wait, waitUntil } from './parts.ts';
+
+export function longAbsences(context: Context): Step {
+  const { dice } = context;
+  const cluster = leaderAndOthers(context);
+  if (cluster === null || cluster.others.length < 2) return null;
+  const { leader, others } = cluster;
+  const absent = dice.take(others, dice.chance(70) ? 1 : dice.between(1, others.length >> 1));
+  const rest = [leader.id, ...others.filter((id) => !absent.includes(id))];
+  const nodes = absent.join(' ');
+  const [leave, comeBack] = dice.weighted([
+    [[`isolate ${nodes}`, `heal ${nodes}`], 3],
+    [[`crash ${nodes}`, `restart ${nodes}`], 1],
+    [[`pause ${nodes}`, resumption(context, nodes)], 1],
+  ]);
+  const leaders = [leader.id];
+  for (let count = dice.between(1, 3); count > 0; count--) {
+    const former = leaders.at(-2);
+    const rivals = rest.filter((id) => id !== leaders.at(-1));
+    leaders.push(former !== undefined && dice.chance(70) ? former : dice.pick(rivals));
+  }
+  const timeout = leader.options.electionTimeoutTicksMin;
+  const terms = leaders.slice(1).map((id, at) => {
+    const followers = rest.filter((other) => other !== id);
+    const most = Math.max(0, ((others.length + 1) >> 1) - 1);
+    const reached = dice.take(followers, dice.chance(60) ? most : dice.between(0, most));
+    return [
+      // The old leader's log may be too long for it to vote, and it would undo the cut by replicating.
+      `cut ${leaders[at]} -> ${group(rest.filter((other) => other !== leaders[at]))}`,
+      election([id], 85),
+      `heal ${rest.join(' ')}`,
+      leave.startsWith('isolate') && leave,
+      waitUntil(follows(rest, id), 2 * timeout),
+      wait(context, [-1, -1, 3]),
+      dice.chance(at + 2 === leaders.length ? 85 : 30) && lastEntries(context, id, rest, reached),
+    ];
+  });
+  return [
+    dice.chance(75) && lastEntries(context, leader.id, rest, []),
+    leave,
+    terms,
+    comeBack,
+    dice.chance(40) && election(absent),
+    'heal',
+    aftermath(context, leader.id),
+  ];
+}
+
+/** A leader gets a burst of writes, and of `among`, it reaches only some. */
+function lastEntries(
+  context: Context,
+  leader: NodeId,
+  among: readonly NodeId[],
+  reached: readonly NodeId[],
+): Step {
+  const missed = among.filter((id) => id !== leader && !reached.includes(id));
+  return [
+    missed.length > 0 && `cut ${leader} -> ${group(missed)}`,
+    burstTo(leader, context.dice.between(1, 8)),
+    'settle',
+    wait(context, [0, 1, 3]),
+  ];
+}

@@ -1,0 +1,44 @@
+import { rule } from '../rule.ts';
+
+export const shutdownHangs = rule({
+  property: 'responsiveness',
+  code: 'shutdown-hangs',
+  headline: 'Shutdown does not end',
+  evidence: 'outcome',
+  says: 'A clean shutdown returns once it waits for no disk, state machine or peer.',
+  source: 'common practice',
+  needs: ['shutdown'],
+  reports: [],
+  on: {
+    shutdownOverdue(check, { id, name }, ticks, open) {
+      if (open !== undefined) return;
+      check.fail(id, {
+        message: `the shutdown of ${name} does not return`,
+        expected: `it returns within ${ticks} ticks after its disk has answered`,
+        observed: `${name} has had no write under way for that long`,
+      });
+    },
+  },
+});
+
+export const openAfterShutdown = rule({
+  property: 'responsiveness',
+  code: 'open-after-shutdown',
+  headline: 'Shutdown leaves a request open',
+  evidence: 'convention',
+  says: 'A clean shutdown answers or rejects all requests. This only warns.',
+  source: 'common practice',
+  needs: ['shutdown'],
+  reports: [],
+  on: {
+    shutdownOverdue(check, { id, name }, ticks, open) {
+      if (open === undefined) return;
+      check.fail(id, {
+        onlyWarns: true,
+        message: `the shutdown of ${name} has returned, but ${open === 1 ? 'a request still waits' : `${open} requests still wait`} for the library`,
+        expected: 'a result or an error for each request, so that its caller goes on',
+        observed: `none after ${ticks} ticks`,
+      });
+    },
+  },
+});

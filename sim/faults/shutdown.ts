@@ -1,0 +1,58 @@
+// A clean shutdown: the host calls the library's own, and ends the process once that has returned. The core has none, so
+// its host only waits for the disk.
+
+import type { NodeId } from '../../core/index.ts';
+import { rpcTicksOf } from '../checks/design.ts';
+import { Unsupported } from '../common/implementation.ts';
+import { completeDueWrites } from '../server/output-handler.ts';
+import { crashNode, SHUT_DOWN } from '../server/server-lifecycle.ts';
+import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+
+/** Election timeouts that a library gets, besides the time for which it may wait for a peer. */
+const TIMEOUTS = 3;
+/** A host waits so many times as long if faults hold the shutdown up. */
+const PATIENCE = 5;
+
+/** Begins a shutdown. Returns false if the node does not run. Errors: throws `Unsupported`. */
+export function shutDown(world: World, id: NodeId): boolean {
+  const server = world.node(id);
+  const { core, disk } = server;
+  const { library, about } = world.raft;
+  if (!about.can.has('shutdown')) throw Unsupported.of('shutdown');
+  if (core === null || !server.isLive) return false;
+  if (server.shutdown !== null) return true;
+  world.noteFault(id, 'shutdown', 'begins to shut down');
+  const writesDue = disk.pending.at(-1)?.due ?? 0;
+  server.shutdown = { since: world.now, writesDue, freeSince: server.ownTicks };
+  world.guarded(() => {
+    if (library !== undefined)
+      world.call(server, core, (out) => library.order(core, { call: 'shutdown' }, out));
+    advanceShutdown(world, server);
+  });
+  return true;
+}
+
+/** Ends a node whose shutdown is over or overdue. */
+export function advanceShutdown(world: World, server: Server): void {
+  const { shutdown, disk, applier, goroutines, options, ownTicks } = server;
+  if (shutdown === null || world.halted) return;
+  const isCore = world.raft.library === undefined;
+  if (isCore && world.now >= shutdown.writesDue) completeDueWrites(world, server, Infinity);
+  if (server.shutdown === null) return;
+  const isWriting = disk.pending.length > 0;
+  if (!isWriting && (isCore || shutdown.open === 0)) return crashNode(world, server, SHUT_DOWN);
+  const bound = TIMEOUTS * options.electionTimeoutTicksMax + rpcTicksOf(world, options);
+  if (isWriting || applier.isSlow || goroutines.waiting > 0)
+    server.shutdown = { ...shutdown, freeSince: ownTicks };
+  else if (ownTicks - shutdown.freeSince > bound) {
+    world.checks.rules.shutdownOverdue(server, bound, shutdown.open);
+    if (world.halted) return;
+    const hasReturned = shutdown.open !== undefined;
+    return crashNode(world, server, hasReturned ? SHUT_DOWN : 'its shutdown hangs');
+  }
+  if (world.now - shutdown.since <= PATIENCE * bound) return;
+  const why = `its disk, state machine or clock has held it up for ${PATIENCE * bound} ticks, so its host kills it`;
+  world.note(`the shutdown of ${server.name} is not checked`, why);
+  crashNode(world, server, 'a fault holds up its shutdown');
+}
