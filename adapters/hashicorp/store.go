@@ -86,8 +86,8 @@ func (s *store) write(change func(next *contents, write *protocol.Write)) error 
 	begin := func() (write protocol.Write) {
 		next = s.contents
 		change(&next, &write)
-		// After an error, the library takes its log for unchanged.
-		write.DiskOnly = write.DiskOnly || err != nil
+		// After an error, the library does not load a received snapshot.
+		write.DiskOnly = write.DiskOnly || err != nil && write.Snapshot != nil
 		next.BeforeGap = next.log[:next.log.offsetOf(next.Gap+1)]
 		vote := next.Vote.in(next.term)
 		write.Term, write.Vote, write.State = &next.term, &vote, textOf(encode(&next))

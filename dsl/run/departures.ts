@@ -6,7 +6,7 @@ import type { Action } from '../syntax/ast.ts';
 
 const CAUSED_BY: Partial<Record<ExcludableFault, RegExp>> = {
   'disk-faults':
-    /^(disk(Completes|Errs|Fails|Full|Loses|Slow)|corrupt.*|wipe|apply.*|pauseApply|torn|disk\.latency)$/,
+    /^(disk(Completes|Errs.*|Fails|Full|Loses|Slow)|corrupt.*|wipe|apply.*|pauseApply|torn|disk\.latency)$/,
   'timing-faults': /^(clock.*|pause|tickNode|network\.latency)$/,
   crashes: /^(crash|shutDown|torn|restart|chaos|wipe)$/,
   clients: /^(client|keepBusy)/,

@@ -1,7 +1,7 @@
 import { endpointName, faults, type Server } from '../../sim/index.ts';
 import { always, eachNode } from '../run/each-node.ts';
 import { numberOf, rangeOf } from '../run/scope.ts';
-import { count, duration, node, oneOf, range, statement } from '../syntax/index.ts';
+import { count, duration, laterValue, node, oneOf, range, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
 import { diskLatency, diskSpace, ofNodes } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
@@ -41,38 +41,38 @@ export const diskFails = statement({
   act: ({ nodes }, run) => always([nodes], run, (id) => faults.failNextSync(run.world, id)),
 });
 
-/** Of two that begin alike, the longer one must be first. */
-const ERRORS = {
-  'write after storing it': { of: 'write', needs: 'late-write-errors' },
-  write: { of: 'write', needs: 'write-errors' },
-  read: { of: 'read', needs: 'read-errors' },
-  'snapshot save': { of: 'save', needs: 'snapshot-errors' },
-  'snapshot load': { of: 'load', needs: 'snapshot-errors' },
-} as const;
-
 export const diskErrs = statement({
   family: 'disks and clocks',
   syntax: [
     'disk',
     { nodes: node },
     'fails next',
-    { access: oneOf(...(Object.keys(ERRORS) as (keyof typeof ERRORS)[])) },
+    { access: oneOf('write', 'read') },
+    { stored: laterValue(oneOf('after storing it')) },
   ],
-  help: 'Returns an error to the library, which may continue or stop.',
+  help: 'Returns an error from the library’s next write or read. The library may continue or stop. Since edition 0.8, a failing write takes the disk’s time.',
   options: {
-    write: 'from its next write; since edition 0.8, only after the disk’s latency',
-    'write after storing it': 'the same, although the write reaches the disk',
-    read: 'from its next read',
-    'snapshot save': 'when its state machine next takes a snapshot',
-    'snapshot load': 'when its state machine next installs one',
+    read: 'fails a read instead',
+    'after storing it': 'lets the write reach the disk all the same',
   },
   example: 'disk 0 fails next write',
-  needs: ({ access }) => [ERRORS[access].needs],
-  act: ({ nodes, access }, run) => {
-    const { of, needs } = ERRORS[access];
-    const isStored = needs === 'late-write-errors';
-    return eachNode([nodes], run, 'runs', (id) => faults.failStorage(run.world, id, of, isStored));
+  needs: ({ access, stored }) => [stored ? 'late-write-errors' : `${access}-errors`],
+  check: ({ access, stored }, by, { span }) => {
+    if (stored && access === 'read')
+      by.accept('duplicate', span, 'a read stores nothing', 'delete `after storing it`');
   },
+  act: ({ nodes, access, stored }, run) =>
+    eachNode([nodes], run, 'runs', (id) => faults.failStorage(run.world, id, access, !!stored)),
+});
+
+export const diskErrsOnSnapshot = statement({
+  family: 'disks and clocks',
+  syntax: ['disk', { nodes: node }, 'fails next snapshot', { access: oneOf('save', 'load') }],
+  help: 'Returns an error when the state machine next takes a snapshot, or installs one. The library may continue or stop.',
+  example: 'disk 0 fails next snapshot save',
+  needs: () => ['snapshot-errors'],
+  act: ({ nodes, access }, run) =>
+    eachNode([nodes], run, 'runs', (id) => faults.failStorage(run.world, id, access)),
 });
 
 export const diskFull = statement({

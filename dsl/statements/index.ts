@@ -35,6 +35,7 @@ export { demote } from './demote.ts';
 export {
   diskCompletes,
   diskErrs,
+  diskErrsOnSnapshot,
   diskFails,
   diskFull,
   diskLoses,
