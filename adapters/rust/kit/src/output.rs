@@ -68,6 +68,7 @@ impl Output {
         self.paused.append(&mut later.paused);
         self.memory.append(&mut later.memory);
         self.stored_members = later.stored_members.or(self.stored_members.take());
+        self.shut_down = later.shut_down.or(self.shut_down);
         self.wants_snapshot |= later.wants_snapshot;
         self.transfer_aborted |= later.transfer_aborted;
     }
@@ -78,6 +79,9 @@ impl Output {
             return;
         }
         self.status = self.status.map(|status| Status { vote: -1, commit: 0, ..status });
+        if let Some(write) = &mut self.write {
+            (write.term, write.vote) = (None, None);
+        }
         let commands = self.committed.drain(..).filter(|entry| entry.kind == EntryKind::Command);
         self.applied.extend(commands.map(|entry| entry.data));
     }

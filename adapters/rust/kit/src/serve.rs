@@ -100,6 +100,7 @@ impl<'a, N: Node> Nodes<'a, N> {
             | Call::Apply { node, .. }
             | Call::FailStorage { node, .. }
             | Call::Pause { node, .. }
+            | Call::Shutdown { node }
             | Call::Lost { node, .. } => self.ask(node, call),
         })
     }

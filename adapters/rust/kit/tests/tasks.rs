@@ -26,6 +26,10 @@ impl Library for Puppet {
     }
 
     async fn call(&self, call: Call) -> Outcome {
+        if let Call::Shutdown { .. } = call {
+            self.write("last").await;
+            return Ok(());
+        }
         let Call::Propose { data, .. } = call else { return unsupported(&call) };
         match data.as_str() {
             "sleep" => {
@@ -57,6 +61,12 @@ impl Library for Puppet {
             }
             "store" => self.0.access(Access::Write)?,
             "store or panic" => self.0.access(Access::Write).unwrap(),
+            "vote" => {
+                let status = Status { term: 7, vote: 1, ..Status::default() };
+                self.0.may_write(status).await?;
+                self.0.try_write(Write { term: Some(7), ..Write::default() }, status).await?;
+            }
+            "save" => self.0.access(Access::Save)?,
             "draw" => self.say(random()),
             "log" => tracing::warn!(term = 3, "elected"),
             "panic" => drop(tokio::spawn(async { panic!("in a task") })),
@@ -219,14 +229,43 @@ fn entries_beyond_the_limit_wait_until_it_rises() {
 
 #[test]
 fn only_the_next_access_of_a_kind_fails_and_a_panic_about_it_stops_the_node() {
-    let fail = |access| Call::FailStorage { node: 0, access };
+    let fail = |access| Call::FailStorage { node: 0, access, when: None };
     let mut node = start(0, 1);
     node.call(fail(Access::Write)).unwrap();
     let outcomes = [(); 2].map(|()| node.call(Call::Propose { node: 0, data: "store".into() }));
     assert_eq!(outcomes.map(|outcome| outcome.is_ok()), [false, true]);
     assert_eq!(answer_after(fail(Access::Read), "store"), json!({}));
+    assert_eq!(answer_after(fail(Access::Load), "save"), json!({}));
+    assert!(answer_after(fail(Access::Save), "save")["refused"].is_string());
     assert!(answer_after(fail(Access::Write), "store or panic")["stopped"].is_string());
     assert!(answer_after(fail(Access::Write), "panic")["panic"].is_string());
+}
+
+#[test]
+fn a_late_error_comes_when_the_disk_has_answered() {
+    for (when, term) in [(When::Late, 0), (When::Stored, 7)] {
+        let mut node = start(0, 1);
+        node.call(Call::FailStorage { node: 0, access: Access::Write, when: Some(when) }).unwrap();
+        let outputs = [(); 2].map(|()| {
+            let begun = propose(&mut node, "vote");
+            node.written();
+            (begun.write.unwrap().term, begun.failed.len(), node.output().failed.len())
+        });
+        assert_eq!(outputs, [(Some(term), 0, 1), (Some(7), 0, 0)]);
+    }
+}
+
+#[test]
+fn a_shutdown_that_has_returned_is_reported_whenever_its_open_calls_change() {
+    let mut node = start(0, 1);
+    let body = propose(&mut node, "ask").messages.remove(0).body;
+    node.call(Call::Shutdown { node: 0 }).unwrap();
+    assert_eq!(node.output().shut_down, None);
+    node.written();
+    assert_eq!(node.output().shut_down, Some(ShutDown { open: 1 }));
+    assert_eq!(propose(&mut node, "draw").shut_down, None);
+    node.call(Call::Lost { node: 0, body }).unwrap();
+    assert_eq!(node.output().shut_down, Some(ShutDown { open: 0 }));
 }
 
 #[test]

@@ -54,6 +54,9 @@ pub struct Output {
     /// From protocol 4 on.
     #[serde(default, skip_serializing_if = "is_default")]
     pub stored_members: Option<StoredMembers>,
+    /// After [`super::Call::Shutdown`], and again whenever it changes. `tasks` fills it in.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub shut_down: Option<ShutDown>,
     // The kit fills in the rest.
     #[serde(default, skip_serializing_if = "is_default")]
     pub status: Option<Status>,
@@ -78,6 +81,13 @@ pub struct Output {
     #[doc(hidden)]
     #[serde(skip)]
     pub earlier: Vec<Output>,
+}
+
+/// The library's shutdown has returned.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ShutDown {
+    /// How many proposals, reads and membership changes still wait for the library.
+    pub open: u64,
 }
 
 /// Where the library was in its own code.

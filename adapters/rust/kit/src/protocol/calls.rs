@@ -109,16 +109,22 @@ pub enum Call {
         node: u64,
         limit: i64,
     },
-    /// The next such access to the storage returns an error, and changes nothing.
+    /// The next such access to the storage returns an error. Without `when`, it changes nothing.
     FailStorage {
         node: u64,
         access: Access,
+        #[serde(default, skip_serializing_if = "is_default")]
+        when: Option<When>,
     },
     /// Only an adapter with [`super::Hello::places`] gets it.
     Pause {
         node: u64,
         place: String,
         goroutines: Goroutines,
+    },
+    /// Begins the library's own shutdown. All other calls go on until [`Call::Stop`].
+    Shutdown {
+        node: u64,
     },
 }
 
@@ -150,6 +156,20 @@ pub enum Joint {
 pub enum Access {
     Write,
     Read,
+    /// The state machine takes a snapshot.
+    Save,
+    /// The state machine loads a snapshot that it has received.
+    Load,
+}
+
+/// How a write fails if its error comes only after the time that the disk takes.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum When {
+    /// It changes nothing.
+    Late,
+    /// It is durable in spite of the error.
+    Stored,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -177,6 +177,9 @@ pub enum Can {
     ReadErrors,
     UnreachablePeers,
     AbortedTransfers,
+    LateWriteErrors,
+    SnapshotErrors,
+    Shutdown,
 }
 
 /// The values of a setting that tests may choose. A switch goes from 0 to 1.

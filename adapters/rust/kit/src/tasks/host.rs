@@ -9,7 +9,7 @@ use std::time::Duration;
 use tokio::sync::{oneshot, watch};
 
 use super::{lock, network::Network};
-use crate::{Access, Entry, Output, STORAGE_ERROR, Start, Status, Write};
+use crate::{Access, Entry, Output, STORAGE_ERROR, Start, Status, When, Write};
 
 /// What a library's storage, transport and state machine talk to. Clones are the same host.
 #[derive(Clone)]
@@ -25,8 +25,20 @@ pub struct Host {
 #[derive(Default)]
 struct Errors {
     /// The kinds of access whose next one fails.
-    due: Vec<Access>,
+    due: Vec<(Access, Option<When>)>,
     has_failed: bool,
+}
+
+impl Errors {
+    /// Whether this error was due. It then no longer is.
+    fn take(&mut self, access: Access, when: Option<When>) -> bool {
+        self.due.extract_if(.., |due| *due == (access, when)).count() > 0
+    }
+
+    fn raise(&mut self) -> io::Result<()> {
+        self.has_failed = true;
+        Err(io::Error::other(STORAGE_ERROR))
+    }
 }
 
 /// An answer has room for one write. So what follows a second write waits for the next answer,
@@ -39,14 +51,17 @@ struct Answers {
     writers: VecDeque<oneshot::Sender<()>>,
     /// How many of these writes Whitewater knows.
     reported_writes: usize,
+    /// The term and the vote of the newest write.
+    stored: (u64, i64),
 }
 
 impl Host {
     pub(super) fn new(start: &Start) -> Self {
         let tick_ms = 1000_u64.div_ceil(start.options.election_timeout_ticks_min.max(1));
+        let answers = Answers { stored: (start.term, start.vote), ..Answers::default() };
         Self {
             tick: Duration::from_millis(tick_ms),
-            answers: Arc::default(),
+            answers: Arc::new(Mutex::new(answers)),
             errors: Arc::default(),
             apply_limit: watch::Sender::new(u64::MAX),
             network: Arc::new(Mutex::new(Network::new(start))),
@@ -66,10 +81,37 @@ impl Host {
         if answers.open.write.is_some() {
             answers.full.push_back(take(&mut answers.open));
         }
+        answers.stored = (write.term.unwrap_or(status.term), write.vote.unwrap_or(status.vote));
         (answers.open.write, answers.open.status) = (Some(write), Some(status));
         let (writer, durable) = oneshot::channel();
         answers.writers.push_back(writer);
         async { durable.await.unwrap_or(()) }
+    }
+
+    /// For [`crate::Can::LateWriteErrors`]: await it instead of [`Self::access`], and then change
+    /// your storage and call [`Self::try_write`]. It waits only before a [`When::Late`] error.
+    pub async fn may_write(&self, status: Status) -> io::Result<()> {
+        self.access(Access::Write)?;
+        if !lock(&self.errors).take(Access::Write, Some(When::Late)) {
+            return Ok(());
+        }
+        let (term, vote) = lock(&self.answers).stored;
+        self.write(Write { term: Some(term), vote: Some(vote), ..Write::default() }, status).await;
+        lock(&self.errors).raise()
+    }
+
+    /// Like [`Self::write`], but the result can be a [`When::Stored`] error.
+    pub fn try_write(
+        &self,
+        write: Write,
+        status: Status,
+    ) -> impl Future<Output = io::Result<()>> + Send + use<> {
+        let fails = lock(&self.errors).take(Access::Write, Some(When::Stored));
+        let (durable, errors) = (self.write(write, status), self.errors.clone());
+        async move {
+            durable.await;
+            if fails { lock(&errors).raise() } else { Ok(()) }
+        }
     }
 
     /// The other way to write, for a library whose storage is not `async`. It returns at once, and
@@ -91,18 +133,14 @@ impl Host {
     }
 
     /// Call it before each access to the storage that may fail, and return its error instead of
-    /// making the access. For [`crate::Can::WriteErrors`] and [`crate::Can::ReadErrors`].
+    /// making the access. For [`crate::Can::WriteErrors`], [`crate::Can::ReadErrors`] and
+    /// [`crate::Can::SnapshotErrors`].
     pub fn access(&self, access: Access) -> io::Result<()> {
         let errors = &mut *lock(&self.errors);
-        if !errors.due.contains(&access) {
-            return Ok(());
-        }
-        errors.due.retain(|due| *due != access);
-        errors.has_failed = true;
-        Err(io::Error::other(STORAGE_ERROR))
+        if errors.take(access, None) { errors.raise() } else { Ok(()) }
     }
 
-    /// Whether [`Self::access`] has returned an error. If the library ends because of that, report
+    /// Whether the library has got such an error. If the library ends because of that, report
     /// [`Output::stopped`].
     pub fn has_failed(&self) -> bool {
         lock(&self.errors).has_failed
@@ -120,8 +158,10 @@ impl Host {
         add(&mut lock(&self.answers).open);
     }
 
-    pub(super) fn fail_next(&self, access: Access) {
-        lock(&self.errors).due.push(access);
+    pub(super) fn fail_next(&self, access: Access, when: Option<When>) {
+        let due = &mut lock(&self.errors).due;
+        due.retain(|(earlier, _)| *earlier != access);
+        due.push((access, when));
     }
 
     pub(super) fn limit_apply(&self, limit: i64) {

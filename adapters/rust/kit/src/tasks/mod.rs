@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 use tokio::sync::oneshot;
 
-use crate::{Call, Failed, FailedCall, Message, Node, Outcome, Output, Start, Status};
+use crate::{Call, Failed, FailedCall, Message, Node, Outcome, Output, ShutDown, Start, Status};
 pub use host::Host;
 pub use network::Lost;
 use sandbox::Sandbox;
@@ -29,7 +29,8 @@ pub trait Library: Sized + Send + Sync + 'static {
     fn start(host: Host, start: Start) -> impl Future<Output = Outcome<Self>> + Send;
 
     /// Makes a call such as [`Call::Propose`], in a task of its own. An error means that the call
-    /// never takes effect, so return `Ok` if its outcome is unknown.
+    /// never takes effect, so return `Ok` if its outcome is unknown. For [`Call::Shutdown`],
+    /// return when the library's shutdown has.
     fn call(&self, call: Call) -> impl Future<Output = Outcome> + Send;
 
     /// Answers the `body` of a [`Host::request`], in a task of its own. The kit fills in `to`.
@@ -52,9 +53,20 @@ pub struct Tasks<L> {
     library: Arc<L>,
     host: Host,
     status: Status,
-    /// Whitewater repeats a read until it is confirmed. The library gets it once.
-    reading: Arc<std::sync::Mutex<BTreeSet<String>>>,
+    calls: Arc<std::sync::Mutex<Calls>>,
+    /// What was reported last.
+    shut_down: Option<ShutDown>,
     sandbox: Sandbox,
+}
+
+/// The calls that the library is working on.
+#[derive(Default)]
+struct Calls {
+    /// Whitewater repeats a read until it is confirmed. The library gets it once.
+    reading: BTreeSet<String>,
+    /// How many are proposals, reads and membership changes.
+    open: u64,
+    has_shut_down: bool,
 }
 
 impl<L: Library> Node for Tasks<L> {
@@ -68,7 +80,8 @@ impl<L: Library> Node for Tasks<L> {
             "the adapter's start waits: move what needs time, the disk or a peer into a task",
         )?;
         let status = library.status();
-        Ok(Self { library: Arc::new(library), host, status, reading: Arc::default(), sandbox })
+        let (library, calls) = (Arc::new(library), Arc::default());
+        Ok(Self { library, host, status, calls, shut_down: None, sandbox })
     }
 
     fn tick(&mut self) {
@@ -95,8 +108,9 @@ impl<L: Library> Node for Tasks<L> {
             Call::Lost { body, .. } => self.sandbox.run(async { self.host.lose(&body) }),
             Call::Unreachable { to, .. } => self.sandbox.run(async { self.host.disconnect(to) }),
             Call::Apply { limit, .. } => self.sandbox.run(async { self.host.limit_apply(limit) }),
-            Call::FailStorage { access, .. } => self.host.fail_next(access),
-            Call::Read { ref request, .. } if !lock(&self.reading).insert(request.clone()) => {}
+            Call::FailStorage { access, when, .. } => self.host.fail_next(access, when),
+            Call::Read { ref request, .. }
+                if !lock(&self.calls).reading.insert(request.clone()) => {}
             _ => self.begin(call)?,
         }
         Ok(())
@@ -104,6 +118,7 @@ impl<L: Library> Node for Tasks<L> {
 
     fn output(&mut self) -> Output {
         self.host.set_status(self.sandbox.look(|| self.library.status()));
+        self.report_shutdown();
         let mut output = self.host.take_output();
         self.status = output.status.take().unwrap_or(self.status);
         output.log.append(&mut self.sandbox.take_lines());
@@ -124,19 +139,35 @@ impl<L: Library> Tasks<L> {
     fn begin(&mut self, call: Call) -> Outcome {
         let name = call.name();
         let (host, library) = (self.host.clone(), self.library.clone());
-        let reading = self.reading.clone();
+        let (calls, is_shutdown) = (self.calls.clone(), matches!(call, Call::Shutdown { .. }));
+        lock(&calls).open += u64::from(name.is_some());
         let (in_time, mut outcome) = oneshot::channel();
         self.sandbox.spawn(async move {
-            let late = in_time.send(library.call(call).await);
+            let outcome = library.call(call).await;
+            let is_ok = outcome.is_ok();
+            let late = in_time.send(outcome);
+            let calls = &mut *lock(&calls);
+            // An error that comes in time rejects the shutdown.
+            calls.has_shut_down |= is_shutdown && (is_ok || late.is_err());
             let Some((call, request)) = name else { return };
+            calls.open -= 1;
             if call == FailedCall::Read {
-                lock(&reading).remove(&request);
+                calls.reading.remove(&request);
             }
             if let Err(Err(why)) = late {
                 host.report(|out| out.failed.push(Failed { call, request, why: why.to_string() }));
             }
         });
         outcome.try_recv().unwrap_or(Ok(()))
+    }
+
+    fn report_shutdown(&mut self) {
+        let calls = lock(&self.calls);
+        let now = calls.has_shut_down.then_some(ShutDown { open: calls.open });
+        if now != self.shut_down {
+            self.shut_down = now;
+            self.host.report(|out| out.shut_down = now);
+        }
     }
 }
 
