@@ -35,7 +35,7 @@ impl RaftLogStorage<Types> for Store {
         entries: I,
         done: IOFlushed<Types>,
     ) -> Io {
-        self.write_entries(entries.into_iter().collect(), || done.io_completed(Ok(())))
+        self.write_entries(Vec::from_iter(entries), |result| done.io_completed(result)).await
     }
 
     async fn truncate_after(&mut self, last: Option<LogId>) -> Io {

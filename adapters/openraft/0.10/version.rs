@@ -31,6 +31,7 @@ pub type Membership = openraft::Membership<u64, EmptyNode>;
 pub type Stored = alias::StoredMembershipOf<Types>;
 pub type Meta = alias::SnapshotMetaOf<Types>;
 pub type Snapshot = alias::SnapshotOf<Types, String>;
+pub type Fatal = openraft::errors::Fatal<Types>;
 pub type Metrics = openraft::RaftMetrics<Types>;
 pub type Receiver = alias::WatchReceiverOf<Types, Metrics>;
 pub type VoteRequest = raft::VoteRequest<Types>;

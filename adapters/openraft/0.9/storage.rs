@@ -19,6 +19,8 @@ pub fn error_of(access: Access, error: io::Error) -> StorageError<u64> {
     match access {
         Access::Write => StorageIOError::write(&error).into(),
         Access::Read => StorageIOError::read(&error).into(),
+        Access::Save => StorageIOError::write_snapshot(None, &error).into(),
+        Access::Load => StorageIOError::read_snapshot(None, &error).into(),
     }
 }
 
@@ -40,7 +42,7 @@ impl RaftLogStorage<Types> for Store {
         entries: I,
         done: LogFlushed<Types>,
     ) -> Io {
-        self.write_entries(entries.into_iter().collect(), || done.log_io_completed(Ok(())))
+        self.write_entries(Vec::from_iter(entries), |result| done.log_io_completed(result)).await
     }
 
     async fn truncate(&mut self, first: LogId) -> Io {

@@ -27,6 +27,7 @@ pub type Vote = openraft::Vote<u64>;
 pub type Membership = openraft::Membership<u64, EmptyNode>;
 pub type Stored = openraft::StoredMembership<u64, EmptyNode>;
 pub type Meta = openraft::SnapshotMeta<u64, EmptyNode>;
+pub type Fatal = openraft::error::Fatal<u64>;
 pub type Metrics = openraft::RaftMetrics<u64, EmptyNode>;
 pub type Receiver = tokio::sync::watch::Receiver<Metrics>;
 pub type VoteRequest = raft::VoteRequest<u64>;

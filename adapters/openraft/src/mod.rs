@@ -26,6 +26,9 @@ pub fn hello() -> Hello {
             Can::WriteErrors,
             Can::ReadErrors,
             Can::UnreachablePeers,
+            Can::LateWriteErrors,
+            Can::SnapshotErrors,
+            Can::Shutdown,
         ],
         settings: settings::ranges(),
         // Entry 0 is in `state`, and a log must not have a hole.

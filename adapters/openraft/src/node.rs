@@ -1,7 +1,7 @@
 //! What an application asks of openraft. The library decides what to refuse.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
 
 use openraft::{ChangeMembers, ServerState};
 use whitewater::tasks::{Host, Library};
@@ -11,7 +11,7 @@ use super::members::{self, Step};
 use super::settings::config_of;
 use super::store::Store;
 use super::{network, translate::*};
-use crate::version::{self, Raft, Receiver, look, seeded};
+use crate::version::{self, Fatal, Raft, Receiver, look, seeded};
 
 #[derive(Clone)]
 pub struct Node {
@@ -21,6 +21,7 @@ pub struct Node {
     options: Options,
     /// How many changes of members are under way.
     changes: Arc<AtomicU32>,
+    is_shutting_down: Arc<AtomicBool>,
 }
 
 impl Library for Node {
@@ -31,7 +32,9 @@ impl Library for Node {
         let starting = Raft::new(store.id, config, store.clone(), store.clone(), store.clone());
         // A refusal would skip the test.
         let raft = seeded(starting).await.unwrap_or_else(|why| panic!("cannot start: {why}"));
-        let node = Self { metrics: raft.metrics(), raft, store, options, changes: Arc::default() };
+        let (changes, is_shutting_down) = Default::default();
+        let node =
+            Self { metrics: raft.metrics(), raft, store, options, changes, is_shutting_down };
         tokio::spawn(seeded(node.clone().do_duties()));
         Ok(node)
     }
@@ -46,6 +49,10 @@ impl Library for Node {
 
     fn status(&self) -> Status {
         let metrics = look(&self.metrics);
+        if metrics.running_state == Err(Fatal::Stopped) && self.is_shutting_down.load(Relaxed) {
+            self.store.contents().retire();
+            return self.store.status();
+        }
         if let Err(why) = &metrics.running_state {
             // openraft gives up after any error of its storage, but does not always quote it.
             assert!(self.store.host.has_failed(), "has stopped: {why}");
@@ -99,6 +106,10 @@ impl Node {
                 let waiting = self.raft.wait(None);
                 waiting.metrics(|it| position(it.snapshot).0 >= index, "a snapshot").await?;
                 self.raft.trigger().purge_log(index).await?;
+            }
+            Call::Shutdown { .. } => {
+                self.is_shutting_down.store(true, Relaxed);
+                self.raft.shutdown().await?;
             }
             _ => version::call(&self.raft, &self.options, call).await?,
         }

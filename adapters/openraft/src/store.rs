@@ -4,6 +4,7 @@
 #![allow(clippy::result_large_err, reason = "the traits of 0.9 prescribe that error")]
 
 use std::collections::BTreeMap;
+use std::io;
 use std::ops::RangeBounds;
 use std::sync::{Arc, Mutex, MutexGuard};
 
@@ -112,18 +113,19 @@ impl Store {
     }
 
     /// Makes a change at once. The result is ready when that is durable.
-    fn begin_write<F: FnOnce(&mut Contents) -> Write>(
+    async fn begin_write<F: FnOnce(&mut Contents) -> Write>(
         &self,
         change: F,
-    ) -> Io<impl Future<Output = ()> + use<F>> {
-        self.access(Access::Write)?;
+    ) -> Io<impl Future<Output = io::Result<()>> + use<F>> {
+        let allowed = self.host.may_write(self.status()).await;
+        allowed.map_err(|error| error_of(Access::Write, error))?;
         let write = change(&mut self.contents());
-        Ok(self.host.write(write, self.status()))
+        Ok(self.host.try_write(write, self.status()))
     }
 
     async fn write(&self, change: impl FnOnce(&mut Contents) -> Write) -> Io {
-        self.begin_write(change)?.await;
-        Ok(())
+        let durable = self.begin_write(change).await?;
+        durable.await.map_err(|error| error_of(Access::Write, error))
     }
 
     fn access(&self, access: Access) -> Io {
@@ -171,13 +173,14 @@ impl Store {
         .await
     }
 
-    /// Does not wait, but calls `flushed` when the entries are durable.
-    pub fn write_entries(
+    /// Does not wait, but calls `flushed` when the entries are durable. Only an error that stores
+    /// nothing is awaited here, because the entries must be readable once this has succeeded.
+    pub async fn write_entries(
         &self,
         entries: Vec<Entry>,
-        flushed: impl FnOnce() + Send + 'static,
+        flushed: impl FnOnce(io::Result<()>) + Send + 'static,
     ) -> Io {
-        let durable = self.begin_write(|it| {
+        let beginning = self.begin_write(|it| {
             let mut write = Write::default();
             for entry in entries {
                 if entry.log_id.index == 0 {
@@ -194,11 +197,9 @@ impl Store {
                 it.log.insert(entry.log_id.index, entry);
             }
             write
-        })?;
-        tokio::spawn(async {
-            durable.await;
-            flushed();
         });
+        let durable = beginning.await?;
+        tokio::spawn(async { flushed(durable.await) });
         Ok(())
     }
 
@@ -240,6 +241,7 @@ impl Store {
     }
 
     pub async fn install(&self, meta: Meta, data: String) -> Io {
+        self.access(Access::Load)?;
         self.write(|it| {
             let snapshot = Some(snapshot_to(&meta, &data));
             it.restore(meta, data);
@@ -261,6 +263,7 @@ impl Store {
     pub async fn build(&self) -> Io<(Meta, String)> {
         let offered = self.contents().offered.take();
         if let Some((meta, data)) = offered {
+            self.access(Access::Save)?;
             let taken = Some(snapshot_to(&meta, &data));
             self.write(|_| Write { taken, ..Write::default() }).await?;
             let mut it = self.contents();
@@ -268,15 +271,19 @@ impl Store {
                 it.snapshot = Some((meta, data));
             }
         }
-        Ok(self
-            .contents()
-            .snapshot
-            .clone()
-            .expect("openraft builds a snapshot only after an offer"))
+        let it = self.contents();
+        // A node that starts with a purged log and no snapshot asks for one of its empty state.
+        let snapshot = it.snapshot.clone().or_else(|| it.applied.is_none().then(Default::default));
+        Ok(snapshot.expect("openraft builds a snapshot only after an offer"))
     }
 }
 
 impl Contents {
+    /// After its shutdown, the node neither leads nor campaigns.
+    pub fn retire(&mut self) {
+        (self.given_up, self.is_pre_candidate) = (self.state.vote, false);
+    }
+
     fn with_state(&self, write: Write) -> Write {
         Write { state: Some(encode(&self.state)), ..write }
     }
