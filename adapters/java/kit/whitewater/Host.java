@@ -10,9 +10,10 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
@@ -64,8 +65,14 @@ public final class Host {
 
   private long lastApplied;
   private CompletableFuture<Snapshot> wantedSnapshot;
-  private final Set<Call.Access> failing = EnumSet.noneOf(Call.Access.class);
+
+  /** The kinds of access whose next one fails, each with its call of {@code failStorage}. */
+  private final Map<Call.Access, Call> failing = new EnumMap<>(Call.Access.class);
+
+  /** Whether the last access has failed. */
   private boolean hasFailed;
+
+  private boolean hasEverFailed;
   private long applyLimit = Long.MAX_VALUE;
   private CompletableFuture<Void> nextLimit = new CompletableFuture<>();
   private Duration tick;
@@ -161,6 +168,23 @@ public final class Host {
     }
   }
 
+  /**
+   * Replaces {@link #access} and {@link #store}, with {@code late-write-errors} in {@code can}. The
+   * error can come after the time that the disk takes, and the write can then be durable.
+   */
+  public void tryStore(Write write) throws IOException {
+    Call fault = failing.remove(Call.Access.WRITE);
+    hasFailed = false;
+    if (fault == null || fault.when == Call.When.STORED) {
+      store(write);
+    } else if (fault.when == Call.When.LATE) {
+      Write empty = new Write();
+      empty.diskOnly = write.diskOnly;
+      store(empty);
+    }
+    raise(fault);
+  }
+
   /** Begins a write, for you to fill in. Until the call is answered, it is the same one. */
   public Write write() {
     if (out().write == null) {
@@ -201,13 +225,20 @@ public final class Host {
   }
 
   /**
-   * Call it before each access to the storage that may fail, with {@code write-errors} or {@code
-   * read-errors} in {@code can}. A {@link #panic} between an error and the next access is no
-   * finding: the library gives up, which counts as a crash.
+   * Call it before each access to the storage that may fail, with {@code write-errors}, {@code
+   * read-errors} or {@code snapshot-errors} in {@code can}. A {@link #panic} between an error and
+   * the next access is no finding: the library gives up, which counts as a crash.
    */
   public void access(Call.Access access) throws IOException {
-    hasFailed = failing.remove(access);
-    if (hasFailed) {
+    hasFailed = false;
+    raise(failing.remove(access));
+  }
+
+  /** The fault is null if the access succeeds. */
+  private void raise(Call fault) throws IOException {
+    if (fault != null) {
+      hasFailed = true;
+      hasEverFailed = true;
       throw new IOException("the test makes this access to the storage fail");
     }
   }
@@ -304,6 +335,15 @@ public final class Host {
   /** Ends the node with a failure. Use it where the library would swallow an exception. */
   public void panic(String why) {
     fail(why, false, new Throwable());
+  }
+
+  /**
+   * The library has entered its error state. That counts as a crash if any access to this node's
+   * storage has failed, and otherwise as a {@link #panic}.
+   */
+  public void giveUp(String why) {
+    hasFailed = hasEverFailed;
+    panic(why);
   }
 
   /** Lets real threads run whose names begin like this, such as one that only updates metrics. */
@@ -435,8 +475,8 @@ public final class Host {
     }
   }
 
-  void failNext(Call.Access access) {
-    failing.add(access);
+  void failNext(Call call) {
+    failing.put(call.access, call);
   }
 
   void limitApply(long limit) {

@@ -117,6 +117,11 @@ public interface Node {
     throw missing("unreachable");
   }
 
+  /** Begins the library's own shutdown, and completes when that has returned. Calls go on. */
+  default CompletionStage<?> shutdown() {
+    throw missing("shutdown");
+  }
+
   private RuntimeException missing(String method) {
     return new Blame.MissingMethod(getClass(), method, "can");
   }

@@ -6,12 +6,14 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import whitewater.Protocol.Call;
 import whitewater.Protocol.Failed;
 import whitewater.Protocol.Output;
 import whitewater.Protocol.Progress;
 import whitewater.Protocol.Read;
 import whitewater.Protocol.Report;
+import whitewater.Protocol.ShutDown;
 import whitewater.Protocol.Status;
 
 /** A node from its start to its crash. Turns calls into tasks, and what follows into answers. */
@@ -21,6 +23,11 @@ final class Running {
   final Host host;
   private final BiFunction<Host, Call, Node> starter;
   private final Set<String> reading = new HashSet<>();
+
+  /** The proposals, reads and membership changes that wait for the library. */
+  private final Set<Call> open = new HashSet<>();
+
+  private boolean hasShutDown;
   private Node node;
 
   /** The call that is being answered. */
@@ -36,6 +43,7 @@ final class Running {
   private Status status;
   private List<Progress> progress;
   private String view;
+  private ShutDown shutDown;
 
   Running(Host host, BiFunction<Host, Call, Node> starter) {
     this.host = host;
@@ -121,9 +129,9 @@ final class Running {
         }
       }
       case WRITTEN -> host.written();
-      case PROPOSE -> watch(call, node.propose(call.data));
+      case PROPOSE -> request(call, () -> node.propose(call.data));
       case READ -> read(call);
-      case CHANGE -> watch(call, node.change(call.members));
+      case CHANGE -> request(call, () -> node.change(call.members));
       case TRANSFER -> watch(call, node.transfer(call.to));
       case CAMPAIGN -> node.campaign(Boolean.TRUE.equals(call.force));
       case STEP_DOWN -> node.stepDown();
@@ -139,7 +147,8 @@ final class Running {
       case DELIVERED -> node.delivered(call.to, call.arrived);
       case UNREACHABLE -> node.unreachable(call.to);
       case APPLY -> host.limitApply(call.limit);
-      case FAIL_STORAGE -> host.failNext(call.access);
+      case FAIL_STORAGE -> host.failNext(call);
+      case SHUTDOWN -> watch(call, node.shutdown().thenRun(() -> hasShutDown = true));
       default -> throw new IllegalArgumentException("no node takes the call " + call.call);
     }
   }
@@ -147,13 +156,19 @@ final class Running {
   /** The call may be repeated while the library is working on it. */
   private void read(Call call) {
     if (reading.add(call.request)) {
-      CompletionStage<Long> confirmation = node.read(Boolean.TRUE.equals(call.lease));
-      watch(call, confirmation.thenAccept(index -> confirm(new Read(call.request, index))));
+      boolean byLease = Boolean.TRUE.equals(call.lease);
+      request(call, () -> node.read(byLease).thenAccept(index -> confirm(call.request, index)));
     }
   }
 
-  private void confirm(Read read) {
-    host.out().reads = Host.with(host.out().reads, read);
+  private void confirm(String request, long index) {
+    host.out().reads = Host.with(host.out().reads, new Read(request, index));
+  }
+
+  /** The call is open from the start, because the library may block before it returns a future. */
+  private void request(Call call, Supplier<CompletionStage<?>> making) {
+    open.add(call);
+    watch(call, making.get());
   }
 
   private void watch(Call call, CompletionStage<?> outcome) {
@@ -163,6 +178,7 @@ final class Running {
   }
 
   private void settle(Call call, Throwable failure) {
+    open.remove(call);
     if (call.call == Call.Name.READ) {
       reading.remove(call.request);
     }
@@ -202,6 +218,10 @@ final class Running {
     if (newProgress != null && !newProgress.equals(progress)) {
       progress = List.copyOf(newProgress);
       host.out().progress = progress;
+    }
+    if (hasShutDown && (shutDown == null || shutDown.open() != open.size())) {
+      shutDown = new ShutDown(open.size());
+      host.out().shutDown = shutDown;
     }
     // `refused` promises that nothing has changed.
     if (refusal != null && host.hasOutput()) {

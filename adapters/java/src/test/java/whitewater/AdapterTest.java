@@ -90,6 +90,12 @@ class AdapterTest {
     }
 
     @Override
+    public CompletionStage<?> shutdown() {
+      host.store(new Write());
+      return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
     public Message serve(JsonElement body) {
       return message("pong");
     }
@@ -138,6 +144,58 @@ class AdapterTest {
       }
       host.panic(String.valueOf(errors));
     };
+  }
+
+  @Test
+  void lateErrorComesWhenTheDiskHasAnswered() {
+    about.protocol = 4;
+    String fail = "{'call':'failStorage','node':1,'access':'write','when':'%s'}";
+    Consumer<Host> voting =
+        host -> {
+          try {
+            host.tryStore(new Write().term(7L));
+          } catch (IOException e) {
+            host.panic("error");
+          }
+        };
+    assertEquals(
+        List.of("{}", "{'write':{'term':0,'vote':-1}}", "{'stopped':'error'}"),
+        answers(voting, fail.formatted("late"), PROPOSE, WRITTEN));
+    assertEquals(
+        List.of("{}", "{'write':{'term':7,'vote':-1}}", "{'stopped':'error'}"),
+        answers(voting, fail.formatted("stored"), PROPOSE, WRITTEN));
+  }
+
+  @Test
+  void givingUpCountsAsCrashAfterAnyEarlierError() {
+    String fail = "{'call':'failStorage','node':1,'access':'%s'}";
+    Consumer<Host> saving =
+        host -> {
+          for (Call.Access access : List.of(Call.Access.SAVE, Call.Access.WRITE)) {
+            try {
+              host.access(access);
+            } catch (IOException e) {
+              // The library notices it later.
+            }
+          }
+          host.giveUp("error");
+        };
+    assertEquals("{'stopped':'error'}", answers(saving, fail.formatted("save"), PROPOSE).get(1));
+    assertEquals("{'panic':'error'}", answers(saving, fail.formatted("load"), PROPOSE).get(1));
+  }
+
+  @Test
+  void shutdownIsReportedWheneverItsOpenCallsChange() {
+    about.protocol = 4;
+    String read = "{'call':'read','node':1,'request':'r'}";
+    String shutdown = "{'call':'shutdown','node':1}";
+    assertEquals(
+        List.of(
+            "{'shutDown':{'open':1}}",
+            "{}",
+            "{'reads':[{'request':'r','index':3}],'shutDown':{'open':0}}"),
+        answers(host -> outcome.complete(3L), read, shutdown, WRITTEN, read, PROPOSE)
+            .subList(2, 5));
   }
 
   @Test
