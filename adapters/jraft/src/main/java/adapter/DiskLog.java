@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import java.io.IOException;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -74,15 +75,17 @@ final class DiskLog implements LogStorage {
   @Override
   public int appendEntries(List<LogEntry> added) {
     List<Entry> entries = added.stream().map(Entries::entryOf).toList();
-    store(new Write().entries(entries));
+    if (!store(new Write().entries(entries))) {
+      return 0;
+    }
     entries.forEach(entry -> log.put(entry.index, entry));
     return entries.size();
   }
 
   @Override
   public boolean truncatePrefix(long firstKept) {
-    if (!log.headMap(firstKept).isEmpty()) {
-      store(new Write().compact(firstKept - 1));
+    if (!log.headMap(firstKept).isEmpty() && !store(new Write().compact(firstKept - 1))) {
+      return false;
     }
     log.headMap(firstKept).clear();
     first = firstKept;
@@ -91,20 +94,30 @@ final class DiskLog implements LogStorage {
 
   @Override
   public boolean truncateSuffix(long lastKept) {
-    store(new Write().truncate(lastKept + 1));
+    if (!store(new Write().truncate(lastKept + 1))) {
+      return false;
+    }
     log.tailMap(lastKept + 1).clear();
     return true;
   }
 
   @Override
   public boolean reset(long next) {
-    store(new Write().truncate(next).compact(next - 1));
+    if (!store(new Write().truncate(next).compact(next - 1))) {
+      return false;
+    }
     log.clear();
     first = next;
     return true;
   }
 
-  private void store(Write write) {
-    host.store(write.diskOnly(true));
+  /** A write that is stored in spite of its error shows only after a restart. */
+  private boolean store(Write write) {
+    try {
+      host.tryStore(write.diskOnly(true));
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
   }
 }

@@ -1,8 +1,13 @@
 package adapter;
 
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
+import java.io.IOException;
 import whitewater.Host;
 import whitewater.Protocol.Call;
 import whitewater.Protocol.Write;
@@ -10,6 +15,7 @@ import whitewater.Protocol.Write;
 /** Stands in for LocalRaftMetaStorage, which also replaces the term and the vote together. */
 final class DiskVote implements RaftMetaStorage {
   private final Host host;
+  private NodeImpl node;
   private long term;
   private PeerId vote;
 
@@ -21,6 +27,7 @@ final class DiskVote implements RaftMetaStorage {
 
   @Override
   public boolean init(RaftMetaStorageOptions options) {
+    node = options.getNode();
     return true;
   }
 
@@ -51,7 +58,13 @@ final class DiskVote implements RaftMetaStorage {
   public boolean setTermAndVotedFor(long next, PeerId peer) {
     term = next;
     vote = peer;
-    host.store(new Write().term(next).vote(Entries.idOf(peer)).diskOnly(true));
-    return true;
+    try {
+      host.tryStore(new Write().term(next).vote(Entries.idOf(peer)).diskOnly(true));
+      return true;
+    } catch (IOException e) {
+      // LocalRaftMetaStorage also reports the error itself.
+      node.onError(new RaftException(ErrorType.ERROR_TYPE_META, RaftError.EIO, e.getMessage()));
+      return false;
+    }
   }
 }

@@ -83,9 +83,14 @@ final class Machine extends StateMachineAdapter {
   public void onSnapshotSave(SnapshotWriter writer, Closure done) {
     if (offered == null || offered.index != applied) {
       done.run(new Status(RaftError.EBUSY, "the state has moved on"));
-    } else {
+      return;
+    }
+    try {
+      host.access(Call.Access.SAVE);
       Snapshots.addState(writer, offered.data);
       done.run(Status.OK());
+    } catch (IOException e) {
+      done.run(new Status(RaftError.EIO, e.getMessage()));
     }
   }
 
@@ -96,6 +101,7 @@ final class Machine extends StateMachineAdapter {
       return true;
     }
     try {
+      host.access(Call.Access.LOAD);
       Snapshot snapshot = Snapshots.read(reader.getPath(), reader.load());
       reportMemory();
       memory.load(snapshot);
@@ -108,6 +114,6 @@ final class Machine extends StateMachineAdapter {
 
   @Override
   public void onError(RaftException error) {
-    host.panic("the node enters STATE_ERROR: " + error.getStatus());
+    host.giveUp("the node enters STATE_ERROR: " + error.getStatus());
   }
 }

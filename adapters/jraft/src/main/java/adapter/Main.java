@@ -26,7 +26,11 @@ public final class Main {
             Capability.READS,
             Capability.SNAPSHOTS,
             Capability.LOST_MESSAGES,
-            Capability.CONCURRENT_WRITES);
+            Capability.CONCURRENT_WRITES,
+            Capability.WRITE_ERRORS,
+            Capability.LATE_WRITE_ERRORS,
+            Capability.SNAPSHOT_ERRORS,
+            Capability.SHUTDOWN);
     List<Setting> options = List.of(Setting.ELECTION_TIMEOUT_TICKS_MAX, Setting.BATCH_ENTRIES_MAX);
     Contract contract =
         new Contract()

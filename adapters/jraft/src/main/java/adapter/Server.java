@@ -114,7 +114,7 @@ final class Server implements Node {
 
   @Override
   public CompletionStage<?> propose(String data) {
-    return call(done -> node.apply(new Task(Entries.bytesOf(data), done)));
+    return call(done -> unlessShutDown(() -> node.apply(new Task(Entries.bytesOf(data), done))));
   }
 
   @Override
@@ -151,8 +151,7 @@ final class Server implements Node {
   public CompletionStage<Long> read(boolean byLease) {
     started.join();
     CompletableFuture<Long> outcome = new CompletableFuture<>();
-    node.readIndex(
-        new byte[0],
+    ReadIndexClosure done =
         new ReadIndexClosure(-1) {
           @Override
           public void run(com.alipay.sofa.jraft.Status result, long index, byte[] context) {
@@ -162,8 +161,32 @@ final class Server implements Node {
               outcome.completeExceptionally(new Refusal(result.toString()));
             }
           }
-        });
+        };
+    unlessShutDown(() -> node.readIndex(new byte[0], done));
     return outcome;
+  }
+
+  /** The library rejects a proposal or a read during its shutdown with an exception. */
+  private static void unlessShutDown(Runnable request) {
+    try {
+      request.run();
+    } catch (IllegalStateException e) {
+      boolean isRejected =
+          e.getMessage().matches("Node is shutting down|Service already shutdown.*");
+      throw isRejected ? new Refusal(e.getMessage()) : e;
+    }
+  }
+
+  @Override
+  public CompletionStage<?> shutdown() {
+    started.join();
+    node.shutdown();
+    try {
+      node.join();
+      return CompletableFuture.completedFuture(null);
+    } catch (InterruptedException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package adapter;
 
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
@@ -44,7 +45,14 @@ final class Snapshots extends LocalSnapshotStorage {
       if (isOk() && getSnapshotIndex() != getLastSnapshotIndex()) {
         Snapshot snapshot = read(getPath(), meta);
         Write write = new Write().diskOnly(true);
-        host.store(isOwn ? write.taken(snapshot) : write.snapshot(snapshot).keepsLog(true));
+        try {
+          host.tryStore(isOwn ? write.taken(snapshot) : write.snapshot(snapshot).keepsLog(true));
+        } catch (IOException e) {
+          // As after a failed rename, the library drops the folder, and its caller gets the error.
+          setError(RaftError.EIO, e.getMessage());
+          super.close(keepsDataOnError);
+          throw e;
+        }
       }
       super.close(keepsDataOnError);
     }
