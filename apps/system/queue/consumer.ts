@@ -1,7 +1,7 @@
 // The worker's side of a queue. Locks, and the return of jobs whose worker has vanished, are BullMQ's.
 
 import { randomUUID } from 'node:crypto';
-import { once } from 'node:events';
+import { once, setMaxListeners } from 'node:events';
 import type { Job } from 'bullmq';
 import { Connection, isRefusal, PREFIX, type QueueOptions, RETRY_MS } from './connection.ts';
 import { enrol, leave, type WorkerCard } from './roster.ts';
@@ -30,6 +30,7 @@ export async function consume(
   const { redis, bull } = connection;
   const broken = new AbortController();
   const signal = AbortSignal.any([options.signal, broken.signal]);
+  setMaxListeners(0, signal);
   // A job is back in the queue after at most twice this time, well before a command gives up.
   const lockDuration = Math.ceil(patienceMs / 6);
   const id = randomUUID();
@@ -45,8 +46,9 @@ export async function consume(
     await enrol(redis, id, { ...card, queue: name }, lockDuration).catch(onError);
   };
   const take = async (job: Job, token?: string): Promise<object> => {
-    const attempt = signal.aborted ? Promise.resolve(null) : work(job.data);
-    const done = await attempt.catch((error: unknown) => broken.abort(error));
+    const done = await untilAborted(signal, () =>
+      work(job.data).catch((error: unknown) => broken.abort(error)),
+    );
     // The signal that ends this worker may have ended its adapter first, which is no finding.
     if (!done || signal.aborted) {
       await job.moveToWait(token).catch(onError);
@@ -67,4 +69,12 @@ export async function consume(
   const isForced = redis.status !== 'ready';
   await connection.close(Promise.all([worker.close(isForced), isForced || leave(redis, id)]));
   broken.signal.throwIfAborted();
+}
+
+/** Does not wait for work to wind down, because on a busy machine, the connection closes before that. */
+async function untilAborted<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T | null> {
+  if (signal.aborted) return null;
+  const ended = new AbortController();
+  const aborted = once(signal, 'abort', { signal: ended.signal }).then(() => null);
+  return Promise.race([aborted, work()]).finally(() => ended.abort());
 }
