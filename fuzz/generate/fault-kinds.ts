@@ -117,6 +117,7 @@ const CHOOSERS: Readonly<Record<RandomFault, Fault>> = {
   shutdowns: hosts.shutdowns,
   'snapshot-errors': hosts.snapshotErrors,
   'steady-load': steadyLoad,
+  'errors-under-load': sequences.withLeader(hosts.errorsUnderLoad),
   'long-absences': sequences.withLeader(sequences.longAbsences),
   'interrupted-changes': sequences.withLeader(sequences.interruptedChanges),
 };

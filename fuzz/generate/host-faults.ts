@@ -1,5 +1,6 @@
 // What harsh hosts do in a random run. Only editions that vary their hosts draw these.
 
+import type { NodeId } from '../../core/index.ts';
 import { VARIED_OPTIONS } from '../../dsl/index.ts';
 import {
   canLeave,
@@ -9,7 +10,7 @@ import {
   type Server,
   type WriteParts,
 } from '../../sim/index.ts';
-import { type Context, ids, pair, present, running, type Step, victim } from './context.ts';
+import { type Context, ids, leaderAndOthers, pair, present, running, type Step, victim } from './context.ts';
 import {
   compaction,
   election,
@@ -95,12 +96,29 @@ export function storageErrors(context: Context): Step {
   if (id === null || accesses.length === 0) return false;
   const access = dice.pick(accesses);
   if (world.edition.hasHarshHosts !== true) return `disk ${id} fails next ${access}`;
+  return diskError(context, id, access);
+}
+
+/** A disk that fails is often slow first, so that more work piles up behind the error. */
+function diskError({ dice, world }: Context, id: NodeId, access: 'write' | 'read'): Step {
   const mayStore = access === 'write' && world.raft.about.can.has('late-write-errors');
-  // A disk that fails is often slow first, so that more work piles up behind the error.
   return [
-    dice.chance(50) && `disk ${id} slow ${dice.between(2, 12)} for 30`,
+    dice.chance(70) && `disk ${id} slow ${dice.between(2, 8)} for 30`,
     `disk ${id} fails next ${access}${mayStore && dice.chance(30) ? ' after storing it' : ''}`,
-    dice.chance(60) && [requestsToLeader(context), wait(context, [1, 3, 8, 15])],
+  ];
+}
+
+/** Pipelines and queues are full when a write fails. Mostly on a follower, because a leader's state goes with it. */
+export function errorsUnderLoad(context: Context): Step {
+  const { dice, world } = context;
+  const cluster = leaderAndOthers(context);
+  if (cluster === null || !world.raft.about.can.has('write-errors')) return null;
+  const { leader, others } = cluster;
+  return [
+    `keep ${dice.between(3, 6)} clients busy for 25`,
+    `tick ${dice.between(3, 8)}`,
+    diskError(context, dice.chance(75) ? dice.pick(others) : leader.id, 'write'),
+    `tick ${dice.between(10, 25)}`,
   ];
 }
 

@@ -38,6 +38,7 @@ export function failStorage(
     return true;
   }
   server.hasStorageError = true;
+  server.mayStoreUnawares ||= isStored;
   const isLate = world.edition.hasHarshHosts === true && about.can.has('late-write-errors');
   const when = isStored ? 'stored' : isLate && access === 'write' && 'late';
   const order = { call: 'failStorage', access, ...(when && { when }) };

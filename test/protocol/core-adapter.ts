@@ -26,11 +26,13 @@ import { drawBetween, saltOf } from '../../sim/common/random.ts';
 
 type Core = typeof cleanCore;
 
+const LACKING = ['lost-messages', 'late-write-errors', 'snapshot-errors', 'shutdown'];
+
 const HELLO: HelloAnswer = {
   protocol: 2,
   name: 'the core',
   version: '1',
-  can: (Object.keys(CAPABILITIES) as Capability[]).filter((name) => name !== 'lost-messages'),
+  can: (Object.keys(CAPABILITIES) as Capability[]).filter((name) => !LACKING.includes(name)),
   options: [...ADJUSTABLE],
   writeOrder: 'state-first',
   contract: {

@@ -26,6 +26,8 @@ const Entry = Type.Object(
     planted: Type.Optional(Type.Array(Type.Object({ file: Text, find: Text, replace: Text }))),
     /** Rules that other defects of `before` break in every run. */
     waive: Type.Optional(Type.Array(Text)),
+    /** The faults that are left, if those defects need one. */
+    profile: Type.Optional(Text),
     title: Text,
     upstream: Text,
     /** Failures that were traced to this bug, besides those of its scenario. See `symptomOf`. */

@@ -28,10 +28,10 @@ export async function measure(
   bugs: readonly Bug[],
   { searches, root, host, onOther }: Measurement,
 ): Promise<Map<string, Failure>[]> {
-  const [{ library, before, planted, after = planted && before, waive = [] }] = bugs;
+  const [{ library, before, planted, after = planted && before, waive = [], profile = 'everything' }] = bugs;
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-real-bugs-'));
   const known = join(folder, 'known.json');
-  const surroundings = { root, known, waive, folder, signal: host.interrupted };
+  const surroundings = { root, known, waive, profile, folder, signal: host.interrupted };
   // Both versions get the same adapter, so that a seed draws the same faults for both.
   const edits = editsFor(library, before);
   const open = async (version: string, planted?: Bug['planted']): Promise<Version> => {
@@ -45,7 +45,7 @@ export async function measure(
   try {
     const old = await open(before, planted);
     const fixed = after === undefined ? undefined : await open(after);
-    const listed = fixed ? [] : bugs.flatMap(({ symptoms = [] }) => symptoms);
+    const listed = bugs.flatMap(({ symptoms = [] }) => symptoms);
     writeFileSync(known, knownFindingsFor(bugs[0], root, listed));
     const symptoms = new Map<string, string[]>();
     for (const bug of bugs) symptoms.set(bug.id, await symptomsOf(bug, old, fixed));

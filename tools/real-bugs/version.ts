@@ -31,6 +31,7 @@ export interface Surroundings {
   readonly folder: string;
   /** Rules that are off. */
   readonly waive: readonly string[];
+  readonly profile: string;
   readonly signal: AbortSignal;
 }
 
@@ -43,6 +44,8 @@ export interface Search {
 }
 
 const SANITY = 'tools/real-bugs/sanity.raft';
+/** A session reports only the first run of each bug, which may fail on the fixed version too. Each shard reports its own. */
+const SHARD_RUNS = 200;
 const FAILED = ['failed', 'violated', 'stalled', 'broken'];
 
 export class Version {
@@ -61,7 +64,7 @@ export class Version {
   async checkSanity(version: string): Promise<void> {
     const lines = await this.all(['run', SANITY]);
     const reported = lines.find(({ type }) => type === 'implementation')?.version;
-    if (reported !== version)
+    if (reported?.replace(/\+local$/, '') !== version)
       throw new UsageError(`the adapter for ${this.name} reports version ${String(reported)}`);
     const test = lines.find(({ type }) => type === 'test');
     if (test?.verdict === 'passed') return;
@@ -79,19 +82,22 @@ export class Version {
   }
 
   async *failures({ hasSuite, runs, seed, edition }: Search): AsyncGenerator<Failure> {
-    const { known, folder } = this.surroundings;
+    const { known, folder, profile } = this.surroundings;
     for await (const line of hasSuite ? this.lines(['suite', '--known', known]) : [])
       // The list's own scenarios were written for a defect, and have no name in the suite.
       if (line.type === 'test' && line.scenario !== undefined && isFailure(line))
         yield failureOf(line);
-    if (runs === 0) return;
     const options = ['--runs', String(runs), '--seed', seed, '--edition', edition, '--no-shrink'];
     // One thread, so that the first catch is always the same. A new folder, so that no session is continued.
-    options.push('--jobs', '1', '--out', mkdtempSync(join(folder, 'out-')));
-    for await (const line of this.lines(['fuzz', '--known', known, ...options])) {
-      const { type, index, finding, message = '' } = line;
-      if (type === 'run' && isFailure(line))
-        yield { trial: { seed, run: index }, finding, message };
+    options.push('--jobs', '1', '--out', mkdtempSync(join(folder, 'out-')), '--known', known);
+    options.push('--profile', profile);
+    const shards = Math.ceil(runs / SHARD_RUNS);
+    for (let shard = 1; shard <= shards; shard++) {
+      for await (const line of this.lines(['fuzz', ...options, '--shard', `${shard}/${shards}`])) {
+        const { type, index, finding, message = '' } = line;
+        if (type === 'run' && isFailure(line))
+          yield { trial: { seed, run: index }, finding, message };
+      }
     }
   }
 
@@ -99,7 +105,7 @@ export class Version {
   async passes(trial: Trial, { edition }: Search): Promise<boolean> {
     const words =
       'run' in trial
-        ? ['replay', `${trial.seed}.${trial.run}`, '--edition', edition]
+        ? ['replay', `${trial.seed}.${trial.run}`, '--edition', edition, '--profile', this.surroundings.profile]
         : ['suite', trial.scenario, '--grep', trial.test];
     for await (const line of this.lines([...words, '--known', this.surroundings.known]))
       if (line.type === 'test' && ('run' in trial || line.test === trial.test))

@@ -9,6 +9,7 @@ import {
   compaction,
   election,
   follows,
+  fullCompaction,
   laterRead,
   recoveryWith,
   requestsToLeader,
@@ -44,7 +45,7 @@ export function interruptedChanges(context: Context): Step {
   const onNewSide = (): Step =>
     dice.weighted<Step>([
       [(later) => writeThenRead(later, id), 2],
-      [[requestsToLeader, 'tick 6', requestsToLeader, 'tick 6', compactionOfAll(far)], 4],
+      [[requestsToLeader, 'tick 6', requestsToLeader, 'tick 6', fullCompaction(far)], 4],
       [(later) => restart(later, far), 1],
     ]);
   const start = leader.core.configurationIndex;
@@ -88,8 +89,4 @@ function restart(context: Context, among: readonly NodeId[]): Step {
   if (able.length === 0) return null;
   const id = context.dice.pick(able);
   return [`crash ${id}`, `restart ${id}`];
-}
-
-function compactionOfAll(among: readonly NodeId[]): Step {
-  return among.map((id) => compaction([id]));
 }

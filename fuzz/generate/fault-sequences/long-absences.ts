@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../core/index.ts';
 import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
 import { resumption } from '../node-faults.ts';
-import { aftermath, burstTo, election, follows, wait, waitUntil } from './parts.ts';
+import { aftermath, burstTo, election, follows, fullCompaction, wait, waitUntil } from './parts.ts';
 
 export function longAbsences(context: Context): Step {
   const { dice } = context;
@@ -41,14 +41,17 @@ export function longAbsences(context: Context): Step {
       dice.chance(at + 2 === leaders.length ? 85 : 30) && lastEntries(context, id, rest, reached),
     ];
   });
+  // Then only a snapshot helps them, and no request prompts the leader to send it.
+  const isCompacted = dice.chance(30);
   return [
     dice.chance(75) && lastEntries(context, leader.id, rest, []),
     leave,
     terms,
+    isCompacted && [`heal ${rest.join(' ')}`, leave.startsWith('isolate') && leave, 'tick 8', fullCompaction(rest)],
     comeBack,
-    dice.chance(40) && election(absent),
+    !isCompacted && dice.chance(40) && election(absent),
     'heal',
-    aftermath(context, leader.id),
+    !isCompacted && aftermath(context, leader.id),
   ];
 }
 

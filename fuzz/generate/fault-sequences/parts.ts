@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../core/index.ts';
 import { drawIsolatedQuorum, faults, isReported, presumedLeader, saltOf, type Server } from '../../../sim/index.ts';
 import { commands, key, writes } from '../client-requests.ts';
-import { type Context, type Fault, ids, running, type Step } from '../context.ts';
+import { type Context, type Fault, group, ids, running, type Step } from '../context.ts';
 
 /** Ticks to wait; -1 waits until the cluster settles. */
 const WAITS: readonly number[] = [0, -1, -1, -1, 1, 2, 5, 12, 30];
@@ -99,6 +99,17 @@ export function compaction(among: readonly NodeId[]): Step {
     const id = leader !== undefined && able.includes(leader) ? leader : dice.pick(able);
     const last = world.node(id).core?.lastApplied ?? 1;
     return `compact ${id} to ${Math.max(1, last - dice.between(0, 2))}`;
+  };
+}
+
+/** These nodes drop their whole logs, and have the time for it: a library may wait until no request is in flight. */
+export function fullCompaction(among: readonly NodeId[]): Step {
+  return ({ world }) => {
+    if (!world.raft.about.can.has('snapshots') || !isReported(world.raft.about, 'writes'))
+      return compaction(among);
+    const able = among.filter((id) => (world.node(id).core?.lastApplied ?? 0) > 0);
+    const timeout = world.node(among[0]).options.electionTimeoutTicksMin;
+    return able.length > 0 && [`compact ${group(able)}`, `tick ${4 * timeout}`];
   };
 }
 

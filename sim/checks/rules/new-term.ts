@@ -6,8 +6,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import type { Contacts } from '../facts/contacts.ts';
-import type { Ledger } from '../facts/ledger.ts';
-import { type Breach, rule } from '../rule.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
 
 export const termWithoutCampaign = rule({
   property: 'no-disruption',
@@ -45,7 +44,7 @@ export const campaignWithoutPreVotes = rule({
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
       if (by !== 'no-pre-votes' || !disrupts(check.world, node, since, contacts)) return;
-      if (mayObeyLate(check.ledger, node)) return check.waive('during-write');
+      if (mayObeyLate(check, node)) return check.waive('during-write');
       const what = `campaigns for term ${node.currentTerm}`;
       check.fail(server.id, disruption(server, contacts, what, 'it requested no pre-votes'));
     },
@@ -65,7 +64,7 @@ export const preVotesAgainstLeader = rule({
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
       if (by !== 'pre-votes' || !disrupts(check.world, node, since, contacts)) return;
-      if (mayObeyLate(check.ledger, node)) return check.waive('during-write');
+      if (mayObeyLate(check, node)) return check.waive('during-write');
       const observed = `pre-votes requested in tick ${since} were granted by tick ${check.world.now}`;
       check.fail(
         server.id,
@@ -83,10 +82,10 @@ function disrupts({ before }: World, node: NodeView, tick: number, contacts: Con
   return hasMajority(node.configuration, (id) => (contacts.of(id)?.since ?? NEVER) < tick);
 }
 
-/** A library that waits for its disk may show only now that it has obeyed an order. */
-function mayObeyLate({ orders }: Ledger, { id, currentTerm }: NodeView): boolean {
-  const { mayForceLate, orderedInTerm } = orders.of(id);
-  return mayForceLate && orderedInTerm === currentTerm - 1;
+/** A library that waits for its disk may show only now that it has obeyed an order, even after a term that it never showed. */
+function mayObeyLate({ ledger, world }: Check, { id, currentTerm }: NodeView): boolean {
+  const { mayForceLate, orderedInTerm } = ledger.orders.of(id);
+  return mayForceLate && [currentTerm - 1, world.before.term].includes(orderedInTerm);
 }
 
 function disruption(server: Server, contacts: Contacts, what: string, observed: string): Breach {

@@ -46,7 +46,21 @@ function keepsReads(): Bug {
   };
 }
 
+/** An adapter that gives this answer to `shutdown`. */
+function shutsDown(output: object): Case {
+  return {
+    given: LED,
+    lines: 'shut down 2 cleanly',
+    adapter(answer, { call }) {
+      if (call !== 'hello') return call === 'shutdown' ? output : answer;
+      return { ...answer, protocol: 4, can: [...(answer as { can: string[] }).can, 'shutdown'] };
+    },
+  };
+}
+
 export const CLIENTS = {
+  'shutdown-hangs': shutsDown({}),
+  'open-after-shutdown': shutsDown({ shutDown: { open: 1 } }),
   'read-without-quorum': { given: LED, lines: `${READ}; tick 3`, bug: readsAtOnce },
   'read-before-commit-in-term': {
     given: `cluster of 3 with noOp off, logs [1] [1] [1]; ${ELECT}`,
