@@ -50,7 +50,10 @@ const TARGETS: Partial<Record<Action['kind'], Target>> = {
   clockStops: CLOCK,
   heal: [network, 'none of these links was cut'],
   release: [network, 'no `hold` was in effect'],
-  calm: [(world) => [network(world), nodes(world), world.chaos, world.busyClients], 'there was no fault to end'],
+  calm: [
+    (world) => [network(world), nodes(world), world.chaos, world.busyClients],
+    'there was no fault to end',
+  ],
   wipe: [nodes, 'the disk was already wiped'],
   settle: [progress, 'there was nothing to deliver or to write'],
   reseed: [({ seed }) => seed, 'that was already the seed'],

@@ -15,7 +15,15 @@ import {
   lackOf,
   type World,
 } from '../../sim/index.ts';
-import { cas, commands, reads, retriedReads, retries, steadyLoad, writes } from './client-requests.ts';
+import {
+  cas,
+  commands,
+  reads,
+  retriedReads,
+  retries,
+  steadyLoad,
+  writes,
+} from './client-requests.ts';
 import type { Fault } from './context.ts';
 import * as sequences from './fault-sequences/index.ts';
 import * as hosts from './host-faults.ts';

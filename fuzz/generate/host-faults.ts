@@ -10,7 +10,16 @@ import {
   type Server,
   type WriteParts,
 } from '../../sim/index.ts';
-import { type Context, ids, leaderAndOthers, pair, present, running, type Step, victim } from './context.ts';
+import {
+  type Context,
+  ids,
+  leaderAndOthers,
+  pair,
+  present,
+  running,
+  type Step,
+  victim,
+} from './context.ts';
 import {
   compaction,
   election,

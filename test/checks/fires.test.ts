@@ -12,7 +12,15 @@ it('every rule has a case, and every case a rule', () => {
   expect(RULES.map(({ code }) => code).sort()).toEqual(Object.keys(CASES).sort());
 });
 
-it.each(Object.entries(CASES))('%s', (code, one) => {
+const { 'shutdown-hangs': hangs, 'open-after-shutdown': leavesOpen, ...OF_THE_CORE } = CASES;
+
+it('a shutdown that never returns fails, and one that leaves a request open only warns', () => {
+  expect(outcomeOf(runCase(hangs))).toBe('shutdown-hangs');
+  const { verdict, warnings } = runCase(leavesOpen);
+  expect([verdict, warnings?.map(({ rule }) => rule)]).toEqual(['passed', ['open-after-shutdown']]);
+});
+
+it.each(Object.entries(OF_THE_CORE))('%s', (code, one) => {
   const sound = runCase({ ...one, bug: {}, hostBug: () => undefined, off: [], isStrict: true });
   expect([outcomeOf(runCase(one)), outcomeOf(sound)]).toEqual([code, 'passed']);
 });

@@ -52,6 +52,13 @@ const WAIVED: readonly [RuleCode, keyof typeof WAIVERS, Partial<Case>][] = [
       bug: takesSnapshotsWith({ configuration: NO_CONFIGURATION }),
     },
   ],
+  ...(['vote-for-shorter-log', 'pre-vote-for-shorter-log'] as const).map(
+    (code): [RuleCode, 'storage-error', Partial<Case>] => [
+      code,
+      'storage-error',
+      { hostBug: ({ nodes }) => nodes.forEach((server) => (server.mayStoreUnawares = true)) },
+    ],
+  ),
   [
     'steps-down-with-quorum',
     'storage-error',

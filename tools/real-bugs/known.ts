@@ -27,8 +27,7 @@ export function knownFindingsFor(
     const isPath = key === 'scenario' && typeof value === 'string';
     return isPath && !value.startsWith('whitewater:') ? resolve(dirname(path), value) : value;
   }) as { implementation: { name: string }; findings: { cases: Case[] }[] };
-  const isOther = (one: Case): boolean =>
-    !symptoms.some((symptom) => isCaseOf(one, symptom));
+  const isOther = (one: Case): boolean => !symptoms.some((symptom) => isCaseOf(one, symptom));
   const findings = list.findings
     .map((entry) => ({ ...entry, cases: entry.cases.filter(isOther) }))
     .filter(({ cases }) => cases.length > 0);

@@ -28,7 +28,9 @@ export async function measure(
   bugs: readonly Bug[],
   { searches, root, host, onOther }: Measurement,
 ): Promise<Map<string, Failure>[]> {
-  const [{ library, before, planted, after = planted && before, waive = [], profile = 'everything' }] = bugs;
+  const [
+    { library, before, planted, after = planted && before, waive = [], profile = 'everything' },
+  ] = bugs;
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-real-bugs-'));
   const known = join(folder, 'known.json');
   const surroundings = { root, known, waive, profile, folder, signal: host.interrupted };

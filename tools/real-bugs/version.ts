@@ -105,7 +105,14 @@ export class Version {
   async passes(trial: Trial, { edition }: Search): Promise<boolean> {
     const words =
       'run' in trial
-        ? ['replay', `${trial.seed}.${trial.run}`, '--edition', edition, '--profile', this.surroundings.profile]
+        ? [
+            'replay',
+            `${trial.seed}.${trial.run}`,
+            '--edition',
+            edition,
+            '--profile',
+            this.surroundings.profile,
+          ]
         : ['suite', trial.scenario, '--grep', trial.test];
     for await (const line of this.lines([...words, '--known', this.surroundings.known]))
       if (line.type === 'test' && ('run' in trial || line.test === trial.test))

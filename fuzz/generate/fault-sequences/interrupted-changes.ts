@@ -62,10 +62,11 @@ export function interruptedChanges(context: Context): Step {
     wait(context),
     'heal',
     // What a node has kept of a change that was lost shows only when it leads.
-    dice.chance(60) && [
+    dice.chance(75) && [
       waitUntil((later) => follows([id], later.world.leader()?.id ?? id)(later), 3 * timeout),
       wait(context, [-1, 5, 12]),
-      dice.chance(60) ? [election([id], 85), requestsToLeader, 'tick 5'] : recoveryWith(id),
+      dice.chance(80) && [election([id], 85), requestsToLeader, 'tick 5'],
+      dice.chance(70) && recoveryWith(id),
     ],
   ];
 }

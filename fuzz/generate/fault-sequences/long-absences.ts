@@ -4,13 +4,24 @@
 import type { NodeId } from '../../../core/index.ts';
 import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
 import { resumption } from '../node-faults.ts';
-import { aftermath, burstTo, election, follows, fullCompaction, wait, waitUntil } from './parts.ts';
+import { outsidersOf } from '../operations.ts';
+import {
+  aftermath,
+  burstTo,
+  election,
+  follows,
+  fullCompaction,
+  requestsToLeader,
+  wait,
+  waitUntil,
+} from './parts.ts';
 
 export function longAbsences(context: Context): Step {
   const { dice } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null || cluster.others.length < 2) return null;
   const { leader, others } = cluster;
+  if (dice.chance(35)) return idleAbsence(context, leader.id, others);
   const absent = dice.take(others, dice.chance(70) ? 1 : dice.between(1, others.length >> 1));
   const rest = [leader.id, ...others.filter((id) => !absent.includes(id))];
   const nodes = absent.join(' ');
@@ -41,17 +52,33 @@ export function longAbsences(context: Context): Step {
       dice.chance(at + 2 === leaders.length ? 85 : 30) && lastEntries(context, id, rest, reached),
     ];
   });
-  // Then only a snapshot helps them, and no request prompts the leader to send it.
-  const isCompacted = dice.chance(30);
   return [
     dice.chance(75) && lastEntries(context, leader.id, rest, []),
     leave,
     terms,
-    isCompacted && [`heal ${rest.join(' ')}`, leave.startsWith('isolate') && leave, 'tick 8', fullCompaction(rest)],
     comeBack,
-    !isCompacted && dice.chance(40) && election(absent),
+    dice.chance(40) && election(absent),
     'heal',
-    !isCompacted && aftermath(context, leader.id),
+    aftermath(context, leader.id),
+  ];
+}
+
+/** A follower or a newcomer is away until the others have no log left. Afterwards, no request prompts the leader to help it. */
+function idleAbsence(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
+  const { dice, world } = context;
+  const outsiders = world.raft.about.can.has('changes') ? outsidersOf(context) : [];
+  const isNew = outsiders.length > 0 && dice.chance(60);
+  const absent = dice.pick(isNew ? outsiders : others);
+  const rest = [leader, ...others.filter((id) => id !== absent)];
+  return [
+    isNew && `add ${absent}${dice.chance(70) ? ' as learner' : ''}`,
+    `isolate ${absent}`,
+    dice.chance(isNew ? 20 : 80) && requestsToLeader(context),
+    dice.chance(25) && election(rest, 85),
+    'tick 10',
+    fullCompaction(rest),
+    `heal ${absent}`,
+    wait(context),
   ];
 }
 

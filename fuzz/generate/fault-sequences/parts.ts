@@ -3,7 +3,14 @@
 // single faults seldom do.
 
 import type { NodeId } from '../../../core/index.ts';
-import { drawIsolatedQuorum, faults, isReported, presumedLeader, saltOf, type Server } from '../../../sim/index.ts';
+import {
+  drawIsolatedQuorum,
+  faults,
+  isReported,
+  presumedLeader,
+  saltOf,
+  type Server,
+} from '../../../sim/index.ts';
 import { commands, key, writes } from '../client-requests.ts';
 import { type Context, type Fault, group, ids, running, type Step } from '../context.ts';
 

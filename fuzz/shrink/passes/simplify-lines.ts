@@ -62,7 +62,8 @@ function plainerTexts(text: string): readonly string[] {
   if (/^pause (next )?goroutine/.test(text)) return narrowerPauses(text);
   if (text.startsWith('client ')) return ['client foo'];
   if (text.startsWith('wipe ')) return [text.replace('wipe', 'crash')];
-  if (text.startsWith('shut down ')) return [text.replace(/^shut down| cleanly/g, '').replace(/^/, 'crash')];
+  if (text.startsWith('shut down '))
+    return [text.replace(/^shut down| cleanly/g, '').replace(/^/, 'crash')];
   if (text.startsWith('keep ')) return ['client foo', text.replace(/\d+ clients?/, '1 client')];
   if (!text.startsWith('partition ')) return [];
   return text.split(' | ').map((group) => `isolate ${group.replace('partition ', '')}`);
