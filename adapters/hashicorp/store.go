@@ -4,6 +4,7 @@ package main
 // readers see it once it is durable, and the log may have gaps, unless it is monotonic like raft-wal.
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -23,6 +24,7 @@ type store struct {
 	failsNext    map[string]bool // by kind of access
 	failsWhen    string          // as in the call failStorage
 	failsRestore bool
+	unknownFrom  uint64 // the first entry that was stored in spite of an error; 0 for none
 	staged       uint64 // the commit index for the next entries
 	onReceived   func() // is called before a received snapshot is stored
 	voteWrites   voteWrites
@@ -86,8 +88,8 @@ func (s *store) write(change func(next *contents, write *protocol.Write)) error 
 	begin := func() (write protocol.Write) {
 		next = s.contents
 		change(&next, &write)
-		// After an error, the library does not load a received snapshot.
-		write.DiskOnly = write.DiskOnly || err != nil && write.Snapshot != nil
+		// After an error, the library does not count the entries, or load a received snapshot.
+		write.DiskOnly = write.DiskOnly || err != nil && (write.Snapshot != nil || len(write.Entries) > 0)
 		next.BeforeGap = next.log[:next.log.offsetOf(next.Gap+1)]
 		vote := next.Vote.in(next.term)
 		write.Term, write.Vote, write.State = &next.term, &vote, textOf(encode(&next))
@@ -171,6 +173,12 @@ func (s *store) GetLog(index uint64, log *raft.Log) error {
 	if found == nil {
 		return raft.ErrLogNotFound
 	}
+	// The library takes what it finds for a part of its log.
+	for ; s.unknownFrom > 0 && s.unknownFrom <= index; s.unknownFrom++ {
+		if entry := s.log.at(s.unknownFrom); entry != nil {
+			s.host.Out.Memory = append(s.host.Out.Memory, protocol.MemoryChange{Entries: []protocol.Entry{entryOf(entry)}})
+		}
+	}
 	*log = *found
 	return nil
 }
@@ -193,13 +201,27 @@ func (s *store) StoreLogs(logs []*raft.Log) error {
 	if last, _ := s.LastIndex(); s.isMonotonic && last > 0 && logs[0].Index != last+1 {
 		return errors.New("these entries do not follow the last one of a monotonic log")
 	}
-	return s.write(func(next *contents, write *protocol.Write) {
+	err := s.write(func(next *contents, write *protocol.Write) {
 		next.Commit = s.staged
-		next.log = next.log.replace(logs[0].Index, logs[len(logs)-1].Index, logs...)
+		next.log = next.log.replace(logs[0].Index, s.withUnknown(logs[len(logs)-1].Index), logs...)
 		for _, log := range logs {
 			write.Entries = append(write.Entries, entryOf(log))
 		}
 	})
+	if err == nil {
+		s.unknownFrom = 0
+	} else if errors.Is(err, errStored) {
+		s.unknownFrom = min(logs[0].Index, cmp.Or(s.unknownFrom, logs[0].Index))
+	}
+	return err
+}
+
+// withUnknown extends a range that ends the library's log over the entries that it does not know.
+func (s *store) withUnknown(last uint64) uint64 {
+	if end, _ := s.LastIndex(); s.unknownFrom > 0 {
+		return max(last, end)
+	}
+	return last
 }
 
 func (s *store) DeleteRange(first, last uint64) error {
@@ -207,10 +229,10 @@ func (s *store) DeleteRange(first, last uint64) error {
 		covered := s.newestSnapshot().Index
 		if last <= covered && next.log.offsetOf(first) == 0 {
 			write.Compact = last
-		} else if end := len(next.log) - 1; end >= 0 && last < next.log[end].Index {
+		} else if end := len(next.log) - 1; end >= 0 && s.withUnknown(last) < next.log[end].Index {
 			// To report this as a truncation would remove the rest for the library.
 			panic("the library deletes entries that no snapshot covers, but keeps later ones")
-		} else if write.Truncate = first; first <= covered {
+		} else if write.Truncate, last = first, s.withUnknown(last); first <= covered {
 			next.Gap = covered
 		}
 		next.log = next.log.replace(first, last)

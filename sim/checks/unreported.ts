@@ -33,6 +33,7 @@ const SUBJECTS: ReadonlySet<Need> = new Set<Need>([
   'reads',
   'read-only-peers',
   'recovery',
+  'shutdown',
 ]);
 
 /** Each rule that needs more than its subject, with that need. */

@@ -11,6 +11,7 @@ export type Fault =
         | 'election-timeout'
         /** A node is told that a peer is unreachable. */
         | 'unreachable'
+        | 'storage-error'
         | 'pause'
         /** A goroutine begins to wait, or goes on. */
         | 'goroutine-pause'

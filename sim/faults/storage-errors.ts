@@ -28,8 +28,8 @@ export function failStorage(
   if (core === null || !server.isLive) return false;
   const isOfSnapshot = access === 'save' || access === 'load';
   const text = `its next ${isOfSnapshot ? 'snapshot ' : ''}${access} will return an error`;
-  if (isStored) world.noteFault(id, 'disk-fails stored', `${text}, although it is stored`);
-  else world.noteFault(id, `disk-fails ${access}`, text);
+  const [code, more] = isStored ? ['stored', ', although it is stored'] : [access, ''];
+  world.noteFault(id, `disk-fails ${code}`, text + more, { kind: 'storage-error' });
   world.noteHost(isOfSnapshot ? 'snapshots fail' : 'storage returns errors');
   if (isStored) world.noteHost('a write is stored although it fails');
   if (library === undefined) {
@@ -38,7 +38,6 @@ export function failStorage(
     return true;
   }
   server.hasStorageError = true;
-  server.mayStoreUnawares ||= isStored;
   const isLate = world.edition.hasHarshHosts === true && about.can.has('late-write-errors');
   const when = isStored ? 'stored' : isLate && access === 'write' && 'late';
   const order = { call: 'failStorage', access, ...(when && { when }) };

@@ -245,7 +245,6 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   server.lostBodies = [];
   server.crashesBeforeSync = false;
   server.hasStorageError = false;
-  server.mayStoreUnawares = false;
   server.shutdown = null;
   server.goroutines = { ...server.goroutines, untold: [], waiting: 0 };
   server.applier.beginAt(0);

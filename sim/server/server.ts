@@ -164,8 +164,6 @@ export class Server {
   crashesBeforeSync = false;
   /** Whether its library was told of a storage error since it started. It may meet that at any time. */
   hasStorageError = false;
-  /** @internal Whether that error may come from a write that is stored. */
-  mayStoreUnawares = false;
   /** @internal Replaced, never changed. */
   shutdown: Shutdown | null = null;
   /** What it starts with of the library's own settings. */

@@ -27,6 +27,7 @@ test.each([
   ['crash 1\nrestart 1', ['after-a-restart']],
   ['snapshot 0', ['after-a-snapshot']],
   ['transfer leadership to 1', ['after-a-transfer']],
+  ['disk 1 fails next read', ['after-a-storage-error']],
   ['remove 1', ['after-a-membership-change', 'one-voter-left']],
   [
     'remove 1\ntick 10\nallow error no-voters: remove 0 through 0',

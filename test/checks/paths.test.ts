@@ -36,6 +36,7 @@ const OF_BLACK_BOXES: Absent = {
 const OF_ADAPTERS: Absent = {
   ...OF_BLACK_BOXES,
   'only an adapter tells of them': ['libraryWrote', 'readDropped', 'readConfirmedLate'],
+  'the core has no shutdown of its own': ['shutdownOverdue'],
 };
 
 /** What a correct cluster can show. */
@@ -102,7 +103,12 @@ it('the fast and the general path raise all events, with the same details in the
 });
 
 it('behind an adapter, rules hear all events, and the same rules fire', () => {
-  const codes = [...SHOWING, 'read-outlives-leader', 'conflict-kept-after-snapshot'] as const;
+  const codes = [
+    ...SHOWING,
+    'shutdown-hangs',
+    'read-outlives-leader',
+    'conflict-kept-after-snapshot',
+  ] as const;
   const answering = (change: (answer: AdapterOutput) => object): Case => ({
     given: PLAIN,
     lines: 'campaign 0',

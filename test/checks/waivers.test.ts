@@ -52,13 +52,6 @@ const WAIVED: readonly [RuleCode, keyof typeof WAIVERS, Partial<Case>][] = [
       bug: takesSnapshotsWith({ configuration: NO_CONFIGURATION }),
     },
   ],
-  ...(['vote-for-shorter-log', 'pre-vote-for-shorter-log'] as const).map(
-    (code): [RuleCode, 'storage-error', Partial<Case>] => [
-      code,
-      'storage-error',
-      { hostBug: ({ nodes }) => nodes.forEach((server) => (server.mayStoreUnawares = true)) },
-    ],
-  ),
   [
     'steps-down-with-quorum',
     'storage-error',
@@ -159,7 +152,9 @@ describe('a rule that needs something', () => {
 
   it('is off on the built-in Raft only if its case needs another implementation', () => {
     const others = Object.entries(CASES).filter(
-      ([, { adapter, declares, reports }]) => adapter ?? declares ?? reports,
+      // The host carries out the shutdown of the built-in Raft, so no case of it breaks those rules.
+      ([code, { adapter, declares, reports }]) =>
+        !code.includes('shutdown') && (adapter ?? declares ?? reports),
     );
     expect(Object.keys(rulesOff(CORE.about)).sort()).toEqual(others.map(([code]) => code).sort());
   });

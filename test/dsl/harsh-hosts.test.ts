@@ -86,7 +86,6 @@ describe('behind an adapter', () => {
   });
 
   test.each(NEW)('protocol 3 cannot declare `%s`', (capability) => {
-    const { raft } = adapter(3, [capability]);
-    expect(() => raft.about).toThrow('answer with `"protocol": 4`');
+    expect(() => adapter(3, [capability])).toThrow('answer with `"protocol": 4`');
   });
 });

@@ -1,10 +1,10 @@
 // Requests that a library must reject are rare in random runs from edition 0.8 on.
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseStatement, printStatements, TestRun } from '../../dsl/index.ts';
 import { avoidsInvalidRequests, validPartOf } from '../../fuzz/generate/invalid-requests.ts';
 import { RandomRun } from '../../fuzz/index.ts';
-import { type EditionName, followsInvalidRequest, type World } from '../../sim/index.ts';
+import { type EditionName, EDITIONS, followsInvalidRequest, type World } from '../../sim/index.ts';
 import { parse } from '../dsl/helpers.ts';
 
 function worldAfter(lines: string): World {
@@ -58,6 +58,10 @@ test('a run is as in edition 0.7 up to the first request that is left out', () =
       .split('\n')
       .filter((line) => !line.startsWith('edition'));
   };
+  // Without what else edition 0.8 draws.
+  const whole = { ...EDITIONS['0.8'] };
+  Object.assign(EDITIONS['0.8'], { hasHarshHosts: false, overlapsFaults: false });
+  onTestFinished(() => void Object.assign(EDITIONS['0.8'], whole));
   const firstDifferences = Array.from({ length: 30 }, (_, seed) => {
     const [before, now] = [linesOf('0.7', `${seed}`), linesOf('0.8', `${seed}`)];
     return before.find((line, at) => line !== now[at])?.split(' ', 1)[0];

@@ -24,6 +24,7 @@ interface Granted {
 export class Causes {
   /** Whether a snapshot has reached a node whose log went further, or ended there with another entry. */
   hasSnapshotOverEntries = false;
+  hasStorageError = false;
   private hasChange = false;
   private hasTransfer = false;
   /** By node: the last of its incarnations that an InstallSnapshot has reached. */
@@ -83,6 +84,7 @@ export class Causes {
       ...(this.hasChange ? ['after-a-membership-change'] : []),
       ...(nodes.some(({ incarnation }) => incarnation > 1) ? ['after-a-restart'] : []),
       ...(nodes.some(hasSnapshot) ? ['after-a-snapshot'] : []),
+      ...(this.hasStorageError ? ['after-a-storage-error'] : []),
       ...(this.hasTransfer ? ['after-a-transfer'] : []),
     ];
   }

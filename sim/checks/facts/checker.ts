@@ -76,6 +76,7 @@ export class SafetyChecker extends Ledger implements Listener {
   faultNoted(endpoint: Endpoint, fault: Fault): void {
     // A node that comes back as a new member is not bound by earlier votes.
     if (fault.kind === 'renew') this.forgetVotes(endpoint);
+    if (fault.kind === 'storage-error') this.causes.hasStorageError = true;
     if (fault.kind !== 'campaign') return;
     const server = this.world.nodes[endpoint];
     this.orders.note(endpoint, { orderedInTerm: server.core?.currentTerm ?? -1 });

@@ -114,7 +114,8 @@ export class Contacts {
   heardLeader(server: Server, { currentTerm }: NodeView, term: Term): void {
     if (term !== this.term || term !== currentTerm || isBlockedByWrite(this.world, server)) return;
     // A connection may hold a request back behind one that was lost, so that the library never sees it.
-    if (this.hasRpcs && !hasResponse(this.world)) return;
+    // Such a library may also reset its timer only for a request that it accepts.
+    if (this.hasRpcs && !accepts(this.world)) return;
     this.contacts[server.id].heardAt = server.ownTicks;
   }
 
@@ -344,9 +345,10 @@ export class Contacts {
   }
 }
 
-function hasResponse({ out }: World): boolean {
+function accepts({ out }: World): boolean {
   return [...out.messages, ...out.messagesAfterWrite].some(
-    ({ kind }) => kind === 'append-response' || kind === 'snapshot-response',
+    (sent) =>
+      (sent.kind === 'append-response' && sent.success) || sent.kind === 'snapshot-response',
   );
 }
 

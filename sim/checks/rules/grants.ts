@@ -10,7 +10,6 @@ export const voteForShorterLog = rule({
   evidence: 'act',
   says: 'A node votes only for a log at least as up to date as its own.',
   source: 'paper 5.4.1',
-  waivers: ['storage-error'],
   on: {
     granted(check, server, grant) {
       if (!grant.isPre) checkLog(check, server, grant);
@@ -25,7 +24,6 @@ export const preVoteForShorterLog = rule({
   evidence: 'convention',
   says: 'A node pre-votes only for a log at least as up to date as its own.',
   source: 'thesis 9.6',
-  waivers: ['storage-error'],
   on: {
     granted(check, server, grant) {
       if (grant.isPre) checkLog(check, server, grant);
@@ -69,16 +67,13 @@ export const voteInOldTerm = rule({
   },
 });
 
-function checkLog(check: Check<unknown, 'storage-error'>, server: Server, grant: Grant): void {
+function checkLog(check: Check, server: Server, grant: Grant): void {
   const { core } = server;
   const { candidate, term, requests, isSound } = grant;
   const asked = requests.at(-1);
   if (isSound || asked?.objection !== 'shorter-log' || core === null) return;
   if (!requests.every(({ request }) => isBehind(request, server))) return;
   const { lastLogIndex, lastLogTerm } = asked.request;
-  // A library does not know of entries whose write has failed, and has not acknowledged them.
-  if (server.mayStoreUnawares && lastLogIndex >= core.commitIndex)
-    return check.waive('storage-error');
   const byLog = lastLogTerm === core.log.lastTerm ? 'same-last-term' : 'earlier-last-term';
   check.fail(server.id, {
     details: [asked.wasStored ? 'vote-was-stored' : byLog],

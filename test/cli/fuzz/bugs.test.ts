@@ -57,7 +57,7 @@ test('a bug is on disk and on standard error before the next runs are made', asy
   const [first] = objectsIn(done).filter(({ type }) => type === 'run');
   expect(early.err).toContain(String(first.headline));
   expect(early.err).toContain('whitewater replay 1.0 --ticks 60 --bug');
-  expect(early.files).toEqual([expect.stringMatching(/-1\.0-\w+\.plan\.raft$/)]);
+  expect(early.files).toContainEqual(expect.stringMatching(/-1\.0-\w+\.plan\.raft$/));
   // In the end, each bug has only its shortest run.
   const plans = objectsIn(done).flatMap(({ type, plan }) => (type === 'bug' ? String(plan) : []));
   const files = Object.keys(filesIn(join(host.folder, 'found')));

@@ -47,7 +47,7 @@ test('Markdown tells what the first bug did, in at most 15 lines before the fold
   const lines = host.out.text().split('<details>')[0].trimEnd().split('\n');
   expect(lines.length).toBeLessThanOrEqual(15);
   expect(lines[0]).toMatchInlineSnapshot(
-    `"### ✗ 1 bug found in 4 random runs on the planted bug quorum-too-small"`,
+    `"### ✗ 2 bugs found in 4 random runs on the planted bug quorum-too-small"`,
   );
   expect(lines.join('\n')).toMatch(/^- .*`whitewater run found\//m);
 });

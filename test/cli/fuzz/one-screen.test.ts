@@ -72,7 +72,7 @@ describe('a fuzz session that passes', () => {
     withoutThreads();
     const words = `fuzz --runs 1 ${SMALL}`.split(' ');
     expect((await whitewater(folderWith(FIXED), words)).out).toMatchInlineSnapshot(`
-      "✓ 1 run on the core 1: 1 passed, 2 saved scenarios passing only by a waiver  (seed 1, hash 7d9dc97be329a334, <time>)
+      "✓ 1 run on the core 1: 1 passed, 2 saved scenarios passing only by a waiver  (seed 1, hash 79b2d348e43208ce, <time>)
       Waived: vote-cleared. Some checks were skipped. For details, add --verbose.
       "
     `);

@@ -62,12 +62,13 @@ describe('a campaign that finds bugs', () => {
     const again = await campaign(hostIn(folder), { ...FINDS, seed: 'other' });
     expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
       "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
+      ✗ saved before: found/commit-durability-1.7-<sum>.raft still fails
       ✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails
-      ✗ Leader elected without a quorum · 3 runs · may need its seed
+      ✗ Leader elected without a quorum · 4 runs · may need its seed
       ✗ Commit without a quorum · 1 run · may need its seed
       ✗ Leader takes over before its votes arrive · 1 run · may need its seed
       ✗ Commit before a quorum has acknowledged · saved before · may need its seed
-      ✗ 12 runs on the planted bug quorum-too-small: 7 passed, 5 failed, 3 bugs, 2 saved scenarios still failing  (seed other, hash ac95deaf9d2e4d24, <time>)"
+      ✗ 12 runs on the planted bug quorum-too-small: 6 passed, 6 failed, 3 bugs, 3 saved scenarios still failing  (seed other, hash 7d3cd1444946c91b, <time>)"
     `);
     expect(filesIn(join(folder, 'found'))).toMatchObject(saved);
     const { bug: _bug, ...healthy } = FINDS;
@@ -141,7 +142,7 @@ describe('a campaign with invalid files or folders', () => {
     const done = await campaign(hostIn(folder), { runs: 2, profile: 'clients' });
     expect(done.out).toMatchInlineSnapshot(`
       "! saved before: found/bad.raft cannot run: found/bad.raft:1:1: there is no command \`clutser\`; restore the file, or move it out of this folder
-      ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash a81f0fe6959159cd, <time>)
+      ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash e1f42ebf7ca99470, <time>)
       "
     `);
     expect(done.status).toBe(2);
@@ -166,7 +167,7 @@ describe('a campaign with invalid files or folders', () => {
     const done = await campaign(hostIn(folder), { runs: 2, profile: 'clients' });
     expect(done.out).toMatchInlineSnapshot(`
       "! saved before: found/empty.raft cannot run: there are no tests in found/empty.raft; restore the file, or move it out of this folder
-      ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash a81f0fe6959159cd, <time>)
+      ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash e1f42ebf7ca99470, <time>)
       "
     `);
     expect(done.status).toBe(2);
@@ -200,7 +201,7 @@ describe('a campaign with invalid files or folders', () => {
 test('a campaign that must reach every situation fails if one never occurs', () => {
   const whole = {
     version: '0',
-    edition: '0.6',
+    edition: '0.8',
     seed: '1',
     profile: 'everything',
     overrides: {},
