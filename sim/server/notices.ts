@@ -2,6 +2,7 @@
 
 import type { AppendResponse, Bag, Message, Node } from '../../core/index.ts';
 import type { Library } from '../common/library.ts';
+import { isMember } from '../common/majority.ts';
 import type { World } from '../world.ts';
 import { activeConfigurations, hasLeft } from './active-configurations.ts';
 import { notePaused } from './goroutine-pauses.ts';
@@ -78,8 +79,13 @@ function stop(
   }
 }
 
-/** A node may act on its removal as soon as some log has it. */
-function mayBeRemoved(world: World, { id }: Server): boolean {
+/** A node may act on its removal as soon as some log has it. One whose addition was lost is no member either. */
+function mayBeRemoved(world: World, { id, configurations }: Server): boolean {
+  const { committed, committedConfiguration } = world.checker;
+  const added = configurations.findLast(({ configuration }) => isMember(configuration, id));
+  const isDecided =
+    added !== undefined && added.index > 0 && committed.at(added.index) !== undefined;
+  if (isDecided && !isMember(committedConfiguration.configuration, id)) return true;
   const active = activeConfigurations(world, world.nodes);
   return active.some(({ configuration }) => hasLeft(world, configuration, id));
 }
