@@ -8,7 +8,7 @@ import { checkTraffic, extendTick } from './bounds.ts';
 import { completeDueWrites } from './server/output-handler.ts';
 import { startNode } from './server/server-lifecycle.ts';
 import { endClogs } from './faults/links.ts';
-import { tickLoad } from './faults/load.ts';
+import { tickLoad } from './clients/load.ts';
 import { advanceShutdown } from './faults/shutdown.ts';
 import { tickOperators } from './clients/operators.ts';
 import { lookAhead, lookAtDue } from './look-ahead.ts';

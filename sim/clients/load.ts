@@ -1,0 +1,25 @@
+// A steady load: clients that send their next request as soon as the last one has ended.
+
+import { clientOf, submit } from './simulated-clients.ts';
+import { commandAsk } from '../common/command.ts';
+import { readsThroughLog } from '../common/model.ts';
+import type { World } from '../world.ts';
+
+/** Their numbers begin here, far from those that tests use. */
+const FIRST = 901;
+const KEY = 'x';
+
+/** Each client reads once in three requests, in turns. Every write has a value of its own. */
+export function tickLoad(world: World): void {
+  const { about } = world.raft;
+  const canRead = about.can.has('reads') || readsThroughLog(about);
+  for (let number = FIRST; number < FIRST + world.busyClients; number++) {
+    const { outstanding, ended } = clientOf(world, number);
+    if (outstanding !== null) continue;
+    const ask =
+      canRead && (number + ended.length) % 3 === 0
+        ? ({ kind: 'read', query: KEY, manner: 'index' } as const)
+        : commandAsk({ kind: 'write', key: KEY, value: `v${number}-${ended.length + 1}` });
+    submit(world, number, { ask, to: null, redirects: true });
+  }
+}
