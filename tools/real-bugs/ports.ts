@@ -107,6 +107,29 @@ export const PORTS: readonly Port[] = [
     ],
   },
   {
+    library: 'jraft',
+    until: '1.4.1',
+    edits: [
+      // The library reads the array of an `ArrayList` by reflection.
+      {
+        file: 'jraft/launcher.sh',
+        find: ' -jar ',
+        replace: ' --add-opens java.base/java.util=ALL-UNNAMED$&',
+      },
+    ],
+  },
+  {
+    library: 'jraft',
+    until: '1.4.0',
+    edits: [
+      {
+        file: 'jraft/src/main/java/adapter/Network.java',
+        find: /@Override\s+(?=public boolean isStarted\()/g,
+        replace: '',
+      },
+    ],
+  },
+  {
     library: 'microraft',
     until: '0.9',
     edits: [
