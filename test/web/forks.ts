@@ -64,9 +64,11 @@ export function checkForks(text: string, count: number): string[] {
     const kept = old.filter(({ kind }) => kind !== 'phase');
     // A message may arrive after the old run began its recovery, which the fork postpones.
     const recovery = old.find(({ kind }) => kind === 'phase')?.i ?? Infinity;
+    // It may also arrive after the old run ended.
+    const length = Math.min(result.event, isRecovery ? kept.length : recovery);
     const past = (all: readonly TraceEvent[]): string =>
       all
-        .slice(0, isRecovery ? result.event : Math.min(result.event, recovery))
+        .slice(0, length)
         .map(({ tick, node, kind, cause, text: words }) =>
           isRecovery ? `${tick} ${kind}` : `${tick} ${node} ${cause} ${words}`,
         )
