@@ -64,6 +64,8 @@ export interface Edition {
   readonly pausesGoroutines?: boolean;
   /** A node that sends a leader's requests without leading is another bug than a second leader. */
   readonly namesFalseLeaders?: boolean;
+  /** A leader that becomes the sole voter and commits in the same call is judged as a sole voter. */
+  readonly namesNewSoleVoters?: boolean;
   /** An adapter with `wantsClock` learns at each start what the node's clock shows. Otherwise a restart resets that clock. */
   readonly keepsClocks?: boolean;
   /** A write that returns an error takes the disk's time. Random runs also have shutdowns, snapshot errors and steady load. */
@@ -141,6 +143,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     failsOnIdleJoint: true,
     pausesGoroutines: true,
     namesFalseLeaders: true,
+    namesNewSoleVoters: true,
     keepsClocks: true,
     hasHarshHosts: true,
     shutsDownCleanly: true,

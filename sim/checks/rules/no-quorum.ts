@@ -1,3 +1,4 @@
+import type { Configuration, NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { endpointName, endpointNames, positionName } from '../../common/endpoint.ts';
 import { hasMajority, isSoleVoter } from '../../common/majority.ts';
@@ -18,7 +19,7 @@ export const noQuorum = rule({
   reports: ['status', 'writes'],
   on: {
     commitInDoubt(check, server, node, commit) {
-      if (!commit.isDurable && !lacksOnlyOwn(server, commit))
+      if (!commit.isDurable && !lacksOnlyOwn(check, server, commit))
         reportCommit(check, server, node, commit);
     },
   },
@@ -34,26 +35,36 @@ export const ownWriteCountedEarly = rule({
   reports: ['status', 'writes'],
   on: {
     commitInDoubt(check, server, node, commit) {
-      if (!commit.isDurable && lacksOnlyOwn(server, commit))
+      if (!commit.isDurable && lacksOnlyOwn(check, server, commit))
         reportCommit(check, server, node, commit);
     },
   },
 });
 
-function lacksOnlyOwn(
-  leader: Server,
-  { configurations, isStored, byLeader }: DoubtfulCommit,
-): boolean {
-  return byLeader && hasMajority(configurations[0], (id) => id === leader.id || isStored(id));
+/** The configuration by which a node most likely counted. One call may both apply a change that leaves it alone, and commit. */
+function countedBy(
+  { world }: Check,
+  id: NodeId,
+  { configurations }: DoubtfulCommit,
+): Configuration {
+  const alone = configurations.find((one) => isSoleVoter(one, id));
+  return (world.edition?.namesNewSoleVoters === true ? alone : undefined) ?? configurations[0];
+}
+
+function lacksOnlyOwn(check: Check, leader: Server, commit: DoubtfulCommit): boolean {
+  const counts = (id: NodeId): boolean => id === leader.id || commit.isStored(id);
+  return commit.byLeader && hasMajority(countedBy(check, leader.id, commit), counts);
 }
 
 function reportCommit(
   check: Check,
   server: Server,
   { currentTerm: term }: NodeView,
-  { entry, configurations: [configuration], isStored }: DoubtfulCommit,
+  commit: DoubtfulCommit,
 ): void {
   const { id, name } = server;
+  const { entry, isStored } = commit;
+  const configuration = countedBy(check, id, commit);
   const holders = [...check.world.nodes.keys()].filter(isStored);
   const disks = `the disks of ${holders.map(endpointName).join(', ')} only`;
   const termless = check.world.nodes.flatMap((one) =>
