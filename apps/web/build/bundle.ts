@@ -34,9 +34,13 @@ const UNUSED = [
   /chevrotain.lib.src.parse.(grammar.checks|cst.\w+)\.js$/,
 ];
 
-/** Files with sentences that only the manual and `--coverage` print, and where those are. */
+/** Files with sentences that the page never prints, and where those are. */
 const UNPRINTED = [
+  // Those of Chevrotain's checks of the grammar, which are left out.
+  [/chevrotain.lib.src.parse.errors_public\.js$/, /(?<=ValidatorErrorProvider = )\{[^]*\n\}/],
+  // Only the manual and `--coverage` print these.
   [/sim.checks.rules.[\w-]+\.ts$/, /(?<=^ +(?:says|source):\s+)'[^'\n]*'(?=,$)/gm],
+  [/dsl.run.random-faults\.ts$/, /(?<=^ +help:\s+)'[^'\n]*'(?=,$)/gm],
   [/sim.coverage.catalogue\.ts$/, /(?<=^ {6}[\w'-]+:\s+)'[^'\n]*'(?=,$)/gm],
 ];
 
