@@ -17,7 +17,12 @@ function filesFor(mode: string): string[] {
   if (mode === 'queue') return ['test/**/*.queue.ts'];
   const tests = 'test/**/*.test.ts';
   if (mode !== 'long') return [tests];
-  const hasSweep = (file: string): boolean => readFileSync(file, 'utf8').includes('/sweep.ts');
+  const isSample = Number(process.env.WHITEWATER_PERCENT ?? 100) < 100;
+  // A sample leaves out the sweeps that `npm test` has sampled, except those over the planted bugs.
+  const hasSweep = (file: string): boolean =>
+    readFileSync(file, 'utf8').includes(
+      isSample && !file.startsWith('test/bugs/') ? 'IS_LONG' : '/sweep.ts',
+    );
   return ['test/**/*.long.ts', ...globSync(tests, { ignore: '**/node_modules' }).filter(hasSweep)];
 }
 
