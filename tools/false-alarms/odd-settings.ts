@@ -11,6 +11,9 @@ export interface OddScenario {
   readonly overrides: ProfileOverrides;
 }
 
+/** For one request. */
+const RETRIES_MAX = 2_000;
+
 /** Draws the scenario with this number: settings, a few statements, and usually random faults. */
 export function oddScenario(number: number): OddScenario {
   const dice = streamsOf(`${number}`, 'odd settings')('scenario');
@@ -23,6 +26,9 @@ export function oddScenario(number: number): OddScenario {
   const settings = new Map(some(WORLD_SETTINGS));
   if (dice.chance(1))
     settings.set(dice.pick(['network.latency', 'disk.latency']), dice.pick(LONG_LATENCIES));
+  // Each retry may append an entry, and a slow cluster would take minutes to work off those of several clients.
+  if (Number(settings.get('client.timeout')) / Number(settings.get('client.retry')) > RETRIES_MAX)
+    settings.delete('client.retry');
   const options = new Map([...drawTiming(dice, settings), ...some(NODE_SETTINGS)]);
   if (options.get('checkQuorum') === 'off') options.delete('leaseReads');
   if (dice.chance(15)) options.set('sessions', `${dice.pick([1, 2, 5])}`);
