@@ -1,7 +1,8 @@
 // How each adapter is built with any published version of its library.
 
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { quoted } from '../../sim/view/index.ts';
 
 /** A copy of `adapters/`, in which one version is built. */
@@ -14,7 +15,7 @@ export interface Workshop {
   readonly shared: string;
   /** Runs a tool in a folder of the copy, and returns its output. Errors: a `UsageError` if it fails. */
   readonly run: (folder: string, ...command: string[]) => string;
-  /** If a bug is to be planted: copies the library's source, edits the copy, and returns its folder. */
+  /** If the library is to be edited: copies the library's source, edits the copy, and returns its folder. */
   readonly plant: ((source: string) => string) | undefined;
 }
 
@@ -61,6 +62,7 @@ export const LIBRARIES = {
     sources: ['java/kit/**', 'microraft/{pom.xml,launcher.sh,src/main/**}'],
     newest: '0.9',
     build(workshop) {
+      addEditedSources(workshop, 'microraft', 'io.microraft:microraft');
       buildJar(workshop, 'microraft', 'MicroRaft');
     },
   },
@@ -98,6 +100,26 @@ function withThreads(name: string, title: string, newest: string): Library {
       buildJar(workshop, name, title, `#!/bin/sh\njava=${quoted(java)}\n`);
     },
   };
+}
+
+/** Compiled with the adapter, the edited classes replace those of the library in its jar. */
+function addEditedSources(
+  { folder, version, run, plant }: Workshop,
+  name: string,
+  artifact: string,
+): void {
+  if (plant === undefined) return;
+  const source = join(folder, 'published');
+  const options = [`-Dartifact=${artifact}:${version}:jar:sources`, `-DoutputDirectory=${source}`];
+  run(name, 'mvn', 'dependency:unpack', '-q', '-B', ...options);
+  const copy = plant(source);
+  for (const file of globSync('**/*.java', { cwd: copy })) {
+    if (readFileSync(join(copy, file)).equals(readFileSync(join(source, file)))) continue;
+    const target = join(folder, name, 'src/main/java', file);
+    cpSync(join(copy, file), target);
+    // The library needs these annotations only to compile, so the adapter does not have them.
+    rewrite(target, /^import javax\.annotation\..*|@(Nonnull|Nullable)\b/gm, '');
+  }
 }
 
 function buildJar(workshop: Workshop, name: string, title: string, head = ''): void {

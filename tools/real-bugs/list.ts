@@ -11,6 +11,8 @@ const Text = Type.String({ minLength: 1 });
 /** An exact version. A range or a name such as `latest` would change its meaning. */
 const Version = Type.String({ pattern: '^\\d+(\\.\\d+)+(-[\\w.]+)?$' });
 
+const Edits = Type.Array(Type.Object({ file: Text, find: Text, replace: Text }));
+
 const Entry = Type.Object(
   {
     id: Type.String({ pattern: '^[a-z][a-z0-9-]*$' }),
@@ -20,10 +22,12 @@ const Entry = Type.Object(
       Type.String({ pattern: `^(${Object.keys(LIBRARIES).join('|')})$` }),
     ),
     before: Version,
-    /** Absent if there is no fix yet, or if the bug is planted. */
+    /** Absent if there is no fix yet, or if edits make the difference. */
     after: Type.Optional(Version),
     /** Edits of the library that plant the bug in `before`. */
-    planted: Type.Optional(Type.Array(Type.Object({ file: Text, find: Text, replace: Text }))),
+    planted: Type.Optional(Edits),
+    /** Edits that fix the bug in `before`, if the next release also fixes another with the same signature. */
+    fix: Type.Optional(Edits),
     /** Rules that other defects of `before` break in every run. */
     waive: Type.Optional(Type.Array(Text)),
     /** The faults that are left, if those defects need one. */

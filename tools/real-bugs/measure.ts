@@ -28,16 +28,15 @@ export async function measure(
   bugs: readonly Bug[],
   { searches, root, host, onOther }: Measurement,
 ): Promise<Map<string, Failure>[]> {
-  const [
-    { library, before, planted, after = planted && before, waive = [], profile = 'everything' },
-  ] = bugs;
+  const [{ library, before, planted, fix, waive = [], profile = 'everything' }] = bugs;
+  const after = (planted ?? fix) ? before : bugs[0].after;
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-real-bugs-'));
   const known = join(folder, 'known.json');
   const surroundings = { root, known, waive, profile, folder, signal: host.interrupted };
   // Both versions get the same adapter, so that a seed draws the same faults for both.
   const edits = editsFor(library, before);
-  const open = async (version: string, planted?: Bug['planted']): Promise<Version> => {
-    const name = `${library} ${version}${planted ? ' with the planted bug' : ''}`;
+  const open = async (version: string, planted: Bug['planted'], what: string): Promise<Version> => {
+    const name = `${library} ${version}${planted ? ` with ${what}` : ''}`;
     const onStart = (): void => host.err.write(`building ${name} …\n`);
     const adapter = buildAdapter({ library, version, edits, planted }, root, onStart);
     const built = new Version(name, adapter, surroundings);
@@ -45,8 +44,8 @@ export async function measure(
     return built;
   };
   try {
-    const old = await open(before, planted);
-    const fixed = after === undefined ? undefined : await open(after);
+    const old = await open(before, planted, 'the planted bug');
+    const fixed = after === undefined ? undefined : await open(after, fix, 'the fix');
     const listed = bugs.flatMap(({ symptoms = [] }) => symptoms);
     writeFileSync(known, knownFindingsFor(bugs[0], root, listed));
     const symptoms = new Map<string, string[]>();

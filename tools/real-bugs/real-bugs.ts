@@ -95,7 +95,7 @@ function chosenBugs({ bugs: file, only }: Options, root: string, host: Host): Bu
 }
 
 function byPair(bugs: readonly Bug[]): Bug[][] {
-  const keyOf = ({ library, before, after, planted, waive, profile }: Bug): string =>
-    JSON.stringify([library, before, after, planted, waive, profile]);
+  const keyOf = ({ library, before, after, planted, fix, waive, profile }: Bug): string =>
+    JSON.stringify([library, before, after, planted, fix, waive, profile]);
   return [...new Set(bugs.map(keyOf))].map((key) => bugs.filter((bug) => keyOf(bug) === key));
 }

@@ -34,7 +34,8 @@ export function outcomeText(outcome: Outcome, searches: readonly Search[]): stri
     : [head('missed'), ...lines.map(detail), scenario];
 }
 
-function verdictsOf({ library, before, after, planted }: Bug): string {
+function verdictsOf({ library, before, after, planted, fix }: Bug): string {
+  if (fix) return `fails on ${library} ${before}, and passes with its fix alone`;
   if (planted) return `fails on ${library} ${before} with the planted bug, and passes without it`;
   return `fails on ${library} ${before}, ${after ? `and passes on ${after}` : 'which has no fix'}`;
 }
