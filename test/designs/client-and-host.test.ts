@@ -199,6 +199,19 @@ describe('a node that stops', () => {
     expect(endAfter('crash 2; remove 2')).toContain('did not fail with');
   });
 
+  test('may do so once its addition is lost, but not while that may still commit', () => {
+    const stopsLate: Habit = (id) => {
+      let ticks = 0;
+      return (output, { call }) => {
+        if (id === 3 && call === 'tick' && ++ticks === 80) output.stopped = 'goodbye';
+      };
+    };
+    const added = `no convergence; ${LED}; cut 0 -> 1; cut 0 -> 2; allow error superseded, not-leader, timed-out: add 3 as learner through 0; tick 5`;
+    const endAfter = (lines: string) => endOf(run(`${added}; ${lines}; tick 90`, stopsLate));
+    expect(endAfter('crash 1')).toContain('n3 stops, although it is not being removed');
+    expect(endAfter('tick until 1.term is 2; client 2 sends a to 1')).toBe('passed');
+  });
+
   test('is a finding while it is a member', () => {
     const result = run(`${LED}; client a; tick 5`, stopsAtSecondEntry);
     expect(result.verdict).toBe('violated');
