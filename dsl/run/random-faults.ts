@@ -467,7 +467,7 @@ const RECORDS = {
     needs: ['messages'],
   },
   'lost-acknowledgements': {
-    help: 'A follower compacts while its acknowledgements are lost.',
+    help: 'A follower compacts, and its acknowledgements are lost.',
     family: 'network',
     likelihood: 20,
     weight: 4,

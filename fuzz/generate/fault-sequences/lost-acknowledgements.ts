@@ -1,8 +1,15 @@
 // A follower receives, applies and compacts entries, but its leader does not learn that it has them.
-// The leader then repeats entries, or sends a snapshot, from before the start of the follower's log.
+// The leader then repeats entries, or sends a snapshot, from the start of the follower's log or before it.
 
 import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
-import { compaction, election, requestsToLeader, wait } from './parts.ts';
+import {
+  compaction,
+  election,
+  fullCompaction,
+  recoveryWith,
+  requestsToLeader,
+  wait,
+} from './parts.ts';
 
 export function lostAcknowledgements(context: Context): Step {
   const { dice, world } = context;
@@ -13,18 +20,32 @@ export function lostAcknowledgements(context: Context): Step {
   const follower = dice.pick(others);
   const rest = [leader.id, ...others.filter((id) => id !== follower)];
   const heartbeat = ['settle', `tick ${leader.options.heartbeatTicks}`, 'settle'];
-  return [
+  const restart = ['settle', `crash ${follower}`, `restart ${follower}`];
+  const unheard = [
     `cut ${follower} -> ${group(rest)}`,
     // A new leader repeats its first request until it is answered. An established one sends on.
     dice.chance(50) && election(rest, 100),
     requestsToLeader(context),
     heartbeat,
     dice.chance(30) && [compaction(rest), requestsToLeader(context), heartbeat],
-    compaction([follower]),
-    dice.chance(25) && ['settle', `crash ${follower}`, `restart ${follower}`],
+  ];
+  const compacted = [compaction([follower]), dice.chance(25) && restart];
+  const healed = [
     dice.chance(50) && requestsToLeader(context),
     wait(context),
     `heal ${follower}`,
     wait(context),
+  ];
+  if (world.edition.overlapsFaults !== true || dice.chance(50)) return [unheard, compacted, healed];
+  // In the other order, the leader resumes right where the follower's log starts. Some libraries keep
+  // a tail of what they have compacted until they restart.
+  return [
+    heartbeat,
+    fullCompaction([follower]),
+    dice.chance(60) && restart,
+    heartbeat,
+    unheard,
+    healed,
+    dice.chance(70) && recoveryWith(follower),
   ];
 }
