@@ -68,7 +68,7 @@ describe('a campaign that finds bugs', () => {
       ✗ Commit without a quorum · 1 run · may need its seed
       ✗ Leader takes over before its votes arrive · 1 run · may need its seed
       ✗ Commit before a quorum has acknowledged · saved before · may need its seed
-      ✗ 12 runs on the planted bug quorum-too-small: 6 passed, 6 failed, 3 bugs, 3 saved scenarios still failing  (seed other, hash 7d3cd1444946c91b, <time>)"
+      ✗ 12 runs on the planted bug quorum-too-small: 6 passed, 6 failed, 3 bugs, 3 saved scenarios still failing  (seed other, hash d166fbd42fcd283d, <time>)"
     `);
     expect(filesIn(join(folder, 'found'))).toMatchObject(saved);
     const { bug: _bug, ...healthy } = FINDS;
