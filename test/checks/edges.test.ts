@@ -7,8 +7,8 @@ import { CORE } from '../../sim/index.ts';
 import { appendVoters, assumes, commitAll, ELECT, LED, onTick } from './bugs.ts';
 import { type Case, outcomeOf, runCase } from './case.ts';
 
-const outcome = (one: Case): string =>
-  outcomeOf(runCase({ ...one, lines: `${one.lines}; no convergence` }));
+const outcome = ({ lines = 'tick', ...one }: Case): string =>
+  outcomeOf(runCase({ ...one, lines: `${lines}; no convergence` }));
 
 describe('a follower that votes while it gets AppendEntries', () => {
   const withRpcs = { design: { ...designOf(CORE.about), rpcTimeout: 1 } };
