@@ -54,6 +54,12 @@ export const LABELS: Readonly<Record<string, Label | undefined>> = {
   '`RawNode::campaign` makes a non-voter campaign': {
     exempt: [UNUSUAL_HOST, 'The host must call `campaign` on a node that is not a voter.'],
   },
+  "`Campaign` makes a follower vote during the leader's lease": {
+    exempt: [
+      UNUSUAL_HOST,
+      'The host must call `Campaign` on a follower while it uses lease reads.',
+    ],
+  },
   'A sole voter panics if it campaigns during a write': {
     exempt: [UNUSUAL_HOST, 'A log write must take longer than an election timeout.'],
   },
