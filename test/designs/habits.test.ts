@@ -6,7 +6,6 @@ import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 import { specText } from '../../fuzz/run/spec.ts';
 import type { FaultModel } from '../../sim/common/model.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
-import type { AdapterSnapshot } from '../../sim/protocol/messages.ts';
 import type { Switch } from '../../tools/designs/raft/index.ts';
 import { failedConformanceChecks, randomRun } from '../../tools/designs/trial.ts';
 import { IS_LONG } from '../setup/sweep.ts';
@@ -16,6 +15,7 @@ import {
   hasDiskThread,
   invitesFirst,
   libraryWith,
+  onlyStoresSnapshotsOf,
   repeatsMembers,
   storesMembers,
 } from './habits.ts';
@@ -150,23 +150,21 @@ describe('a disk thread', () => {
   });
 
   test('a snapshot may be stored and never loaded', () => {
-    let offered: AdapterSnapshot | undefined;
-    const onlyStores: Habit = (inner) => {
-      let isStoring = false;
-      return (call) => {
-        if (call.call === 'snapshot') offered = call.snapshot;
-        if (call.call === 'written' && isStoring) return ((isStoring = false), {});
-        if (call.call !== 'step' || !JSON.stringify(call.body).includes('snapshot-request'))
-          return inner(call);
-        isStoring = true;
-        return { write: { snapshot: offered!, keepsLog: true, diskOnly: true } };
-      };
-    };
     const lines =
       'cluster of 3; elect 0; tick until all follow 0; isolate 2; client 1 writes x = 5; tick until {0 1}.stateMachine.x is 5; ' +
       'compact 0; tick; heal; tick 5; check 2.stateMachine.x is not 5; crash 0; elect 1; eventually 2.stateMachine.x is 5; ' +
       'crash 2; restart 2; check 2.snapshotIndex > 0';
-    expect(endOf(lines, [onlyStores])).toBe('passed');
+    expect(endOf(lines, [onlyStoresSnapshotsOf(0)])).toBe('passed');
+  });
+
+  test('the log may continue from an older snapshot, but only if that is stored too', () => {
+    const lines =
+      'cluster of 3; elect 0; tick until all follow 0; isolate 2; client a; tick until {0 1} has applied a; compact 1; ' +
+      'client b; tick until {0 1} has applied b; compact 0; tick; heal; tick 5; crash 0; elect 1; eventually 2 has applied b';
+    const storesFirst = onlyStoresSnapshotsOf(0);
+    expect(endOf(lines, [hasDiskThread, storesFirst])).toBe('passed');
+    const forgets = changing(({ write }) => delete write?.snapshot);
+    expect(endOf(lines, [hasDiskThread, forgets, storesFirst])).toMatch(/log on its disk ends at/);
   });
 
   test('passes `check-adapter`', () => {

@@ -120,6 +120,23 @@ export const hasDiskThread: Habit = (inner, { snapshot: first, entries, term, vo
   };
 };
 
+/** A node stores the snapshots that this leader sends, and never loads them. */
+export function onlyStoresSnapshotsOf(leader: number): Habit {
+  let offered: Write['snapshot'];
+  return (inner, { id }) => {
+    let isStoring = false;
+    return (call) => {
+      if (call.call === 'snapshot' && id === leader) offered = call.snapshot;
+      if (call.call === 'written' && isStoring) return ((isStoring = false), {});
+      const body = call.call === 'step' ? JSON.stringify(call.body) : '';
+      if (!body.includes('snapshot-request') || !body.includes(`"from":${leader}`))
+        return inner(call);
+      isStoring = true;
+      return { write: { snapshot: offered!, keepsLog: true, diskOnly: true } };
+    };
+  };
+}
+
 /** With `members-on-apply`: a node stores each configuration that it applies, and starts with that. */
 export const storesMembers: Habit = (inner, start) => {
   const pack = (entry: AdapterEntry): AdapterEntry =>

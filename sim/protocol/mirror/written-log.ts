@@ -20,6 +20,8 @@ export class WrittenLog {
   private readonly log: Log;
   /** It may be ahead of the log, or conflict with it. */
   private snapshot: Snapshot | null;
+  /** Stored after `snapshot`, but older. A node that never loaded the newer one continues its log from here. */
+  private older: Snapshot | undefined;
   /** Only within a call: what the disk has yet to hear of. */
   private changes: Output | undefined;
 
@@ -53,15 +55,18 @@ export class WrittenLog {
     if (compact !== undefined) this.compactTo(node, compact, tell);
   }
 
-  /** Stores a snapshot, unless there is a newer one. */
+  /** Stores a snapshot. A restart gets the newest. */
   keep(snapshot: Snapshot): void {
-    if (snapshot.index <= (this.snapshot?.index ?? 0)) return;
+    const newest = this.snapshot?.index ?? 0;
+    if (snapshot.index < newest) this.older = snapshot;
+    if (snapshot.index <= newest) return;
     this.snapshot = snapshot;
     this.out.snapshotChanged(snapshot);
   }
 
   compactTo(node: MirroredNode, upTo: LogIndex, tell?: (what: LogWrite) => void): void {
-    const { log, snapshot } = this;
+    const { log } = this;
+    const snapshot = this.snapshotFor(upTo);
     tell?.({ kind: 'compaction', upTo, lastIndex: log.lastIndex, covered: snapshot?.index ?? 0 });
     if (snapshot === null) return;
     const { index, term } = snapshot;
@@ -74,7 +79,7 @@ export class WrittenLog {
     const rest = log.lastIndex > index ? log.entriesFrom(index + 1) : [];
     if (rest.length > 0)
       tell?.({ kind: 'rest-kept', snapshot, ownTerm: log.termAt(index) ?? 0, next: rest[0] });
-    this.replaceBy(snapshot);
+    this.resetTo(snapshot);
     for (const entry of rest) this.append(node, entryTo(entry));
   }
 
@@ -95,16 +100,28 @@ export class WrittenLog {
   }
 
   copy(): WrittenLog {
-    return new WrittenLog(this.log.copy(), this.snapshot);
+    const copy = new WrittenLog(this.log.copy(), this.snapshot);
+    copy.older = this.older;
+    return copy;
   }
 
   private get out(): Output {
     return (this.changes ??= new Output());
   }
 
+  /** The snapshot on which a log rests that is to begin after this index. */
+  private snapshotFor(index: LogIndex): Snapshot | null {
+    return this.older?.index === index && index > this.log.baseIndex ? this.older : this.snapshot;
+  }
+
   private replaceBy(snapshot: Snapshot): void {
-    if (snapshot !== this.snapshot) this.out.snapshotChanged(snapshot);
+    this.out.snapshotChanged(snapshot);
     this.snapshot = snapshot;
+    this.older = undefined;
+    this.resetTo(snapshot);
+  }
+
+  private resetTo(snapshot: Snapshot): void {
     this.log.resetTo(snapshot);
     this.out.baseMoved();
     this.out.write.fromIndex = snapshot.index + 1;
@@ -118,15 +135,16 @@ export class WrittenLog {
   }
 
   private append(node: MirroredNode, written: AdapterEntry): void {
-    const { log, snapshot } = this;
+    const { log } = this;
     const { index } = written;
     if (index <= log.baseIndex) return;
     if (index > log.lastIndex + 1) {
+      const snapshot = this.snapshotFor(index - 1);
       if (snapshot?.index !== index - 1) {
         const message = `n${node.id} writes entries from index ${index} on, but the log on its disk ends at ${log.lastIndex}`;
         throw new AdapterFailure('unclear', message, 'its log has a gap');
       }
-      this.replaceBy(snapshot);
+      this.resetTo(snapshot);
     }
     this.truncateFrom(index);
     const onAppend = node.mirror.adapter.about.membersCountOn === 'append';
