@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.ref.Cleaner;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;
@@ -135,8 +136,12 @@ public final class SystemHooks {
     return channel;
   }
 
-  /** Nothing has to reach the real disk. */
-  public static void force(FileChannel channel, boolean withMetadata) {
+  /** Nothing has to reach the real disk. Libraries rely on an interrupt to abort the sync. */
+  public static void force(FileChannel channel, boolean withMetadata) throws IOException {
+    if (ThreadHooks.currentThread().isInterrupted()) {
+      channel.close();
+      throw new ClosedByInterruptException();
+    }
     changed(Internals.pathOf(channel));
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -227,6 +228,18 @@ public final class Scripts implements Node {
     }
     Files.delete(Files.move(folder.resolve("a"), folder.resolve("b")));
     say(folder.toFile().delete());
+  }
+
+  void interruptedSync() throws IOException {
+    Path path = Files.createTempFile("whitewater-test", "");
+    FileChannel file = FileChannel.open(path, StandardOpenOption.DELETE_ON_CLOSE);
+    Thread.currentThread().interrupt();
+    try {
+      file.force(true);
+    } catch (ClosedByInterruptException e) {
+      say(file.isOpen());
+      say(Thread.interrupted());
+    }
   }
 
   void yields() {

@@ -185,6 +185,11 @@ class RealThreadsTest {
   }
 
   @Test
+  void anInterruptAbortsASync() throws IOException {
+    assertLines("interruptedSync", "false", "true");
+  }
+
+  @Test
   void aThreadThatYieldsLetsTimePass() throws IOException {
     assertLines("yields", "set");
   }
