@@ -46,6 +46,13 @@ test.for(BUGS)('the known findings for $id match in any test and version', (bug)
   expect(list.implementation.version).toBeUndefined();
 });
 
+test('the list does not hide a suite test that is a symptom', () => {
+  const bug = BUGS.find(({ id }) => id === 'hashicorp-pipeline-deadlock')!;
+  const file = 'rejection-in-a-full-pipeline.raft';
+  expect(knownFindingsFor(bug, process.cwd())).toContain(file);
+  expect(knownFindingsFor(bug, process.cwd(), bug.symptoms)).not.toContain(file);
+});
+
 const { scenario: _, ...BUG } = BUGS[0];
 
 test.for([

@@ -7,7 +7,7 @@ import type { Finding } from '../../sim/index.ts';
 import { LIBRARIES } from './libraries.ts';
 import type { Bug } from './list.ts';
 
-type Case = Partial<Finding> & { readonly ignoring?: readonly string[] };
+type Case = Partial<Finding> & { readonly ignoring?: readonly string[]; readonly scenario: string };
 
 /**
  * The shipped list of the fixed or the newest version, which has no entry for a fixed bug, as JSON for any version and folder.
@@ -35,8 +35,12 @@ export function knownFindingsFor(
   return JSON.stringify({ ...list, version: 1, implementation, findings });
 }
 
-/** Whether a case matches a symptom, such as `convergence/no-write (leader-refuses, log-is-committed)`. */
-function isCaseOf({ property, rule, facts = [], ignoring = [] }: Case, symptom: string): boolean {
+/** Whether a case matches a symptom, such as `convergence/no-write (leader-refuses, log-is-committed)` or a file of the suite. */
+function isCaseOf(
+  { property, rule, facts = [], ignoring = [], scenario }: Case,
+  symptom: string,
+): boolean {
+  if (property === 'statement') return scenario === `whitewater:scenarios/${symptom}`;
   const [name, ...shown] = symptom.split(/ \(|, |\)$/).filter((part) => part !== '');
   const rest = shown.filter((fact) => !ignoring.includes(fact));
   return name === `${String(property)}/${String(rule)}` && rest.join() === facts.join();
