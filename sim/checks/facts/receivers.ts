@@ -27,7 +27,7 @@ export interface Grant {
   readonly candidate: NodeId;
   readonly term: Term;
   readonly isPre: boolean;
-  /** The requests that it may answer, oldest first. */
+  /** The requests that it may answer, oldest first, up to one against which nothing stood. */
   readonly requests: readonly Asked[];
   /** Whether nothing stood against one of them, or the vote is for the winner, and so decides nothing more. */
   readonly isSound: boolean;
@@ -59,8 +59,8 @@ const REQUESTS_KEPT = 32;
 export class Receivers {
   private readonly world: World;
   private readonly rules: RuleBook;
-  /** By voter, oldest first. Never changed. */
-  private asked: (readonly Asked[] | undefined)[] = [];
+  /** By voter and `campaignKey`, oldest first. A voter whose disk is never idle has thousands. */
+  private asked: (Map<string, Asked> | undefined)[] = [];
   /** By node: its own clock when it last accepted a request of its leader; -1 for never. */
   private acceptedAt: number[];
   /** By node: its own clock when it got the last request for a vote that it granted. */
@@ -101,14 +101,18 @@ export class Receivers {
     let objection: Asked['objection'] = isBehind(packet, voter) ? 'shorter-log' : 'none';
     if (kind === 'vote-request' && packet.term < (voter.core?.currentTerm ?? 0))
       objection = 'old-term';
-    const earlier = this.asked[to] ?? [];
-    const same = earlier.find(({ request }) => isSameCampaign(request, packet));
+    const asked = (this.asked[to] ??= new Map<string, Asked>());
+    const key = campaignKey(kind, packet.from, packet.term);
+    const same = asked.get(key);
     if (same?.objection === 'none') return;
-    const first = voter.disk.pending.length > 0 ? 0 : 1 - REQUESTS_KEPT;
-    const others = earlier.filter((other) => other !== same).slice(first);
+    asked.delete(key);
+    for (const oldest of asked.keys()) {
+      if (asked.size < REQUESTS_KEPT || voter.disk.pending.length > 0) break;
+      asked.delete(oldest);
+    }
     const isStored = voter.disk.term === packet.term && voter.disk.votedFor === packet.from;
     const wasStored = same?.wasStored ?? isStored;
-    this.asked[to] = [...others, { request: packet, objection, wasStored, at: voter.ownTicks }];
+    asked.set(key, { request: packet, objection, wasStored, at: voter.ownTicks });
   }
 
   sent(packet: Packet): void {
@@ -121,18 +125,30 @@ export class Receivers {
     const server = this.world.nodes[from];
     const isPre = kind === 'pre-vote-response';
     // The answer to a pre-vote may carry the term of the voter.
-    const requests = (this.asked[from] ?? []).filter(
-      ({ request }) =>
-        request.from === candidate &&
-        (isPre ? request.kind !== 'vote-request' : request.kind === 'vote-request') &&
-        (isPre || request.term === term),
-    );
+    const requests = isPre
+      ? this.preVoteRequests(from, candidate)
+      : this.voteRequests(from, candidate, term);
     const granted = requests.find(({ objection }) => objection === 'none');
     if (!isPre) this.votedAt[from] = granted?.at;
     const isSound =
       granted !== undefined || (!isPre && this.world.checker.wasElected(candidate, term));
     if (this.isChecked(server))
       this.rules.granted(server, { candidate, term, isPre, requests, isSound });
+  }
+
+  private voteRequests(voter: NodeId, candidate: NodeId, term: Term): Asked[] {
+    const asked = this.asked[voter]?.get(campaignKey('vote-request', candidate, term));
+    return asked === undefined ? [] : [asked];
+  }
+
+  private preVoteRequests(voter: NodeId, candidate: NodeId): Asked[] {
+    const requests: Asked[] = [];
+    for (const asked of this.asked[voter]?.values() ?? []) {
+      if (asked.request.kind === 'vote-request' || asked.request.from !== candidate) continue;
+      requests.push(asked);
+      if (asked.objection === 'none') break;
+    }
+    return requests;
   }
 
   heardLeader(server: Server, node: NodeView, term: Term): void {
@@ -178,7 +194,7 @@ export class Receivers {
 
   copy(world: World, rules: RuleBook): Receivers {
     const copy = new Receivers(world, rules);
-    copy.asked = this.asked.slice();
+    copy.asked = this.asked.map((asked) => asked && new Map(asked));
     copy.acceptedAt = this.acceptedAt.slice();
     copy.votedAt = this.votedAt.slice();
     copy.mayHurry = this.mayHurry.slice();
@@ -202,8 +218,8 @@ function hasAcknowledgement({ items, count }: World['out']['messages'], index: L
   return false;
 }
 
-function isSameCampaign(one: Request, other: Request): boolean {
-  return one.from === other.from && one.term === other.term && one.kind === other.kind;
+function campaignKey(kind: Request['kind'], candidate: NodeId, term: Term): string {
+  return `${kind} ${candidate} ${term}`;
 }
 
 /** Whether a voter's log is more up to date than a candidate's, in its memory and on its disk. */
