@@ -66,12 +66,18 @@ export function checkTraffic(world: World): void {
   else if (world.surplusEvents > 0 || world.now % LOG_INTERVAL === 0) world.checks.rules.logsDue();
 }
 
-/** The deliveries that it takes to send the largest snapshot to every node twice: a request and a response for each chunk. */
-export function snapshotDeliveries({ nodes }: World): number {
+/**
+ * The deliveries that it takes to send every node the largest snapshot twice, with a request and a response for each
+ * chunk, and then the longest log, with the retries that reordering causes.
+ */
+export function catchUpDeliveries({ nodes }: World): number {
   const chunks = nodes.map(({ core, options }) =>
     Math.ceil((core?.snapshot?.data.length ?? 0) / options.snapshotChunkSize),
   );
-  return 4 * nodes.length * Math.max(...chunks);
+  const batches = nodes.map(({ core, options }) =>
+    Math.floor((core?.log.lastIndex ?? 0) / options.batchEntriesMax),
+  );
+  return nodes.length * (4 * Math.max(...chunks) + EVENTS_PER_PIECE * Math.max(...batches));
 }
 
 function usualEvents({ nodes, clients }: World): number {

@@ -262,7 +262,7 @@ export {
 } from './common/edition.ts';
 export { entryText } from './common/describe-entry.ts';
 export { rpcTicksOf } from './checks/design.ts';
-export { reportOverrun, snapshotDeliveries } from './bounds.ts';
+export { reportOverrun, catchUpDeliveries } from './bounds.ts';
 export { presumedLeader } from './server/presumed-leader.ts';
 export { acceptorsOf } from './known-chains.ts';
 export { takeTolerated } from './tolerance.ts';

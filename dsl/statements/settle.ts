@@ -1,9 +1,9 @@
-import { grouped, reportOverrun, snapshotDeliveries } from '../../sim/index.ts';
+import { grouped, reportOverrun, catchUpDeliveries } from '../../sim/index.ts';
 import { anyUnmatched } from '../run/each-node.ts';
 import { nodesOf } from '../run/scope.ts';
 import { orNone, nodes, statement } from '../syntax/index.ts';
 
-/** Deliveries after which it gives up, unless a snapshot needs more. */
+/** Deliveries after which it gives up, unless a snapshot or a long log needs more. */
 const SETTLE_MAX = 10_000;
 /** The same for the shrinker, to which an endless exchange is only a suspicion. */
 const IMPATIENT_MAX = 1_200;
@@ -21,7 +21,7 @@ export const settle = statement({
     const ids = nodes.flatMap((one) => nodesOf(one, run));
     const among = nodes.length === 0 ? null : ids;
     let end = world.trySettling(among, world.setup.impatient === true ? IMPATIENT_MAX : SETTLE_MAX);
-    const deliveries = Math.max(SETTLE_MAX, end === 'endless' ? snapshotDeliveries(world) : 0);
+    const deliveries = Math.max(SETTLE_MAX, end === 'endless' ? catchUpDeliveries(world) : 0);
     if (deliveries > SETTLE_MAX) end = world.trySettling(among, deliveries - SETTLE_MAX);
     if (end === 'polling')
       world.note(

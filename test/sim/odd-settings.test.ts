@@ -71,6 +71,11 @@ it('`settle` sends a snapshot of thousands of chunks', () => {
   expect(run(text.replaceAll('; ', '\n')).verdict).toBe('passed');
 });
 
+it('`settle` sends a long log in batches of one entry', () => {
+  const text = `cluster of 9 with batch 1, logs [${'1 '.repeat(700)}] ${'[] '.repeat(8)}; campaign 0; settle; check all.lastIndex is 701`;
+  expect(run(text.replaceAll('; ', '\n')).verdict).toBe('passed');
+});
+
 it('a transfer may fail while its target waits for a write that began on a slow disk', () => {
   const text =
     'cluster of 3 with maxLeaderTicks 50, snapshotChunkSize 7; isolate 2; set snapshot.every to 1; disk 0 slow 57; campaign 1; settle; client foo; settle; tick 3';
