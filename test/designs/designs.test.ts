@@ -45,9 +45,38 @@ test.each([
     deliver next client-request from c1 to 0
     tick 40`,
   ],
+  [
+    'resumes',
+    'a response arrives from before the second resumption',
+    `crash 0
+    restart 0
+    tick 20
+    elect 1
+    elect 0
+    tick 5
+    hold all append-response to 0
+    tick 4
+    crash 0
+    restart 0
+    release
+    tick 3
+    client 1 reads x from 0
+    tick 10`,
+  ],
 ])('%s is not accused if %s', (design, _, lines) => {
   const text = `cluster of 3\nelect 0\ntick 5\n${lines}`;
   const { verdict, failure } = runText(() => createDesign(design), text);
+  expect(verdict, failure?.message).toBe('passed');
+});
+
+test('a wiped first voter that joins again starts no cluster of its own', () => {
+  const text =
+    'cluster of 1; elect 0; tick 5; add 1; tick until 1.settledConfig is {0 1}; remove 0; tick until 1.state is leader; ' +
+    'wipe 0; isolate 0; never 0.state is leader; allow error timed-out: add 0; tick 60; no convergence';
+  const { verdict, failure } = runText(
+    () => createDesign('sole-voter'),
+    text.replaceAll('; ', '\n'),
+  );
   expect(verdict, failure?.message).toBe('passed');
 });
 

@@ -156,7 +156,7 @@ test.each([
     'during a write',
   );
   expect(result.outcome).toBe(outcome);
-  expect(result.answered).toContain('leads term 2');
+  expect(result.answered).toMatch(/leads term \d+ while it stored that term/);
 });
 
 /** A follower asks its leader in every tick, and a leader answers only those that have asked. */

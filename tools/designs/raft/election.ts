@@ -84,6 +84,8 @@ export function takeVote(node: Node, vote: Message<'vote-response' | 'pre-vote-r
 /** Takes each step towards leadership that the votes so far allow. */
 export function countVotes(node: Node): void {
   if (node.role.kind === 'leader') return;
+  // The initial configuration means an earlier node with this id, whose cluster has moved on.
+  if (node.joins && node.configuration.index === 0) return;
   if (node.on.has('sole-voter') && hasMajority(node.members, (id) => id === node.id)) {
     node.enterTerm(nextTerm(node), NOBODY, true);
     becomeLeader(node);

@@ -58,12 +58,13 @@ export interface HardState {
   readonly vote: number;
   /** The election of this term is over, so the node grants no vote, whatever `vote` says. */
   readonly isDecided: boolean;
-  /** How often the node has resumed this term. */
+  /** How often the node has resumed any term. Serials follow from it, so it never falls. */
   readonly resumptions: number;
 }
 
 export class Node {
   readonly id: number;
+  readonly joins: boolean;
   readonly on: Switches;
   readonly options: Call<'start'>['options'];
   readonly outbox: Outbox;
@@ -91,6 +92,7 @@ export class Node {
   constructor(on: Switches, start: Call<'start'>) {
     const { term, vote, state, snapshot, options } = start;
     this.id = start.id;
+    this.joins = start.joins === true;
     this.on = on;
     this.options = { ...options, ...fixedOf(on) };
     if (on.has('derived-heartbeat')) {
@@ -101,7 +103,7 @@ export class Node {
       state === undefined
         ? { term, vote, isDecided: false, resumptions: 0 }
         : (JSON.parse(state) as HardState);
-    const knowsNobody = on.has('first-entry') || (on.has('empty-joiners') && start.joins === true);
+    const knowsNobody = on.has('first-entry') || (on.has('empty-joiners') && this.joins);
     const members = knowsNobody ? { voters: [] } : start.members;
     this.snapshot = snapshot ?? null;
     this.log = new Log(snapshot ?? { index: 0, term: 0, members });
@@ -141,7 +143,7 @@ export class Node {
 
   enterTerm(term: number, vote = NOBODY, isDecided = false): void {
     this.incoming = null;
-    this.save({ term, vote, isDecided, resumptions: 0 });
+    this.save({ term, vote, isDecided });
   }
 
   /** Stores first, so if storage blocks, the status shows the change only once it is durable. */
@@ -189,7 +191,8 @@ export class Node {
   private restartTimer(): void {
     const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = this.options;
     this.random = (Math.imul(this.random, 1664525) + 1013904223) >>> 0;
-    this.electionTimeout = least + ((this.random >>> 8) % (most - least + 1));
+    // The low bits have a short period, so two nodes that drew from them could tie for ever.
+    this.electionTimeout = least + Math.floor((this.random / 2 ** 32) * (most - least + 1));
     this.timerStartedAt = this.now;
   }
 }

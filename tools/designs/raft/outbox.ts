@@ -37,6 +37,10 @@ export class Outbox {
     return this.isWaiting || this.closed.length > 0;
   }
 
+  get isWriting(): boolean {
+    return this.isWaiting || this.pending.length > 0;
+  }
+
   store(write: Write, stored: Stored): void {
     const earlier = this.open.write;
     this.open.write = { ...earlier, ...write };

@@ -26,7 +26,10 @@ export class Server {
   answer(input: Input): AdapterOutput {
     const { node, queue, inbox } = this;
     const { outbox } = node;
-    if (input.call === 'written') outbox.written();
+    if (input.call === 'written') {
+      if (!outbox.isWriting) return {};
+      outbox.written();
+    }
     if (input.call === 'tick') {
       node.now += 1;
       queue.push(...inbox.splice(0));
