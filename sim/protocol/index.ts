@@ -21,3 +21,4 @@ export {
   transcript,
   votersFor,
 } from './conformance/index.ts';
+export { LEADS_IN_FORMER_NAME } from './former-names.ts';

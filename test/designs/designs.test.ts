@@ -80,6 +80,17 @@ test('a wiped first voter that joins again starts no cluster of its own', () => 
   expect(verdict, failure?.message).toBe('passed');
 });
 
+test('a wiped node that leads by the configuration of its former self is not accused', () => {
+  const text =
+    'cluster of 2; set snapshot.every to 10; elect 1; tick 5; remove 0; tick 20; client a b c d e f g h i; tick 40; add 2; tick 20; add 3; tick 20; ' +
+    'wipe 1; tick until one leader; add 1; tick 60';
+  const { skipped, failure } = runText(
+    () => createDesign('sole-voter'),
+    text.replaceAll('; ', '\n'),
+  );
+  expect(skipped?.reason, failure?.message).toMatch(/its id was the sole voter/);
+});
+
 test('an unknown design is an error that lists the known ones', () => {
   expect(() => createDesign('rpc+chunk')).toThrowErrorMatchingSnapshot();
 });

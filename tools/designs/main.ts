@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
 import { grouped } from '../../sim/index.ts';
+import { LEADS_IN_FORMER_NAME } from '../../sim/protocol/index.ts';
 import { createDesign, DESIGNS, switchesIn, VARIANTS } from './designs.ts';
 import { failureLine, runSuite, suiteTests } from './suite.ts';
 import { failedConformanceChecks, randomRun, type Trial } from './trial.ts';
@@ -46,17 +47,21 @@ function passes(design: string, count: number): boolean {
   const failedChecks = failedConformanceChecks(create);
   for (const failure of failedChecks) report(`${design}, ${failure}`, `check-adapter ${adapter}`);
   let passed = 0;
+  let excused = 0;
   for (let number = first; number < first + count; number++) {
     const trial = randomRun(create, `${design}-${number}`);
     const { verdict, failure, skipped, seed } = trial.result;
     if (verdict === 'passed') passed += 1;
-    else {
+    else if (skipped?.reason === LEADS_IN_FORMER_NAME) {
+      excused += 1;
+      console.log(`${seed} skipped: ${skipped.reason}`);
+    } else {
       const why = failure?.message ?? skipped?.reason ?? '';
       report(`${seed} ${verdict}: ${why}`, `run ${save(trial)} --adapter ${adapter}`);
     }
   }
   console.log(`${design}: ${grouped(passed)} of ${grouped(count)} runs pass`);
-  return failedChecks.length === 0 && passed === count;
+  return failedChecks.length === 0 && passed + excused === count;
 }
 
 function passesSuite(design: string): boolean {

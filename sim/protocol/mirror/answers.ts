@@ -2,6 +2,7 @@
 
 import type { LogIndex, Message, Output } from '../../../core/index.ts';
 import { isInFormerName, topFrames } from '../../index.ts';
+import { refuseFormerLeader } from '../former-names.ts';
 import type { AdapterEntry, AdapterMessage, AdapterOutput } from '../messages.ts';
 import { configurationFrom, entryFrom, readRequest } from '../translate.ts';
 import { checkComplete, checkFields } from './declared.ts';
@@ -25,6 +26,7 @@ export function handOut(node: MirroredNode, out: Output, taken?: Message): void 
   mirror.newestRequest = Math.max(mirror.newestRequest, taken?.id ?? 0);
   if (mirror.waiting.length > 0) releaseCommits(node, out);
   for (let next = remote.take(); next !== undefined; next = remote.take()) take(node, next, out);
+  refuseFormerLeader(node);
   if (out.write.needed) mirror.writes = [...mirror.writes, mirror.writesAsked - writesAsked];
   noteResponses(node, out, taken);
 }
