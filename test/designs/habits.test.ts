@@ -67,6 +67,27 @@ describe('a configuration that repeats the last one', () => {
   });
 });
 
+test('a deposed leader may replace entries while its status is from before the blocked call', () => {
+  const holdsStatusBack: Habit = (inner, { term, vote }) => {
+    let held: ReturnType<typeof inner>['status'];
+    let isWriting = false;
+    return (call) => {
+      const { status, ...output } = inner(call);
+      held = status ?? held;
+      if (output.write) {
+        term = output.write.term ??= term;
+        vote = output.write.vote ??= vote;
+      }
+      isWriting = output.write !== undefined || (isWriting && call.call !== 'written');
+      return isWriting || !held ? output : { ...output, status: held };
+    };
+  };
+  const lines =
+    'cluster of 3 with checkQuorum off; elect 0; tick 5; isolate 0; client 1 sends a to 0; tick 2; ' +
+    'hold all from 1 to 0; drop all from 0; drop all from 2 to 0; drop all vote-request to 0; heal; elect 1; release; tick 5; check 0.term is 2; calm';
+  expect(endOf(lines, [holdsStatusBack], ['blocking'])).toBe('passed');
+});
+
 describe('a stored configuration', () => {
   const RESTART =
     'cluster of 4; elect 0; client a; tick until all has applied a; remove 3; tick until {0 1 2}.settledConfig is {0 1 2}; ' +

@@ -17,7 +17,10 @@ export const leaderReplacesEntries = rule({
   reports: ['status', 'writes'],
   on: {
     overwriting(check, server, node, before, from) {
-      if (ledBefore(node, before)) check.fail(server.id, replacement(server, node, before, from));
+      if (!ledBefore(node, before)) return;
+      // Its status is from before a call that has stored a newer term, and is still blocked.
+      if (server.disk.term > node.currentTerm) return check.waive('during-write');
+      check.fail(server.id, replacement(server, node, before, from));
     },
     // A new leader may have lost the entries before it won, so their removal is reported first.
     overwritten(check, server, node, before, from) {
@@ -31,6 +34,7 @@ export const leaderReplacesEntries = rule({
         check.fail(server.id, replacement(server, node, before, from));
     },
   },
+  waivers: ['during-write'],
 });
 
 export const leaderDropsClaimedEntry = rule({
