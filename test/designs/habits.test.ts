@@ -67,7 +67,7 @@ describe('a configuration that repeats the last one', () => {
   });
 });
 
-test('a deposed leader may replace entries while its status is from before the blocked call', () => {
+test('a leader or follower may replace entries while its status is from before the blocked call', () => {
   const holdsStatusBack: Habit = (inner, { term, vote }) => {
     let held: ReturnType<typeof inner>['status'];
     let isWriting = false;
@@ -86,6 +86,10 @@ test('a deposed leader may replace entries while its status is from before the b
     'cluster of 3 with checkQuorum off; elect 0; tick 5; isolate 0; client 1 sends a to 0; tick 2; ' +
     'hold all from 1 to 0; drop all from 0; drop all from 2 to 0; drop all vote-request to 0; heal; elect 1; release; tick 5; check 0.term is 2; calm';
   expect(endOf(lines, [holdsStatusBack], ['blocking'])).toBe('passed');
+  const withFollower =
+    'cluster of 5 with checkQuorum off; elect 0; tick 5; partition 0 1 | 2 3 4; client 1 sends a to 0; tick 4; crash 0; ' +
+    'hold all from 2 to 1; drop all from 1; drop all vote-request to 1; heal; elect 2; release; tick 5; check 1.term is 2; calm';
+  expect(endOf(withFollower, [holdsStatusBack], ['blocking'])).toBe('passed');
 });
 
 describe('a stored configuration', () => {

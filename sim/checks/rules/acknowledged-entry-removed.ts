@@ -10,11 +10,13 @@ export const acknowledgedEntryRemoved = rule({
   on: {
     entryRemoved(
       check,
-      { id, name },
+      { id, name, disk },
       { currentTerm: term },
       { index, isCommitted, isAcknowledged, how },
     ) {
       if (isCommitted || !isAcknowledged) return;
+      // The term has ended on its disk, in a call that is still blocked.
+      if (disk.term > term) return check.waive('during-write');
       check.fail(id, {
         // Its status may not show yet that it follows a newer leader.
         ...(check.ledger.newestLeaderTerm[id] > term && { evidence: 'convention' }),
@@ -26,4 +28,5 @@ export const acknowledgedEntryRemoved = rule({
       });
     },
   },
+  waivers: ['during-write'],
 });
