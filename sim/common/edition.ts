@@ -2,7 +2,7 @@
 // means, what the simulated host does and what `show` prints. A released edition is frozen, so a
 // change to any of these is a new switch here. Code reads the switches, and never compares names.
 
-export type EditionName = '0.1' | '0.5' | '0.6' | '0.7' | '0.8';
+export type EditionName = '0.1' | '0.5' | '0.6' | '0.7' | '0.8' | '0.9';
 
 /** Everything that differs between editions. Programs can pass one in a `Boot`, so the switches after 0.7 are optional. */
 export interface Edition {
@@ -130,24 +130,30 @@ const EDITION_0_7: Edition = {
   rejectsAmbiguity: true,
 };
 
+const EDITION_0_8: Edition = {
+  ...EDITION_0_7,
+  name: '0.8',
+  groupsByRule: true,
+  avoidsRefusedRequests: true,
+  failsOnIdleJoint: true,
+  pausesGoroutines: true,
+  namesFalseLeaders: true,
+  namesNewSoleVoters: true,
+  keepsClocks: true,
+  hasHarshHosts: true,
+  shutsDownCleanly: true,
+  overlapsFaults: true,
+};
+
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
   '0.1': { ...EDITION_0_5, name: '0.1', failsOnRefusal: false, fencesOnContact: true },
   '0.5': EDITION_0_5,
   '0.6': EDITION_0_6,
   '0.7': EDITION_0_7,
-  '0.8': {
-    ...EDITION_0_7,
-    name: '0.8',
-    groupsByRule: true,
-    avoidsRefusedRequests: true,
-    failsOnIdleJoint: true,
-    pausesGoroutines: true,
-    namesFalseLeaders: true,
-    namesNewSoleVoters: true,
-    keepsClocks: true,
-    hasHarshHosts: true,
-    shutsDownCleanly: true,
-    overlapsFaults: true,
+  '0.8': EDITION_0_8,
+  '0.9': {
+    ...EDITION_0_8,
+    name: '0.9',
   },
 };
 
@@ -158,7 +164,7 @@ export const EDITION_NAMES = Object.keys(EDITIONS) as readonly EditionName[];
 export const DEFAULT_EDITION: EditionName = '0.5';
 
 /** The edition of new fuzz sessions. */
-export const NEWEST_EDITION: EditionName = '0.8';
+export const NEWEST_EDITION: EditionName = '0.9';
 
 export function isEdition(name: unknown): name is EditionName {
   return EDITION_NAMES.includes(name as EditionName);

@@ -11,7 +11,7 @@ import {
 import { choice, flag, natural, object, text } from './parts.ts';
 
 /** The newest version of the protocol that this simulator speaks. */
-export const PROTOCOL = 4;
+export const PROTOCOL = 5;
 
 /** What an implementation may be able to do, each with what it makes possible. */
 export const CAPABILITIES = {
@@ -84,7 +84,7 @@ function byDefault(value: string | boolean): string {
 export const HelloAnswerSchema = object(
   {
     protocol: Type.Union(
-      [Type.Literal(1), Type.Literal(2), Type.Literal(3), Type.Literal(PROTOCOL)],
+      [Type.Literal(1), Type.Literal(2), Type.Literal(3), Type.Literal(4), Type.Literal(PROTOCOL)],
       {
         description: 'The version that the adapter was written for.',
       },
