@@ -49,6 +49,7 @@ export {
   topFrames,
 } from './common/stack.ts';
 export { type RuleCounts, type RuleCoverage, ruleCoverage, rulesOff } from './checks/coverage.ts';
+export { type ExemptionId, EXEMPTIONS } from './checks/catalogue.ts';
 export { WAIVERS } from './checks/waivers.ts';
 export { copyOfStates, isInCoreSearch, type RuleStates } from './checks/rule-book.ts';
 export { SafetyChecker } from './checks/facts/checker.ts';

@@ -8,13 +8,27 @@ import type { Violation } from '../common/violation.ts';
 import { lackOfNeeds, type Need } from './design.ts';
 import type { Rule } from './rule.ts';
 import * as declared from './rules/index.ts';
+import type { Exemption } from './waivers.ts';
 import { type Report, REPORTS } from '../common/model.ts';
 
-export type RuleCode = (typeof declared)[keyof typeof declared]['code'];
+type Declared = (typeof declared)[keyof typeof declared];
+type IdsOf<One> = One extends Rule ? `${One['code']}/${keyof One['exemptions'] & string}` : never;
+
+export type RuleCode = Declared['code'];
+
+/** An exemption of a rule, as `rule/waiver`. */
+export type ExemptionId = IdsOf<Declared>;
 
 /** In the order of their list. */
 export const RULES: readonly Rule<RuleCode>[] = Object.values<Rule<RuleCode>>(declared).sort(
   (one, other) => one.place - other.place,
+);
+
+/** By `rule/waiver`, in the order of the rules. */
+export const EXEMPTIONS: ReadonlyMap<string, Exemption> = new Map(
+  RULES.flatMap(({ code, exemptions }) =>
+    Object.entries<Exemption>(exemptions).map(([name, one]) => [`${code}/${name}`, one] as const),
+  ),
 );
 
 const BY_CODE = new Map<string, Rule>(RULES.map((rule) => [rule.code, rule]));

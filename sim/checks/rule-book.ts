@@ -5,11 +5,10 @@ import type { NodeId } from '../../core/index.ts';
 import type { Implementation } from '../common/implementation.ts';
 import type { Violation } from '../common/violation.ts';
 import type { World } from '../world.ts';
-import { RULES, whyOff } from './catalogue.ts';
+import { type ExemptionId, RULES, whyOff } from './catalogue.ts';
 import { IS_IN_CORE_SEARCH, type RuleEvent, type RuleEvents } from './events.ts';
 import type { SafetyChecker } from './facts/checker.ts';
 import type { Breach, Check, Rule } from './rule.ts';
-import type { WaiverName } from './waivers.ts';
 
 export type RuleBook = Book & RuleEvents;
 
@@ -20,7 +19,7 @@ type Failure = Omit<Violation, 'tick'> & { readonly rule: string };
 
 const NO_STATE = {};
 
-class RuleInWorld implements Check<object, WaiverName> {
+class RuleInWorld implements Check<object, string> {
   state: object;
   readonly world: World;
   readonly ledger: SafetyChecker;
@@ -55,7 +54,7 @@ class RuleInWorld implements Check<object, WaiverName> {
     return world.halted || world.tolerated.some(({ rule }) => actFormOf.includes(rule));
   }
 
-  waive(waiver: WaiverName): void {
+  waive(waiver: string): void {
     if (this.ledger.checks(this.rule.property))
       this.ledger.rules.noteWaiver(this.rule.code, waiver);
   }
@@ -78,7 +77,13 @@ class Book {
     this.stateful = statefulOf(this.checks);
   }
 
-  noteWaiver(code: string, waiver: WaiverName): void {
+  /** `Check.waive`, for the facts, the mirror and the final check. Does nothing if the rule is off. */
+  waive(id: ExemptionId): void {
+    const [code, waiver] = String(id).split('/');
+    this.checks.find((check) => check?.rule.code === code)?.waive(waiver);
+  }
+
+  noteWaiver(code: string, waiver: string): void {
     const name = `${code}/${waiver}`;
     if (!this.waived.includes(name)) this.waived = [...this.waived, name];
   }

@@ -12,33 +12,38 @@ import type { World } from '../world.ts';
 import type { Need } from './design.ts';
 import type { RuleEvents } from './events.ts';
 import type { Ledger } from './facts/ledger.ts';
-import type { WaiverName } from './waivers.ts';
+import type { Exemption, WaiverName } from './waivers.ts';
 import type { Report } from '../common/model.ts';
 
 /** What a rule says when it is broken. */
 export type Breach = Omit<Violation, 'property' | 'rule' | 'tick' | 'node'>;
 
 /** A rule in one world. */
-export interface Check<State = unknown, Waiver extends WaiverName = never> {
+export interface Check<State = unknown, Waiver extends string = never> {
   readonly world: World;
   /** The leaders, votes and committed entries of the run so far. */
   readonly ledger: Ledger;
   readonly state: State;
   /** The rule is broken at a node, or at `WORLD`. */
   fail(node: NodeId, breach: Breach): void;
-  /** The rule looks broken, but there is a reason to let that pass. Reports count the run. */
+  /** The rule would fail here, but one of its exemptions applies. Reports count each use. */
   waive(waiver: Waiver): void;
 }
 
 /** A handler that just returns says that the rule holds, or does not apply. */
-export type Handlers<State, Waiver extends WaiverName> = {
+export type Handlers<State, Waiver extends string> = {
   readonly [Event in keyof RuleEvents]?: (
     check: Check<State, Waiver>,
     ...details: Parameters<RuleEvents[Event]>
   ) => void;
 };
 
-interface Declaration<Code extends string, State, Waiver extends WaiverName> {
+interface Declaration<
+  Code extends string,
+  State,
+  Waiver extends string,
+  Old extends string = never,
+> {
   readonly property: PropertyId;
   /** Known findings match it, so it never changes. */
   readonly code: Code;
@@ -59,8 +64,10 @@ interface Declaration<Code extends string, State, Waiver extends WaiverName> {
   readonly needs?: readonly Need[];
   /** What an adapter must report for it, or else the rule is off. Default: everything. */
   readonly reports?: readonly Report[];
-  /** What it may pass to `waive`. */
-  readonly waivers?: readonly Waiver[];
+  /** By the name that is passed to `waive`. Each needs its two cases in `test/checks/exemptions/`. */
+  readonly exemptions?: Readonly<Record<Waiver, Exemption>>;
+  /** Waivers that are not declared as exemptions yet. */
+  readonly waivers?: readonly Old[];
   /** The parts of a run in which it is checked, if these can be left out as a whole. */
   readonly parts?: readonly GapPart[];
   /**
@@ -68,13 +75,14 @@ interface Declaration<Code extends string, State, Waiver extends WaiverName> {
    * it are shared between copies, so replace them instead of changing them.
    */
   readonly state?: () => State;
-  readonly on: Handlers<NoInfer<State>, NoInfer<Waiver>>;
+  readonly on: Handlers<NoInfer<State>, NoInfer<Waiver | Old>>;
 }
 
-export interface Rule<Code extends string = string> extends Omit<
-  Declaration<Code, object, WaiverName>,
-  'on'
+export interface Rule<Code extends string = string, Waiver extends string = never> extends Omit<
+  Declaration<Code, object, Waiver, WaiverName>,
+  'on' | 'exemptions'
 > {
+  readonly exemptions: Readonly<Record<Waiver, Exemption>>;
   readonly on: { readonly [Event in keyof RuleEvents]?: (...details: never[]) => void };
   /** Its place in `rules/index.ts`. A module sorts its exports by name, so they cannot tell that. */
   readonly place: number;
@@ -86,9 +94,11 @@ let declared = 0;
 export function rule<
   const Code extends string,
   State extends object = object,
-  const Waiver extends WaiverName = never,
->(declaration: Declaration<Code, State, Waiver>): Rule<Code> {
-  return { ...declaration, place: declared++ };
+  const Waiver extends string = never,
+  const Old extends WaiverName = never,
+>(declaration: Declaration<Code, State, Waiver, Old>): Rule<Code, NoInfer<Waiver>> {
+  const { exemptions = {} as Record<Waiver, Exemption> } = declaration;
+  return { ...declaration, exemptions, place: declared++ };
 }
 
 /** For the event `stalled`: says what the cluster has not achieved. The report adds the rest. */

@@ -2,6 +2,15 @@
 
 import { GAP_REASONS } from '../common/gaps.ts';
 
+/** A case in which a rule would fail on a correct implementation, and checks a weaker condition instead. */
+export interface Exemption {
+  /** The design or state that permits it, as a clause: "the disk already has a newer term". */
+  readonly when: string;
+  /** The weaker condition that is still checked, as a clause. */
+  readonly still: string;
+}
+
+/** Names that several rules share, each with what their exemptions have in common. */
 export const WAIVERS = {
   ...GAP_REASONS,
   'by-adapter': 'the adapter waives it',

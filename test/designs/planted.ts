@@ -1,4 +1,4 @@
-// Builds the implementation in tools/designs with an edit, in memory.
+// Builds the implementation in tools/designs with edits, in memory.
 
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -8,19 +8,32 @@ import type * as designs from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import type { DesignBug } from './bugs.ts';
 
-/** Errors: throws unless the text to replace is in its file exactly once. */
-export async function planted({
+export type Edit = DesignBug['edit'];
+
+export function planted({
   design,
-  edit: [file, find, replacement],
+  edit,
 }: Pick<DesignBug, 'design' | 'edit'>): Promise<() => Answerer> {
-  const parts = readFileSync(`tools/designs/raft/${file}`, 'utf8').split(find);
-  if (parts.length !== 2) throw new Error(`${file} has \`${find}\` ${parts.length - 1} times`);
+  return edited(design, [edit]);
+}
+
+/** Errors: throws unless each text to replace is in its file exactly once. */
+export async function edited(design: string, edits: readonly Edit[]): Promise<() => Answerer> {
+  const texts = new Map<string, string>();
+  for (const [file, find, replacement] of edits) {
+    const parts = (texts.get(file) ?? readFileSync(`tools/designs/raft/${file}`, 'utf8')).split(
+      find,
+    );
+    if (parts.length !== 2) throw new Error(`${file} has \`${find}\` ${parts.length - 1} times`);
+    texts.set(file, parts.join(replacement));
+  }
   const editing: Plugin = {
     name: 'edit',
     setup: (bundler) =>
-      bundler.onLoad({ filter: /\.ts$/ }, ({ path }) =>
-        basename(path) === file ? { contents: parts.join(replacement), loader: 'ts' } : undefined,
-      ),
+      bundler.onLoad({ filter: /\.ts$/ }, ({ path }) => {
+        const contents = texts.get(basename(path));
+        return contents === undefined ? undefined : { contents, loader: 'ts' };
+      }),
   };
   const { outputFiles } = await build({
     entryPoints: ['tools/designs/designs.ts'],
@@ -29,8 +42,8 @@ export async function planted({
     globalName: 'edited',
     plugins: [editing],
   });
-  const edited = runInThisContext(
+  const built = runInThisContext(
     `(() => { ${outputFiles[0].text} return edited; })()`,
   ) as typeof designs;
-  return () => edited.createDesign(design);
+  return () => built.createDesign(design);
 }

@@ -1,0 +1,25 @@
+// An exemption is as narrow as its reason: its legal case passes, and the nearest bug still fails.
+
+import { describe, expect, it } from 'vitest';
+import { EXEMPTIONS } from '../../sim/index.ts';
+import { outcomeOf } from './case.ts';
+import { EXEMPTION_CASES } from './exemptions/index.ts';
+import { type ExemptionCases, runTrial } from './exemptions/trial.ts';
+
+it('each exemption has its cases', () => {
+  expect(Object.keys(EXEMPTION_CASES).sort()).toEqual([...EXEMPTIONS.keys()].sort());
+});
+
+describe.each(Object.entries<ExemptionCases>(EXEMPTION_CASES))('%s', (id, { legal, bug }) => {
+  it('lets a correct Raft pass, and is counted', async () => {
+    for (const result of await runTrial(legal)) {
+      expect(outcomeOf(result)).toBe('passed');
+      expect(result.waived).toContain(id);
+    }
+  });
+
+  it(`fails a Raft that ${bug.mistake}`, async () => {
+    for (const result of await runTrial(bug))
+      expect(outcomeOf(result)).toBe(bug.failsBy ?? id.split('/')[0]);
+  });
+});

@@ -1,0 +1,16 @@
+import type { ExemptionId } from '../../../sim/index.ts';
+import { ELECTIONS } from './elections.ts';
+import { LOGS } from './logs.ts';
+import { MEMBERS } from './members.ts';
+import { PROGRESS } from './progress.ts';
+import { PROTOCOL } from './protocol.ts';
+import type { ExemptionCases } from './trial.ts';
+
+/** The compiler asks for the cases of each exemption of each rule. */
+export const EXEMPTION_CASES: Readonly<Record<ExemptionId, ExemptionCases>> = {
+  ...ELECTIONS,
+  ...LOGS,
+  ...MEMBERS,
+  ...PROGRESS,
+  ...PROTOCOL,
+};

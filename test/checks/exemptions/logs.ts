@@ -1,0 +1,3 @@
+import type { SomeCases } from './trial.ts';
+
+export const LOGS = {} satisfies SomeCases;

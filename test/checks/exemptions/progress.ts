@@ -1,0 +1,3 @@
+import type { SomeCases } from './trial.ts';
+
+export const PROGRESS = {} satisfies SomeCases;

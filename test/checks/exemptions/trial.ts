@@ -1,0 +1,47 @@
+// A trial is a scenario and the Raft that runs it. Each exemption has a legal trial and a faulty one.
+
+import { parseFile, type RunOptions, runTest, type TestResult } from '../../../dsl/index.ts';
+import { type ExemptionId, NEWEST_EDITION, type RuleCode } from '../../../sim/index.ts';
+import { Adapter, connectionTo } from '../../../sim/protocol/index.ts';
+import { createDesign } from '../../../tools/designs/designs.ts';
+import { type Edit, edited } from '../../designs/planted.ts';
+import { type Case, runCase } from '../case.ts';
+
+/** A scenario on the Raft of tools/designs. */
+interface DesignTrial {
+  readonly design: string;
+  readonly edits?: readonly Edit[];
+  /** Separated by semicolons. */
+  readonly lines: string;
+}
+
+/** A `Case` runs on the built-in Raft. */
+export type Trial = (DesignTrial | Case) & { readonly options?: RunOptions };
+
+export type FaultyTrial = Trial & {
+  readonly mistake: string;
+  /** The rule that reports the bug. Default: the rule that has the exemption. */
+  readonly failsBy?: RuleCode;
+};
+
+export interface ExemptionCases {
+  /** A correct Raft, which passes only because of the exemption. */
+  readonly legal: Trial;
+  /** The bug that looks most like it. */
+  readonly bug: FaultyTrial;
+}
+
+export type SomeCases = Partial<Record<ExemptionId, ExemptionCases>>;
+
+/** The results as a written test and as a plan. */
+export async function runTrial(trial: Trial): Promise<TestResult[]> {
+  const both = [false, true].map((plan) => ({ edition: NEWEST_EDITION, ...trial.options, plan }));
+  if (!('design' in trial)) return both.map((options) => runCase(trial, 'fast', options));
+  const { design, edits, lines } = trial;
+  const create = edits === undefined ? () => createDesign(design) : await edited(design, edits);
+  const { tests, diagnostics } = parseFile('trial.raft', `${lines.replaceAll('; ', '\n')}\n`);
+  if (tests.length === 0) throw new Error(`${diagnostics[0].message} in ${lines}`);
+  return both.map((options) =>
+    runTest(tests[0], { raft: new Adapter(() => connectionTo(create)), ...options }),
+  );
+}
