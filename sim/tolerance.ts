@@ -29,7 +29,8 @@ function warns(world: World, violation: Violation): boolean {
   const { property, tick, message, onlyWarns } = violation;
   const { expected } = world.setup;
   const isExpected = expected !== undefined && answersTo(property, expected);
-  if (!onlyWarns && (isExpected || fails(evidence, world.failOn))) return false;
+  const failOn = violation.failsOnRequest ? (world.setup.failOn ?? 'outcome') : world.failOn;
+  if (!onlyWarns && (isExpected || fails(evidence, failOn))) return false;
   // A known user-visible failure ends its run as it did when it was listed, so that nothing behind it comes up.
   if (levelOf(property, rule) === 'harm' && isListed(world, violation)) return false;
   const hasLeases = world.nodes.some(({ options }) => options.leaseReads);

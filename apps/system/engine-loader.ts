@@ -156,7 +156,9 @@ export async function loadModules(
   const parseFile: Modules['parseFile'] = (path, text, files, limits, above) => {
     const file = modules.parseFile(path, text, files, limits, above, options.edition);
     // A failure that was saved without `fail on` was found with `convention`.
-    const saved = isSealed(file.text) && ({ failOn: 'convention' } as const);
+    const usual = failOn ?? modules.raft?.about.failOn ?? 'convention';
+    const saved =
+      usual !== 'convention' && isSealed(file.text) && ({ failOn: 'convention' } as const);
     return { ...file, tests: file.tests.map((test) => ({ ...saved, ...test })) };
   };
   return { ...modules, parseFile, skipsCause: options.cause === false };

@@ -82,7 +82,7 @@ export class Shrinker {
     const strictness = recordedStrictness(joinedStrictness(options, test), library);
     this.header = { edition, strictness, library, expect: options.expect ?? false };
     this.language = new Language(engine, edition);
-    const { failOn, waive } = strictness;
+    const { failOn = options.failOn ?? test.failOn, waive } = strictness;
     this.reproducer = new Reproducer(engine, { ...test, failOn, waive }, options);
     this.shrunk = { text, statements: 0, needsSeed: false };
     const draft = flatten(test, this.language, options.seed ?? DEFAULT_SEED);

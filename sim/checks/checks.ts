@@ -303,6 +303,7 @@ export class Checks implements Partial<Events> {
 
   applied(server: Server, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
     this.checker.applied(server, entry, result, hadEffect);
+    if (this.world.raft.library !== undefined) this.rules.libraryApplied(entry);
   }
 
   readAllowed(server: Server, read: PendingRead): void {

@@ -21,7 +21,8 @@ import type { Endpoint } from '../common/endpoint.ts';
 import type { Fault } from '../common/fault.ts';
 import type { LogWrite, StoredMembers } from '../common/library.ts';
 import type { NodeView } from '../common/node-view.ts';
-import type { ClientResponse, Packet } from '../common/packet.ts';
+import type { ClientRequest, ClientResponse, Packet } from '../common/packet.ts';
+import type { Raft } from '../common/raft.ts';
 import type { Request } from '../listener.ts';
 import type { Stall } from '../liveness/convergence.ts';
 import type { Before } from '../server/before.ts';
@@ -154,6 +155,12 @@ export interface RuleEvents {
   stateReached(server: Server, index: LogIndex, first: number): void;
   /** A client's request takes effect with `entry`. `first`: the index at which it first did. */
   tookEffect(server: Server, entry: Entry, first: LogIndex): void;
+  /** A node has accepted or rejected one attempt at a request that goes through the log. */
+  proposed(server: Server, packet: ClientRequest, outcome: ReturnType<Raft['propose']>): void;
+  /** A library rejects a request that it had accepted. */
+  rejectedLate(server: Server, request: RequestId, why: string): void;
+  /** A node of a library has applied an entry, even if a session kept it from taking effect. */
+  libraryApplied(entry: Entry): void;
 
   // From the other keepers of facts.
 
@@ -276,6 +283,9 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   applyInDoubt: true,
   stateReached: false,
   tookEffect: false,
+  proposed: false,
+  rejectedLate: false,
+  libraryApplied: false,
   commandInDoubt: false,
   restoringCommands: false,
   heedsCandidate: false,

@@ -100,6 +100,8 @@ export interface Implementation {
   /** The weakest evidence that fails a run, unless the user chooses. Default `convention`. */
   readonly failOn?: EvidenceKind;
   readonly waivers?: readonly RuleWaiver[];
+  /** @internal Set before protocol 5, where a rejected write that is applied is only a warning. */
+  readonly warnsOfRejectedWrites?: true | undefined;
   readonly model?: FaultModel;
   /** Where a test can pause its goroutines. */
   readonly places?: readonly Place[];

@@ -25,6 +25,8 @@ export interface Violation {
   readonly evidence?: EvidenceKind;
   /** Set if it is a warning whatever `failOn` says. */
   readonly onlyWarns?: true;
+  /** @internal Set if only the user's `failOn` can make it fail, and not the adapter's. */
+  readonly failsOnRequest?: true;
   readonly tick: number;
   readonly node: NodeId;
   /** What happened, in a few words. Absent if it is the headline of the rule. */

@@ -205,6 +205,8 @@ export class Network {
   held: Travelling[] = [];
   private readonly losses = new Map<number, Loss>();
   private readonly links = new Map<number, LinkState>();
+  /** @internal Whether a packet has ever been sent more than once. */
+  hasDuplicated = false;
   /** Counts changes of the settings. */
   private revision = 0;
   /** Packets on their way. */
@@ -294,6 +296,7 @@ export class Network {
     const later = replayAfter(salt, now, base + 7, replay);
     if (later > 0 && this.enqueue(packet, cause, due + later, now)) sending = 'replayed';
     if (sending === 'replayed') this.order?.loosen(packet);
+    if (sending !== 'once') this.hasDuplicated = true;
     return sending;
   }
 
@@ -565,6 +568,7 @@ export class Network {
     copy.latency = this.latency;
     copy.chances = this.chances;
     copy.delay = this.delay;
+    copy.hasDuplicated = this.hasDuplicated;
     copy.queue = this.queue;
     copy.clogs = this.clogs.copy();
     copy.order = this.order?.copy() ?? null;

@@ -76,6 +76,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
         timeouts,
       })),
     ],
+    ...(hello.protocol < 5 && { warnsOfRejectedWrites: true }),
     model: hello.model ?? {},
     ...(hello.places && { places: hello.places }),
   };

@@ -63,6 +63,7 @@ function serveCommand(
   command: string,
 ): void {
   const outcome = world.raft.propose(core, command, packet.request, world.out);
+  world.checks.rules.proposed(server, packet, outcome);
   if (!outcome.ok) return answer(world, server, packet, outcome);
   server.acceptedAt = world.now;
   expectEntry(server, outcome.index, { packet, term: outcome.term });
@@ -179,6 +180,7 @@ export function refuseLate(
   { role, leaderId: leader, currentTerm }: Node,
   { request, why }: { readonly request: RequestId; readonly why: string },
 ): void {
+  world.checks.rules.rejectedLate(server, request, why);
   const isIt = ({ packet }: { readonly packet: ClientRequest }): boolean =>
     isSameRequest(packet.request, request);
   const lists = [server.reads, server.unplaced, server.proposals];

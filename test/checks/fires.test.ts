@@ -5,19 +5,31 @@ import { NO_CONFIGURATION } from '../../core/index.ts';
 import { RULES, type World } from '../../sim/index.ts';
 import { openingOf } from '../../sim/view/index.ts';
 import { LED, takesSnapshotsWith } from './bugs.ts';
-import { outcomeOf, runCase } from './case.ts';
+import { outcomeOf, runCase, UNCHANGED } from './case.ts';
 import { CASES } from './cases/index.ts';
 
 it('every rule has a case, and every case a rule', () => {
   expect(RULES.map(({ code }) => code).sort()).toEqual(Object.keys(CASES).sort());
 });
 
-const { 'shutdown-hangs': hangs, 'open-after-shutdown': leavesOpen, ...OF_THE_CORE } = CASES;
+const {
+  'shutdown-hangs': hangs,
+  'open-after-shutdown': leavesOpen,
+  'rejected-write-applied': rejects,
+  ...OF_THE_CORE
+} = CASES;
 
 it('a shutdown that never returns fails, and one that leaves a request open only warns', () => {
   expect(outcomeOf(runCase(hangs))).toBe('shutdown-hangs');
   const { verdict, warnings } = runCase(leavesOpen);
   expect([verdict, warnings?.map(({ rule }) => rule)]).toEqual(['passed', ['open-after-shutdown']]);
+});
+
+it('rejected-write-applied', () => {
+  const outcomes = [rejects, { ...rejects, adapter: UNCHANGED }].map((one) =>
+    outcomeOf(runCase(one)),
+  );
+  expect(outcomes).toEqual(['rejected-write-applied', 'passed']);
 });
 
 it.each(Object.entries(OF_THE_CORE))('%s', (code, one) => {

@@ -107,6 +107,7 @@ it('behind an adapter, rules hear all events, and the same rules fire', () => {
     ...SHOWING,
     'shutdown-hangs',
     'read-outlives-leader',
+    'rejected-write-applied',
     'conflict-kept-after-snapshot',
   ] as const;
   const answering = (change: (answer: AdapterOutput) => object): Case => ({

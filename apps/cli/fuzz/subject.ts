@@ -71,10 +71,11 @@ export async function identityOf({ modules, names }: Subject): Promise<Identity>
   return { version: packageVersion(), name, checksum };
 }
 
-/** Without the fields of protocol 3 that say nothing new, so that shards of 0.6.0 have the same checksum. */
+/** Without the later fields that say nothing new, so that the shards of each release have the same checksum. */
 function declaredIn({ reports, failOn, waivers, model, ...older }: Implementation): object {
   return {
     ...older,
+    warnsOfRejectedWrites: undefined,
     ...(reports !== undefined && reports.size < REPORTS.length && { reports }),
     ...(failOn !== 'convention' && { failOn }),
     ...(waivers !== undefined && waivers.length > 0 && { waivers }),

@@ -34,6 +34,7 @@ export * from './applied-entries.ts';
 export * from './applied-commands.ts';
 export * from './states-differ.ts';
 export * from './request-applied-twice.ts';
+export * from './rejected-write-applied.ts';
 export * from './one-change.ts';
 export * from './joint-steps.ts';
 export * from './only-voters-campaign.ts';

@@ -58,7 +58,28 @@ function shutsDown(output: object): Case {
   };
 }
 
+/** An adapter that reports the first attempt at each write as failed, although the library goes on with it. */
+export function rejectsFirstAttempt(hello: object = {}): NonNullable<Case['adapter']> {
+  const seen = new Set<string>();
+  return (answer, call) => {
+    if (call.call === 'hello') {
+      seen.clear();
+      return { ...answer, protocol: 5, ...hello };
+    }
+    if (call.call !== 'propose' || 'refused' in answer) return answer;
+    const key = `${call.node} ${call.data}`;
+    if (seen.has(key)) return answer;
+    seen.add(key);
+    return { ...answer, failed: [{ call: 'propose', request: call.data, why: 'aborted' }] };
+  };
+}
+
 export const CLIENTS = {
+  'rejected-write-applied': {
+    given: LED,
+    lines: 'client a; tick 20',
+    adapter: rejectsFirstAttempt(),
+  },
   'shutdown-hangs': shutsDown({}),
   'open-after-shutdown': shutsDown({ shutDown: { open: 1 } }),
   'read-without-quorum': { given: LED, lines: `${READ}; tick 3`, bug: readsAtOnce },

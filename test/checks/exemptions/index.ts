@@ -4,6 +4,7 @@ import { LOGS } from './logs.ts';
 import { MEMBERS } from './members.ts';
 import { PROGRESS } from './progress.ts';
 import { PROTOCOL } from './protocol.ts';
+import { REJECTIONS } from './rejections.ts';
 import type { ExemptionCases } from './trial.ts';
 
 /** The compiler asks for the cases of each exemption of each rule. */
@@ -13,4 +14,5 @@ export const EXEMPTION_CASES: Readonly<Record<ExemptionId, ExemptionCases>> = {
   ...MEMBERS,
   ...PROGRESS,
   ...PROTOCOL,
+  ...REJECTIONS,
 };

@@ -1,0 +1,131 @@
+// All attempts at a request have the same data, and sessions hide every entry but the first. So this rule matches
+// the entries of a request with the attempts that were not rejected. An entry that is left over was rejected.
+
+import type { LogIndex, NodeId, RequestId, Term } from '../../../core/index.ts';
+import { endpointName, requestName } from '../../common/endpoint.ts';
+import { isReported } from '../../common/model.ts';
+import { UNPLACED } from '../../common/raft.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
+
+interface Position {
+  readonly index: LogIndex;
+  readonly term: Term;
+}
+
+/** A call of `propose` that a node accepted. Its index is `UNPLACED` unless the node appended it in that call. */
+interface Attempt extends Position {
+  readonly node: NodeId;
+  readonly isAtLeader: boolean;
+}
+
+interface Rejection {
+  readonly node: NodeId;
+  readonly tick: number;
+  readonly why: string;
+  /** Whether it takes back an attempt of that node. The protocol does not say which one. */
+  readonly isLate: boolean;
+}
+
+interface Write {
+  readonly accepted: readonly Attempt[];
+  readonly rejections: readonly Rejection[];
+  readonly entries: readonly Position[];
+}
+
+type WriteCheck = Check<{ readonly writes: Map<string, Write> }, 'forwarded'>;
+
+const UNSEEN: Write = { accepted: [], rejections: [], entries: [] };
+
+export const rejectedWriteApplied = rule({
+  property: 'exactly-once',
+  code: 'rejected-write-applied',
+  headline: 'Rejected write is applied',
+  evidence: 'outcome',
+  says: 'No node applies an attempt at a write that the library has rejected. Before protocol 5, this only warns, unless you pass `--fail-on convention`.',
+  source: 'the adapter protocol',
+  reports: [],
+  needs: ['adapter'],
+  exemptions: {
+    forwarded: {
+      when: 'a follower accepted another attempt and may forward it twice; without a status, the network must have duplicated a message',
+      still: 'a write has no entry if all of its attempts were rejected',
+    },
+  },
+  state: () => ({ writes: new Map<string, Write>() }),
+  on: {
+    proposed(check, { id: node, core }, { request, ask }, outcome) {
+      if (ask.kind !== 'command' || request.sequence === 0) return;
+      const { writes } = check.state;
+      const name = requestName(request);
+      const write = writes.get(name) ?? UNSEEN;
+      if (outcome.ok) {
+        const { index, term } = outcome;
+        const attempt = { node, index, term, isAtLeader: core?.role.kind === 'leader' };
+        writes.set(name, { ...write, accepted: [...write.accepted, attempt] });
+      } else {
+        const why = 'why' in outcome ? outcome.why : outcome.reason;
+        const rejection = { node, tick: check.world.now, why, isLate: false };
+        writes.set(name, { ...write, rejections: [...write.rejections, rejection] });
+      }
+    },
+    rejectedLate(check, { id: node }, request, why) {
+      const write = check.state.writes.get(requestName(request));
+      if (write === undefined) return;
+      const rejection = { node, tick: check.world.now, why, isLate: true };
+      judge(check, request, { ...write, rejections: [...write.rejections, rejection] });
+    },
+    libraryApplied(check, { request, index, term }) {
+      const write = check.state.writes.get(requestName(request));
+      if (write === undefined || write.entries.some((entry) => entry.index === index)) return;
+      judge(check, request, { ...write, entries: [...write.entries, { index, term }] });
+    },
+  },
+});
+
+function judge(check: WriteCheck, request: RequestId, write: Write): void {
+  check.state.writes.set(requestName(request), write);
+  const { rejections, entries } = write;
+  if (rejections.length === 0) return;
+  const sources = possibleSources(write);
+  if (entries.length <= sources.length) return;
+  const { raft, network } = check.world;
+  const mayRepeat = isReported(raft.about, 'status') || network.hasDuplicated;
+  if (mayRepeat && sources.some(({ isAtLeader }) => !isAtLeader)) return check.waive('forwarded');
+  const rejection = rejections.findLast(({ isLate }) => isLate) ?? rejections[0];
+  check.fail(rejection.node, {
+    ...breachOf(request, write, rejection, sources.length),
+    ...(raft.about.warnsOfRejectedWrites && { evidence: 'convention', failsOnRequest: true }),
+  });
+}
+
+/** The attempts that can account for an entry. A late rejection is first taken to mean one that cannot. */
+function possibleSources({ accepted, rejections, entries }: Write): readonly Attempt[] {
+  const isSource = ({ index, term }: Attempt): boolean =>
+    index === UNPLACED || entries.some((entry) => entry.index === index && entry.term === term);
+  const left = accepted.toSorted((one, other) => Number(isSource(one)) - Number(isSource(other)));
+  for (const { node, isLate } of rejections) {
+    const at = isLate ? left.findIndex((attempt) => attempt.node === node) : -1;
+    if (at >= 0) left.splice(at, 1);
+  }
+  return left.filter(isSource);
+}
+
+function breachOf(
+  request: RequestId,
+  { entries, rejections }: Write,
+  { node, tick, why, isLate }: Rejection,
+  sourceCount: number,
+): Breach {
+  const places = entries.map(({ index }) => `at index ${index}`).join(' and ');
+  const others = rejections.length > 1 ? `, one of ${rejections.length} rejections` : '';
+  return {
+    facts: [isLate ? 'rejected-late' : 'rejected-at-once'],
+    message: `${endpointName(node)} rejected the write ${requestName(request)} (tick ${tick}: ${why}${others}), but it is applied ${places}`,
+    expected: 'no entry for a rejected attempt',
+    observed: `entries: ${entries.length}; other attempts that can account for one: ${sourceCount}`,
+    why: [
+      `if the library means that the outcome is unknown, the adapter must not report it as \`${isLate ? 'failed' : 'refused'}\``,
+    ],
+    request,
+  };
+}
