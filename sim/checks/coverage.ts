@@ -2,9 +2,9 @@
 
 import type { Implementation } from '../common/implementation.ts';
 import type { PropertyId } from '../common/properties.ts';
-import { RULES, whyOff } from './catalogue.ts';
+import { EXEMPTIONS, RULES, whyOff } from './catalogue.ts';
 import type { Rule } from './rule.ts';
-import { type WaiverName, WAIVERS } from './waivers.ts';
+import { type Exemption, WAIVERS } from './waivers.ts';
 
 export interface RuleCoverage {
   readonly rule: string;
@@ -16,8 +16,10 @@ export interface RuleCoverage {
   readonly reason?: string;
   /** The most frequent first. */
   readonly waivers?: readonly {
-    readonly waiver: WaiverName;
+    readonly waiver: string;
     readonly reason: string;
+    /** For an exemption that the rule declares: what it checked instead. */
+    readonly stillChecked?: string;
     readonly runs: number;
   }[];
 }
@@ -63,13 +65,16 @@ function waiversOf(rule: Rule, { waived, gaps }: RuleCounts): NonNullable<RuleCo
   // What keeps a cluster from recovering at the end says nothing about the rules that watched it until then.
   const isAbout = rule.property !== 'convergence' || 'stalled' in rule.on;
   const subjects = [...(isAbout ? [rule.property] : []), ...(rule.parts ?? [])];
-  const all = (Object.keys(WAIVERS) as WaiverName[]).map((waiver) => {
+  const reasons: Record<string, string> = { ...WAIVERS };
+  for (const [name, { when }] of Object.entries<Exemption>(rule.exemptions)) reasons[name] = when;
+  const all = Object.entries(reasons).map(([waiver, reason]) => {
     const inGaps = gaps.filter(({ code }) =>
       subjects.some((subject) => code === `${subject}/${waiver}`),
     );
     // One run may be in several of these counts.
     const runs = Math.max(waived[`${rule.code}/${waiver}`] ?? 0, ...inGaps.map((gap) => gap.runs));
-    return { waiver, reason: WAIVERS[waiver], runs };
+    const declared = EXEMPTIONS.get(`${rule.code}/${waiver}`);
+    return { waiver, reason, ...(declared && { stillChecked: declared.still }), runs };
   });
   return all.filter(({ runs }) => runs > 0).sort((one, other) => other.runs - one.runs);
 }

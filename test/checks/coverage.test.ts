@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { CORE, type RuleCoverage, RULES, rulesOff, WAIVERS } from '../../sim/index.ts';
+import { CORE, EXEMPTIONS, type RuleCoverage, RULES, rulesOff, WAIVERS } from '../../sim/index.ts';
 import { reachOf, rulesIn } from '../../apps/cli/fuzz/coverage.ts';
 import { NOTHING, sumOf } from '../../apps/cli/fuzz/totals.ts';
 import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
@@ -16,6 +16,7 @@ import { runCase } from './case.ts';
 
 const scenario = (lines: string): string => `${LED}; ${lines}\n`.replaceAll('; ', '\n');
 const HURRIED = scenario('set 1.leaderTimeout to 3; isolate 1; tick 5');
+const { when, still } = EXEMPTIONS.get('times-out-early/hurried')!;
 
 function summaryIn({ out }: { out: string }): { rules?: readonly RuleCoverage[] } {
   const objects = out
@@ -45,12 +46,19 @@ it('the summary of `run` has every rule, and counts the runs that used a waiver'
       evidence: 'convention',
       property: 'no-disruption',
       status: 'waived',
-      waivers: [{ waiver: 'hurried', reason: WAIVERS.hurried, runs: 2 }],
+      waivers: [{ waiver: 'hurried', reason: when, stillChecked: still, runs: 2 }],
     },
   ]);
   expect(
     Object.fromEntries(having(rules, 'off').map(({ rule, reason }) => [rule, reason])),
   ).toEqual(rulesOff(CORE.about));
+});
+
+it('only `--verbose` prints the exemptions that were used', async () => {
+  const folder = folderWith({ 'a.raft': HURRIED, 'b.raft': HURRIED });
+  const line = 'exempt in 2 runs: times-out-early/hurried';
+  expect((await whitewater(folder, ['run', '.', '--verbose'])).out).toContain(line);
+  expect((await whitewater(folder, ['run', '.'])).out).not.toContain(line);
 });
 
 it('a rule that some tests turn off is waived, and one that all do is off', async () => {

@@ -13,7 +13,13 @@ import {
 } from '../../../sim/view/index.ts';
 import { EXIT } from '../../system/exit.ts';
 import { secondsText, speedText } from '../../system/progress.ts';
-import { accountLines, type CountedGap, isWholeTest, nextStepLine } from '../report/account.ts';
+import {
+  accountLines,
+  type CountedGap,
+  exemptionLines,
+  isWholeTest,
+  nextStepLine,
+} from '../report/account.ts';
 import { riseBlocks, risenCount } from '../report/known-lines.ts';
 import { commonCauseReminder } from '../report/common-cause.ts';
 import { warningLines } from '../report/warnings.ts';
@@ -44,7 +50,10 @@ export interface SummaryContext {
 export function summaryLines(summary: FuzzSessionSummary, context: SummaryContext): string[] {
   const { head, printed, style, width } = context;
   const { knownFindings, ruleWarnings, commonCause } = summary;
-  const account = accountLines(head.verbose === true ? summary : { gaps: [], knownFindings });
+  const account =
+    head.verbose === true
+      ? [...exemptionLines(summary), ...accountLines(summary)]
+      : accountLines({ gaps: [], knownFindings });
   const before = [
     ...riseBlocks(knownFindings).flatMap(([title, ...rest]) => [
       style.bad(`✗ ${title}`),

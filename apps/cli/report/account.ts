@@ -102,7 +102,18 @@ export function accountLines({ gaps, waivers = [], knownFindings, nextStep }: Ac
   ];
 }
 
-/** The same with one line for the waivers, one for what was not checked, and one for what was skipped. */
+/** For `--verbose`: a sentence for each exemption that a rule used. */
+export function exemptionLines({ rules = [] }: Account): string[] {
+  return rules.flatMap(({ rule, waivers = [] }) =>
+    waivers.flatMap(({ waiver, reason, stillChecked, runs }) =>
+      stillChecked === undefined
+        ? []
+        : `exempt in ${counted(runs, 'run')}: ${rule}/${waiver}: ${reason}. Still checked: ${stillChecked}.`,
+    ),
+  );
+}
+
+/** `accountLines` with one line for the waivers, one for what was not checked, and one for what was skipped. */
 export function briefAccountLines(account: Account): string[] {
   const { gaps, waivers = [] } = account;
   const [skipped, unchecked] = [true, false].map((is) =>

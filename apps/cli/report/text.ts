@@ -29,7 +29,13 @@ import {
   ruleNotes,
 } from '../../../sim/view/index.ts';
 import type { TraceForm } from '../run/options.ts';
-import { accountLines, briefAccountLines, isWholeTest, nextStepLine } from './account.ts';
+import {
+  accountLines,
+  briefAccountLines,
+  exemptionLines,
+  isWholeTest,
+  nextStepLine,
+} from './account.ts';
 import { type CommonCause, commonCauseLines, commonCausePointer } from './common-cause.ts';
 import { renderFailure, renderInconclusive, reportLook } from './failure.ts';
 import { isUndecided } from './inconclusive.ts';
@@ -189,6 +195,7 @@ export class TextReporter implements Reporter {
       gaps,
       nextStep: undefined,
     });
+    if (verbose) account.unshift(...exemptionLines(summary));
     if (account.length > 0)
       lines.push(...account.flatMap((line) => hanging(printable(line), this.width)), '');
     if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width, verbose));
