@@ -34,6 +34,10 @@ const OF_BLACK_BOXES: Absent = {
 };
 
 const OF_ADAPTERS: Absent = {
+  'only the rejections of a library are matched with its entries': [
+    'rejectedLate',
+    'libraryApplied',
+  ],
   ...OF_BLACK_BOXES,
   'only an adapter tells of them': ['libraryWrote', 'readDropped', 'readConfirmedLate'],
   'the core has no shutdown of its own': ['shutdownOverdue'],
