@@ -18,7 +18,7 @@ import { adapterFor, randomNumbers, serve } from '../javascript/kit/plain.mjs';
 
 /** @type {import('../javascript/kit/messages.mjs').About} */
 const ABOUT = {
-  protocol: 4,
+  protocol: 5,
   failOn: 'convention',
   name: '@coaty/consensus.raft',
   version: '1.0.0',

@@ -19,7 +19,7 @@ var goMod string
 func main() {
 	flag.Parse()
 	about := protocol.About{
-		Protocol:     4,
+		Protocol:     5,
 		FailOn:       "convention",
 		AdapterFiles: []string{"*.go"},
 		Name:         "etcd raft",

@@ -13,7 +13,7 @@ import (
 
 func main() {
 	blocking.Run(protocol.About{
-		Protocol: 4,
+		Protocol: 5,
 		Name:     "raft.go",
 		Version:  "1",
 		Reports:  []string{},

@@ -18,7 +18,7 @@ var goMod string
 
 func main() {
 	goroutines.Run(protocol.About{
-		Protocol:     4,
+		Protocol:     5,
 		FailOn:       "convention",
 		AdapterFiles: []string{"*.go"},
 		Name:         "hashicorp raft",

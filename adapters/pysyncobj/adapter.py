@@ -29,7 +29,7 @@ import network
 import storage
 
 ABOUT: About = {
-    "protocol": 4,
+    "protocol": 5,
     "name": "PySyncObj",
     "version": VERSION,
     "failOn": "convention",

@@ -93,7 +93,7 @@ class Server(Transport):
         self.folder.cleanup()
 
 
-ABOUT: About = {"protocol": 4, "name": "PySyncObj", "version": "0.3.17", "can": [], "options": []}
+ABOUT: About = {"protocol": 5, "name": "PySyncObj", "version": "0.3.17", "can": [], "options": []}
 ABOUT["reports"], ABOUT["failOn"] = [], "convention"
 ABOUT["model"] = {"excludes": ["reordering", "duplication"]}
 serve(ABOUT, Server, tick_seconds=TICK)

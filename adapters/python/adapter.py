@@ -11,7 +11,7 @@ from kit.messages import About, ProposeCall, StartCall
 from raft import Json, Server
 
 ABOUT: About = {
-    "protocol": 4,
+    "protocol": 5,
     "name": "raft.py",
     "version": "1",
     # A black box. README.md adds "status", "messages" and "writes", one at a time.

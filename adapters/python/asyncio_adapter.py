@@ -14,7 +14,7 @@ from asyncio_raft import Json, Raft
 
 # The library's name, version, capabilities and options.
 ABOUT: About = {
-    "protocol": 4,
+    "protocol": 5,
     "name": "asyncio_raft.py",
     "version": "1",
     "failOn": "convention",

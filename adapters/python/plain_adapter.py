@@ -101,7 +101,7 @@ def describe(receiver: int, message: Json) -> Json:
 
 
 ABOUT: About = {
-    "protocol": 4,
+    "protocol": 5,
     "name": "raft.py",
     "version": "1",
     "failOn": "convention",

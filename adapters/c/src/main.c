@@ -65,7 +65,7 @@ static void on_call(void *node, const ww_call *call) {
 
 int main(void) {
   ww_about about = {
-      .protocol = 4,
+      .protocol = 5,
       .name = "raft.c",
       .version = "1",
       .reports = 0,

@@ -24,7 +24,7 @@ const callTimeout = 10 * raft.ElectionTimeout
 
 func main() {
 	goroutines.Run(protocol.About{
-		Protocol: 4,
+		Protocol: 5,
 		FailOn:   "convention",
 		Name:     "lab raft",
 		Version:  "1",

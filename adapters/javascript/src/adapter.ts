@@ -7,7 +7,7 @@ import type { About, StartCall } from '../kit/messages.mjs';
 import { type Config, Raft, type Request, type Response } from './raft.js';
 
 const ABOUT: About = {
-  protocol: 4,
+  protocol: 5,
   name: 'raft.ts',
   version: '1',
   reports: [],

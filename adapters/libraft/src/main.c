@@ -233,7 +233,7 @@ int main(void) {
   const ww_adapter adapter = {
       .about =
           {
-              .protocol = 4,
+              .protocol = 5,
               .name = "libraft",
               .version = LIBRARY_VERSION,
               .reports = WW_REPORTS_STATUS | WW_REPORTS_MESSAGES | WW_REPORTS_WRITES,

@@ -44,7 +44,7 @@ pub fn hello() -> Hello {
             rpc_timeout: Some(2),
             ..Contract::default()
         },
-        protocol: 4,
+        protocol: 5,
         fail_on: Some(Evidence::Convention),
         ..Hello::new("openraft", &locked::version_of("openraft"))
     }

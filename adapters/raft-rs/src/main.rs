@@ -432,7 +432,7 @@ fn main() -> std::io::Result<()> {
             removed_leader: Some(RemovedLeader::KeepsLeading),
             ..Contract::default()
         },
-        protocol: 4,
+        protocol: 5,
         fail_on: Some(Evidence::Convention),
         ..Hello::new("raft-rs", &locked::version_of("raft"))
     })

@@ -9,7 +9,7 @@ use whitewater::*;
 
 fn main() -> std::io::Result<()> {
     serve::<Blocking<Adapter>>(&Hello {
-        protocol: 4,
+        protocol: 5,
         reports: Some(vec![]),
         options: vec![Setting::ElectionTimeoutTicksMax],
         ..Hello::new("raft.rs", env!("CARGO_PKG_VERSION"))

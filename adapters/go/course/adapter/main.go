@@ -55,7 +55,7 @@ type adapter struct {
 
 func (a *adapter) about() protocol.About {
 	about := protocol.About{
-		Protocol: 4, Name: "your Raft", Version: "part " + a.Part, Reports: a.Reports, FailOn: "act",
+		Protocol: 5, Name: "your Raft", Version: "part " + a.Part, Reports: a.Reports, FailOn: "act",
 		IsLibraryFile: hooks.IsStudents,
 		Places:        hooks.Places,
 		Can:           []string{"lost-messages"},

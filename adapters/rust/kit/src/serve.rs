@@ -31,7 +31,7 @@ pub fn serve_lines<N: Node>(
     let mut line = String::new();
     while input.read_line(&mut line)? > 0 {
         let call = serde_json::from_str(&line).map_err(|why| {
-            io::Error::other(format!("this is no call of protocol 4 ({why}): {}", line.trim_end()))
+            io::Error::other(format!("this is no call of protocol 5 ({why}): {}", line.trim_end()))
         })?;
         serde_json::to_writer(&mut output, &nodes.answer(call))?;
         output.write_all(b"\n")?;

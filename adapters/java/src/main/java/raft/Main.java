@@ -35,7 +35,7 @@ public final class Main implements Node, Raft.Environment {
     // As `java -ea` does, this turns on the assertions of classes that are not loaded yet.
     ClassLoader.getSystemClassLoader().setDefaultAssertionStatus(true);
     List<Setting> options = List.of(Setting.ELECTION_TIMEOUT_TICKS_MAX);
-    About about = new About(4, "Raft.java", "1", List.of(), options);
+    About about = new About(5, "Raft.java", "1", List.of(), options);
     Adapter.run(about.reports(List.of()), Main::new);
   }
 

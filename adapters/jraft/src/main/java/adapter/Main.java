@@ -40,7 +40,7 @@ public final class Main {
             .snapshots(Contract.Snapshots.LIBRARY)
             .rpcTimeout(2);
     Adapter.run(
-        new About(4, "SOFAJRaft", "1.4.1", can, options)
+        new About(5, "SOFAJRaft", "1.4.1", can, options)
             .model(new Model().electionTimeoutTicksMin(TIMEOUT_TICKS_MIN))
             .fixed(new Fixed().preVote(true).checkQuorum(true).jointConsensus(true))
             .contract(contract),

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.core.BallotBox;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.storage.LogManager;
 import com.google.gson.JsonElement;
@@ -137,14 +138,19 @@ final class Server implements Node {
     CompletableFuture<?> outcome = new CompletableFuture<>();
     request.accept(
         result -> {
-          // After "Leader stepped down", the outcome is unknown.
-          if (result.isOk() || result.getErrorMsg().contains("stepped down")) {
+          if (result.isOk() || mayTakeEffect(result)) {
             outcome.complete(null);
           } else {
             outcome.completeExceptionally(new Refusal(result.getErrorMsg()));
           }
         });
     return outcome;
+  }
+
+  /** A state machine fails only on committed entries, and a new leader may commit older ones. */
+  private static boolean mayTakeEffect(com.alipay.sofa.jraft.Status error) {
+    return error.getRaftError() == RaftError.ESTATEMACHINE
+        || error.getErrorMsg().contains("stepped down");
   }
 
   @Override

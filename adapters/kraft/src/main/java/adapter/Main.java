@@ -50,7 +50,7 @@ public final class Main {
             .snapshots(Contract.Snapshots.LIBRARY)
             .rpcTimeout(2);
     Adapter.run(
-        new About(4, "Kafka KRaft", "4.4.0", can, options)
+        new About(5, "Kafka KRaft", "4.4.0", can, options)
             .failOn(About.FailOn.CONVENTION)
             .waivers(WAIVERS)
             .bounds(BOUNDS)

@@ -55,7 +55,7 @@ public final class Main {
             .demotions(Contract.Demotions.IMPOSSIBLE)
             .snapshots(Contract.Snapshots.LIBRARY);
     Adapter.run(
-        new About(4, "MicroRaft", "0.9", can, options)
+        new About(5, "MicroRaft", "0.9", can, options)
             .failOn(About.FailOn.CONVENTION)
             .fixed(new Fixed().preVote(true).checkQuorum(true))
             .settings(List.of(SNAPSHOT_EVERY, PENDING_MAX, FROM_FOLLOWERS))

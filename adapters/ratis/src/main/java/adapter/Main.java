@@ -36,7 +36,7 @@ public final class Main {
             .heartbeatsPerTimeout(2)
             .rpcTimeout(2);
     Adapter.run(
-        new About(4, "Apache Ratis", "3.2.2", can, options)
+        new About(5, "Apache Ratis", "3.2.2", can, options)
             .model(new Model().electionTimeoutTicksMin(TIMEOUT_TICKS_MIN))
             .fixed(new Fixed().preVote(true).checkQuorum(true).jointConsensus(true))
             .contract(contract),
