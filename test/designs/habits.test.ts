@@ -135,6 +135,25 @@ describe('a stored configuration', () => {
   });
 });
 
+test('a vote is not given as the reason for a rejected pre-vote', () => {
+  const asksInOwnTerm = changing(({ messagesAfterWrite = [] }) => {
+    for (const message of messagesAfterWrite) {
+      if (message.kind === 'pre-vote-request') message.term -= 1;
+      if (message.kind === 'pre-vote-response' && message.term > 1) message.refused = true;
+    }
+  });
+  const text = 'no convergence\ncluster of 3\nelect 0\ntick 5\ncrash 0\ntick 3 timeouts\n';
+  const create = () => libraryWith([asksInOwnTerm], ['always-pre-vote']);
+  const raft = new Adapter(() => connectionTo(create));
+  const { trace = [] } = runTest(parseFile('a.raft', text).tests[0], { raft, trace: true });
+  const reasons = trace.flatMap(({ change }) =>
+    change?.kind === 'core' && change.event.kind === 'vote-refused' && change.event.pre
+      ? change.event.reason
+      : [],
+  );
+  expect(new Set(reasons)).toEqual(new Set(['unknown']));
+});
+
 describe('a disk thread', () => {
   const WAITING =
     'cluster of 3; elect 0; tick until all follow 0; tick 3; disk 0 full; client 1 sends a to 0; tick 2; client 2 sends b to 0; tick 6';

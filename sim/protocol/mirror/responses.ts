@@ -89,11 +89,13 @@ function noteRefusal(
   } else if (request.kind === 'vote-request' || request.kind === 'pre-vote-request') {
     if (response !== undefined && 'granted' in response && response.granted) return;
     const { from: candidate, term, lastLogIndex, lastLogTerm } = request;
+    // The state of a later term says nothing about why the node rejected the request.
+    const hasMovedOn = response?.kind === 'vote-response' && response.term < node.currentTerm;
     out.events.push({
       kind: 'vote-refused',
       candidate,
       term,
-      reason: reasonOf(node, request),
+      reason: hasMovedOn ? 'unknown' : reasonOf(node, request),
       pre: request.kind === 'pre-vote-request',
       lastLogIndex,
       lastLogTerm,
@@ -104,11 +106,13 @@ function noteRefusal(
 /** A reason for which Raft demands the refusal, if there is one. */
 function reasonOf(
   { currentTerm, votedFor, log }: Node,
-  { from, term, lastLogIndex, lastLogTerm }: Extract<Message, { lastLogIndex: number }>,
+  { kind, from, term, lastLogIndex, lastLogTerm }: Extract<Message, { lastLogIndex: number }>,
 ): VoteRefusal {
   if (term < currentTerm) return 'stale-term';
   const isBehind =
     lastLogTerm < log.lastTerm || (lastLogTerm === log.lastTerm && lastLogIndex < log.lastIndex);
   if (isBehind) return 'log-behind';
+  // A vote binds no pre-vote, whose term may be the candidate's present one or its next.
+  if (kind === 'pre-vote-request') return 'unknown';
   return term === currentTerm && votedFor !== NOBODY && votedFor !== from ? 'voted' : 'unknown';
 }
