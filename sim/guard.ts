@@ -1,26 +1,43 @@
 // What stands around everything that a world does: failed assertions of the core become a
-// violation, and so does work that does not end.
+// violation, and so does work that does not end. No run goes on after any exception from in here.
 
 import { AssertionFailure, continueAfterFailures } from '../core/index.ts';
 import { BoundReached, reportOverrun } from './bounds.ts';
+import { CannotContinue, type Lack, lackIn } from './common/gaps.ts';
+import { Unsupported } from './common/implementation.ts';
 import type { World } from './world.ts';
+
+const UNREPORTED: Lack = {
+  code: 'unfinished-call',
+  reason: 'a call of a node did not finish; enable the property `assertion` to see why',
+};
 
 /** See `World.guarded`. */
 export function guarded<Result>(world: World, run: (world: World) => Result): Result | undefined {
   try {
     return world.isLenient ? runLeniently(world, run) : run(world);
   } catch (error) {
-    if (error instanceof BoundReached) return void reportOverrun(world, error.overrun);
-    if (!(error instanceof AssertionFailure)) throw error;
+    endHalfway(world, error);
+    return undefined;
+  }
+}
+
+/** Halts a world whose work an exception has interrupted. Errors: throws if that is no violation. */
+function endHalfway(world: World, error: unknown): void {
+  if (error instanceof BoundReached) reportOverrun(world, error.overrun);
+  else {
+    // The next node would inherit this output.
     world.out.clear();
+    if (error instanceof Unsupported) throw Object.assign(new CannotContinue(lackIn(error)), error);
+    if (!(error instanceof AssertionFailure)) throw error;
     world.checks.rules.crashed({
       said: error.sentence,
       message: `an assertion of the built-in Raft fails: ${error.message}`,
       expected: error.sentence,
       observed: String(error.observed),
     });
-    return undefined;
   }
+  if (!world.halted && world.setup.needsWholeCalls === true) throw new CannotContinue(UNREPORTED);
 }
 
 function runLeniently<Result>(world: World, run: (world: World) => Result): Result {

@@ -147,6 +147,7 @@ export { type Divergence, divergenceOf, type Ending, type Step, stepsTo } from '
 export * as faults from './faults/index.ts';
 export { drawIsolatedQuorum, checkIsolatedQuorum } from './liveness/isolated-quorum.ts';
 export {
+  CannotContinue,
   checkGap,
   EXCUSES,
   type Gap,

@@ -78,6 +78,8 @@ export interface WorldSetup {
   readonly eventsPerTick?: number;
   /** A fault outside the library's model throws `Unsupported`, instead of being carried out. */
   readonly staysInModel?: boolean | undefined;
+  /** @internal A call that is left halfway throws `CannotContinue` if `off` keeps it from being a violation. */
+  readonly needsWholeCalls?: boolean;
   /** Properties that are not checked. */
   readonly off?: readonly PropertyId[];
   /** Rules and expectations that are known to break, and do not halt the world. Harm always does. */

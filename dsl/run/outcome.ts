@@ -2,6 +2,7 @@
 
 import {
   answersTo,
+  CannotContinue,
   checkClientHistory,
   clientOf,
   findProperty,
@@ -52,6 +53,8 @@ interface Requested {
 export class Outcome {
   /** Whether nothing more is carried out. */
   hasEnded = false;
+  /** Whether an exception has ended the run, so that not even an open one can go on. */
+  hasBrokenDown = false;
   /** Whether the final recovery has begun. */
   isRecovering = false;
   verdict: Verdict = 'passed';
@@ -75,6 +78,7 @@ export class Outcome {
   copyFor(state: RunState): Outcome {
     const copy = new Outcome(state);
     copy.hasEnded = this.hasEnded;
+    copy.hasBrokenDown = this.hasBrokenDown;
     copy.verdict = this.verdict;
     copy.failure = this.failure;
     copy.output = [...this.output];
@@ -155,6 +159,9 @@ export class Outcome {
 
   /** Ends the test because the implementation cannot do what it needs. */
   skip(lack: Lack & { readonly line: number }, runsWith?: Report): void {
+    this.hasEnded = true;
+    // A skip must not hide a line that has failed before it.
+    if (this.failure !== null) return;
     // Whoever types or programs a test must know at once.
     if (this.state.options.open === true) {
       this.fail('broken', null, this.lackProblem(lack.reason));
@@ -164,7 +171,20 @@ export class Outcome {
     this.unreached = undefined;
     this.state.world.noteGap(skipGap('test', lack));
     this.verdict = 'skipped';
-    this.hasEnded = true;
+  }
+
+  /** Ends a run that cannot continue. The answers that clients have got until then are still checked. */
+  private breakOff(lack: Lack): void {
+    const { world, test, frames, options } = this.state;
+    const place = frames.current();
+    if (this.failure === null) checkClientHistory(world);
+    if (world.halted) return this.reportViolation();
+    if (options.open === true) {
+      const problem = { ...this.lackProblem(lack.reason), headline: 'The run cannot continue' };
+      return this.fail('broken', place, problem);
+    }
+    this.skip({ ...lack, line: place ? frames.lineIn(test.file, place) : test.clusterSpan.line });
+    this.skipped &&= { ...this.skipped, tick: world.now };
   }
 
   private lackProblem(reason: string): Problem {
@@ -185,7 +205,10 @@ export class Outcome {
 
   /** Ends the test after an exception. */
   breakDown(error: unknown): void {
+    this.hasBrokenDown = true;
     if (error instanceof ImplementationFailure) return this.reportImplementation(error);
+    if (error instanceof CannotContinue && error !== this.state.world.startFailure)
+      return this.breakOff(error.lack);
     if (error instanceof Unsupported) {
       return this.skip({ ...lackIn(error), line: this.state.test.clusterSpan.line });
     }

@@ -27,7 +27,7 @@ import type { Span } from '../syntax/diagnostics.ts';
  * How a test ended. `failed`: a check, wait or statement failed. `violated`: a safety property was violated, or the
  * implementation under test crashed or has a livelock. `stalled`: the cluster did not recover after the last statement, or the implementation
  * under test did not answer. `broken`: an assertion of the built-in Raft failed, or a limit was reached.
- * `skipped`: the implementation under test cannot do what the test needs. `interrupted`: the user stopped the test.
+ * `skipped`: the implementation under test cannot do what the test needs, or the run could not continue. `interrupted`: the user stopped the test.
  */
 export type Verdict =
   'passed' | 'failed' | 'violated' | 'stalled' | 'broken' | 'skipped' | 'interrupted';
@@ -242,6 +242,8 @@ export interface TestResult {
     readonly line: number;
     /** The one further report of the adapter with which the test would run, if there is one. */
     readonly runsWith?: Report;
+    /** Only if the run had begun and could not continue: the tick in which it ended. */
+    readonly tick?: number;
   };
   /** In the suite: the line below which nothing was carried out. Unless something failed, the verdict is `skipped`. */
   readonly unreached?: Unreached;

@@ -3,6 +3,7 @@
 
 import type { Trial } from '../../sim/explore/index.ts';
 import {
+  CannotContinue,
   checkGap,
   lackIn,
   Convergence,
@@ -239,7 +240,7 @@ export class TestRun {
    * Returns false if the world has stopped for good.
    */
   reopen(statement?: Statement): boolean {
-    if (this.state.world.halted || !this.isOpen) return false;
+    if (this.state.world.halted || this.outcome.hasBrokenDown || !this.isOpen) return false;
     this.watcher.drop(statement);
     this.outcome.forgive();
     this.waiting = null;
@@ -323,6 +324,8 @@ export class TestRun {
           copy.execute(generated(parseStatement(line), place));
           if (!copy.hasEnded) copy.watcher.check();
         } catch (error) {
+          // That is no finding, and the search cannot say what lies behind it.
+          if (error instanceof CannotContinue && !world.halted && !copy.hasFailed) throw error;
           copy.outcome.breakDown(error);
         }
         trial.hasFailed = world.halted || copy.hasEnded;
@@ -399,7 +402,7 @@ export class TestRun {
       if (typeof answer === 'number') outcome.noteRequest(answer, place);
       return answer;
     } catch (error) {
-      if (!(error instanceof Unsupported)) throw error;
+      if (!(error instanceof Unsupported) || error instanceof CannotContinue) throw error;
       outcome.lack(place, lackIn(error));
       return undefined;
     }
@@ -507,6 +510,7 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
         }),
     eventsPerTick: test.limits.eventsPerTick,
     staysInModel: options.staysInModel,
+    needsWholeCalls: true,
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),
     ...(stateMachine === undefined ? {} : { machine: stateMachine }),
     ...(raft === undefined ? {} : { raft: raft.begin() }),

@@ -156,7 +156,7 @@ function advanceToEnd(run: RandomRun, ticks: number): boolean {
 }
 
 function hasFailed({ verdict }: TestResult): boolean {
-  return verdict !== 'passed' && verdict !== 'interrupted';
+  return verdict !== 'passed' && verdict !== 'skipped' && verdict !== 'interrupted';
 }
 
 function failureOf(spec: RunSpec, { failure }: TestResult): RunFailure {

@@ -225,20 +225,21 @@ export class Reproducer {
     const bounds = { ...this.bounds, recovery };
     const options = { lenient, trace, impatient: this.isImpatient };
     const ending = this.finish(this.engine, draft, bounds, options, onLine);
-    const { verdict, failure } = ending.result;
+    const { verdict, failure, skipped } = ending.result;
     const isBreakdown =
       ending.cost !== null &&
       this.options.raft !== undefined &&
+      skipped?.tick === undefined &&
       (failure?.finding === undefined ? verdict !== 'passed' : failure.finding.rule === 'crash');
     this.breakdowns = isBreakdown && !this.target?.shows(ending) ? this.breakdowns + 1 : 0;
     return ending;
   }
 
-  /** The world after the last line of a draft; null when a line fails. */
+  /** The world after the last line of a draft; null when a line fails, or the run cannot continue. */
   worldAfter(draft: Draft): World | null {
     if (this.isSpent) return null;
     const { result, world, cost } = this.run({ ...draft, convergence: false });
-    return cost !== null && result.failure === undefined ? world : null;
+    return cost !== null && (result.failure ?? result.skipped) === undefined ? world : null;
   }
 
   /** Bounds that no accepted draft comes near. */

@@ -146,8 +146,22 @@ function isReport(need: string): need is Report {
   return REPORTS.includes(need as Report);
 }
 
+/**
+ * A call or a tick was left halfway, so the world is in no state that a cluster could have. Any other `Unsupported` only
+ * says that one statement cannot run.
+ */
+export class CannotContinue extends Unsupported {
+  readonly lack: Lack;
+
+  constructor(lack: Lack) {
+    super(lack.reason);
+    this.lack = lack;
+  }
+}
+
 /** What an implementation turned out to lack while it ran. */
 export function lackIn(error: Unsupported): Lack {
+  if (error instanceof CannotContinue) return error.lack;
   const { message: reason, capability, report } = error;
   if (report !== undefined) return { code: `needs-${report}`, reason };
   if (error instanceof OutsideModel) return { code: `model-${error.departure}`, reason };

@@ -19,8 +19,12 @@ export function noteShortTimeouts(world: World): void {
     noteDeparture(world, 'short-timeout');
 }
 
-/** After a line that has changed options or settings. */
+/** After a line that has changed options or settings. It has had its effect by then, so a plan cannot skip it. */
 export function noteMixedOptions(world: World): void {
+  world.guarded(() => noteOptions(world));
+}
+
+function noteOptions(world: World): void {
   noteShortTimeouts(world);
   if (!isOutside(world.raft.about, 'mixed-options')) return;
   const [first, ...others] = world.nodes.filter(({ condition }) => condition !== 'absent');

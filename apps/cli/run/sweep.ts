@@ -13,7 +13,7 @@ const NOTES_MAX = 20;
 type Notes = Map<string, { readonly text: string; readonly seed: string; count: number }>;
 
 /**
- * Runs the seeds in order. Returns the first outcome that is not a pass, or else the first with a known failure or the last one, with the notes of all. Memory
+ * Runs the seeds in order. Returns the first failure or skip of the whole test, or else the first with a known failure or the last one, with the notes of all. Memory
  * does not grow with the number of seeds. A test of the suite is inconclusive only if it is with every seed.
  */
 export async function sweep(
@@ -27,7 +27,7 @@ export async function sweep(
   for (let seed = first; ; seed += 1) {
     const outcome = await runWith(seed);
     const { result } = outcome;
-    if (isFailure(outcome) || result.skipped !== undefined)
+    if (isFailure(outcome) || isSkippedAsWhole(result))
       return { ...outcome, seeds: { first, last: seed, passed } };
     if (isAccepted(outcome)) accepted ??= outcome;
     else if (result.verdict === 'passed') {
@@ -51,7 +51,13 @@ export async function sweep(
   }
 }
 
-function addNotes(notes: Notes, { notes: texts, seed }: TestResult): void {
+/** A run that could not continue says nothing about other seeds. */
+export function isSkippedAsWhole({ skipped }: TestResult): boolean {
+  return skipped !== undefined && skipped.tick === undefined;
+}
+
+function addNotes(notes: Notes, { notes: own, seed, skipped }: TestResult): void {
+  const texts = skipped ? [`skipped, because ${skipped.reason}`, ...own] : own;
   const kinds = new Map(texts.map((text) => [text.replace(/(?<!line \d*)\d+/g, ''), text]));
   for (const [kind, text] of kinds) {
     const known = notes.get(kind);

@@ -10,6 +10,7 @@ import { knownIn } from '../../system/engine-loader.ts';
 import type { Workers } from '../fuzz/workers.ts';
 import type { RunOptions } from '../run/options.ts';
 import type { RunTools } from '../run/tools.ts';
+import { isSkippedAsWhole } from '../run/sweep.ts';
 import { answerOf } from './answer.ts';
 import { verifyAhead } from './list-ahead.ts';
 import type { SuiteAnswer, SuiteOrder } from './test-task.ts';
@@ -142,8 +143,10 @@ export class Lookahead {
     const answered = await workers.ask('suiteTest', order);
     this.unanswered -= 1;
     const answer = answered.kind === 'answer' ? (answered.answer ?? undefined) : undefined;
-    // A series of seeds ends at its first skip or new failure.
-    const endsSeries = (answer?.result.skipped ?? answer?.examined?.failure) !== undefined;
+    // A series of seeds ends if its test is skipped, or at its first new failure.
+    const endsSeries =
+      answer !== undefined &&
+      (isSkippedAsWhole(answer.result) || answer.examined?.failure !== undefined);
     if (endsSeries && this.next.test === test) this.next = { test: test + 1, round: 0 };
     this.askMore();
     return answer;

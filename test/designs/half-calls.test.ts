@@ -1,0 +1,106 @@
+// A statement that cannot run may be skipped. A run that cannot continue ends, and has not passed.
+
+import { describe, expect, test } from 'vitest';
+import { createCluster, RaftFailure } from '../../api/index.ts';
+import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
+import { sweep } from '../../apps/cli/run/sweep.ts';
+import { AssertionFailure } from '../../core/index.ts';
+import { parseFile, type RunOptions, runTest, Session, type TestResult } from '../../dsl/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
+import { runCase } from '../checks/case.ts';
+import { changing, type Habit, libraryWith } from './habits.ts';
+
+const LED = 'cluster of 3; elect 0; tick 5';
+const REASON = 'it cannot restart';
+
+const neverRestarts: Habit = (inner, { term }) => (term > 0 ? () => ({ refused: REASON }) : inner);
+
+function adapterWith(...habits: Habit[]): Adapter {
+  return new Adapter(() => connectionTo(() => libraryWith([neverRestarts, ...habits])));
+}
+
+function run(lines: string, options: RunOptions = {}): TestResult {
+  const { tests, diagnostics } = parseFile('a.raft', `${lines.replaceAll('; ', '\n')}\n`);
+  expect(diagnostics).toEqual([]);
+  return runTest(tests[0], { raft: adapterWith(), edition: '0.8', ...options });
+}
+
+describe.each<[string, RunOptions]>([
+  ['a written test', {}],
+  ['a plan', { plan: true }],
+  ['a random run', { skipsLacks: true }],
+])('%s that cannot continue', (_, options) => {
+  test.each([
+    ['a statement', 'crash 1; restart 1; tick 9', 5],
+    ['a statement within a tick', 'crash 1; client a; when 0 has applied a: restart 1; tick 9', 7],
+    ['a search', 'explore 1 crash', 4],
+  ])('ends in %s', (_, lines, line) => {
+    const { verdict, skipped, ticks } = run(`${LED}; ${lines}; no convergence`, options);
+    expect([verdict, skipped]).toEqual(['skipped', { reason: REASON, line, tick: ticks }]);
+  });
+
+  test('ends in the final check', () => {
+    expect(run(`${LED}; crash 1`, options).verdict).toBe('skipped');
+  });
+});
+
+test('a plan goes on past a statement that cannot run', () => {
+  const { verdict, gaps = [] } = run(`plan; ${LED}; step down 0`);
+  expect(verdict).toBe('passed');
+  expect(gaps.map(({ code }) => code)).toContain('statements/needs-step-down');
+});
+
+test('a line that has failed before still fails the test', () => {
+  const lines = `${LED}; show state; > something else; crash 1; restart 1`;
+  expect(run(`seed 1; ${lines}`).verdict).toBe('failed');
+});
+
+test('the answers until then are still checked', () => {
+  const readsAtOnce = changing((output, call) => {
+    if (call.call === 'read') output.reads = [{ request: call.request, index: 1 }];
+  });
+  const { failure } = run(
+    'cluster of 3 with checkQuorum off; elect 0; tick 5; cut 0 <-> {1 2}; tick 5 timeouts; client 1 writes x = 1 to 1; tick until client 1 is answered; ' +
+      'client 2 reads x from 0; tick until client 2 is answered; crash 2; restart 2',
+    { raft: adapterWith(readsAtOnce), failOn: 'outcome' },
+  );
+  expect(failure?.finding?.property).toBe('linearizability');
+});
+
+test('a failed assertion ends a run that does not check assertions', () => {
+  const step = (): never => {
+    throw new AssertionFailure('it is never called', 0);
+  };
+  const one = { given: LED, lines: 'tick 9', bug: { step }, off: ['assertion'] } as const;
+  expect(runCase(one, 'general').verdict).toBe('skipped');
+});
+
+test('the REPL takes no further statement, until `undo`', () => {
+  const session = new Session({ name: 'repl', raft: adapterWith(), isInteractive: true });
+  const finish = (): void => {
+    while (!session.advance(100)) continue;
+  };
+  session.offer(`${LED}; crash 1; restart 1`.replaceAll('; ', '\n'));
+  finish();
+  expect(session.offer('tick').kind).toBe('ended');
+  session.undo(1);
+  finish();
+  expect(session.offer('tick').kind).toBe('taken');
+});
+
+test('a program that catches the failure cannot go on', () => {
+  const cluster = createCluster({ nodes: 3, adapter: adapterWith() });
+  cluster.elect(0);
+  cluster.crash(0);
+  expect(() => cluster.restart(0)).toThrow(RaftFailure);
+  expect(() => cluster.tick()).toThrow(REASON);
+});
+
+test('a series of seeds does not count such a run, and tries the other seeds', async () => {
+  const { seeds, result } = await sweep({ first: 1, last: 3 }, (seed) => {
+    const result = run(seed === 2 ? `${LED}; crash 1` : LED, { seed: String(seed) });
+    return Promise.resolve({ result } as TestOutcome);
+  });
+  expect(seeds).toEqual({ first: 1, last: 3, passed: 2 });
+  expect(result.notes).toContain(`skipped, because ${REASON} (1 of 3 seeds, first with --seed 2)`);
+});
