@@ -6,5 +6,6 @@ export const noHostHelp = statement({
   syntax: ['no host help'],
   help: 'Keeps the simulated host from taking a snapshot for a new member, and from stopping a removed leader.',
   example: 'no host help',
+  isSetting: true,
   act: (_, { world }) => faults.endHostHelp(world),
 });

@@ -39,6 +39,7 @@ export const set = statement({
     ),
     '[take] snapshot~ every NUMBER entry~': 'set snapshot.every to NUMBER',
   },
+  isSetting: true,
   check: ({ target, value }, by) => checkSet(target, value, by),
   needs: ({ target: { selector, names } }) => {
     const name = names[0]?.text ?? '';

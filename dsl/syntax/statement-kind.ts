@@ -56,6 +56,8 @@ export interface StatementKind<T> {
   brings?(fields: T): readonly Operand[];
   /** False if it lets time pass or changes the seed, so that it cannot run between two events. Default true. */
   readonly isBetweenEvents?: boolean;
+  /** Whether it may stand above `cluster of`. It is then the first thing that its test does. */
+  readonly isSetting?: boolean;
   /** Whether it draws at random even without a range or a share. */
   readonly isRandom?: boolean;
   /** In place of `act`, for lines that begin or describe a test, and so cannot be in a block. */

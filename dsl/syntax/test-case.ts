@@ -87,6 +87,8 @@ class Header {
   readonly needs: Name[] = [];
   failOn: EvidenceKind | undefined;
   readonly waive: string[] = [];
+  /** Statements such as `no host help`, with which the test begins. */
+  readonly settings: Statement[] = [];
   /** The places of `test`, `seed` and `plan`, which say nothing inside a test. */
   readonly lines = new Map<string, Span>();
   /** What is defined here or comes from other files, in order. */
@@ -122,11 +124,17 @@ export class TestGrouper {
   }
 
   run(): void {
-    for (const statement of this.source.statements) {
+    const { statements } = this.source;
+    const clusters = clustersBelow(statements);
+    for (const [offset, statement] of statements.entries()) {
       const { action, span } = statement;
       const kind = kinds.get(action.kind);
-      if (kind?.describe === undefined) this.addStatement(statement);
-      else {
+      if (kind?.describe === undefined) {
+        const isInHeader = this.open === null || this.header.lines.has('test');
+        const cluster = clusters[offset];
+        if (isInHeader && cluster !== undefined) this.addEarly(statement, cluster);
+        else this.addStatement(statement);
+      } else {
         kind.describe(action, this, span);
         this.isSettled = false;
       }
@@ -159,7 +167,7 @@ export class TestGrouper {
       loops,
       cluster,
       clusterSpan: span,
-      statements: [],
+      statements: this.header.settings,
       convergence,
       plan: lines.has('plan'),
       expectedViolation,
@@ -174,6 +182,16 @@ export class TestGrouper {
   private closeTest(): void {
     if (this.open !== null) this.templates.push(this.open);
     this.open = null;
+  }
+
+  /** Takes a statement that stands above the `cluster of` of its test. */
+  private addEarly(statement: Statement, { line }: Span): void {
+    if (kinds.get(statement.action.kind)?.isSetting === true) this.header.settings.push(statement);
+    else if (!this.complained) {
+      this.complained = true;
+      const message = `this line needs a cluster, but \`cluster of\` comes only in line ${line}`;
+      this.accept('no-cluster', statement.span, message, `move it below line ${line}`);
+    }
   }
 
   private addStatement(statement: Statement): void {
@@ -243,6 +261,17 @@ export class TestGrouper {
       this.definitions.add(definition, isTaken && isInside ? from + 1 : from);
     }
   }
+}
+
+/** For each statement, the next `cluster of`, unless a `test` line comes first. */
+function clustersBelow(statements: readonly Statement[]): readonly (Span | undefined)[] {
+  let next: Span | undefined;
+  const reversed = statements.toReversed().map(({ action, span }) => {
+    if (action.kind === 'cluster') next = span;
+    else if (action.kind === 'test') next = undefined;
+    return next;
+  });
+  return reversed.reverse();
 }
 
 /** One test per combination of `for` values, in the order of the values. */
