@@ -20,8 +20,8 @@ const to = made(
 export const compact = statement({
   family: 'snapshots',
   syntax: ['compact', { node }, { to }],
-  help: 'Takes a snapshot and drops the log that it covers.',
-  options: { 'to INDEX': 'drops the log only up to this entry' },
+  help: 'Takes a snapshot and drops the log that it covers. Since edition 0.9, `snapshot.keep` entries stay.',
+  options: { 'to INDEX': 'drops the log up to exactly this entry' },
   example: 'compact 0 to 10',
   also: {
     'compact [log~ [of/on]] GROUP [[OF] log~] | GROUP compact~ [its/their] [log~]': 'compact GROUP',
@@ -39,20 +39,26 @@ export const compact = statement({
   act: ({ node, to }, run) =>
     eachMember(node, run, (id) => {
       const { core, state } = run.world.node(id);
-      const index = lastToDrop(id, to, run);
-      if (faults.compact(run.world, id, index)) return undefined;
+      const index = lastCovered(id, to, run);
+      if (faults.compact(run.world, id, index, keptBy(to, run))) return undefined;
       const observed =
         core === null ? `it is ${state}` : `it has applied entries up to ${core.lastApplied}`;
       return refusal(id, `to have applied entry ${index}`, observed);
     }),
 });
 
-function lastToDrop(id: NodeId, to: Operand, scope: Scope): number {
+function lastCovered(id: NodeId, to: Operand, scope: Scope): number {
   const applied = scope.world.node(id).core?.lastApplied ?? 0;
   return isApplied(to) ? Math.max(1, applied) : numberOf(to, scope);
 }
 
+function keptBy(to: Operand, { world }: Scope): number {
+  return isApplied(to) && world.edition.compactKeepsEntries === true
+    ? world.settings.snapshotKeep
+    : 0;
+}
+
 /** Whether a node has already dropped all that `compact` would ask it to. */
 export function isCompacted(id: NodeId, to: Operand, scope: Scope): boolean {
-  return (scope.world.node(id).core?.log.baseIndex ?? 0) >= lastToDrop(id, to, scope);
+  return (scope.world.node(id).core?.log.baseIndex ?? 0) >= lastCovered(id, to, scope);
 }

@@ -74,6 +74,14 @@ export interface Edition {
   readonly shutsDownCleanly?: boolean;
   /** In random runs, faults overlap and outlast leaders. */
   readonly overlapsFaults?: boolean;
+  /** `isolate`, `partition` and lasting faults on `all` also cover nodes that join later. */
+  readonly coversLaterNodes?: boolean;
+  /** A storage error can be set on a stopped node, outlasts a crash, and can fire as the node starts. */
+  readonly failsStarts?: boolean;
+  /** `compact` without an index leaves `snapshot.keep` entries in the log. */
+  readonly compactKeepsEntries?: boolean;
+  /** A strict run fails on every fault that never took effect. Otherwise most of them only get a note. */
+  readonly failsOnIdleFaults?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -154,6 +162,10 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
   '0.9': {
     ...EDITION_0_8,
     name: '0.9',
+    coversLaterNodes: true,
+    failsStarts: true,
+    compactKeepsEntries: true,
+    failsOnIdleFaults: true,
   },
 };
 

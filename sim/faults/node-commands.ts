@@ -28,17 +28,18 @@ export function snapshot(world: World, id: NodeId): boolean {
 
 /**
  * Makes a node drop its log up to `index`, and take a snapshot first if it has none that covers it.
- * Returns false when it does not run, or has not applied so much.
+ * The last `keep` of these entries stay. Returns false when it does not run, or has not applied so much.
  */
-export function compact(world: World, id: NodeId, index: LogIndex): boolean {
+export function compact(world: World, id: NodeId, index: LogIndex, keep = 0): boolean {
   const server = world.node(id);
   const { core } = server;
   if (core === null || !server.isLive || core.lastApplied < index) return false;
-  world.noteFault(id, `compact ${index}`, `is instructed to drop its log up to entry ${index}`);
-  server.toldToDrop = index;
+  const upTo = Math.max(0, index - keep);
+  world.noteFault(id, `compact ${upTo}`, `is instructed to drop its log up to entry ${upTo}`);
+  server.toldToDrop = upTo;
   world.guarded(() => {
     if ((core.snapshot?.index ?? 0) < index) snapshotNow(world, server, core);
-    if (server.core === core) compactNow(world, server, core, index);
+    if (server.core === core) compactNow(world, server, core, upTo);
   });
   return true;
 }
