@@ -22,7 +22,7 @@ import { uncheckedRules } from './checks/unreported.ts';
 import type { Rejoining } from './clients/operators.ts';
 import { designOf } from './common/design.ts';
 import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
-import { type Endpoint, WORLD } from './common/endpoint.ts';
+import { type Endpoint, LATER, WORLD } from './common/endpoint.ts';
 import type { Fault } from './common/fault.ts';
 import type { Tolerated } from './common/finding.ts';
 import { checkGap, type Gap, type GapReason, uncheckedOn } from './common/gaps.ts';
@@ -43,6 +43,7 @@ import { allowsFastPath } from './fast-path.ts';
 import type { Chaos } from './faults/chaos.ts';
 import type { Evidence } from './checks/facts/evidence.ts';
 import { noteSetting } from './faults/hosts.ts';
+import { inheritFaults } from './faults/later-nodes.ts';
 import { noteDeparture, noteShortTimeouts } from './faults/outside-model.ts';
 import { guarded } from './guard.ts';
 import { type Audience, audienceOf, type Listener, type WorldView } from './listener.ts';
@@ -92,6 +93,8 @@ export class World implements WorldView {
   now = 0;
   readonly initialConfiguration: Configuration;
   readonly nodes: Server[];
+  /** @internal Holds the faults of nodes that join later, and never runs; null until one is set. */
+  laterNode: Server | null = null;
   readonly network: Network;
   /** By number. */
   clients = new Map<number, Client>();
@@ -267,6 +270,7 @@ export class World implements WorldView {
   node(id: NodeId): Server {
     const server = this.nodes[id] as Server | undefined;
     if (server === undefined) {
+      if (id === LATER) return (this.laterNode ??= this.createServer(id, NO_CONFIGURATION));
       throw new RangeError(`no node n${id}; this cluster has n0 to n${this.nodes.length - 1}`);
     }
     return server;
@@ -278,6 +282,7 @@ export class World implements WorldView {
       const server = this.createServer(this.nodes.length, NO_CONFIGURATION);
       server.condition = 'absent';
       server.generation = this.generation;
+      if (this.edition.coversLaterNodes === true) inheritFaults(this, server);
       this.nodes.push(server);
       for (const listener of this.on.nodeAdded) listener.nodeAdded(server.id);
     }
@@ -355,7 +360,16 @@ export class World implements WorldView {
 
   /** Adds a listener. Copies of the world take over what its `copy` returns. */
   listen(listener: Listener): void {
-    this.guests = [...this.guests, listener];
+    this.setGuests([...this.guests, listener]);
+  }
+
+  /** @internal */
+  stopListening(listener: Listener): void {
+    this.setGuests(this.guests.filter((guest) => guest !== listener));
+  }
+
+  private setGuests(guests: readonly Listener[]): void {
+    this.guests = guests;
     this.on = audienceOf([this.coverage, this.trace, this.checks, ...this.guests]);
     this.isFast = allowsFastPath(this);
   }
@@ -365,6 +379,7 @@ export class World implements WorldView {
   /** @internal */
   noteFault(endpoint: Endpoint, code: string, text: string, fault: Fault): void;
   noteFault(endpoint: Endpoint, code: string, text: string, fault = OTHER_FAULT): void {
+    if (endpoint === LATER) return;
     this.lastFaultAt = this.now;
     this.hash.add(this.now);
     this.hash.addText(code);
@@ -426,6 +441,7 @@ export class World implements WorldView {
   copy(): World {
     const copy = new World(this.setup, this);
     copy.now = this.now;
+    copy.laterNode = this.laterNode?.copy(this.raft) ?? null;
     copy.clients = new Map([...this.clients].map(([number, client]) => [number, client.copy()]));
     copy.rejoining = new Map(this.rejoining);
     copy.busyClients = this.busyClients;

@@ -5,6 +5,8 @@ import {
   directionsOf,
   type Endpoint,
   faults,
+  heirsOf,
+  LATER,
   type Link as Direction,
   type PacketFilter,
   type Server,
@@ -13,7 +15,7 @@ import {
 } from '../../sim/index.ts';
 import type { Link, Operand } from '../syntax/ast.ts';
 import { eachLink } from './links.ts';
-import { nodesOf, type Scope } from './scope.ts';
+import { coveredByEach, endpointsOf, type Scope } from './scope.ts';
 
 /** One thing that a statement is about to change. */
 export interface Change {
@@ -21,6 +23,8 @@ export interface Change {
   readonly key: unknown;
   /** Puts back what was there before. It gets the world, because a copy of the run has its own. */
   readonly undo: (world: World) => unknown;
+  /** For a change of later nodes: the same change of a node that has inherited it. */
+  readonly heirs?: ((id: Endpoint) => readonly Change[]) | undefined;
   /** Puts the end into the hash and the trace, unless `undo` does. Called once for all changes of a statement. */
   readonly note?: (world: World, text: string) => void;
   /** For a fault that begins later than its statement: the tick in which it did, or Infinity. */
@@ -38,7 +42,7 @@ export function ofNodes(
   scope: Scope,
   ...changes: readonly ((server: Server) => Change | readonly Change[])[]
 ): readonly Change[] {
-  const ids = selectors.flatMap((selector) => nodesOf(selector, scope));
+  const ids = coveredByEach(selectors, scope).flat();
   return ids.flatMap((id) => changes.flatMap((change) => change(scope.world.node(id))));
 }
 
@@ -62,42 +66,64 @@ export function pausing({ id, isLive }: Server): readonly Change[] {
   return isLive ? [{ key: `pause ${id}`, undo: (world) => faults.resume(world, id) }] : [];
 }
 
+/** A change of one node. A new node inherits it if that is `LATER`. */
+function ofNode(what: string, id: Endpoint, undo: (world: World, id: Endpoint) => unknown): Change {
+  return {
+    key: `${what} ${id}`,
+    undo: (world) => undo(world, id),
+    heirs: id === LATER ? (heir) => [ofNode(what, heir, undo)] : undefined,
+  };
+}
+
+/** The same for a link. */
+function ofLink(
+  what: string,
+  link: Direction,
+  undo: (world: World, link: Direction) => unknown,
+  note: typeof noteEnd,
+): Change {
+  return {
+    key: `${what} ${link.from} ${link.to}`,
+    undo: (world) => undo(world, link),
+    heirs: (id) => heirsOf(link, id).map((heir) => ofLink(what, heir, undo, note)),
+    note,
+  };
+}
+
 /** A state machine is paused. */
 export function applyPause({ id, applier: { pausedSince } }: Server): Change {
-  const undo = (world: World): unknown =>
-    pausedSince < 0 ? faults.resumeApply(world, id, true) : faults.pauseApply(world, id);
-  return { key: `pause apply ${id}`, undo };
+  return ofNode('pause apply', id, (world, node) =>
+    pausedSince < 0 ? faults.resumeApply(world, node, true) : faults.pauseApply(world, node),
+  );
 }
 
 /** Goroutines wait at a place. */
 export function goroutinePause({ id, goroutines }: Server, place: string): Change {
   const before = goroutines.wanted.get(place) ?? 'none';
-  const undo = (world: World): void => faults.pauseGoroutines(world, id, place, before);
-  return { key: `pause goroutines ${id} ${place}`, undo };
+  return ofNode(`pause goroutines ${place}`, id, (world, node) =>
+    faults.pauseGoroutines(world, node, place, before),
+  );
 }
 
 /** The lag of a state machine. */
 export function applyLag({ id, applier: { lag } }: Server): Change {
-  return { key: `lag ${id}`, undo: (world) => faults.lagApply(world, id, lag) };
+  return ofNode('lag', id, (world, node) => faults.lagApply(world, node, lag));
 }
 
 /** The speed of a clock. */
 export function clockRate({ id, clock: { ratePercent } }: Server): Change {
-  return { key: `clock ${id}`, undo: (world) => faults.setClockRate(world, id, ratePercent) };
+  return ofNode('clock', id, (world, node) => faults.setClockRate(world, node, ratePercent));
 }
 
 /** The speed of a disk. */
 export function diskLatency({ id, disk: { latency } }: Server): Change {
-  return { key: `slow ${id}`, undo: (world) => faults.slowDisk(world, id, latency) };
+  return ofNode('slow', id, (world, node) => faults.slowDisk(world, node, latency));
 }
 
 /** Whether a disk is full. */
 export function diskSpace({ id, disk: { fullSince } }: Server): Change {
-  return {
-    key: `full ${id}`,
-    undo: (world) => (world.node(id).disk.fullSince = fullSince),
-    note: noteEnd,
-  };
+  const change = ofNode('full', id, (world, node) => (world.node(node).disk.fullSince = fullSince));
+  return { ...change, note: noteEnd };
 }
 
 /** A rule for messages. */
@@ -112,36 +138,48 @@ export function slowKind(filter: PacketFilter): Change {
 
 /** Whether some links are cut. */
 export function cuts(links: readonly Direction[], { world }: Scope): readonly Change[] {
-  return links.map(({ from, to }) => {
-    const wasCut = world.network.isCut(from, to);
-    const undo = ({ network, now }: World): void =>
-      wasCut ? network.cut(from, to, now) : network.mendLink(from, to, now);
-    return { key: `cut ${from} ${to}`, undo, note: faults.noteEndOfCut };
-  });
+  return links.map((link) =>
+    ofLink('cut', link, world.network.hasCut(link) ? cutAgain : mend, faults.noteEndOfCut),
+  );
 }
+
+const cutAgain = ({ network, now }: World, { from, to }: Direction): void =>
+  network.cut(from, to, now);
+const mend = ({ network, now }: World, { from, to }: Direction): void =>
+  network.mendLink(from, to, now);
 
 /** A chance or the delay, on some links or without them on the whole network. */
 export function travel(what: Chance | 'delay', on: Link | null, scope: Scope): readonly Change[] {
   const { network } = scope.world;
-  return (on === null ? [null] : linksOf(on, scope)).map((link) => {
+  return (on === null ? [null] : coveredLinks(on, scope)).map((link) => {
     const restore = what === 'delay' ? network.saveDelay(link) : network.saveChance(link, what);
-    const key = link === null ? what : `${what} ${link.from} ${link.to}`;
-    return { key, undo: (world) => restore(world.network), note: noteEnd };
+    const undo = (world: World, one?: Direction): void => restore(world.network, one);
+    return link === null ? { key: what, undo, note: noteEnd } : ofLink(what, link, undo, noteEnd);
   });
 }
 
-/** Each direction that a link of the language names. */
+/** Each direction that a link of the language names now. */
 export function linksOf(link: Link, scope: Scope): readonly Direction[] {
+  return coveredLinks(link, scope, [endpointsOf(link.from, scope), endpointsOf(link.to, scope)]);
+}
+
+/** Each direction that a fault on a link covers. */
+export function coveredLinks(
+  link: Link,
+  scope: Scope,
+  ends?: readonly (readonly Endpoint[])[],
+): readonly Direction[] {
   const links: Direction[] = [];
-  eachLink(link, scope, (connection) => links.push(...directionsOf(connection)));
+  eachLink(link, scope, (connection) => links.push(...directionsOf(connection)), ends);
   return links;
 }
 
 /** The links between some nodes and all other nodes, both ways. */
 export function linksAround(ids: readonly Endpoint[], { world }: Scope): readonly Direction[] {
+  const all = faults.everyNode(world);
   return ids.flatMap((from) =>
-    world.nodes.flatMap(({ id: to }) =>
-      from === to ? [] : directionsOf({ from, to, bothWays: true }),
+    all.flatMap((to) =>
+      from === to && to !== LATER ? [] : directionsOf({ from, to, bothWays: true }),
     ),
   );
 }

@@ -14,7 +14,7 @@ import type { Operand } from '../syntax/ast.ts';
 import { noMatchSentence } from '../conditions/paths.ts';
 import { operandText, resolved } from '../syntax/operands.ts';
 import type { Problem, Why } from './result.ts';
-import { endpointsOf, nodesOf, type Scope } from './scope.ts';
+import { coveredBy, endpointsOf, namesAll, nodesOf, type Scope } from './scope.ts';
 
 /** Does something to every selected node. It cannot fail, except that no node matches. */
 export function always(
@@ -58,6 +58,25 @@ export function eachNode(
     }
   }
   return problem;
+}
+
+/** Like `always`, for a lasting fault or its repair, which may also cover nodes that join later. */
+export function cover(
+  selectors: readonly Operand[],
+  scope: Scope,
+  act: (id: NodeId) => void,
+): Problem | undefined {
+  const problem = always(selectors, scope, act);
+  yetToJoin(selectors, scope).forEach(act);
+  return problem;
+}
+
+/** The nodes that `all` covers beyond those that it matches now. */
+export function yetToJoin(selectors: readonly Operand[], scope: Scope): readonly NodeId[] {
+  const all = selectors.find((selector) => namesAll(selector, scope));
+  if (all === undefined) return [];
+  const matched = new Set(nodesOf(all, scope));
+  return coveredBy(all, scope).filter((id) => !matched.has(id));
 }
 
 /** Like `eachNode`, for an operation that nodes can refuse. `errorOf` names the error of a running node that does. */

@@ -1,10 +1,16 @@
 // Doing something to links and messages.
 
-import { type Endpoint, endpointNames, type PacketFilter, PACKET_KINDS } from '../../sim/index.ts';
+import {
+  type Endpoint,
+  endpointNames,
+  LATER,
+  PACKET_KINDS,
+  type PacketFilter,
+} from '../../sim/index.ts';
 import type { Amount, Link, MessageFilter } from '../syntax/ast.ts';
 import { noMatch } from './each-node.ts';
 import type { Problem } from './result.ts';
-import { endpointsOf, numberOf, rangeOf, type Scope } from './scope.ts';
+import { coveredBy, coveredByEach, numberOf, rangeOf, type Scope } from './scope.ts';
 import { entriesIn } from '../syntax/filter.ts';
 
 /** A link between two ends, one way or both ways. */
@@ -19,9 +25,9 @@ export function eachLink(
   link: Link,
   scope: Scope,
   act: (link: SingleLink) => void,
+  ends = coveredByEach([link.from, link.to], scope),
 ): Problem | undefined {
-  const from = endpointsOf(link.from, scope);
-  const to = endpointsOf(link.to, scope);
+  const [from, to] = ends;
   if (from.length === 0) return noMatch(link.from, scope);
   if (to.length === 0) return noMatch(link.to, scope);
   if (new Set([...from, ...to]).size === 1 && scope.world.edition.failsOnRefusal) {
@@ -30,7 +36,8 @@ export function eachLink(
   }
   for (const one of from) {
     for (const other of to) {
-      if (one !== other) act({ from: one, to: other, bothWays: link.way === '<->' });
+      if (one !== other || one === LATER)
+        act({ from: one, to: other, bothWays: link.way === '<->' });
     }
   }
   return undefined;
@@ -55,8 +62,8 @@ export function packetFilter(filter: MessageFilter, scope: Scope): PacketFilter 
     term: term && rangeOf(term.terms, scope),
     entries: entriesIn(filter.contents, (size) => numberOf(size, scope)),
     kind: PACKET_KINDS.find((kind) => kind === name),
-    from: filter.from === null ? undefined : endpointsOf(filter.from, scope),
-    to: filter.to === null ? undefined : endpointsOf(filter.to, scope),
+    from: filter.from === null ? undefined : coveredBy(filter.from, scope),
+    to: filter.to === null ? undefined : coveredBy(filter.to, scope),
   };
 }
 

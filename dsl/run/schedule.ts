@@ -32,6 +32,8 @@ export class Schedule {
   /** By key, the oldest first. The newest is in effect. */
   private changes = new Map<unknown, readonly TimedChange[]>();
   private timers: readonly Timer[] = [];
+  /** How many nodes `changes` knows of. */
+  private nodeCount = 0;
 
   constructor(state: RunState) {
     this.state = state;
@@ -50,6 +52,7 @@ export class Schedule {
   copyTo(copy: Schedule): void {
     copy.changes = new Map(this.changes);
     copy.timers = this.timers;
+    copy.nodeCount = this.nodeCount;
   }
 
   /** Lets a statement wait for a later tick. */
@@ -63,7 +66,10 @@ export class Schedule {
   /** Notes what a statement is about to change. Without a duration, the change outlasts earlier timed ones. */
   note(changes: () => readonly Change[], duration: Operand | null, run: Run): void {
     if (duration === null) {
-      if (this.changes.size > 0) for (const { key } of changes()) this.changes.delete(key);
+      if (this.changes.size === 0) return;
+      const lasting = changes();
+      this.includeNewNodes();
+      for (const { key } of lasting) this.changes.delete(key);
       return;
     }
     const { frames, test, world } = this.state;
@@ -72,11 +78,20 @@ export class Schedule {
       since: world.now,
       ticks: ticksOf(duration, run),
     };
-    for (const change of changes()) {
-      this.changes.set(change.key, [
-        ...(this.changes.get(change.key) ?? []),
-        { ...change, ...timing },
-      ]);
+    const timed = changes();
+    this.includeNewNodes();
+    for (const change of timed) this.push({ ...change, ...timing });
+  }
+
+  private push(change: TimedChange): void {
+    this.changes.set(change.key, [...(this.changes.get(change.key) ?? []), change]);
+  }
+
+  /** A timed fault that a new node has inherited ends for that node, too. */
+  private includeNewNodes(): void {
+    for (; this.nodeCount < this.state.world.nodes.length; this.nodeCount += 1) {
+      for (const change of [...this.changes.values()].flat())
+        for (const heir of change.heirs?.(this.nodeCount) ?? []) this.push({ ...change, ...heir });
     }
   }
 
@@ -93,6 +108,7 @@ export class Schedule {
     const { world } = this.state;
     const { trace } = world;
     const line = trace?.line ?? 0;
+    this.includeNewNodes();
     const ended = this.takeEnded();
     for (const place of new Set(ended.map((change) => change.place))) {
       if (trace !== null) trace.line = place.line ?? line;
@@ -129,7 +145,8 @@ export class Schedule {
       let over: TimedChange | undefined;
       for (const change of changes) {
         // If the change before it is over, this one must put back what was there before both.
-        const next: TimedChange = { ...change, undo: (over ?? change).undo };
+        const { undo, heirs } = over ?? change;
+        const next: TimedChange = { ...change, undo, heirs };
         over = isOver(change) ? next : undefined;
         if (over === undefined) kept.push(next);
       }

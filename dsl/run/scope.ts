@@ -4,6 +4,7 @@ import type { NodeId } from '../../core/index.ts';
 import {
   clientEndpoint,
   type Endpoint,
+  faults,
   newestConfiguration,
   NODES_MAX,
   requireReport,
@@ -96,6 +97,30 @@ export function endpointsOf(selector: Operand, scope: Scope): readonly Endpoint[
   }
   const client = operand.kind === 'word' ? clientIndex(operand.text) : undefined;
   return client === undefined ? nodesOf(operand, scope) : [clientEndpoint(client)];
+}
+
+/** Whether a selector is `all`, or a set that has it. */
+export function namesAll(selector: Operand, scope: Scope): boolean {
+  const operand = resolved(selector, scope.variables);
+  if (operand.kind === 'set') return operand.items.some((item) => namesAll(item, scope));
+  return operand.kind === 'word' && operand.text.toLowerCase() === 'all';
+}
+
+/** The ends that a lasting fault or its repair covers. Since edition 0.9, `all` includes the nodes that have yet to join. */
+export function coveredBy(selector: Operand, scope: Scope): readonly Endpoint[] {
+  const ends = endpointsOf(selector, scope);
+  if (scope.world.edition.coversLaterNodes !== true || !namesAll(selector, scope)) return ends;
+  return [...new Set([...ends, ...faults.everyNode(scope.world)])];
+}
+
+/** The same for several selectors. `all` includes a new node that another of them names. */
+export function coveredByEach(
+  selectors: readonly Operand[],
+  scope: Scope,
+): readonly (readonly Endpoint[])[] {
+  const { length } = scope.world.nodes;
+  const ends = selectors.map((selector) => coveredBy(selector, scope));
+  return scope.world.nodes.length === length ? ends : coveredByEach(selectors, scope);
 }
 
 /** A value as text, as clients send it. */

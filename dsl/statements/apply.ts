@@ -1,6 +1,6 @@
 import { faults, type Server } from '../../sim/index.ts';
 import { applyLag, applyPause, ofNodes } from '../run/changes.ts';
-import { always, eachNode } from '../run/each-node.ts';
+import { cover, eachNode, yetToJoin } from '../run/each-node.ts';
 import { numberOf, rangeOf } from '../run/scope.ts';
 import { count, duration, node, nodes, range, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
@@ -13,8 +13,12 @@ export const pauseApply = statement({
   example: 'pause apply on 1',
   needs: () => ['writes'],
   changes: ({ nodes }, run) => ofNodes(nodes, run, applyPause),
-  act: ({ nodes }, run) =>
-    eachNode(nodes, run, 'applies entries', (id) => faults.pauseApply(run.world, id), whyPaused),
+  act: ({ nodes }, run) => {
+    const pause = (id: number): boolean => faults.pauseApply(run.world, id);
+    const problem = eachNode(nodes, run, 'applies entries', pause, whyPaused);
+    yetToJoin(nodes, run).forEach(pause);
+    return problem;
+  },
 });
 
 export const resumeApply = statement({
@@ -24,8 +28,12 @@ export const resumeApply = statement({
   example: 'pause apply on 1\nresume apply on 1',
   needs: () => ['writes'],
   changes: ({ nodes }, run) => ofNodes(nodes, run, applyPause, applyLag),
-  act: ({ nodes }, run) =>
-    eachNode(nodes, run, 'applies late', (id) => faults.resumeApply(run.world, id), whyPrompt),
+  act: ({ nodes }, run) => {
+    const resume = (id: number): boolean => faults.resumeApply(run.world, id);
+    const problem = eachNode(nodes, run, 'applies late', resume, whyPrompt);
+    yetToJoin(nodes, run).forEach(resume);
+    return problem;
+  },
 });
 
 export const applyLags = statement({
@@ -37,7 +45,7 @@ export const applyLags = statement({
   needs: () => ['writes'],
   changes: ({ nodes }, run) => ofNodes([nodes], run, applyLag),
   act: ({ nodes, ticks }, run) =>
-    always([nodes], run, (id) => faults.lagApply(run.world, id, rangeOf(ticks, run))),
+    cover([nodes], run, (id) => faults.lagApply(run.world, id, rangeOf(ticks, run))),
 });
 
 export const applyNext = statement({

@@ -1,5 +1,5 @@
 import { faults } from '../../sim/index.ts';
-import { always } from '../run/each-node.ts';
+import { cover } from '../run/each-node.ts';
 import { numberOf } from '../run/scope.ts';
 import { count, duration, node, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
@@ -42,7 +42,7 @@ export const clockRuns = statement({
   },
   changes: ({ nodes }, run) => ofNodes([nodes], run, clockRate),
   act: ({ nodes, percent }, run) =>
-    always([nodes], run, (id) => faults.setClockRate(run.world, id, numberOf(percent, run))),
+    cover([nodes], run, (id) => faults.setClockRate(run.world, id, numberOf(percent, run))),
 });
 
 export const clockStops = statement({
@@ -57,5 +57,5 @@ export const clockStops = statement({
   help: 'Stops a clock for N ticks.',
   example: 'clock 1 stops 20',
   act: ({ nodes, duration }, run) =>
-    always([nodes], run, (id) => faults.stopClock(run.world, id, numberOf(duration, run))),
+    cover([nodes], run, (id) => faults.stopClock(run.world, id, numberOf(duration, run))),
 });

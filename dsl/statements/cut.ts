@@ -1,7 +1,7 @@
 import { faults } from '../../sim/index.ts';
 import { eachLink } from '../run/links.ts';
 import { duration, link, statement } from '../syntax/index.ts';
-import { cuts, linksOf } from '../run/changes.ts';
+import { cuts, coveredLinks } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 
 export const cut = statement({
@@ -28,6 +28,6 @@ export const cut = statement({
       'cut END <-> END2': 'for both',
     }),
   },
-  changes: ({ link }, run) => cuts(linksOf(link, run), run),
+  changes: ({ link }, run) => cuts(coveredLinks(link, run), run),
   act: ({ link }, run) => eachLink(link, run, (connection) => faults.cut(run.world, connection)),
 });

@@ -1,5 +1,5 @@
 import { endpointName, faults, type Server } from '../../sim/index.ts';
-import { always, eachNode } from '../run/each-node.ts';
+import { cover, eachNode } from '../run/each-node.ts';
 import { numberOf, rangeOf } from '../run/scope.ts';
 import { count, duration, laterValue, node, oneOf, range, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
@@ -24,7 +24,7 @@ export const diskSlow = statement({
   },
   changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency),
   act: ({ nodes, ticks }, run) =>
-    always([nodes], run, (id) => faults.slowDisk(run.world, id, rangeOf(ticks, run))),
+    cover([nodes], run, (id) => faults.slowDisk(run.world, id, rangeOf(ticks, run))),
 });
 
 export const diskFails = statement({
@@ -38,7 +38,7 @@ export const diskFails = statement({
       { 'disk GROUP fails next sync': 'for an error', 'wipe GROUP': 'for the loss of all data' },
     ),
   },
-  act: ({ nodes }, run) => always([nodes], run, (id) => faults.failNextSync(run.world, id)),
+  act: ({ nodes }, run) => cover([nodes], run, (id) => faults.failNextSync(run.world, id)),
 });
 
 export const diskErrs = statement({
@@ -86,7 +86,7 @@ export const diskFull = statement({
       'disk GROUP full FOR',
   },
   changes: ({ nodes }, run) => ofNodes([nodes], run, diskSpace),
-  act: ({ nodes }, run) => always([nodes], run, (id) => faults.fillDisk(run.world, id)),
+  act: ({ nodes }, run) => cover([nodes], run, (id) => faults.fillDisk(run.world, id)),
 });
 
 export const diskLoses = statement({
@@ -131,7 +131,7 @@ export const diskWorks = statement({
   help: 'Ends all faults of a disk. Lost data stays lost.',
   example: 'disk 0 works',
   changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency, diskSpace),
-  act: ({ nodes }, run) => always([nodes], run, (id) => faults.mendDisk(run.world, id)),
+  act: ({ nodes }, run) => cover([nodes], run, (id) => faults.mendDisk(run.world, id)),
 });
 
 function whyNoWrites({ id, name, disk }: Server): readonly string[] {

@@ -1,8 +1,8 @@
-import { faults } from '../../sim/index.ts';
+import { faults, LATER } from '../../sim/index.ts';
 import { anyUnmatched } from '../run/each-node.ts';
-import { endpointsOf } from '../run/scope.ts';
+import { coveredByEach } from '../run/scope.ts';
 import { list, orNone, end, statement } from '../syntax/index.ts';
-import { cuts } from '../run/changes.ts';
+import { cuts, linksAround } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 
 export const heal = statement({
@@ -25,14 +25,19 @@ export const heal = statement({
       }),
   },
   changes: ({ nodes }, run) => {
-    const ends = nodes.flatMap((node) => endpointsOf(node, run));
-    const links = run.world.network
-      .everCut()
-      .filter(({ from, to }) => nodes.length === 0 || ends.includes(from) || ends.includes(to));
+    const ends = coveredByEach(nodes, run).flat();
+    const { network, edition } = run.world;
+    const later =
+      edition.coversLaterNodes === true
+        ? [...linksAround([LATER], run), ...network.cutLinks()]
+        : [];
+    const links = [...network.everCut(), ...later].filter(
+      ({ from, to }) => nodes.length === 0 || ends.includes(from) || ends.includes(to),
+    );
     return cuts(links, run);
   },
   act: ({ nodes }, run) => {
-    const ends = nodes.flatMap((node) => endpointsOf(node, run));
+    const ends = coveredByEach(nodes, run).flat();
     faults.heal(run.world, nodes.length === 0 ? null : ends);
     return anyUnmatched(nodes, run);
   },

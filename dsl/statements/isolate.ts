@@ -1,5 +1,5 @@
 import { faults } from '../../sim/index.ts';
-import { always } from '../run/each-node.ts';
+import { cover } from '../run/each-node.ts';
 import { duration, nodes, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
 import { ofNodes, cuts, linksAround } from '../run/changes.ts';
@@ -7,7 +7,7 @@ import { ofNodes, cuts, linksAround } from '../run/changes.ts';
 export const isolate = statement({
   family: 'network',
   syntax: ['isolate', { nodes }, { duration }],
-  help: 'Cuts nodes off from all others.',
+  help: 'Cuts nodes off from all others, since edition 0.9 also from those that join later.',
   options: FOR,
   example: 'isolate leader',
   also: {
@@ -16,5 +16,5 @@ export const isolate = statement({
     'cut NODES off [from OTHERS] [FOR] | cut NODES from OTHERS [FOR]': 'isolate NODES FOR',
   },
   changes: ({ nodes }, run) => ofNodes(nodes, run, ({ id }) => cuts(linksAround([id], run), run)),
-  act: ({ nodes }, run) => always(nodes, run, (id) => faults.isolate(run.world, id)),
+  act: ({ nodes }, run) => cover(nodes, run, (id) => faults.isolate(run.world, id)),
 });

@@ -1,6 +1,6 @@
-import { faults, type Server } from '../../sim/index.ts';
+import { faults, LATER, type Server } from '../../sim/index.ts';
 import { noMatch } from '../run/each-node.ts';
-import { nodesOf } from '../run/scope.ts';
+import { coveredBy, nodesOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { duration, list, nodes, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
@@ -10,7 +10,7 @@ import { unclear } from '../syntax/wordings/wording.ts';
 export const partition = statement({
   family: 'network',
   syntax: ['partition', { groups: list(nodes, '|') }, { duration }],
-  help: 'Splits the cluster, replacing earlier cuts between nodes. Unnamed nodes form one more group.',
+  help: 'Splits the cluster, replacing earlier cuts between nodes. Unnamed nodes form one more group, since edition 0.9 with those that join later.',
   options: FOR,
   example: 'partition 0 1 | 2 3 4',
   also: {
@@ -53,18 +53,17 @@ export const partition = statement({
     // Naming a node that joins later makes room for it, so its links count, too.
     const members = groups.map((group) => group.flatMap((one) => nodesOf(one, run)));
     if (members.some((group) => group.length === 0)) return [];
-    const ids = run.world.nodes.map(({ id }) => id);
-    return cuts(linksAround(ids, run), run);
+    return cuts(linksAround(faults.everyNode(run.world), run), run);
   },
   act: ({ groups }, run) => {
     const membersOf = (group: readonly Operand[]): number[] =>
-      group.flatMap((one) => nodesOf(one, run));
+      group.flatMap((one) => coveredBy(one, run));
     const empty = groups.find((group) => membersOf(group).length === 0)?.[0];
     if (empty !== undefined) return noMatch(empty, run);
     const members = groups.map(membersOf);
     faults.partition(run.world, members);
     // Of two groups that name a node, the later one counts.
-    const last = members.at(-1) ?? [];
+    const last = members.at(-1)?.filter((id) => id !== LATER) ?? [];
     const isOutside = ({ id, condition }: Server): boolean =>
       !last.includes(id) && (condition !== 'absent' || members.length > 1);
     if (run.world.nodes.some(isOutside) || !run.world.edition.failsOnRefusal) return undefined;

@@ -1,6 +1,6 @@
 import { faults, functionOf, type Place, Unsupported } from '../../sim/index.ts';
 import { goroutinePause, ofNodes } from '../run/changes.ts';
-import { always } from '../run/each-node.ts';
+import { cover } from '../run/each-node.ts';
 import type { Problem } from '../run/result.ts';
 import type { Run } from '../run/run.ts';
 import { textOf } from '../run/scope.ts';
@@ -35,7 +35,7 @@ export const pauseGoroutines = statement({
     if (places.length === 0) throw new Unsupported('it has no places at which to pause goroutines');
     if (places.every((known) => known.name !== name)) return rejectPlace(name, places, run);
     const goroutines = which === 'goroutines' ? 'all' : 'next';
-    return always(nodes, run, (id) => faults.pauseGoroutines(world, id, name, goroutines));
+    return cover(nodes, run, (id) => faults.pauseGoroutines(world, id, name, goroutines));
   },
 });
 

@@ -1,6 +1,6 @@
 // What statements are meant to change. Comparing it before and after a statement shows whether that did anything.
 
-import type { Server, World } from '../../sim/index.ts';
+import { faults, type Server, type World } from '../../sim/index.ts';
 import { nodeProperty } from '../conditions/properties.ts';
 import { nodesOf, numberOf, type Scope } from '../run/scope.ts';
 import { isCompacted } from '../statements/compact.ts';
@@ -11,12 +11,15 @@ type Target = readonly [read: (world: World) => unknown, reason: string];
 
 const network = (world: World): unknown => [world.network.settings, world.shuffle === null];
 const nodes = (world: World): unknown =>
-  world.nodes.map(({ condition, pausedSince, crashesBeforeSync, clock, disk, applier }) => [
-    [condition, pausedSince, crashesBeforeSync],
-    [clock.ratePercent, Math.max(clock.stoppedUntil, world.now)],
-    [applier.lag, applier.pausedSince],
-    [disk.latency, disk.fullSince, disk.failsNextSync, disk.failsNextSave, disk.failsNextLoad],
-  ]);
+  faults
+    .everyNode(world)
+    .map((id) => world.node(id))
+    .map(({ condition, pausedSince, crashesBeforeSync, clock, disk, applier }) => [
+      [condition, pausedSince, crashesBeforeSync],
+      [clock.ratePercent, Math.max(clock.stoppedUntil, world.now)],
+      [applier.lag, applier.pausedSince],
+      [disk.latency, disk.fullSince, disk.failsNextSync, disk.failsNextSave, disk.failsNextLoad],
+    ]);
 const settings = (world: World): unknown => [
   network(world),
   world.settings,

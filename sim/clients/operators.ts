@@ -26,6 +26,7 @@ import { dropInFlight } from '../faults/messages.ts';
 import { restart } from '../faults/nodes.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import { traceCuts } from '../faults/later-nodes.ts';
 
 /** A wiped node on its way back: what to ask for when its removal is done. */
 export interface Rejoining {
@@ -122,6 +123,7 @@ function roomFor(world: World, id: NodeId): Server {
 
 /** Starts a node that never ran, with an empty disk: it knows no members and waits to be fed. */
 function startNew(world: World, server: Server): void {
+  traceCuts(world, server.id);
   world.noteFault(server.id, 'start', 'is started for the first time');
   server.initialConfiguration = NO_CONFIGURATION;
   server.generation = world.generation;

@@ -12,6 +12,9 @@ export const WORLD: Endpoint = -1;
 /** Endpoints from here on are clients. Nodes lie below. */
 const FIRST_CLIENT = 4096;
 
+/** In a fault, it stands for every node that does not exist yet. Such a node inherits the faults on it. */
+export const LATER: Endpoint = FIRST_CLIENT - 1;
+
 /** The probe: the client that makes the new write of a convergence. Scenarios name up to c999. */
 export const PROBE = 1023;
 
@@ -60,6 +63,7 @@ export function clientNumber(endpoint: Endpoint): number {
 /** `n0`, `c1`, `probe`, or `world`. */
 export function endpointName(endpoint: Endpoint): string {
   if (endpoint < 0) return 'world';
+  if (endpoint === LATER) return 'later nodes';
   return isClient(endpoint) ? clientName(clientNumber(endpoint)) : `n${endpoint}`;
 }
 

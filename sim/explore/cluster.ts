@@ -1,6 +1,6 @@
 // What a search tries its lines on, and the general way to do it: in a copy of the running test.
 
-import { Disk, isClient, type World } from '../index.ts';
+import { Disk, isClient, LATER, type World } from '../index.ts';
 import { Label, type State } from './fingerprint.ts';
 import type { Move } from './moves.ts';
 
@@ -76,8 +76,12 @@ export class WorldCluster implements Cluster {
 
   get cuts(): readonly number[] {
     const { network, nodes } = this.trial.world;
-    return Array.from({ length: this.size }, (_, from) =>
-      nodes.reduce((bits, { id }) => bits | (Number(network.isCut(from, id)) << id), 0),
+    const ends = Array.from({ length: this.size }, (_, id) => (id < nodes.length ? id : LATER));
+    return ends.map((from) =>
+      ends.reduce(
+        (bits, to, id) => bits | (Number(from !== to && network.hasCut({ from, to })) << id),
+        0,
+      ),
     );
   }
 

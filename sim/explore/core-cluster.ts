@@ -150,11 +150,13 @@ export class CoreCluster implements Cluster {
         (bits, { condition }, id) => (condition === 'absent' ? bits : bits | (1 << id)),
         0,
       );
-      this.cuts = this.nodes.map(
-        (_, id) =>
-          ((present >> id) & 1) *
-          (present & ((effect.side >> id) & 1 ? ~effect.side : effect.side)),
-      );
+      // Nodes that have yet to join form a third group, or else reach both.
+      const isThird = this.shared.world.edition.coversLaterNodes === true && effect.side !== 0;
+      const third = isThird ? ~present & ((1 << this.nodes.length) - 1) : 0;
+      this.cuts = this.nodes.map((_, id) => {
+        if (((present >> id) & 1) === 0) return isThird ? present : 0;
+        return third | (present & ((effect.side >> id) & 1 ? ~effect.side : effect.side));
+      });
       return;
     }
     this.show();

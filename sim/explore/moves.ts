@@ -172,10 +172,12 @@ function partitions(ids: readonly NodeId[]): Move[] {
       effect: { kind: 'partition', side },
       costs: 'partitions',
       applies: ({ condition }) => condition !== 'absent',
-      line: ({ nodes: { length } }) =>
-        side === 0
-          ? 'heal'
-          : `partition ${group(0, length).join(' ')} | ${group(1, length).join(' ')}`,
+      line: ({ nodes, edition }) => {
+        const isNamed = (id: NodeId): boolean =>
+          edition.coversLaterNodes !== true || nodes[id].condition !== 'absent';
+        const sides = [0, 1].map((bit) => group(bit, nodes.length).filter(isNamed).join(' '));
+        return side === 0 ? 'heal' : `partition ${sides.join(' | ')}`;
+      },
     };
   });
 }

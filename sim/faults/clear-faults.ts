@@ -17,6 +17,7 @@ import type { World } from '../world.ts';
 export function clearFaults(world: World, among: readonly NodeId[] | null = null): void {
   world.noteFault(WORLD, 'calm', 'all faults end');
   world.chaos = null;
+  world.laterNode = null;
   world.busyClients = 0;
   world.network.clearFaults(world.now);
   endLinkFaults(world);

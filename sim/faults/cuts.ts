@@ -1,6 +1,6 @@
 // Faults of connections: links are cut and healed.
 
-import { type Connection, directionsOf } from '../network/network.ts';
+import { type Connection, directionsOf, isOfLater, type Link } from '../network/network.ts';
 import type { NodeId } from '../../core/index.ts';
 import {
   type Endpoint,
@@ -8,9 +8,11 @@ import {
   endpointName,
   endpointNames,
   isClient,
+  LATER,
   WORLD,
 } from '../common/endpoint.ts';
 import type { World } from '../world.ts';
+import { everyNode } from './later-nodes.ts';
 
 /**
  * Divides the nodes: only nodes of the same group reach each other. Nodes in no group form one
@@ -25,26 +27,27 @@ export function partition(world: World, groups: readonly (readonly NodeId[])[]):
     if (isClient(from) || isClient(to)) return false;
     return (groupOf.get(from) ?? -1) === (groupOf.get(to) ?? -1);
   }, world.now);
-  for (const from of world.nodes) {
-    for (const to of world.nodes) {
-      if ((groupOf.get(from.id) ?? -1) !== (groupOf.get(to.id) ?? -1)) {
-        world.network.cut(from.id, to.id, world.now);
+  const ids = everyNode(world);
+  for (const from of ids) {
+    for (const to of ids) {
+      if ((groupOf.get(from) ?? -1) !== (groupOf.get(to) ?? -1)) {
+        world.network.cut(from, to, world.now);
       }
     }
   }
   const rest = world.nodes.filter(({ id }) => !groupOf.has(id)).map(({ id }) => id);
   const all = rest.length === 0 ? groups : [...groups, rest];
-  const code = all.map(endpointCodes).join(' | ');
+  const code = all.map((group) => endpointCodes(group.filter((id) => id !== LATER))).join(' | ');
   const text = all.map(endpointNames).join(' | ');
   world.noteFault(WORLD, `partition ${code}`, `the network is partitioned: ${text}`);
 }
 
 /** Cuts a node off from all other nodes, in both directions. Other cuts stay. */
 export function isolate(world: World, id: NodeId): void {
-  for (const other of world.nodes) {
-    if (other.id === id) continue;
-    world.network.cut(id, other.id, world.now);
-    world.network.cut(other.id, id, world.now);
+  for (const other of everyNode(world)) {
+    if (other === id && id !== LATER) continue;
+    world.network.cut(id, other, world.now);
+    world.network.cut(other, id, world.now);
   }
   world.noteFault(id, 'isolate', 'is cut off from all other nodes');
 }
@@ -53,6 +56,7 @@ export function isolate(world: World, id: NodeId): void {
 export function cut(world: World, connection: Connection): void {
   const { from, to, bothWays } = connection;
   for (const link of directionsOf(connection)) world.network.cut(link.from, link.to, world.now);
+  if (isOfLater(connection)) return;
   const arrow = bothWays ? '<->' : '->';
   const text = `${endpointName(from)} ${arrow} ${endpointName(to)}`;
   world.noteFault(from, `cut ${text}`, `the link ${text} is cut`);
@@ -64,9 +68,22 @@ export function heal(world: World, endpoints: readonly Endpoint[] | null = null)
     (from, to) => endpoints === null || endpoints.includes(from) || endpoints.includes(to),
     world.now,
   );
-  const code = endpoints === null ? 'heal' : `heal ${endpointCodes(endpoints)}`;
+  // Healing one side of a partition ends it, so later nodes no longer form a group either.
+  if (endpoints !== null && world.edition.coversLaterNodes === true && isWhole(world))
+    world.network.mend((from, to) => isOfLater({ from, to }) && isOfNodes({ from, to }), world.now);
+  const named = endpoints?.filter((end) => end !== LATER);
+  const code = named === undefined ? 'heal' : `heal ${endpointCodes(named)}`;
   const text = endpoints === null ? 'all links' : `the links of ${endpointNames(endpoints)}`;
   world.noteFault(WORLD, code, `${text} are whole again`);
+}
+
+/** Whether no link between two existing nodes is cut. */
+function isWhole({ network }: World): boolean {
+  return network.cutLinks().filter(isOfNodes).every(isOfLater);
+}
+
+function isOfNodes({ from, to }: Link): boolean {
+  return !isClient(from) && !isClient(to);
 }
 
 /** Notes that a timed cut has ended. The code names the groups that other cuts still separate, for diagrams. */

@@ -27,6 +27,7 @@ export {
   reportUnreachable,
   resumeApply,
 } from './hosts.ts';
+export { everyNode } from './later-nodes.ts';
 export { keepClientsBusy } from './load.ts';
 export { shutDown } from './shutdown.ts';
 export { failStorage } from './storage-errors.ts';

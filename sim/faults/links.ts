@@ -4,7 +4,13 @@
 import { endpointName, WORLD } from '../common/endpoint.ts';
 import type { Latency, Range } from '../common/latency.ts';
 import type { ExcludableFault } from '../common/model.ts';
-import { type Chance, type Connection, directionsOf, linkKey } from '../network/network.ts';
+import {
+  type Chance,
+  type Connection,
+  directionsOf,
+  isOfLater,
+  linkKey,
+} from '../network/network.ts';
 import { Shuffle } from '../common/shuffle.ts';
 import type { World } from '../world.ts';
 import { noteDeparture } from './outside-model.ts';
@@ -29,6 +35,7 @@ export function setChance(
 ): void {
   if (percent > 0) for (const fault of CAUSED[chance]) noteDeparture(world, fault);
   world.network.setChance(link && directionsOf(link), chance, percent);
+  if (link !== null && isOfLater(link)) return;
   const where = link === null ? '' : ` on ${endpointName(link.from)} -> ${endpointName(link.to)}`;
   const text = `${chance} ${percent} %${where}`;
   world.noteFault(WORLD, `${chance} ${percent}${where}`, `messages: ${text}`);
@@ -37,6 +44,7 @@ export function setChance(
 /** Gives all links, or the links of one direction, another latency, until all faults end. */
 export function delay(world: World, latency: Latency, link: Connection | null): void {
   world.network.setDelay(link && directionsOf(link), latency);
+  if (link !== null && isOfLater(link)) return;
   const { min, max, shape } = latency;
   const ends = link === null ? '' : `${endpointName(link.from)} -> ${endpointName(link.to)}`;
   const how = shape === undefined ? '' : ` ${shape}`;
@@ -62,6 +70,7 @@ export function clog(world: World, link: Connection, ticks: number): void {
   for (const each of directionsOf(link)) {
     world.network.clogs.add(linkKey(each.from, each.to), until);
   }
+  if (isOfLater(link)) return;
   const text = `${endpointName(from)} ${bothWays ? '<->' : '->'} ${endpointName(to)}`;
   world.noteFault(from, `clog ${text} ${ticks}`, `the link ${text} is clogged until tick ${until}`);
 }

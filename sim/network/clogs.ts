@@ -24,6 +24,12 @@ export class Clogs {
     this.count = this.clogs.size;
   }
 
+  /** @internal Clogs further links for as long as each that is clogged. */
+  spread(further: (link: number) => readonly number[]): void {
+    for (const [link, { until }] of [...this.clogs])
+      for (const other of further(link)) this.add(other, until);
+  }
+
   /** Tick in which a link is free again; undefined when it is free. */
   untilOf(link: number): number | undefined {
     return this.clogs.get(link)?.until;

@@ -2,7 +2,7 @@
 // between two endpoints. Chances are decided when a packet is sent; cuts count on sending and on
 // arrival; drop and hold rules count on arrival, so that they also catch what is on its way.
 
-import { type Endpoint, endpointNames, isClient } from '../common/endpoint.ts';
+import { type Endpoint, endpointNames, isClient, LATER } from '../common/endpoint.ts';
 import type { PacketKind, Packet, Travelling } from '../common/packet.ts';
 import { withLatest } from '../common/latest.ts';
 import { Clogs } from './clogs.ts';
@@ -107,12 +107,30 @@ export function linkEnds(key: number): Link {
   return { from: Math.trunc(key / LINK_BASE), to: key % LINK_BASE };
 }
 
+/** The links of a new node that take over the faults of a link to later nodes. None for other links. */
+export function heirsOf({ from, to }: Link, id: Endpoint): readonly Link[] {
+  return [
+    ...(from === LATER ? [{ from: id, to }] : []),
+    ...(to === LATER ? [{ from, to: id }] : []),
+  ];
+}
+
+/** Whether an end of a link stands for nodes that do not exist yet. */
+export function isOfLater({ from, to }: Link): boolean {
+  return from === LATER || to === LATER;
+}
+
+/** A list that has the later nodes has all nodes. */
+function isAmong(ends: readonly Endpoint[], end: Endpoint): boolean {
+  return ends.includes(end) || (ends.includes(LATER) && !isClient(end));
+}
+
 /** Whether a filter matches a packet. */
 export function matches(filter: PacketFilter, packet: Packet): boolean {
   return (
     (filter.kind === undefined || filter.kind === packet.kind) &&
-    (filter.from === undefined || filter.from.includes(packet.from)) &&
-    (filter.to === undefined || filter.to.includes(packet.to)) &&
+    (filter.from === undefined || isAmong(filter.from, packet.from)) &&
+    (filter.to === undefined || isAmong(filter.to, packet.to)) &&
     (filter.term === undefined || ('term' in packet && isIn(filter.term, packet.term))) &&
     (filter.entries === undefined ||
       isIn(filter.entries, 'entries' in packet ? packet.entries.length : 0))
@@ -199,6 +217,8 @@ export class Network {
   private ownChances = new Map<number, Partial<Chances>>();
   /** Tick in which a link was cut, by key. */
   private cuts = new Map<number, number>();
+  /** The keys of cut links to later nodes. They are kept apart, because they stop no packet yet. */
+  private laterCuts = new Set<number>();
   private pastCuts = new Map<number, PastCuts>();
   rules: Rule[] = [];
   /** What `hold` rules caught, in order of arrival. */
@@ -408,7 +428,12 @@ export class Network {
 
   /** Its settings and faults as plain data, to see whether a statement has changed them. */
   get settings(): unknown {
-    const links = [[...this.cuts.keys()], [...this.delays], [...this.ownChances], this.clogs.count];
+    const links = [
+      [...this.cuts.keys(), ...this.laterCuts],
+      [...this.delays],
+      [...this.ownChances],
+      this.clogs.count,
+    ];
     return [
       this.latency,
       this.chances,
@@ -439,13 +464,33 @@ export class Network {
   /** Cuts a link, if it is not cut already. */
   cut(from: Endpoint, to: Endpoint, now: number): void {
     const key = linkKey(from, to);
-    if (!this.cuts.has(key)) this.cuts.set(key, now);
+    if (from === LATER || to === LATER) this.laterCuts.add(key);
+    else if (!this.cuts.has(key)) this.cuts.set(key, now);
+  }
+
+  /** @internal Like `isCut`, but an end may be `LATER`. */
+  hasCut({ from, to }: Link): boolean {
+    return this.isCut(from, to) || this.laterCuts.has(linkKey(from, to));
+  }
+
+  /** @internal The links that are cut now, with those to later nodes. */
+  cutLinks(): readonly Link[] {
+    return [...this.cuts.keys(), ...this.laterCuts].map(linkEnds);
+  }
+
+  /** @internal Gives the links of a new node the faults of those to later nodes. */
+  inherit(id: Endpoint, now: number): void {
+    const heirs = (key: number): readonly Link[] => heirsOf(linkEnds(key), id);
+    for (const { from, to } of [...this.laterCuts].flatMap(heirs)) this.cut(from, to, now);
+    for (const [key, latency] of [...this.delays]) this.setDelay(heirs(key), latency);
+    for (const [key, chances] of [...this.ownChances])
+      for (const { from, to } of heirs(key)) this.ownChances.set(linkKey(from, to), chances);
+    this.clogs.spread((key) => heirs(key).map(({ from, to }) => linkKey(from, to)));
   }
 
   /** Mends every cut link for which `touches` holds, in tick `now`. */
   mend(touches: (from: Endpoint, to: Endpoint) => boolean, now: number): void {
-    for (const key of this.cuts.keys()) {
-      const { from, to } = linkEnds(key);
+    for (const { from, to } of this.cutLinks()) {
       if (touches(from, to)) this.mendLink(from, to, now);
     }
   }
@@ -454,7 +499,7 @@ export class Network {
   mendLink(from: Endpoint, to: Endpoint, now: number): void {
     const key = linkKey(from, to);
     const since = this.cuts.get(key);
-    if (since === undefined) return;
+    if (since === undefined) return void this.laterCuts.delete(key);
     this.cuts.delete(key);
     const { count, periods } = this.pastCutsOf(from, to);
     this.pastCuts.set(key, {
@@ -474,11 +519,12 @@ export class Network {
     return [...keys].sort((a, b) => a - b).map(linkEnds);
   }
 
-  /** Returns a function that gives a link, or the whole network, its present delay again. It works on copies, too. */
-  saveDelay(link: Link | null): (network: Network) => void {
-    const key = link && linkKey(link.from, link.to);
-    const saved = key === null ? this.delay : (this.delays.get(key) ?? null);
-    return (network) => {
+  /** Returns a function that gives a link, or the whole network, its present delay again. It works on copies and other links, too. */
+  saveDelay(link: Link | null): (network: Network, on?: Link | null) => void {
+    const saved =
+      link === null ? this.delay : (this.delays.get(linkKey(link.from, link.to)) ?? null);
+    return (network, on = link) => {
+      const key = on && linkKey(on.from, on.to);
       if (key === null) network.delay = saved;
       else if (saved === null) network.delays.delete(key);
       else network.delays.set(key, saved);
@@ -487,11 +533,12 @@ export class Network {
   }
 
   /** The same for a chance. */
-  saveChance(link: Link | null, chance: Chance): (network: Network) => void {
-    const key = link === null ? -1 : linkKey(link.from, link.to);
-    const saved = (link === null ? this.chances : this.ownChances.get(key))?.[chance];
-    return (network) => {
-      if (saved !== undefined) return network.setChance(link && [link], chance, saved);
+  saveChance(link: Link | null, chance: Chance): (network: Network, on?: Link | null) => void {
+    const chances = link === null ? this.chances : this.ownChances.get(linkKey(link.from, link.to));
+    const saved = chances?.[chance];
+    return (network, on = link) => {
+      if (saved !== undefined) return network.setChance(on && [on], chance, saved);
+      const key = on === null ? -1 : linkKey(on.from, on.to);
       const others = Object.entries(network.ownChances.get(key) ?? {}).filter(
         ([name]) => name !== chance,
       );
@@ -576,6 +623,7 @@ export class Network {
     copy.slowKinds = this.slowKinds;
     copy.ownChances = new Map(this.ownChances);
     copy.cuts = new Map(this.cuts);
+    copy.laterCuts = new Set(this.laterCuts);
     copy.pastCuts = new Map(this.pastCuts);
     copy.rules = this.rules.map((rule) => ({ ...rule }));
     copy.held = this.held.slice();

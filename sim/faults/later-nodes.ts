@@ -1,0 +1,36 @@
+// Faults on nodes that join later. They are set on the stand-in `LATER`, from which each new node inherits them.
+
+import type { NodeId } from '../../core/index.ts';
+import { endpointName, LATER } from '../common/endpoint.ts';
+import { isOfLater } from '../network/network.ts';
+import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+
+/** All nodes, and `LATER` if the edition lets faults cover it. */
+export function everyNode({ nodes, edition }: World): readonly NodeId[] {
+  const ids = nodes.map(({ id }) => id);
+  if (edition.coversLaterNodes === true) ids.push(LATER);
+  return ids;
+}
+
+/** Gives a new node the faults that are in effect on later nodes. */
+export function inheritFaults({ network, now, laterNode }: World, server: Server): void {
+  network.inherit(server.id, now);
+  if (laterNode === null) return;
+  server.disk = laterNode.disk.copy();
+  server.clock = { ...laterNode.clock };
+  server.applier = laterNode.applier.copy();
+  server.goroutines = laterNode.goroutines;
+}
+
+/** Shows in the trace which links of a node are cut as it joins. Views cannot tell that from the earlier faults. */
+export function traceCuts({ network, trace, edition }: World, id: NodeId): void {
+  if (trace === null || edition.coversLaterNodes !== true) return;
+  for (const link of network.cutLinks()) {
+    const { from, to } = link;
+    const isMutual = network.isCut(to, from);
+    if (isOfLater(link) || (from !== id && (to !== id || isMutual))) continue;
+    const text = `${endpointName(from)} ${isMutual ? '<->' : '->'} ${endpointName(to)}`;
+    trace.faulted(from, `cut ${text}`, `the link ${text} is cut by an earlier fault`);
+  }
+}
