@@ -12,6 +12,8 @@ import { WriteHabits } from './write-habits.ts';
 
 /** Answers that are remembered are all forgotten when they take about this much memory. */
 const REMEMBERED_BYTES_MAX = 100 * 2 ** 20;
+/** A run whose adapter is killed more often brings that about itself, as by taking all memory. */
+const KILLS_MAX = 2;
 
 /**
  * An adapter, which is replaced when it has failed. It has the nodes of one cluster at a time. The
@@ -32,15 +34,17 @@ export class Adapter implements RaftFactory {
   readonly budget = new GuessBudget();
   readonly habits = new WriteHabits();
   private lastNumber = 0;
-  /** Whether the present run has not been repeated yet. */
+  /** Whether the present run has not been repeated for silence yet. */
   private isFirstAttempt = true;
+  /** How often the adapter was killed in the present run. */
+  private kills = 0;
 
   /** Asks the adapter what it is. Errors: throws an `AdapterFailure` if it does not say. `amend` changes its answer. */
   constructor(open: () => Connection, amend = (hello: HelloAnswer) => hello) {
     this.open = open;
     this.connection = open();
     this.isProcess = this.connection.received !== undefined;
-    this.hello = amend(this.attempt(greet));
+    this.hello = amend(this.firstGreeting());
     this.about = this.attempt(() => implementationOf(this.hello));
   }
 
@@ -74,22 +78,24 @@ export class Adapter implements RaftFactory {
     this.nodes.clear();
     this.budget.release();
     this.isFirstAttempt = true;
+    this.kills = 0;
     return new AdapterRaft(this, root);
   }
 
   /**
-   * Makes calls. If the adapter does not answer, the run is repeated in another one up to this point,
-   * because the machine may have been busy. Errors: throws an `AdapterFailure`, also if the run was
-   * repeated before.
+   * Makes calls. If the adapter does not answer or is killed, the run is repeated in another one up to
+   * this point, because the machine may have been busy. Errors: throws an `AdapterFailure`, also if that
+   * keeps happening.
    */
   ask<Answer>(make: (connection: Connection) => Answer): Answer {
     try {
       return this.attempt(make);
     } catch (error) {
+      if (this.outlives(error)) return this.ask(make);
       const isSilent = error instanceof AdapterFailure && error.isSilent;
       if (!isSilent || !this.isFirstAttempt) throw error;
       this.isFirstAttempt = false;
-      return this.attempt(make);
+      return this.ask(make);
     }
   }
 
@@ -102,8 +108,11 @@ export class Adapter implements RaftFactory {
 
   /** Ends a node, if the adapter has it. */
   stop(node: number): void {
-    if (this.nodes.delete(node)) {
+    if (!this.nodes.delete(node)) return;
+    try {
       this.attempt((connection) => connection.call({ call: 'stop', node }));
+    } catch (error) {
+      if (!this.outlives(error)) throw error;
     }
   }
 
@@ -121,6 +130,23 @@ export class Adapter implements RaftFactory {
     const lastOutput = this.end();
     if (error instanceof AdapterFailure) error.lastOutput = lastOutput;
     return error;
+  }
+
+  private firstGreeting(): HelloAnswer {
+    try {
+      return this.attempt(greet);
+    } catch (error) {
+      if (!this.outlives(error)) throw error;
+      this.connection = this.open();
+      return this.firstGreeting();
+    }
+  }
+
+  /** Whether an error is a kill after which the run goes on. Counts it. */
+  private outlives(error: unknown): boolean {
+    if (!(error instanceof AdapterFailure) || !error.isKilled || error.isStopped) return false;
+    this.kills += 1;
+    return this.kills <= KILLS_MAX;
   }
 
   private attempt<Answer>(make: (connection: Connection) => Answer): Answer {

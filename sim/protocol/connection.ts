@@ -37,6 +37,8 @@ export function cutOff(message: string): string {
 /** The adapter or its implementation failed. The message is a sentence about it. */
 export class AdapterFailure extends ImplementationFailure {
   readonly kind: FailureKind;
+  /** Whether it was ended because the command is ending, so that its run is not repeated. */
+  isStopped?: boolean;
 
   constructor(kind: FailureKind, message: string, ownWords = '') {
     super(cutOff(message), kind === 'silent');

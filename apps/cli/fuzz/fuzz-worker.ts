@@ -17,4 +17,8 @@ export default serve(async (asked: Asked | Prepare, heartbeat: Heartbeat) => {
   modules ??= loadModules(tested, undefined, () => isStopped());
   const loaded = await modules;
   return 'task' in asked ? doTask(loaded, asked, heartbeat) : null;
-});
+}, endAdapter);
+
+async function endAdapter(): Promise<void> {
+  (await modules)?.raft?.end();
+}

@@ -1,5 +1,6 @@
 // The threads of a fuzz session. Tests bring their own workers, which need no threads.
 
+import { GRACE_MS } from '../../system/adapter/grace.ts';
 import { type EngineOptions, loadModules, type Modules } from '../../system/engine-loader.ts';
 import {
   type Answered,
@@ -61,10 +62,12 @@ export const THREADS: Setup = {
 };
 
 /** What a pool needs to do tasks. */
-export function threadsFor({ adapterTimeout = 0 }: EngineOptions) {
+export function threadsFor({ adapter, adapterTimeout = 0 }: EngineOptions) {
   // An adapter that does not answer is given up first, after its second chance.
   const patienceMs = Math.max(PATIENCE_MS, adapterTimeout * 3000);
-  return { worker: workerFile('fuzz-worker', import.meta.url), patienceMs };
+  // A thread must first notice that it is to end its adapter.
+  const graceMs = adapter === undefined ? 0 : 2 * GRACE_MS;
+  return { worker: workerFile('fuzz-worker', import.meta.url), patienceMs, graceMs };
 }
 
 /** All workers on one pool must test the same, but they can have different known findings. */

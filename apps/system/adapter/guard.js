@@ -1,5 +1,5 @@
-// Runs an adapter, and leaves nothing of it behind. All its processes end with it, on Ctrl-C, and
-// when the simulator is gone, however that ended. In JavaScript, so that it starts without a loader.
+// Runs an adapter, and leaves nothing of it behind. All its processes end with it, and soon after the
+// simulator is gone, however that ended. In JavaScript, so that it starts without a loader.
 //
 // The adapter talks to the simulator through two pipes. This process adds a line to its output in
 // short intervals, because the simulator blocks while it waits and could not measure time otherwise.
@@ -12,7 +12,7 @@ import { setInterval, setTimeout } from 'node:timers';
 import { linux, SameCore } from './same-core.js';
 
 /** Milliseconds after Ctrl-C in which the simulator can end its runs in order. */
-const GRACE_MS = 200;
+const NOTICE_MS = 200;
 /** Milliseconds between two looks at the cores. */
 const LOOK_MS = 250;
 const FIRST_LOOKS_MS = [10, 50];
@@ -26,18 +26,24 @@ const isWindows = process.platform === 'win32';
 // There, Node finds and starts only .exe files, and no scripts such as npx.cmd.
 const { spawn } = isWindows ? (await import('cross-spawn')).default : processes;
 
-const [interval, log, thread, program, ...parameters] = process.argv.slice(2);
+const [interval, grace, log, thread, program, ...parameters] = process.argv.slice(2);
 let said = '';
 let written = 0;
 let isLogging = log !== '';
 /** A sentence for the user that has not been passed on yet. @type {string | undefined} */
 let warning;
+/** A signal that has not been passed on yet. @type {string | undefined} */
+let interruption;
 let isBusy = false;
 
-process.on('SIGTERM', endAll);
-for (const signal of ['SIGINT', 'SIGHUP']) process.on(signal, () => setTimeout(endAll, GRACE_MS));
-// Standard input is open for as long as the simulator runs.
-process.stdin.on('close', endAll).resume();
+// A simulator that waits for an answer hears no signal. It is told, and ends the adapter's input.
+for (const signal of ['SIGINT', 'SIGHUP', 'SIGTERM'])
+  process.on(signal, () => setTimeout(() => (interruption = signal), NOTICE_MS));
+// The two forms of `Pipes.kill`.
+if (!isWindows) process.on('SIGUSR2', endAll);
+process.stdin.on('data', endAll);
+// Standard input is open for as long as the simulator runs, and so is the adapter's.
+process.stdin.on('close', () => setTimeout(endAll, Number(grace)));
 
 // See `guardEnvironment` in pipes.ts.
 const { WHITEWATER_ADAPTER_CERTS: certificates, ...env } = process.env;
@@ -59,8 +65,9 @@ if (thread !== '') {
 setInterval(() => {
   if (isBusy) return;
   isBusy = true;
-  const text = warning === undefined ? '' : JSON.stringify({ warning });
+  const text = (warning ?? interruption) ? JSON.stringify({ warning, interruption }) : '';
   warning = undefined;
+  interruption = undefined;
   write(1, `\0${text}\0\n`, () => {
     isBusy = false;
   });

@@ -49,7 +49,7 @@ export function namedPipes(guardWords: readonly string[]): Pipes | null {
       write: (bytes, at, length) => writeSync(to, bytes, at, length),
       read: (into, at, length) => readSync(from, into, at, length, null),
       endInput: () => closeSync(to),
-      kill: () => guard.kill(),
+      kill: () => guard.kill('SIGUSR2'),
       close: () => closeSync(from),
     };
   } finally {

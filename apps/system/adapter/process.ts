@@ -10,6 +10,7 @@ import {
   type Connection,
 } from '../../../sim/protocol/index.ts';
 import { counted } from '../../../sim/view/index.ts';
+import { GRACE_MS } from './grace.ts';
 import { answerIn, lineOf } from './lines.ts';
 import { namedPipes, type Pipes, relayedPipes } from './pipes.ts';
 import { crashWordsIn, excerptOf } from './standard-error.ts';
@@ -20,16 +21,15 @@ const ANSWER_MAX = 16 * 2 ** 20;
 const ANSWER_LARGE = 2 ** 20;
 const LARGE =
   'an answer of the adapter has more than 1 MB; if it carries a log, lower the log level';
+const KILLED = 'a killed adapter’s run is repeated, twice at most. If memory ran out, lower --jobs';
 /** Calls that are sent ahead of their answers must fit into a pipe, or both sides could wait for ever. */
 const AHEAD_MAX = 4096;
 /** Milliseconds between two signs of the guard. */
 const INTERVAL_MS = 250;
 /** Milliseconds that a program has at least until its first answer, because it must start first. */
 const START_MS = 5000;
-/** Milliseconds in which an adapter can end by itself. */
-const GRACE_MS = 500;
-/** The same if it has answered every call, because a tool for coverage then writes its files. */
-const CLEAN_GRACE_MS = 3000;
+/** Milliseconds for an answer after SIGTERM. That may have been meant for the guard alone, so an adapter that answers goes on. */
+const TERMINATED_MS = 1000;
 /** The signals that only come from outside, with their numbers. */
 const KILLS = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15 };
 const NEWLINE = 10;
@@ -49,6 +49,12 @@ interface Ending {
   readonly said: string;
   /** Whether it wrote more than that. */
   readonly isCut?: boolean;
+}
+
+/** A line of the guard. */
+interface Notice extends Partial<Ending> {
+  readonly warning?: string;
+  readonly interruption?: string;
 }
 
 /** What else is kept of a process. */
@@ -87,6 +93,8 @@ export class AdapterProcess implements Connection {
   private ending: Ending | null = null;
   /** Whether we have ended it ourselves. */
   private isGivenUp = false;
+  /** The signal that the guard has got. */
+  private interruption: string | undefined;
 
   /**
    * Starts a program with its arguments. `silenceMs`: how long it may take for an answer.
@@ -104,7 +112,8 @@ export class AdapterProcess implements Connection {
     this.isStopped = isStopped;
     this.taps = taps;
     const file = fileURLToPath(new URL('./guard.js', import.meta.url));
-    const guard = [file, String(Math.min(INTERVAL_MS, silenceMs / 4)), taps.stderrPath ?? ''];
+    const intervalMs = Math.min(INTERVAL_MS, silenceMs / 4);
+    const guard = [file, String(intervalMs), String(GRACE_MS), taps.stderrPath ?? ''];
     this.pipes =
       namedPipes([...guard, taps.sharesCore ? thisThread() : '', ...command]) ??
       relayedPipes([...guard, '', ...command]);
@@ -137,8 +146,7 @@ export class AdapterProcess implements Connection {
 
   end(): string {
     this.pipes.endInput();
-    const graceMs = this.unanswered === 0 ? CLEAN_GRACE_MS : GRACE_MS;
-    const { said, isCut = false } = this.waitForEnd(graceMs);
+    const { said, isCut = false } = this.waitForEnd();
     this.pipes.close();
     return excerptOf(said, isCut);
   }
@@ -235,9 +243,9 @@ export class AdapterProcess implements Connection {
     }
   }
 
-  /** Takes a line of the guard: a warning, how the adapter ended, or both. */
   private hear(text: string): void {
-    const { warning, said, ...how } = JSON.parse(text) as Partial<Ending> & { warning?: string };
+    const { warning, interruption, said, ...how } = JSON.parse(text) as Notice;
+    this.interruption = interruption ?? this.interruption;
     if (warning !== undefined) this.taps.onWarning?.(warning);
     if (said !== undefined) this.ending = { ...how, said };
   }
@@ -248,31 +256,35 @@ export class AdapterProcess implements Connection {
   }
 
   private refuseStopped(): void {
-    if (this.isStopped()) throw new AdapterFailure('exited', 'the adapter was stopped');
+    const isInterrupted = this.interruption !== undefined && this.interruption !== 'SIGTERM';
+    if (isInterrupted || this.isStopped()) throw stopped();
   }
 
   private refuseSilence(): void {
     this.refuseStopped();
     const patience = this.hasAnswered ? this.silenceMs : Math.max(this.silenceMs, START_MS);
-    if (performance.now() - this.since < patience) return;
+    const waited = performance.now() - this.since;
+    if (this.interruption !== undefined && waited >= TERMINATED_MS) throw stopped();
+    if (waited < patience) return;
     const time = counted(patience / 1000, 'second');
     throw new AdapterFailure('silent', `the adapter did not answer within ${time}`);
   }
 
   /** How the adapter has ended, which it has or is about to. */
   private failure(): AdapterFailure {
-    const ending = this.waitForEnd(GRACE_MS);
+    const ending = this.waitForEnd();
     const how = howItEnded(this.program, ending);
     const failure = new AdapterFailure('exited', how, crashWordsIn(ending.said));
     failure.isKilled = !this.isGivenUp && wasKilled(ending);
+    if (failure.isKilled) this.taps.onWarning?.(`${how}; ${KILLED}`);
     return failure;
   }
 
   /** Waits until the adapter has ended, and ends it if that takes too long. */
-  private waitForEnd(graceMs: number): Ending {
+  private waitForEnd(): Ending {
     const since = performance.now();
     while (this.ending === null) {
-      const isLate = performance.now() - since >= graceMs || this.filled >= ANSWER_MAX;
+      const isLate = performance.now() - since >= GRACE_MS || this.filled >= ANSWER_MAX;
       if (isLate) this.pipes.kill();
       this.isGivenUp ||= isLate;
       this.read();
@@ -302,6 +314,11 @@ function thisThread(): string {
   } catch {
     return '';
   }
+}
+
+function stopped(): AdapterFailure {
+  const failure = new AdapterFailure('exited', 'the adapter was stopped');
+  return Object.assign(failure, { isKilled: true, isStopped: true });
 }
 
 function unclear(problem: string): AdapterFailure {

@@ -24,7 +24,7 @@ output.on('data', (/** @type {Uint8Array} */ piece) => {
 port.on('message', (/** @type {Uint8Array | 'resume' | 'end' | 'kill'} */ order) => {
   if (order === 'resume') output.resume();
   else if (order === 'end') input.end();
-  else if (order === 'kill') lifeline.destroy();
+  else if (order === 'kill') lifeline.write('kill');
   else input.write(order);
 });
 port.on('close', () => [lifeline, output, input].forEach((stream) => stream.destroy()));

@@ -3,12 +3,17 @@
 import { WorkerPool } from './pool.ts';
 import type { Request } from './processes.ts';
 
-const [worker, patienceMs] = process.argv.slice(2);
-const pool = new WorkerPool({ worker: new URL(worker), jobs: 1, patienceMs: Number(patienceMs) });
+const [worker, patienceMs, graceMs] = process.argv.slice(2);
+const pool = new WorkerPool({
+  worker: new URL(worker),
+  jobs: 1,
+  patienceMs: Number(patienceMs),
+  graceMs: Number(graceMs),
+});
 
 // A terminal signals all processes at once, but the parent decides what follows.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => undefined);
-process.on('disconnect', () => process.exit());
+process.on('disconnect', () => void pool.close().finally(() => process.exit()));
 process.on('message', (request: Request<unknown>) => {
   if (request === 'stop') return pool.stop();
   void pool.run(request.order).then((answered) => process.send?.(answered, () => undefined));

@@ -19,6 +19,8 @@ export interface PoolOptions {
   readonly growthMax?: number;
   /** Whether each thread has only some seconds of work. It sets V8 for the whole process. */
   readonly isBrief?: boolean;
+  /** Milliseconds that `close` waits at most for open orders, and again for the threads to leave. By default none. */
+  readonly graceMs?: number;
 }
 
 /** What became of an order. */
@@ -40,15 +42,17 @@ const LOOK_MS = 100;
 
 /** Threads that answer orders. Orders and answers are plain data. */
 export class WorkerPool<Order, Answer> {
-  private readonly threads: Piscina<Envelope<Order>, Answer>;
+  private readonly threads: Piscina<Envelope<Order> | 'leave', Answer>;
   private readonly patienceMs: number;
   private readonly growthMax: number;
-  private readonly working = new Set<Heartbeat>();
+  private readonly graceMs: number;
+  private readonly working = new Map<Heartbeat, Promise<Answer>>();
 
   constructor(options: PoolOptions) {
     const { worker, jobs, patienceMs = PATIENCE_MS, growthMax = GROWTH_MAX, isBrief } = options;
     this.patienceMs = patienceMs;
     this.growthMax = growthMax;
+    this.graceMs = options.graceMs ?? 0;
     for (const flag of [...V8_FLAGS, ...(isBrief === true ? BRIEF_V8_FLAGS : [])])
       setFlagsFromString(flag);
     this.threads = new Piscina({
@@ -85,11 +89,11 @@ export class WorkerPool<Order, Answer> {
       ending.abort();
     };
     const watching = watch(heartbeat, patienceMs, this.growthMax, giveUp);
-    this.working.add(heartbeat);
     try {
       const envelope = { order, cells: heartbeat.cells };
-      const answer = await this.threads.run(envelope, { signal: ending.signal });
-      return { kind: 'answer', answer };
+      const answer = this.threads.run(envelope, { signal: ending.signal });
+      this.working.set(heartbeat, answer);
+      return { kind: 'answer', answer: await answer };
     } catch (error) {
       if (why !== null) return why === 'grown' ? 'grown' : { kind: 'stuck', megabytes: null };
       return { kind: 'lost', error: error instanceof Error ? error : new Error(String(error)) };
@@ -101,13 +105,32 @@ export class WorkerPool<Order, Answer> {
 
   /** Asks all threads to answer soon with what they have. */
   stop(): void {
-    for (const heartbeat of this.working) heartbeat.stop();
+    for (const heartbeat of this.working.keys()) heartbeat.stop();
   }
 
-  /** Ends all threads, whatever they do. */
+  /** Ends all threads, whatever they do once their grace is over. */
   async close(): Promise<void> {
-    await this.threads.destroy();
+    const { threads, graceMs } = this;
+    if (graceMs > 0) {
+      this.stop();
+      await settledWithin(graceMs, [...this.working.values()]);
+      // Each idle thread takes one, because all are handed out before any is answered.
+      const leaving = threads.threads.map(() => threads.run('leave'));
+      await settledWithin(graceMs, leaving);
+    }
+    await threads.destroy();
   }
+}
+
+/** Waits for some promises, but no longer than so many milliseconds. */
+export async function settledWithin(
+  ms: number,
+  promises: readonly Promise<unknown>[],
+): Promise<void> {
+  let timer: NodeJS.Timeout | undefined;
+  const late = new Promise((resolve) => (timer = setTimeout(resolve, ms)));
+  await Promise.race([Promise.allSettled(promises), late]);
+  clearTimeout(timer);
 }
 
 /** Gives up on a thread that gives no beat for so long, or while the process grows by more than so many bytes. */

@@ -2,7 +2,14 @@
 // memory, is one lost order, and disturbs no other.
 
 import { type ChildProcess, fork } from 'node:child_process';
-import { type Answered, type PoolOptions, threadOptions, workerFile } from './pool.ts';
+import { once } from 'node:events';
+import {
+  type Answered,
+  type PoolOptions,
+  settledWithin,
+  threadOptions,
+  workerFile,
+} from './pool.ts';
 
 /** What a process is sent. */
 export type Request<Order> = { readonly order: Order } | 'stop';
@@ -10,12 +17,18 @@ export type Request<Order> = { readonly order: Order } | 'stop';
 /** Starts a process whenever all are busy, so the caller decides how many there are. */
 export class ProcessPool<Order, Answer> {
   private readonly words: readonly string[];
+  private readonly graceMs: number;
   private readonly all = new Set<ChildProcess>();
   private idle: ChildProcess[] = [];
   private isStopped = false;
 
-  constructor({ worker, patienceMs }: Required<Pick<PoolOptions, 'worker' | 'patienceMs'>>) {
-    this.words = [worker.href, String(patienceMs)];
+  constructor({
+    worker,
+    patienceMs,
+    graceMs,
+  }: Required<Pick<PoolOptions, 'worker' | 'patienceMs' | 'graceMs'>>) {
+    this.words = [worker.href, String(patienceMs), String(graceMs)];
+    this.graceMs = graceMs;
   }
 
   /** Never rejects. */
@@ -31,11 +44,13 @@ export class ProcessPool<Order, Answer> {
     for (const child of this.all) send(child, 'stop');
   }
 
-  /** Ends all processes, whatever they do. */
-  close(): Promise<void> {
+  /** Ends all processes, whatever they do once their grace is over. */
+  async close(): Promise<void> {
     this.isStopped = true;
+    const exits = [...this.all].map((child) => once(child, 'exit'));
+    for (const child of this.all) if (child.connected) child.disconnect();
+    await settledWithin(2 * this.graceMs, exits);
     for (const child of this.all) child.kill('SIGKILL');
-    return Promise.resolve();
   }
 
   private attempt(order: Order): Promise<Answered<Answer>> {
