@@ -38,8 +38,13 @@ export type Notice =
   | { readonly kind: 'read-dropped'; readonly name: string; readonly request: RequestId }
   /** The library confirms a read for which the host no longer waits. */
   | { readonly kind: 'late-read'; readonly name: string; readonly index: LogIndex }
-  /** The library gives up. `isUnprovoked`: the test caused no error of its storage, so it may only at its removal. */
-  | { readonly kind: 'stopped'; readonly why: string; readonly isUnprovoked?: boolean }
+  | Stopped
+  /** A wiped node leads as the sole voter of a configuration that it was given, and does not know that it was added again. */
+  | { readonly kind: 'former-leader' }
+  /** The log on the disk now continues from a stored snapshot that is not the newest. */
+  | { readonly kind: 'older-snapshot'; readonly snapshot: Snapshot }
+  /** The library's commit index has fallen below its snapshot or durable state, where the node's data stays. */
+  | { readonly kind: 'commit-fell'; readonly commitIndex: LogIndex }
   /** The library's own shutdown has returned, and so many requests still wait for it. */
   | { readonly kind: 'shut-down'; readonly open: number }
   /** The library stores a snapshot that it was offered. */
@@ -50,6 +55,16 @@ export type Notice =
   | StoredMembers
   /** A `Raft` of a program has found a violation by itself. */
   | { readonly kind: 'violation'; readonly violation: Omit<Violation, 'tick' | 'node'> };
+
+/** The library gives up. The rest of that answer is dropped, so its log may not show why. */
+export interface Stopped {
+  readonly kind: 'stopped';
+  readonly why: string;
+  /** The test caused no error of its storage, so it may stop only if it is no member. */
+  readonly isUnprovoked?: boolean;
+  /** The last leader that sent it entries, and up to where. Absent if it got messages whose content is not reported. */
+  readonly offered?: { readonly by: NodeId; readonly index: LogIndex };
+}
 
 /** The library has stored a configuration apart from its log, and uses it. */
 export interface StoredMembers {

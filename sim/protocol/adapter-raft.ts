@@ -117,7 +117,7 @@ export class AdapterRaft implements Raft {
     const { remote, mirror } = mirrored(node);
     const isOfLeader = message.kind === 'append-request' || message.kind === 'snapshot-request';
     const isOld = isOfLeader && message.term < node.currentTerm;
-    if (isOfLeader && !isOld) mirror.unheardTicks = 0;
+    if (isOfLeader && !isOld) mirror.noteOffer(message);
     const earlierCount = remote.waiting.length;
     ask(node, callFor(mirrored(node), message), message);
     if (isOld && this.isFirstVersion)
@@ -304,6 +304,7 @@ function libraryOf({ hello, about }: Adapter): Library {
     afterStart: hello.protocol === 1 ? null : (node, out) => handOut(mirrored(node), out),
     order(node, order, out) {
       if (order.call === 'failStorage') mirrored(node).mirror.mayStop = true;
+      if (order.call === 'step') mirrored(node).mirror.hasGotOther = true;
       // Any opaque message may be one of its leader.
       if (order.call === 'step' && !isReported(about, 'messages'))
         mirrored(node).mirror.unheardTicks = 0;

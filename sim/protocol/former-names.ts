@@ -2,21 +2,19 @@
 // requests for votes back, and must not let that do harm that a node with a new name could not suffer.
 
 import { awaitsAddition, isVoter, type Node } from '../../core/index.ts';
-import { Unsupported, wouldElectItself } from '../index.ts';
+import { wouldElectItself } from '../index.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
 
-export const LEADS_IN_FORMER_NAME =
-  'a wiped node leads by an old configuration in which its id was the sole voter; add it under a new id';
-
-/** No host can keep back a sole voter that leads without a tick. Errors: throws `Unsupported` then. */
-export function refuseFormerLeader(node: Node): void {
-  if (node.role.kind === 'leader' && wouldElectItself(node))
-    throw new Unsupported(LEADS_IN_FORMER_NAME);
+/** Whether such a node would win with its own vote, which it could not with a new name. */
+export function isFormerSoleVoter(node: MirroredNode): boolean {
+  return wouldElectItself(node) && node.configuration !== node.mirror.inventedMembers;
 }
 
 /** Whether such a node gets neither ticks nor orders to campaign. */
 export function standsStill(node: Node): boolean {
-  return awaitsAddition(node) && (wouldElectItself(node) || wouldRunAhead(node as MirroredNode));
+  if (!awaitsAddition(node)) return false;
+  const mirrored = node as MirroredNode;
+  return wouldElectItself(node) ? isFormerSoleVoter(mirrored) : wouldRunAhead(mirrored);
 }
 
 /**

@@ -21,4 +21,3 @@ export {
   transcript,
   votersFor,
 } from './conformance/index.ts';
-export { LEADS_IN_FORMER_NAME } from './former-names.ts';

@@ -1,8 +1,9 @@
 // A node that was wiped comes back under its old number. A real one would have a new name, so it must
 // not get what was meant for the old node, but it must get what is meant for the new one.
 
-import type { NodeId } from '../../core/index.ts';
-import { isMember } from '../common/majority.ts';
+import type { Node, NodeId } from '../../core/index.ts';
+import { CannotContinue } from '../common/gaps.ts';
+import { haveSameMembers, isMember } from '../common/majority.ts';
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
@@ -28,6 +29,26 @@ export function introduce(world: World, id: NodeId, to: Server): void {
   if (knowsAddition(to, server) || known.some((members) => members && isMember(members, id)))
     return;
   server.knownTo = new Map([...server.knownTo, [to.id, world.lastMessageId]]);
+}
+
+/**
+ * No host can keep back a sole voter that leads without a tick. Errors: throws `CannotContinue` if the cluster did have the
+ * configuration by which a wiped node leads. The rules judge any other.
+ */
+export function endAtFormerLeader(
+  { checker }: World,
+  { id, configuration, configurationIndex }: Node,
+): void {
+  const real = checker.configurationAt(configurationIndex)?.configuration;
+  if (real === undefined || !haveSameMembers(real, configuration)) return;
+  checker.rules.waive('leader-lacks-entry/former-sole-voter');
+  const what =
+    'leads by an old configuration in which its id was the sole voter; add it under a new id';
+  throw new CannotContinue({
+    code: 'former-sole-voter',
+    reason: `the wiped node n${id} ${what}`,
+    general: `a wiped node ${what}`,
+  });
 }
 
 function knowsAddition({ configurations }: Server, { options }: Server): boolean {

@@ -1,11 +1,11 @@
 // What a host does with the notices of a library, before the checks see what the call changed.
 
 import type { AppendResponse, Bag, Message, Node } from '../../core/index.ts';
-import type { Library } from '../common/library.ts';
-import { isMember } from '../common/majority.ts';
+import { isBeingRemoved, whyMayStop } from '../checks/facts/stops.ts';
+import type { Library, Stopped } from '../common/library.ts';
 import type { World } from '../world.ts';
-import { activeConfigurations, hasLeft } from './active-configurations.ts';
 import { notePaused } from './goroutine-pauses.ts';
+import { endAtFormerLeader } from './new-identity.ts';
 import { restoreCommands } from './own-snapshots.ts';
 import { refuseLate } from './request-handler.ts';
 import { crashNode, STOPPED_AT_REMOVAL } from './server-lifecycle.ts';
@@ -36,6 +36,21 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
       case 'taken':
         world.checks.snapshotStored(server, core, notice.snapshot);
         break;
+      case 'older-snapshot':
+        // No restart will load it, so this is the only chance to check it.
+        world.checks.snapshotStored(server, core, notice.snapshot);
+        world.checks.rules.waive('crash/older-snapshot');
+        break;
+      case 'commit-fell':
+        world.checks.rules.commitIndexChanged(
+          server,
+          { ...core, commitIndex: notice.commitIndex },
+          world.before,
+        );
+        break;
+      case 'former-leader':
+        endAtFormerLeader(world, core);
+        break;
       case 'restored':
         restoreCommands(world, server, core, notice.entries);
         break;
@@ -58,36 +73,27 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
   readLogEnds(world, world.out.messagesAfterWrite);
 }
 
-function stop(
-  world: World,
-  server: Server,
-  { why, isUnprovoked = false }: { readonly why: string; readonly isUnprovoked?: boolean },
-): void {
-  if (!isUnprovoked) {
+function stop(world: World, server: Server, stopped: Stopped): void {
+  const { why } = stopped;
+  const exemption = whyMayStop(world, server, stopped);
+  if (exemption !== undefined) world.checks.rules.waive(`crash/${exemption}`);
+  if (exemption === 'storage-error') {
     crashNode(world, server, `it gives up after an error of its storage: ${why}`);
     server.restartAt = world.now + 1;
-  } else if (mayBeRemoved(world, server)) crashNode(world, server, STOPPED_AT_REMOVAL);
+  } else if (exemption !== undefined) crashNode(world, server, STOPPED_AT_REMOVAL);
   else {
+    const state = isBeingRemoved(world, server)
+      ? 'has not heard of its removal'
+      : 'is not being removed';
     world.checks.rules.crashed({
       said: why,
       about: { nodes: [server.id] },
-      message: `${server.name} stops, although it is not being removed and had no error of its storage: ${why}`,
+      message: `${server.name} stops, although it ${state} and had no error of its storage: ${why}`,
       expected:
         'a member keeps running; if a removed node cannot come back, declare `contract.ids` as `never-reused`',
       observed: why,
     });
   }
-}
-
-/** A node may act on its removal as soon as some log has it. One whose addition was lost is no member either. */
-function mayBeRemoved(world: World, { id, configurations }: Server): boolean {
-  const { committed, committedConfiguration } = world.checker;
-  const added = configurations.findLast(({ configuration }) => isMember(configuration, id));
-  const isDecided =
-    added !== undefined && added.index > 0 && committed.at(added.index) !== undefined;
-  if (isDecided && !isMember(committedConfiguration.configuration, id)) return true;
-  const active = activeConfigurations(world, world.nodes);
-  return active.some(({ configuration }) => hasLeft(world, configuration, id));
 }
 
 /**

@@ -13,7 +13,7 @@ it('each exemption has its cases', () => {
 describe.each(Object.entries<ExemptionCases>(EXEMPTION_CASES))('%s', (id, { legal, bug }) => {
   it('lets a correct Raft pass, and is counted', async () => {
     for (const result of await runTrial(legal)) {
-      expect(outcomeOf(result)).toBe('passed');
+      expect(outcomeOf(result)).toBe(legal.endsRun ? 'skipped' : 'passed');
       expect(result.waived).toContain(id);
     }
   });

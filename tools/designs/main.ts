@@ -4,7 +4,6 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
 import { grouped } from '../../sim/index.ts';
-import { LEADS_IN_FORMER_NAME } from '../../sim/protocol/index.ts';
 import { createDesign, DESIGNS, switchesIn, VARIANTS } from './designs.ts';
 import { failureLine, runSuite, suiteTests } from './suite.ts';
 import { failedConformanceChecks, randomRun, type Trial } from './trial.ts';
@@ -50,9 +49,9 @@ function passes(design: string, count: number): boolean {
   let excused = 0;
   for (let number = first; number < first + count; number++) {
     const trial = randomRun(create, `${design}-${number}`);
-    const { verdict, failure, skipped, seed } = trial.result;
+    const { verdict, failure, skipped, seed, gaps = [] } = trial.result;
     if (verdict === 'passed') passed += 1;
-    else if (skipped?.reason === LEADS_IN_FORMER_NAME) {
+    else if (skipped !== undefined && gaps.some(({ code }) => code === 'test/former-sole-voter')) {
       excused += 1;
       console.log(`${seed} skipped: ${skipped.reason}`);
     } else {

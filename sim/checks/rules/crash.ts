@@ -11,6 +11,24 @@ export const crash = rule({
   says: 'The implementation does not panic, throw, or fail an assertion.',
   source: 'the implementation',
   reports: [],
+  exemptions: {
+    'storage-error': {
+      when: 'the library stops a node for which the test has injected a storage error',
+      still: 'it does not panic, and the node keeps running after its restart',
+    },
+    removed: {
+      when: 'the library stops a node whose removal is committed, or may have reached it',
+      still: 'a node keeps running once a new addition has reached it',
+    },
+    'lost-addition': {
+      when: 'the library stops a new node, and another entry is committed in place of its addition',
+      still: 'a node keeps running while an addition that has reached it can still commit',
+    },
+    'older-snapshot': {
+      when: 'the log on a disk has a gap, and continues from a stored snapshot that is not the newest',
+      still: 'the log begins right after that snapshot, which has the committed state',
+    },
+  },
   on: {
     crashed(check, { said, ...words }) {
       // A library may panic at an impossible change, and with the same words if it takes a legal one for impossible.

@@ -13,6 +13,13 @@ export const leaderLacksEntry = rule({
   says: 'A leader has every entry committed in earlier terms.',
   source: 'paper 5.4',
   reports: ['status', 'writes'],
+  exemptions: {
+    'former-sole-voter': {
+      when: 'a wiped node leads at once by an old configuration in which its id was the sole voter',
+      still:
+        'the cluster had that configuration and gave it to the node; the run ends there as skipped',
+    },
+  },
   on: {
     becameLeader(check, server, term) {
       const index = check.ledger.committed.inTerm.findLastIndex((inTerm) => inTerm < term);

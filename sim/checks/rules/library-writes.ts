@@ -34,12 +34,15 @@ export const coveredEntryReplaced = rule({
   reports: ['status', 'writes'],
   needs: ['adapter'],
   on: {
-    libraryWrote(check, { id, name }, write) {
-      if (write.kind !== 'covered' || write.entry.term === write.coveredTerm) return;
-      const [expected, observed] = [
-        positionName(write.entry.index, write.coveredTerm),
-        nameOf(write.entry),
-      ];
+    libraryWrote(check, { id, name, generation }, write) {
+      if (write.kind !== 'covered') return;
+      const { ledger } = check;
+      // The node's own log has no terms for what it has compacted.
+      const committed =
+        generation === ledger.generation ? ledger.committed.at(write.entry.index) : undefined;
+      const term = write.entry.term === write.coveredTerm ? committed?.term : write.coveredTerm;
+      if (term === undefined || term === write.entry.term) return;
+      const [expected, observed] = [positionName(write.entry.index, term), nameOf(write.entry)];
       check.fail(id, {
         message: `${name} writes ${observed}, although its snapshot covers ${expected}`,
         expected,

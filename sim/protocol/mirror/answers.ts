@@ -2,7 +2,7 @@
 
 import type { LogIndex, Message, Output } from '../../../core/index.ts';
 import { isInFormerName, topFrames } from '../../index.ts';
-import { refuseFormerLeader } from '../former-names.ts';
+import { isFormerSoleVoter } from '../former-names.ts';
 import type { AdapterEntry, AdapterMessage, AdapterOutput } from '../messages.ts';
 import { configurationFrom, entryFrom, readRequest } from '../translate.ts';
 import { checkComplete, checkFields } from './declared.ts';
@@ -26,7 +26,8 @@ export function handOut(node: MirroredNode, out: Output, taken?: Message): void 
   mirror.newestRequest = Math.max(mirror.newestRequest, taken?.id ?? 0);
   if (mirror.waiting.length > 0) releaseCommits(node, out);
   for (let next = remote.take(); next !== undefined; next = remote.take()) take(node, next, out);
-  refuseFormerLeader(node);
+  if (node.role.kind === 'leader' && isFormerSoleVoter(node))
+    mirror.notify({ kind: 'former-leader' });
   if (out.write.needed) mirror.writes = [...mirror.writes, mirror.writesAsked - writesAsked];
   noteResponses(node, out, taken);
 }
@@ -46,7 +47,13 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   if (stopped !== undefined) {
     // It ends before any of this answer is carried out.
     mirror.hasStopped = true;
-    return mirror.notify({ kind: 'stopped', why: stopped, isUnprovoked: !mirror.mayStop });
+    const offered = { by: mirror.offeredBy, index: mirror.offeredIndex };
+    return mirror.notify({
+      kind: 'stopped',
+      why: stopped,
+      isUnprovoked: !mirror.mayStop,
+      ...(!mirror.hasGotOther && { offered }),
+    });
   }
   checkComplete(node, output);
   mirror.extent.check(node.id, output);

@@ -1,7 +1,14 @@
 // The mirror of a foreign node: a `Node` into which its answers are written, so that checks,
 // conditions and diagrams work as usual. What the protocol does not report stays empty.
 
-import type { LogIndex, Message, Node, Output } from '../../../core/index.ts';
+import {
+  type Configuration,
+  type LogIndex,
+  type Message,
+  NOBODY,
+  type Node,
+  type Output,
+} from '../../../core/index.ts';
 import { isReported, type Notice, type Stored } from '../../index.ts';
 import type { Adapter } from '../adapter.ts';
 import type { AdapterEntry } from '../messages.ts';
@@ -50,6 +57,15 @@ export class Mirror {
   unanswered: readonly Message[] = [];
   /** The id of the newest request that it has got. */
   newestRequest = 0;
+  /** The last leader that has sent it entries or a snapshot, and up to where. */
+  offeredBy = NOBODY;
+  offeredIndex: LogIndex = 0;
+  /** Whether it has got a message of the kind `other`, which may say anything. */
+  hasGotOther = false;
+  /** A configuration that it has appended before any node could have told it one. */
+  inventedMembers: Configuration | null = null;
+  /** The commit index in its last status. */
+  reportedCommit: LogIndex = 0;
   /** Only within a call: a request whose answer is handed out at the end. See first-call.ts. */
   postponed: { readonly out: Output; readonly request: Message } | null = null;
   notices: readonly Notice[] = [];
@@ -82,6 +98,17 @@ export class Mirror {
 
   notify(notice: Notice): void {
     this.notices = [...this.notices, notice];
+  }
+
+  /** A request of a leader reaches the node. */
+  noteOffer(request: Extract<Message, { kind: 'append-request' | 'snapshot-request' }>): void {
+    const index =
+      request.kind === 'append-request'
+        ? request.prevLogIndex + request.entries.length
+        : request.index;
+    if (request.from !== this.offeredBy || index > this.offeredIndex) this.offeredIndex = index;
+    this.offeredBy = request.from;
+    this.unheardTicks = 0;
   }
 
   copy(): Mirror {

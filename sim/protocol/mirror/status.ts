@@ -25,7 +25,11 @@ export function takeStatus(node: Node, status: Status, out: Output): void {
 export function takeCommitIndex(node: MirroredNode, commit: LogIndex): void {
   // A node may know that entries are committed before it hands them out to be written. And its
   // snapshot and its durable state are committed, whether or not the library's variable says so.
-  const least = Math.max(node.snapshot?.index ?? 0, node.mirror.appliedAtStart);
+  const { mirror } = node;
+  const least = Math.max(node.snapshot?.index ?? 0, mirror.appliedAtStart);
+  if (commit < least && mirror.reportedCommit === least)
+    mirror.notify({ kind: 'commit-fell', commitIndex: commit });
+  mirror.reportedCommit = commit;
   node.commitIndex = Math.max(Math.min(commit, node.log.lastIndex), least);
 }
 

@@ -3,7 +3,9 @@
 import {
   continueAfterFailures,
   type LogIndex,
+  NOBODY,
   type Output,
+  sameConfiguration,
   type Snapshot,
 } from '../../../core/index.ts';
 import { type LogWrite, withWrittenMembers } from '../../index.ts';
@@ -167,6 +169,9 @@ function append(node: MirroredNode, written: AdapterEntry, out: Output): void {
     );
   out.logChangedFrom(index);
   if (configuration !== null) {
+    const isUntold = mirror.offeredBy === NOBODY && !mirror.hasGotOther;
+    if (isUntold && !sameConfiguration(configuration, node.configuration))
+      mirror.inventedMembers = configuration;
     adoptMembers(node, index, configuration);
     out.events.push({ kind: 'configuration-adopted', configuration, index });
   } else if (

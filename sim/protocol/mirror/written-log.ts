@@ -79,7 +79,7 @@ export class WrittenLog {
     const rest = log.lastIndex > index ? log.entriesFrom(index + 1) : [];
     if (rest.length > 0)
       tell?.({ kind: 'rest-kept', snapshot, ownTerm: log.termAt(index) ?? 0, next: rest[0] });
-    this.resetTo(snapshot);
+    this.continueFrom(node, snapshot);
     for (const entry of rest) this.append(node, entryTo(entry));
   }
 
@@ -121,6 +121,11 @@ export class WrittenLog {
     this.resetTo(snapshot);
   }
 
+  private continueFrom({ mirror }: MirroredNode, snapshot: Snapshot): void {
+    if (snapshot === this.older) mirror.notify({ kind: 'older-snapshot', snapshot });
+    this.resetTo(snapshot);
+  }
+
   private resetTo(snapshot: Snapshot): void {
     this.log.resetTo(snapshot);
     this.out.baseMoved();
@@ -144,7 +149,7 @@ export class WrittenLog {
         const message = `n${node.id} writes entries from index ${index} on, but the log on its disk ends at ${log.lastIndex}`;
         throw new AdapterFailure('unclear', message, 'its log has a gap');
       }
-      this.resetTo(snapshot);
+      this.continueFrom(node, snapshot);
     }
     this.truncateFrom(index);
     const onAppend = node.mirror.adapter.about.membersCountOn === 'append';

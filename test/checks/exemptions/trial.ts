@@ -4,6 +4,7 @@ import { parseFile, type RunOptions, runTest, type TestResult } from '../../../d
 import { type ExemptionId, NEWEST_EDITION, type RuleCode } from '../../../sim/index.ts';
 import { Adapter, connectionTo } from '../../../sim/protocol/index.ts';
 import { createDesign } from '../../../tools/designs/designs.ts';
+import type { Answerer } from '../../../tools/designs/raft/index.ts';
 import { type Edit, edited } from '../../designs/planted.ts';
 import { type Case, runCase } from '../case.ts';
 
@@ -15,8 +16,14 @@ interface DesignTrial {
   readonly lines: string;
 }
 
+/** A scenario on any adapter, such as one with habits. */
+interface LibraryTrial {
+  readonly library: () => Answerer;
+  readonly lines: string;
+}
+
 /** A `Case` runs on the built-in Raft. */
-export type Trial = (DesignTrial | Case) & { readonly options?: RunOptions };
+export type Trial = (DesignTrial | LibraryTrial | Case) & { readonly options?: RunOptions };
 
 export type FaultyTrial = Trial & {
   readonly mistake: string;
@@ -26,19 +33,26 @@ export type FaultyTrial = Trial & {
 
 export interface ExemptionCases {
   /** A correct Raft, which passes only because of the exemption. */
-  readonly legal: Trial;
+  readonly legal: Trial & {
+    /** No run can continue after this exemption, so it is skipped instead. */
+    readonly endsRun?: true;
+  };
   /** The bug that looks most like it. */
   readonly bug: FaultyTrial;
 }
 
 export type SomeCases = Partial<Record<ExemptionId, ExemptionCases>>;
 
+async function designOf({ design, edits }: DesignTrial): Promise<() => Answerer> {
+  return edits === undefined ? () => createDesign(design) : await edited(design, edits);
+}
+
 /** The results as a written test and as a plan. */
 export async function runTrial(trial: Trial): Promise<TestResult[]> {
   const both = [false, true].map((plan) => ({ edition: NEWEST_EDITION, ...trial.options, plan }));
-  if (!('design' in trial)) return both.map((options) => runCase(trial, 'fast', options));
-  const { design, edits, lines } = trial;
-  const create = edits === undefined ? () => createDesign(design) : await edited(design, edits);
+  if ('given' in trial) return both.map((options) => runCase(trial, 'fast', options));
+  const { lines } = trial;
+  const create = 'library' in trial ? trial.library : await designOf(trial);
   const { tests, diagnostics } = parseFile('trial.raft', `${lines.replaceAll('; ', '\n')}\n`);
   if (tests.length === 0) throw new Error(`${diagnostics[0].message} in ${lines}`);
   return both.map((options) =>

@@ -1,0 +1,58 @@
+// When a library may shut its own node down.
+
+import type { Stopped } from '../../common/library.ts';
+import { isMember } from '../../common/majority.ts';
+import {
+  type ActiveConfiguration,
+  activeConfigurations,
+  hasLeft,
+} from '../../server/active-configurations.ts';
+import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
+
+/** The exemption of the rule `crash` that applies, if any. */
+export function whyMayStop(
+  world: World,
+  server: Server,
+  { isUnprovoked = false, offered }: Stopped,
+): 'storage-error' | 'removed' | 'lost-addition' | undefined {
+  if (!isUnprovoked) return 'storage-error';
+  const { id, configurations } = server;
+  const [committed, ...open] = activeConfigurations(world, world.nodes);
+  const includesIt = ({ configuration }: Pick<ActiveConfiguration, 'configuration'>): boolean =>
+    isMember(configuration, id);
+  const removesIt = ({ configuration }: ActiveConfiguration): boolean =>
+    hasLeft(world, configuration, id);
+  const reached = open.filter(
+    ({ holder, index }) => holder === id || (holder === offered?.by && index <= offered.index),
+  );
+  const known = offered === undefined || isOutgoing(server) ? open : reached;
+  if (includesIt(committed)) return known.some(removesIt) ? 'removed' : undefined;
+  if (reached.some((one) => includesIt(one) && mayCommit(world, one))) return undefined;
+  if (removesIt(committed)) return 'removed';
+  const added = configurations.findLast(includesIt)?.index ?? 0;
+  return added > 0 && added <= world.checker.committedIndex ? 'lost-addition' : undefined;
+}
+
+/** Whether some log removes a node that is still a committed member. */
+export function isBeingRemoved(world: World, { id }: Server): boolean {
+  const [hasGone, ...willGo] = activeConfigurations(world, world.nodes).map(({ configuration }) =>
+    hasLeft(world, configuration, id),
+  );
+  return !hasGone && willGo.includes(true);
+}
+
+/** Whether a joint configuration has announced the node's removal. */
+function isOutgoing({ id, configurations }: Server): boolean {
+  const newest = configurations.at(-1)?.configuration;
+  return newest?.outgoing.includes(id) === true && !isMember({ ...newest, outgoing: [] }, id);
+}
+
+/** Whether an entry can still follow the committed ones. */
+function mayCommit({ nodes, checker }: World, { holder, index }: ActiveConfiguration): boolean {
+  const { committed, committedIndex } = checker;
+  if (holder === null || index <= committedIndex) return false;
+  const { core, disk } = nodes[holder];
+  const term = core?.log.termAt(index) ?? disk.writtenAt(index)?.term ?? 0;
+  return term >= committed.term[committedIndex];
+}

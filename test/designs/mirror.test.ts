@@ -1,0 +1,66 @@
+// What the mirror and the host make up for in a library hides none of its bugs.
+
+import { describe, expect, test } from 'vitest';
+import { outcomeOf } from '../checks/case.ts';
+import { atTick, bootstraps, stopping } from '../checks/exemptions/protocol.ts';
+import { runTrial, type Trial } from '../checks/exemptions/trial.ts';
+import { changing, type Habit, libraryWith } from './habits.ts';
+
+/** The same as a written test and as a plan, or else both. */
+async function endOf(trial: Trial): Promise<string> {
+  return [...new Set((await runTrial(trial)).map(outcomeOf))].join();
+}
+
+describe('a wiped seed node', () => {
+  const edits = [bootstraps(0)];
+
+  test('must join the old cluster', async () => {
+    const lines =
+      'cluster of 3; elect 1; client 1 writes x = 1; tick until client 1 is answered; wipe 0; restart 0; add 0; tick 60; ' +
+      'client 2 reads x from 0 expecting 1';
+    expect(await endOf({ design: 'sole-voter', lines })).toBe('passed');
+    expect(await endOf({ design: 'sole-voter', lines, edits })).toBe('position-reused');
+  });
+
+  test.each(['first-entry', 'first-entry+sole-voter'])(
+    'must not found its first cluster again, with %s',
+    async (design) => {
+      const lines =
+        'cluster of 1; tick 40; add 1; tick 20; add 2; tick 20; wipe 0; tick until one leader; tick 5; ' +
+        'cut {1 2} -> 0; add 0; tick 80; client 1 sends a to 0; tick 5';
+      expect(await endOf({ design, lines, edits })).toBe('position-reused');
+    },
+  );
+});
+
+test('a removed node must not stop once it is being added again', async () => {
+  const removed =
+    'no convergence; cluster of 3 with checkQuorum off; elect 0; tick 5; remove 2; tick 10';
+  const library = stopping(2, () => atTick(40));
+  expect(await endOf({ library, lines: `${removed}; tick 30` })).toBe('passed');
+  const lines = `${removed}; cut {1 2} -> 0; add 2; tick 30`;
+  expect(await endOf({ library, lines })).toBe('crash');
+});
+
+describe('a snapshot', () => {
+  const lines =
+    'fail on convention; no convergence; cluster of 3; elect 0; client a b; tick 20; compact 2; tick';
+  const endWith = (habit: Habit) => endOf({ library: () => libraryWith([habit]), lines });
+
+  test('hides no commit index that falls below it', async () => {
+    const forgetsCommit = changing((output, { call }) => {
+      if (call === 'compact')
+        output.status = { role: 'follower', term: 1, vote: 0, leader: 0, commit: 0 };
+    });
+    expect(await endWith(forgetsCommit)).toBe('commit-falls');
+  });
+
+  test('hides no conflicting entry in the compacted part of the log', async () => {
+    const writes = (term: number) =>
+      changing((output, { call }) => {
+        if (call === 'compact') output.write = { entries: [{ index: 1, term, kind: 'no-op' }] };
+      });
+    expect(await endWith(writes(1))).toBe('passed');
+    expect(await endWith(writes(2))).toBe('covered-entry-replaced');
+  });
+});
