@@ -36,7 +36,6 @@ class RuleInWorld implements Check<object, string> {
     const { property, code, evidence } = this.rule;
     if (this.isReportedAsConvention()) return;
     const shownBy = this.ledger.claim.noteBreach();
-    if (shownBy === 'unfinished-call') return this.waive('during-write');
     const weaker = shownBy === 'status' &&
       evidence === 'act' && { evidence: 'convention' as const };
     const ofRun = this.ledger.causes.ofRun(property, this.world.nodes);

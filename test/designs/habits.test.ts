@@ -104,7 +104,7 @@ describe('a stored configuration', () => {
     expect(endWith(changing((output) => delete output.storedMembers))).toMatch(/without the/);
   });
 
-  test('may be one that no node was seen to apply, if it is committed or on a quorum', () => {
+  test('may be one that no node was seen to apply, if it is committed', () => {
     const startsWithLast: Habit = (inner) => (call) => {
       const output = inner(call);
       const last = call.call === 'start' && call.entries.findLast(({ kind }) => kind);
@@ -119,7 +119,7 @@ describe('a stored configuration', () => {
         [storesMembers, startsWithLast, ...habits],
         ['members-on-apply'],
       );
-    expect(endAfter('drop all append-response to 0')).toBe('passed');
+    expect(endAfter('drop all append-response to 0')).toMatch(/uses the stored configuration/);
     const appliesLate = changing((output) => {
       if (output.committed?.some(({ members }) => members)) delete output.committed;
     });

@@ -2,17 +2,21 @@
 
 import { describe, expect, it } from 'vitest';
 import { configurationOf, makeEntry, NO_REQUEST } from '../../core/index.ts';
-import { TestRun } from '../../dsl/index.ts';
+import { type RunOptions, TestRun } from '../../dsl/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { callNode, CORE, type Implementation, type Packet, type World } from '../../sim/index.ts';
 import { noteFirstAct } from '../../sim/checks/facts/leaders.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { parse, run } from '../dsl/helpers.ts';
+import { coreAdapter } from '../protocol/core-adapter.ts';
 
 /** The core after some lines, checked as an implementation that declares `declared`. */
 function worldAfter(text: string, declared: Partial<Implementation> = {}): World {
   const about = { ...CORE.about, ...declared };
-  const raft = { about, begin: () => ({ ...CORE, about }), end: () => undefined };
+  return worldOf({ about, begin: () => ({ ...CORE, about }), end: () => undefined }, text);
+}
+
+function worldOf(raft: RunOptions['raft'], text: string): World {
   const running = new TestRun(parse(`${text}\nno convergence`).tests[0], { raft });
   while (!running.advance(500));
   expect(running.result().failure?.message).toBeUndefined();
@@ -68,7 +72,9 @@ it.each([
 ])(
   'a late answer may confirm what its term brought: %i, if %i waited',
   (matchIndex, got, rules) => {
-    const world = worldAfter(`cluster of 5 with preVote off, checkQuorum off
+    const world = worldOf(
+      coreAdapter(),
+      `cluster of 5 with preVote off, checkQuorum off
     campaign 0
     settle
     partition 0 2 | 1 3 4
@@ -80,7 +86,8 @@ it.each([
     partition 0 | 1 2 3 4
     campaign 1
     tick until 2.lastIndex is 2
-    settle`);
+    settle`,
+    );
     world.checker.gotWhileWriting[2] = new Map([[1, got]]);
     const answer = { kind: 'append-response', success: true, matchIndex } as const;
     expect(rulesOfSending(world, answer)).toEqual(rules);

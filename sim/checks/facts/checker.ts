@@ -27,6 +27,7 @@ import { blockedCommit, isInBlockedCall, mayLinger, waitsForDisk } from '../desi
 import { openRuleBook, type RuleBook } from '../rule-book.ts';
 import { noteAnnounced, noteApplied, noteCommit } from './commits.ts';
 import { adoptApplied, noteRequest, startConfigurations } from './configurations.ts';
+import { judgeDeferred } from './hidden-terms.ts';
 import { noteFirstAct, noteLeaderStatus } from './leaders.ts';
 import { type CheckedWorld, Ledger, NO_SENT_VOTE, NO_VOTE } from './ledger.ts';
 import {
@@ -98,7 +99,8 @@ export class SafetyChecker extends Ledger implements Listener {
   started(server: Server, node: NodeView): void {
     if (!this.isChecked(server)) return;
     const { snapshot, log } = node;
-    this.promisedIndex[server.id] = 0;
+    // A promise outlasts a restart, unless a fault has taken the entries from the disk.
+    this.promisedIndex[server.id] = Math.min(this.promisedIndex[server.id], log.lastIndex);
     server.chain = this.chainsUpTo(log.baseIndex);
     startConfigurations(this, server, node);
     if (snapshot === null) this.rules.logBegins(server, node, 0);
@@ -109,6 +111,8 @@ export class SafetyChecker extends Ledger implements Listener {
 
   crashing(server: Server): void {
     if (this.isChecked(server)) forgetUnsent(this, server);
+    this.backlog.crashing(server);
+    this.deferred = this.deferred.filter(({ id }) => id !== server.id);
   }
 
   requested(_server: Server, node: NodeView, request: Request): void {
@@ -130,6 +134,7 @@ export class SafetyChecker extends Ledger implements Listener {
   ): void {
     if (!this.isChecked(server)) return;
     const covered = (node.snapshot ?? snapshot).index;
+    if (this.isOfLibrary) this.backlog.replacing(server, this.world.before.commitIndex + 1);
     noteInstalled(this, server, node, covered + 1, before.lastIndex);
     server.chain = this.chainsUpTo(covered);
     startConfigurations(this, server, node);
@@ -198,9 +203,12 @@ export class SafetyChecker extends Ledger implements Listener {
   delivered(packet: Packet): void {
     this.causes.delivered(packet, this.world.nodes);
     if (!this.isOfLibrary) return;
+    if (this.deferred.length > 0) judgeDeferred(this);
     const { kind, to } = packet;
-    if (kind === 'append-request' || kind === 'snapshot-request')
+    if (kind === 'append-request' || kind === 'snapshot-request') {
       this.newestLeaderTerm[to] = Math.max(this.newestLeaderTerm[to], packet.term);
+      this.backlog.delivered(this.world.nodes[to], packet);
+    }
     if (kind !== 'timeout-now' && kind !== 'append-request') return;
     const { core, disk } = this.world.nodes[to];
     const { term } = packet;
@@ -266,6 +274,7 @@ export class SafetyChecker extends Ledger implements Listener {
     const isUsual =
       matchIndex <= disk.lastIndex &&
       disk.pending.length === 0 &&
+      !disk.isWrittenApart &&
       chain[matchIndex] === this.world.nodes[response.to].chain[matchIndex];
     if (!isUsual) this.rules.acknowledgementInDoubt(sender, response);
   }
@@ -332,8 +341,10 @@ export class SafetyChecker extends Ledger implements Listener {
     const isSameTerm = term === before.term;
     if (!isSameTerm || votedFor !== before.votedFor)
       rules.termOrVoteChanged(server, before, { term, votedFor });
-    if (this.isOfLibrary && changedFrom > 0 && changedFrom <= before.lastIndex)
+    if (this.isOfLibrary && changedFrom > 0 && changedFrom <= before.lastIndex) {
       this.noteEarlyAcknowledgements(server, changedFrom);
+      this.backlog.replacing(server, changedFrom);
+    }
     if (changedFrom > 0) noteLogChange(this, server, node, before, changedFrom);
     if (kind === 'follower') {
       const commitsUnderOther = leaderId !== votedFor && commitIndex !== before.commitIndex;

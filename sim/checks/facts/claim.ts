@@ -5,7 +5,14 @@
 import type { LogIndex, Message, Output } from '../../../core/index.ts';
 import type { Server } from '../../server/server.ts';
 import { isInBlockedCall } from '../design.ts';
+import type { Exemption } from '../waivers.ts';
 import type { CheckedWorld } from './ledger.ts';
+
+/** For the rules about elections that call `Claim.putOff`. */
+export const DEPOSED_DURING_WRITE: Exemption = {
+  when: 'a leader’s status shows a newer term during a blocking write, before it steps down',
+  still: 'the rule applies once the node acts as the leader of that term',
+};
 
 /** The claim that the rules are judging. It lasts only within one call, so copies need nothing of it. */
 export class Claim {
@@ -23,7 +30,7 @@ export class Claim {
     this.isTrusted = (world.failOn ?? 'convention') === 'convention';
   }
 
-  /** `mayBeUnfinished`: in the middle of a blocked call, the status is not judged. */
+  /** `mayBeUnfinished`: in the middle of a blocked call, a rule may put off its judgement. */
   begin(server: Server, index: LogIndex, mayBeUnfinished = !this.isTrusted): void {
     this.server = server;
     this.index = index;
@@ -37,12 +44,24 @@ export class Claim {
     return !this.isBroken;
   }
 
-  /** A rule breaks. Returns what shows that. */
-  noteBreach(): 'act' | 'status' | 'unfinished-call' {
+  /**
+   * Whether the status may be from the middle of a blocked call. If so, the ledger does not take the claim,
+   * and the rules judge it when the node acts on it.
+   */
+  putOff(): boolean {
     const { server, world } = this;
+    if (server === null || !this.mayBeUnfinished || !isInBlockedCall(world, server)) return false;
+    // Only a node that led before can have that role left over.
+    if (this.index === 0 && world.before.role !== 'leader') return false;
+    this.isBroken = true;
+    return true;
+  }
+
+  /** A rule breaks. Returns what shows that. */
+  noteBreach(): 'act' | 'status' {
+    const { server } = this;
     if (server === null) return 'act';
     this.isBroken = true;
-    if (this.mayBeUnfinished && isInBlockedCall(world, server)) return 'unfinished-call';
     return this.isTrusted && this.isActedOn(server) ? 'act' : 'status';
   }
 

@@ -1,17 +1,13 @@
-// Notes in the ledger what is committed, and works out by which quorums a leader may have counted.
+// Notes in the ledger what is committed.
 
-import type {
-  Configuration,
-  ConfigurationAt,
-  Entry,
-  LogIndex,
-  NodeId,
-} from '../../../core/index.ts';
-import { hasMajority, isJoint, quorumOf } from '../../common/majority.ts';
+import type { Configuration, Entry, LogIndex, NodeId } from '../../../core/index.ts';
+import { isJoint, isMember, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
+import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import type { SafetyChecker } from './checker.ts';
+import { configurationsFor } from './commit-quorums.ts';
 import { stores } from './disks.ts';
 import type { Ledger } from './ledger.ts';
 
@@ -40,8 +36,11 @@ export function noteCommit(
   if (!claim.isTrusted && !followsCommitted(checker, server)) return;
   const to = Math.min(commitIndex, log.lastIndex);
   const entry = log.entryAt(to);
-  if (entry === undefined || isGiven(checker, node, entry))
+  if (entry === undefined) return record(checker, server, node, to);
+  if (isGiven(checker, node, entry)) {
+    rules.waive('no-leader-committed/first-entries');
     return record(checker, server, node, to);
+  }
   // A leader may have stepped down in the same call, or before its write let the commit show.
   const asLeader =
     role.kind === 'leader' || before.role === 'leader' || checker.wasElected(server.id, entry.term);
@@ -90,14 +89,28 @@ function followsCommitted({ committedIndex, committed }: Ledger, { chain }: Serv
 }
 
 /** Whether all first members begin with an entry. A library may bootstrap with one configuration for each. */
-function isGiven(ledger: Ledger, { isMirror, role }: NodeView, { index, kind }: Entry): boolean {
+function isGiven(ledger: Ledger, { isMirror, role, log }: NodeView, entry: Entry): boolean {
+  const { index, kind } = entry;
   if (index <= ledger.givenIndex) return true;
-  return (
-    isMirror === true &&
-    kind === 'configuration' &&
-    role.kind !== 'leader' &&
-    ledger.elections === 0
-  );
+  if (
+    isMirror !== true ||
+    kind !== 'configuration' ||
+    role.kind === 'leader' ||
+    ledger.elections > 0
+  )
+    return false;
+  // A recovery writes its configuration at the end of the log.
+  if (ledger.generation > 0) return true;
+  const first = ledger.world.nodes[0].initialConfiguration;
+  const voters = votersIn(entry);
+  if (voters === undefined)
+    return index <= ledger.givenIndex + first.voters.length + first.learners.length;
+  const earlier = votersIn(log.entryAt(index - 1)) ?? [];
+  return voters.every((id) => isMember(first, id)) && earlier.every((id) => voters.includes(id));
+}
+
+function votersIn(entry: Entry | undefined): readonly NodeId[] | undefined {
+  return entry && (entry.configuration ?? writtenMembersOf(entry))?.voters;
 }
 
 /** Adds a node's entries up to `to` to those that are committed. */
@@ -175,7 +188,8 @@ function isConfirmedByMost(
   let count = 0;
   for (const id of voters) {
     if (id !== leader.id && evidence.acknowledged(leader, id) < entry.index) continue;
-    if (stores(nodes[id], entry) && 2 * ++count > voters.length) return true;
+    if (stores(nodes[id], entry) && !nodes[id].disk.wiped && 2 * ++count > voters.length)
+      return true;
   }
   return false;
 }
@@ -189,59 +203,6 @@ function doubtfulCommit(
   const isStored = (id: NodeId): boolean => stores(nodes[id], entry);
   const isDurable = configurations.some((one) => quorumOf(raft.about)(one, isStored));
   return { entry, configurations, isStored, isDurable, byLeader };
-}
-
-/** The configurations by which a node whose log ended at `lastIndex` may have counted `index`. */
-function configurationsFor(
-  ledger: Ledger,
-  server: Server,
-  node: NodeView,
-  index: LogIndex,
-  lastIndex: LogIndex,
-): Configuration[] {
-  // The commit may have created the next configuration, so the one from before the call counts.
-  const offset = server.configurations.findLastIndex((at) => at.index <= lastIndex);
-  return [
-    server.configurations[offset]?.configuration ?? node.configuration,
-    ...neighbours(ledger, server, node, offset, index),
-  ];
-}
-
-/** The configurations next to the one at `offset` by which the leader may have counted `index`. */
-function neighbours(
-  ledger: Ledger,
-  { configurations }: Server,
-  node: NodeView,
-  offset: number,
-  index: LogIndex,
-): Configuration[] {
-  // Applied in the same call, the next one may already have counted.
-  if (ledger.world.raft.about.membersCountOn === 'apply') return [node.configuration];
-  if (offset < 0) return [];
-  const own = configurations[offset];
-  const previous = configurations[offset - 1] as ConfigurationAt | undefined;
-  // The same call may have appended others. What follows a joint one counts once a quorum has that.
-  const found: Configuration[] = [];
-  for (let at = offset; at + 1 < configurations.length; at++) {
-    if (isOpenJoint(ledger, node, configurations[at])) break;
-    found.push(configurations[at + 1].configuration);
-  }
-  if (previous === undefined || index > own.index) return found;
-  // The old members may commit what precedes a change. If only one voter changes, they may also commit
-  // the change itself, because each of their majorities meets each new one (thesis 4.1).
-  const isSingle = !isJoint(own.configuration) && !isJoint(previous.configuration);
-  return index < own.index || isSingle ? [...found, previous.configuration] : found;
-}
-
-function isOpenJoint(
-  ledger: Ledger,
-  { log }: NodeView,
-  { index, configuration }: ConfigurationAt,
-): boolean {
-  const entry = log.entryAt(index);
-  if (entry === undefined || index <= ledger.committedIndex || !isJoint(configuration))
-    return false;
-  return !hasMajority(configuration, (id) => stores(ledger.world.nodes[id], entry));
 }
 
 /** What may have misled a leader for which these nodes were enough. */

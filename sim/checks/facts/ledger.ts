@@ -20,8 +20,10 @@ import type { Evidence } from './evidence.ts';
 import type { WorldView } from '../../listener.ts';
 import type { Server } from '../../server/server.ts';
 import type { EvidenceKind } from '../../common/strictness.ts';
+import { Backlog } from './backlog.ts';
 import { Causes } from './causes.ts';
 import { Claim } from './claim.ts';
+import type { DeferredBreach } from './hidden-terms.ts';
 import { Orders } from './orders.ts';
 import { chainAfter, SeenEntries } from './seen-entries.ts';
 import type { SentVote } from './votes.ts';
@@ -160,6 +162,13 @@ export class Ledger {
    */
   gotWhileWriting: (ReadonlyMap<Term, LogIndex> | undefined)[] = [];
   /** @internal */
+  backlog = new Backlog();
+  /**
+   * Replaced, never changed.
+   * @internal
+   */
+  deferred: readonly DeferredBreach[] = [];
+  /** @internal */
   orders = new Orders();
   /** @internal */
   causes = new Causes();
@@ -175,7 +184,7 @@ export class Ledger {
     /** The last term in which it had the node's own vote. */
     readonly ownVoteTerm?: Term | undefined;
   }[] = [];
-  /** By node: the last term in which it has acknowledged entries since it started, and up to where. */
+  /** By node: the last term in which it has acknowledged entries, and up to where. */
   promisedTerm: Term[] = [];
   promisedIndex: LogIndex[] = [];
   /** The voters that the last requests for a change have asked for. Replaced, never changed. */
@@ -341,6 +350,8 @@ export class Ledger {
     this.sentEarly = new Map(other.sentEarly);
     this.shortClaims = new Map(other.shortClaims);
     this.gotWhileWriting = other.gotWhileWriting.slice();
+    this.backlog = other.backlog.copy();
+    this.deferred = other.deferred;
     this.orders = other.orders.copy();
     this.causes = other.causes.copy();
     this.votes = other.votes.map((votes) => new Map(votes));

@@ -14,11 +14,10 @@ export interface Removal {
   readonly index: LogIndex;
   /** What the log has there now. */
   readonly entry: Entry | undefined;
-  /**
-   * Whether the node knew the entry to be committed, or has reached the term in which it was, because all
-   * leaders since then have it.
-   */
+  /** Whether the entry is committed, and no leader that the node may follow can lack it. */
   readonly isCommitted: boolean;
+  /** Whether it is committed, but the node may follow an earlier leader that had another entry there. */
+  readonly isCommittedLater: boolean;
   /** Whether the node has acknowledged it to the leader of its present term. */
   readonly isAcknowledged: boolean;
   readonly how: 'commit-known' | 'commit-unknown' | 'by-snapshot';
@@ -93,7 +92,7 @@ export function noteInstalled(
 }
 
 function noteRemoval(
-  { promisedTerm, promisedIndex, rules }: SafetyChecker,
+  { promisedTerm, promisedIndex, rules, committed }: SafetyChecker,
   server: Server,
   node: NodeView,
   removal: Pick<Removal, 'index' | 'isCommitted' | 'how'>,
@@ -101,20 +100,26 @@ function noteRemoval(
   const { id } = server;
   const { index } = removal;
   const isAcknowledged = promisedTerm[id] === node.currentTerm && index <= promisedIndex[id];
-  rules.entryRemoved(server, node, { ...removal, entry: node.log.entryAt(index), isAcknowledged });
+  const isCommittedLater =
+    !removal.isCommitted &&
+    index < committed.length &&
+    committed.chain[index] === server.chain[index];
+  const entry = node.log.entryAt(index);
+  rules.entryRemoved(server, node, { ...removal, entry, isAcknowledged, isCommittedLater });
   if (isAcknowledged && !removal.isCommitted) promisedIndex[id] = index - 1;
 }
 
-/** Whether the node's entry at `index` was committed, in a term that the node has reached. */
+/** Whether the node's entry at `index` was committed, and no leader that it may follow has another there. */
 function wasCommitted(
-  { committed }: Ledger,
+  { committed, seen }: Ledger,
   server: Server,
   node: NodeView,
   index: LogIndex,
 ): boolean {
   const known = committed.at(index);
-  if (known === undefined || known.inTerm > node.currentTerm) return false;
-  return known.chain === server.chain[index];
+  if (known === undefined || known.chain !== server.chain[index]) return false;
+  if (known.inTerm <= Math.max(node.currentTerm, server.disk.term)) return true;
+  return !seen.hasTermAt(index, (term) => term !== known.term && term < known.inTerm);
 }
 
 /** Updates the hashes and configurations of a log, and compares it with all earlier logs. */
@@ -171,9 +176,15 @@ function noteDivergence(
  * A node crashes. Its own entries that were not durable, sent or committed leave no trace, so it may
  * use their positions again if it leads the same term once more.
  */
-export function forgetUnsent({ seen, sentEarly, committed }: Ledger, { id, disk }: Server): void {
+export function forgetUnsent(
+  { seen, sentEarly, committed, world }: Ledger,
+  { id, disk }: Server,
+): void {
   for (const { index, term } of disk.pending.flatMap(({ entries }) => entries)) {
-    const hasLeft = index <= (sentEarly.get(term) ?? 0) || committed.at(index)?.term === term;
+    const hasLeft =
+      index <= (sentEarly.get(term) ?? 0) ||
+      committed.at(index)?.term === term ||
+      world.nodes.some((one) => one.disk.writtenAt(index)?.term === term);
     if (!hasLeft && seen.at(index, term)?.by === id) seen.forget(index, term);
   }
 }

@@ -71,6 +71,12 @@ export class SeenEntries {
     );
   }
 
+  /** Whether a log has had an entry at `index` whose term fits. Slow. */
+  hasTermAt(index: LogIndex, fits: (term: Term) => boolean): boolean {
+    const others = [...this.others.values()].map(({ entry }) => entry);
+    return [this.entry[index], ...others].some((one) => one?.index === index && fits(one.term));
+  }
+
   /** Frees a position for another entry. */
   forget(index: LogIndex, term: Term): void {
     if (this.entry[index]?.term === term) this.entry[index] = undefined;

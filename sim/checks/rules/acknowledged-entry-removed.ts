@@ -1,3 +1,4 @@
+import { deferForNewerLeader, STORES_NEWER_TERM, writtenTerm } from '../facts/hidden-terms.ts';
 import { rule } from '../rule.ts';
 
 export const acknowledgedEntryRemoved = rule({
@@ -7,26 +8,30 @@ export const acknowledgedEntryRemoved = rule({
   evidence: 'act',
   says: 'A follower keeps acknowledged entries until the term ends.',
   source: 'paper Figure 2',
+  exemptions: {
+    'during-write': STORES_NEWER_TERM,
+  },
   on: {
     entryRemoved(
       check,
-      { id, name, disk },
+      server,
       { currentTerm: term },
       { index, isCommitted, isAcknowledged, how },
     ) {
       if (isCommitted || !isAcknowledged) return;
-      // The term has ended on its disk, in a call that is still blocked.
-      if (disk.term > term) return check.waive('during-write');
-      check.fail(id, {
-        // Its status may not show yet that it follows a newer leader.
-        ...(check.ledger.newestLeaderTerm[id] > term && { evidence: 'convention' }),
+      const { id, name } = server;
+      const breach = {
         facts: how === 'by-snapshot' ? [how] : [],
         about: { index, term },
         message: `${name} removes entry ${index} in term ${term}, although it has acknowledged it to the leader of that term`,
         expected: `its log keeps the entries up to ${check.ledger.promisedIndex[id]}`,
         observed: `they are gone from index ${index} on`,
-      });
+      };
+      const code = 'acknowledged-entry-removed';
+      if (!deferForNewerLeader(check, { id, term, code, breach })) return check.fail(id, breach);
+      if (writtenTerm(check, server) > term) return check.waive('during-write');
+      // It may follow the newer leader, and store that term next.
+      check.fail(id, { ...breach, evidence: 'convention' });
     },
   },
-  waivers: ['during-write'],
 });

@@ -1,5 +1,6 @@
-import type { AppendResponse, LogIndex, SnapshotResponse } from '../../../core/index.ts';
+import type { AppendResponse, LogIndex, SnapshotResponse, Term } from '../../../core/index.ts';
 import type { Server } from '../../server/server.ts';
+import { stores } from '../facts/disks.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
@@ -8,13 +9,34 @@ export const entriesNotDurable = rule({
   code: 'entries-not-durable',
   headline: 'Entries acknowledged before they are durable',
   evidence: 'act',
-  says: 'Entries are durable before they are acknowledged, unless a later leader has truncated them since.',
+  says: 'Entries are durable before they are acknowledged.',
   source: 'paper Figure 2, thesis 10.2.1',
+  exemptions: {
+    'replaced-since': {
+      when: 'the response leaves after the node has stored a later term',
+      still: 'the entries were on its disk until then',
+    },
+    'replaced-before-write': {
+      when: 'the entries arrived during a write, and a later leader replaced them before their own',
+      still: 'the later leader’s entries are durable',
+    },
+    'under-snapshot': {
+      when: 'the library stores a snapshot before it resets its log',
+      still: 'the snapshot is durable, and covers the acknowledged index',
+    },
+  },
   on: {
     acknowledgementInDoubt(check, server, response) {
       const { disk } = server;
-      if (response.matchIndex > disk.coveredIndex) checkBeyondDisk(check, server, response);
-      if (disk.pending.length > 0) checkReplacing(check, server, response);
+      const { matchIndex: index } = response;
+      if (index > disk.coveredIndex) return checkBeyondDisk(check, server, response);
+      const stored = disk.writtenAt(index)?.term;
+      const isOther =
+        stored !== undefined && stored !== (termOf(check, server, response) ?? stored);
+      if (!isOther && index <= disk.lastIndex) return;
+      if (index <= (disk.snapshot?.index ?? 0)) return check.waive('under-snapshot');
+      const expected = `less than ${index}, where its disk has an entry of term ${stored ?? 0}`;
+      reportNotDurable(check, server, index, expected);
     },
   },
 });
@@ -26,61 +48,81 @@ export const acknowledgesOtherEntries = rule({
   evidence: 'act',
   says: 'A follower’s log matches its leader’s up to the acknowledged index.',
   source: 'paper 5.3',
+  exemptions: {
+    'replaced-since': {
+      when: 'the response leaves after the node has entered a later term',
+      still: 'the node had the leader’s entries before',
+    },
+    'unreported-entries': {
+      when: 'the leader has sent entries that none of its writes shows yet',
+      still: 'the acknowledged entry has the leader’s term',
+    },
+  },
   on: {
     acknowledgementInDoubt(check, server, response) {
-      const index = response.matchIndex;
+      const { term, matchIndex: index } = response;
       const leader = check.world.nodes[response.to];
-      if (server.chain[index] !== leader.chain[index] && isCurrent(server, leader, response))
-        check.fail(server.id, otherLog(server, leader, index));
+      if (server.chain[index] === leader.chain[index] || !isToLeader(leader, response)) return;
+      const { core } = server;
+      if (index >= leader.chain.length && core?.log.termAt(index) === term)
+        return check.waive('unreported-entries');
+      if (isLate(server, term) && hadEntries(check.ledger, server, leader, response))
+        return check.waive('replaced-since');
+      check.fail(server.id, otherLog(server, leader, index));
     },
   },
 });
 
 type Response = AppendResponse | SnapshotResponse;
 
-function checkBeyondDisk(check: Check, server: Server, response: Response): void {
-  if (!isLate(check.ledger, server, response))
-    reportNotDurable(check, server, response.matchIndex, `at most ${server.disk.coveredIndex}`);
-}
-
-/**
- * Whether an answer of an earlier term names entries that its sender had stored then, as if the network
- * had delayed it, or entries that waited for an earlier write, and were replaced before their own began.
- */
-function isLate(ledger: Ledger, { id, disk }: Server, { term, matchIndex }: Response): boolean {
-  const hasWaited = matchIndex <= (ledger.gotWhileWriting[id]?.get(term) ?? 0);
-  if (hasWaited && disk.readableTerm > term) return true;
-  let { left } = ledger.durable[id];
+function checkBeyondDisk(
+  check: Check<unknown, 'replaced-since' | 'replaced-before-write'>,
+  server: Server,
+  response: Response,
+): void {
+  const { id, disk } = server;
+  const { term, matchIndex: index } = response;
+  let { left } = check.ledger.durable[id];
   while (left !== undefined && left.term > term) left = left.before;
-  return left?.term === term && matchIndex <= left.lastIndex;
+  if (left?.term === term && index <= left.lastIndex) return check.waive('replaced-since');
+  if (wereNeverWritten(check.ledger, server, response)) return check.waive('replaced-before-write');
+  reportNotDurable(check, server, index, `at most ${disk.coveredIndex}`);
 }
 
-/** The disk may still have the entries that the acknowledged ones replace. */
-function checkReplacing(check: Check, server: Server, response: Response): void {
-  const { to, matchIndex: index } = response;
-  const leader = check.world.nodes[to];
-  if (server.chain[index] !== leader.chain[index] || !isCurrent(server, leader, response)) return;
-  if (index <= (server.disk.snapshot?.index ?? 0)) return;
-  const stored = server.disk.writtenAt(index)?.term;
-  if (stored === undefined || stored === (server.core?.log.termAt(index) ?? stored)) return;
-  reportNotDurable(
-    check,
-    server,
-    index,
-    `less than ${index}, where its disk has an entry of term ${stored}`,
-  );
-}
-
-/** Whether both ends of an acknowledgement of entries are still in its term. */
-function isCurrent(
-  sender: Server,
-  { core }: Server,
-  { kind, term, matchIndex }: Response,
+/** Whether entries waited for an earlier write, and a later leader's were stored in their place. */
+function wereNeverWritten(
+  ledger: Ledger,
+  { id, disk }: Server,
+  { term, matchIndex }: Response,
 ): boolean {
-  if (kind !== 'append-response' || sender.core?.currentTerm !== term) return false;
-  return (
-    core?.currentTerm === term && core.role.kind === 'leader' && matchIndex <= core.log.lastIndex
-  );
+  return matchIndex <= (ledger.gotWhileWriting[id]?.get(term) ?? 0) && disk.readableTerm > term;
+}
+
+/** The term of the last acknowledged entry. Undefined if no leader counts it, or its log differs. */
+function termOf({ world, ledger }: Check, server: Server, response: Response): Term | undefined {
+  const { kind, to, matchIndex: index } = response;
+  if (kind === 'snapshot-response') return ledger.committed.at(index)?.term;
+  const leader = world.nodes[to];
+  const isShared = server.chain[index] === leader.chain[index] && isToLeader(leader, response);
+  return isShared ? server.core?.log.termAt(index) : undefined;
+}
+
+/** Whether entries are acknowledged to a node that still leads that term. */
+function isToLeader({ core }: Server, { kind, term }: Response): boolean {
+  return kind === 'append-response' && core?.currentTerm === term && core.role.kind === 'leader';
+}
+
+function isLate({ core }: Server, term: Term): boolean {
+  return core !== null && core.currentTerm > term;
+}
+
+/** Whether a follower had the entries that it acknowledges, before its log changed. */
+function hadEntries(ledger: Ledger, server: Server, leader: Server, response: Response): boolean {
+  const { matchIndex: index } = response;
+  const entry = leader.core?.log.entryAt(index);
+  if (wereNeverWritten(ledger, server, response)) return true;
+  if (entry === undefined) return false;
+  return stores(server, entry) || ledger.backlog.hadEntry(server.id, index, leader.chain[index]);
 }
 
 function reportNotDurable(

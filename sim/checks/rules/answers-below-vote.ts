@@ -11,17 +11,31 @@ export const answersBelowVote = rule({
   actFormOf: ['restart-loses-term', 'old-leader-obeyed', 'term-falls'],
   says: 'After voting, a node neither acknowledges new entries nor votes in an earlier term, even if it restarts.',
   source: 'paper 5.1',
+  exemptions: {
+    'replaced-since': {
+      when: 'the acknowledged index no longer has an entry of that term or an earlier one',
+      still: 'the node had the leader’s entries before',
+    },
+    'late-vote': {
+      when: 'a vote may have left late, because the node has not restarted',
+      still: 'its request arrived before the node had left that term',
+    },
+  },
   on: {
-    answersBelowVote(check, { id, name, core, disk }, answer, vote) {
-      if (core === null || disk.isSpoilt) return;
+    answersBelowVote(check, { id, name, core }, answer, vote) {
+      if (core === null) return;
       const { kind, term, to } = answer;
       let does = `votes for ${endpointName(to)}`;
       if (kind === 'append-response') {
         const { matchIndex: index } = answer;
-        const entryTerm = core.log.termAt(index) ?? Infinity;
-        if (entryTerm > term || !isNewer(index, entryTerm, vote.lastIndex, vote.lastTerm)) return;
+        const entryTerm =
+          (index < core.log.baseIndex
+            ? check.ledger.committed.at(index)?.term
+            : core.log.termAt(index)) ?? Infinity;
+        if (!isNewer(index, entryTerm, vote.lastIndex, vote.lastTerm)) return;
+        if (entryTerm > term) return check.waive('replaced-since');
         does = `acknowledges entry ${positionName(index, entryTerm)} to ${endpointName(to)}`;
-      } else if (!vote.hasRestarted) return;
+      } else if (!vote.hasRestarted) return check.waive('late-vote');
       check.fail(id, {
         facts: [kind, ...(vote.hasRestarted ? ['after-restart'] : [])],
         about: { nodes: [to], term },

@@ -1,8 +1,9 @@
-import type { ConfigurationAt, Entry, LogIndex } from '../../../core/index.ts';
+import type { ConfigurationAt, Entry, LogIndex, NodeId, Term } from '../../../core/index.ts';
 import { entryText } from '../../common/describe-entry.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { endpointName, positionName } from '../../common/endpoint.ts';
 import { haveSameMembers, quorumOf } from '../../common/majority.ts';
+import { isReported } from '../../common/model.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';
@@ -35,6 +36,13 @@ export const otherEntryApplied = rule({
   says: 'At each index, a node applies the committed entry.',
   source: 'paper 5.4.3',
   reports: ['status', 'writes'],
+  exemptions: {
+    'unseen-commit': {
+      when: 'a node has stored a configuration, and crashed before it reported that as applied',
+      still:
+        'the entry is committed, or a quorum acknowledged it to that leader with an entry of its term',
+    },
+  },
   on: {
     libraryWrote(check, server, write) {
       if (write.kind !== 'stored-members') return;
@@ -42,7 +50,8 @@ export const otherEntryApplied = rule({
       const { index, configuration } = write.members;
       const known = check.ledger.configurations.find((one) => one.index === index)?.configuration;
       if (known !== undefined && haveSameMembers(known, configuration)) return;
-      if (known === undefined && mayBeAppliedUnseen(check, server, write.members)) return;
+      if (known === undefined && mayBeAppliedUnseen(check, server, write.members))
+        return check.waive('unseen-commit');
       check.fail(id, {
         about: { index },
         message: `${name} uses the stored configuration ${configurationText(configuration)} of entry ${index}, which no node has applied there`,
@@ -97,7 +106,7 @@ function uncommitted(server: Server, node: NodeView, { index, term }: Entry): Br
 /** A crash can come between the write of a committed configuration and the report that it is applied. */
 function mayBeAppliedUnseen(
   { ledger, world }: Check,
-  { disk }: Server,
+  { id, disk }: Server,
   { index, configuration }: ConfigurationAt,
 ): boolean {
   const entry = disk.writtenAt(index);
@@ -105,6 +114,20 @@ function mayBeAppliedUnseen(
   const written = writtenMembersOf(entry) ?? entry.configuration ?? configuration;
   if (!haveSameMembers(written, configuration)) return false;
   if (index <= ledger.committedIndex) return ledger.committed.term[index] === entry.term;
-  const isStored = (id: number): boolean => stores(world.nodes[id], entry);
-  return quorumOf(world.raft.about)(ledger.committedConfiguration.configuration, isStored);
+  // Copies alone commit nothing (Figure 8). They count together with an entry of the leader's own term.
+  const counts = (voter: NodeId, term: Term): boolean => {
+    if (!stores(world.nodes[voter], entry)) return false;
+    const end =
+      voter === id || !isReported(world.raft.about, 'messages')
+        ? world.nodes[voter].disk.lastIndex
+        : world.evidence.acknowledgedIn(id, term, voter);
+    return end >= index && (term === entry.term || ledger.seen.at(end, term) !== undefined);
+  };
+  const { configuration: members } = ledger.committedConfiguration;
+  return [...ledger.leaders].some(
+    ([term, leader]) =>
+      leader === id &&
+      term >= entry.term &&
+      quorumOf(world.raft.about)(members, (voter) => counts(voter, term)),
+  );
 }

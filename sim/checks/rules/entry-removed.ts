@@ -4,6 +4,11 @@ import type { Removal } from '../facts/logs.ts';
 import { lostWrite } from '../facts/harm.ts';
 import { type Check, rule } from '../rule.ts';
 
+const COMMITTED_LATER = {
+  when: 'the entry was committed in a term that the node has not reached',
+  still: 'a leader before that term had another entry at that index',
+};
+
 export const entryRemoved = rule({
   property: 'committed-never-changes',
   code: 'entry-removed',
@@ -12,9 +17,12 @@ export const entryRemoved = rule({
   says: 'No node truncates a committed entry.',
   source: 'paper 5.4',
   reports: ['status', 'writes'],
+  exemptions: {
+    'committed-later': COMMITTED_LATER,
+  },
   on: {
     entryRemoved(check, server, _node, removal) {
-      if (removal.isCommitted && removal.entry === undefined) reportRemoval(check, server, removal);
+      if (removal.entry === undefined) checkRemoval(check, server, removal);
     },
   },
 });
@@ -27,14 +35,23 @@ export const entryReplaced = rule({
   says: 'No node overwrites a committed entry.',
   source: 'paper 5.4',
   reports: ['status', 'writes'],
+  exemptions: {
+    'committed-later': COMMITTED_LATER,
+  },
   on: {
     entryRemoved(check, server, _node, removal) {
-      if (removal.isCommitted && removal.entry !== undefined) reportRemoval(check, server, removal);
+      if (removal.entry !== undefined) checkRemoval(check, server, removal);
     },
   },
 });
 
-function reportRemoval(check: Check, server: Server, { index, entry, how }: Removal): void {
+function checkRemoval(
+  check: Check<unknown, 'committed-later'>,
+  server: Server,
+  { index, entry, how, isCommitted, isCommittedLater }: Removal,
+): void {
+  if (isCommittedLater) return check.waive('committed-later');
+  if (!isCommitted) return;
   const { id, name } = server;
   const removed = check.ledger.committedText(index);
   check.fail(id, {

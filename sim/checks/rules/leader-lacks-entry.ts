@@ -1,6 +1,7 @@
 import type { LogIndex, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
+import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
 import { firstDifference, logText } from '../facts/logs.ts';
 import { lostWrite } from '../facts/harm.ts';
 import { type Check, rule } from '../rule.ts';
@@ -19,6 +20,7 @@ export const leaderLacksEntry = rule({
       still:
         'the cluster had that configuration and gave it to the node; the run ends there as skipped',
     },
+    'during-write': DEPOSED_DURING_WRITE,
   },
   on: {
     becameLeader(check, server, term) {
@@ -39,7 +41,7 @@ export const leaderLacksEntry = rule({
 });
 
 function checkHolds(
-  check: Check,
+  check: Check<unknown, 'during-write'>,
   server: Server,
   term: Term,
   upTo: LogIndex,
@@ -47,6 +49,7 @@ function checkHolds(
 ): void {
   const { ledger } = check;
   if (server.chain[upTo] === ledger.committed.chain[upTo]) return;
+  if (ledger.claim.putOff()) return check.waive('during-write');
   const index = firstDifference(ledger, server, upTo);
   const { by, inTerm } = ledger.committed.get(index);
   const missing = ledger.committedText(index);

@@ -3,6 +3,7 @@ import { positionName } from '../../common/endpoint.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
+import { deferForNewerLeader, STORES_NEWER_TERM, writtenTerm } from '../facts/hidden-terms.ts';
 import { logText } from '../facts/logs.ts';
 import { type Breach, rule } from '../rule.ts';
 
@@ -15,12 +16,18 @@ export const leaderReplacesEntries = rule({
   says: 'A leader only appends to its log.',
   source: 'paper Figure 3',
   reports: ['status', 'writes'],
+  exemptions: {
+    'during-write': STORES_NEWER_TERM,
+  },
   on: {
     overwriting(check, server, node, before, from) {
       if (!ledBefore(node, before)) return;
-      // Its status is from before a call that has stored a newer term, and is still blocked.
-      if (server.disk.term > node.currentTerm) return check.waive('during-write');
-      check.fail(server.id, replacement(server, node, before, from));
+      const { id, currentTerm: term } = node;
+      const breach = replacement(server, node, before, from);
+      const deferred = { id, term, code: 'leader-replaces-entries', breach };
+      if (writtenTerm(check, server) > term && deferForNewerLeader(check, deferred))
+        return check.waive('during-write');
+      check.fail(id, breach);
     },
     // A new leader may have lost the entries before it won, so their removal is reported first.
     overwritten(check, server, node, before, from) {
@@ -34,7 +41,6 @@ export const leaderReplacesEntries = rule({
         check.fail(server.id, replacement(server, node, before, from));
     },
   },
-  waivers: ['during-write'],
 });
 
 export const leaderDropsClaimedEntry = rule({

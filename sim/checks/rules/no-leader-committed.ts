@@ -12,9 +12,21 @@ export const noLeaderCommitted = rule({
   guardsSafety: true,
   says: 'The first node to commit an entry is a leader.',
   source: 'paper 5.3',
+  exemptions: {
+    'first-entries': {
+      when: 'the library begins its log with entries of its own, before any election',
+      still: 'they are the declared first entry, or configurations that only add first members',
+    },
+    'former-leader': {
+      when: 'the node led the entry’s term, and shows the commit only after it has stepped down',
+      still: 'a quorum has stored the entry, and acknowledged it to that node',
+    },
+  },
   on: {
     committing(check, server, node, entry, asLeader) {
       if (!asLeader) check.fail(server.id, withoutLeader(check.ledger, server, node, entry));
+      else if (node.role.kind !== 'leader' && check.world.before.role !== 'leader')
+        check.waive('former-leader');
     },
   },
 });

@@ -1,10 +1,11 @@
 import type { Configuration, NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { endpointName, endpointNames, positionName } from '../../common/endpoint.ts';
-import { hasMajority, isSoleVoter } from '../../common/majority.ts';
+import { hasMajority, isSoleVoter, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import { otherQuorum } from '../facts/causes.ts';
+import { OTHER_QUORUMS, waiveOtherQuorum } from '../facts/commit-quorums.ts';
 import { type DoubtfulCommit, quorumFacts } from '../facts/commits.ts';
 import { storesWithoutTerm } from '../facts/disks.ts';
 import { type Check, rule } from '../rule.ts';
@@ -17,10 +18,23 @@ export const noQuorum = rule({
   says: 'When a leader commits an entry, a quorum has it on disk.',
   source: 'paper 5.3',
   reports: ['status', 'writes'],
+  exemptions: {
+    ...OTHER_QUORUMS,
+    'wiped-disk': {
+      when: 'the test has wiped a disk, whose acknowledgement may still arrive',
+      still: 'the entry was durable on that disk',
+    },
+  },
   on: {
     commitInDoubt(check, server, node, commit) {
-      if (!commit.isDurable && !lacksOnlyOwn(check, server, commit))
-        reportCommit(check, server, node, commit);
+      const { nodes, raft } = check.world;
+      const { configurations, isStored, isDurable } = commit;
+      if (isDurable) {
+        waiveOtherQuorum(check, server, commit, isStored);
+        const isKept = (id: NodeId): boolean => isStored(id) && !nodes[id].disk.wiped;
+        if (!configurations.some((one) => quorumOf(raft.about)(one, isKept)))
+          check.waive('wiped-disk');
+      } else if (!lacksOnlyOwn(check, server, commit)) reportCommit(check, server, node, commit);
     },
   },
 });
@@ -33,10 +47,17 @@ export const ownWriteCountedEarly = rule({
   says: 'A leader counts toward a commit only once its own write is durable.',
   source: 'thesis 10.2.1',
   reports: ['status', 'writes'],
+  exemptions: {
+    'during-write': {
+      when: 'only a status during a blocking write shows the commit, and conventions do not fail',
+      still: 'the rule applies once the node applies the entry or announces the commit',
+    },
+  },
   on: {
     commitInDoubt(check, server, node, commit) {
-      if (!commit.isDurable && lacksOnlyOwn(check, server, commit))
-        reportCommit(check, server, node, commit);
+      if (commit.isDurable || !lacksOnlyOwn(check, server, commit)) return;
+      if (check.ledger.claim.putOff()) return check.waive('during-write');
+      reportCommit(check, server, node, commit);
     },
   },
 });

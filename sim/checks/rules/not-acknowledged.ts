@@ -6,6 +6,7 @@ import { configurationText } from '../../common/describe-requests.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { mayVote, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
+import { OTHER_QUORUMS, waiveOtherQuorum } from '../facts/commit-quorums.ts';
 import type { DoubtfulCommit } from '../facts/commits.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { rivalsWithout } from '../facts/rivals.ts';
@@ -20,8 +21,16 @@ export const notAcknowledged = rule({
   guardsSafety: true,
   says: 'A leader commits only what a quorum has acknowledged.',
   source: 'paper 5.3',
+  exemptions: {
+    ...OTHER_QUORUMS,
+    'earlier-term': {
+      when: 'a commit shows only after the leader’s term has ended',
+      still: 'a quorum’s acknowledgements reached the node within one term',
+    },
+  },
   on: {
-    commitInDoubt(check, { id, name }, node, commit) {
+    commitInDoubt(check, server, node, commit) {
+      const { id, name } = server;
       const tally = tallyOf(check.ledger, node, commit);
       const {
         entry,
@@ -29,8 +38,12 @@ export const notAcknowledged = rule({
       } = commit;
       const { index } = entry;
       if (tally === undefined || !commit.byLeader) return;
-      if (tally.terms.some((term) => tally.isCounted(term, index))) return;
       const { currentTerm: term } = node;
+      const counted = tally.terms.find((each) => tally.isCounted(each, index));
+      if (counted !== undefined) {
+        if (counted !== term) check.waive('earlier-term');
+        return waiveOtherQuorum(check, server, commit, (peer) => tally.has(peer, counted, index));
+      }
       const arrived = [...check.world.nodes.keys()].filter(
         (peer) => peer !== id && tally.has(peer, term, index),
       );
@@ -52,18 +65,27 @@ export const earlierTermCounted = rule({
   code: 'earlier-term-counted',
   headline: 'Unsafe commit of an earlier term’s entry',
   evidence: 'act',
-  says: 'A leader commits an earlier term’s entry only with an entry of its own term, unless all voters have it.',
+  says: 'A leader commits an earlier term’s entry only with an entry of its own term.',
   source: 'paper 5.4.2, Figure 8',
   reports: ['status', 'writes'],
+  exemptions: {
+    'on-all-voters': {
+      when: 'every voter has the entry, so no leader can replace it',
+      still: 'every voter has acknowledged it',
+    },
+  },
   on: {
     commitInDoubt(check, { id, name }, node, commit) {
       const tally = tallyOf(check.ledger, node, commit);
       const { entry, configurations, isStored } = commit;
       const { index } = entry;
       const term = tally?.terms.find((each) => tally.isCounted(each, index));
-      if (tally === undefined) return;
-      if (configurations.some(({ voters, outgoing }) => [...voters, ...outgoing].every(isStored)))
-        return;
+      if (tally === undefined || tally.isSound) return;
+      // Without the acknowledgements of a quorum, `not-acknowledged` judges what a leader knows.
+      const has = (peer: NodeId): boolean =>
+        isStored(peer) && (term === undefined || tally.has(peer, term, index));
+      if (configurations.some(({ voters, outgoing }) => [...voters, ...outgoing].every(has)))
+        return term === undefined ? undefined : check.waive('on-all-voters');
       const position = positionName(index, entry.term);
       const rival = rivalsWithout(check.world.nodes, isStored, true).find(
         ({ server }) => server.disk.readableTerm > entry.term,
@@ -94,11 +116,13 @@ export const earlierTermCounted = rule({
 interface Tally {
   /** In which the node may have committed. A write may have hidden that until it no longer leads. */
   readonly terms: readonly Term[];
+  /** Whether a quorum has acknowledged the entry together with one of the leader's term. */
+  readonly isSound: boolean;
   has(peer: NodeId, term: Term, upTo: LogIndex): boolean;
   isCounted(term: Term, upTo: LogIndex): boolean;
 }
 
-/** Undefined unless the entry is durable, and no quorum has acknowledged it with one of the leader's term. */
+/** Undefined unless the entry is durable. */
 function tallyOf(
   { world: { evidence, raft } }: Ledger,
   node: NodeView,
@@ -112,7 +136,7 @@ function tallyOf(
     configurations.some((one) => quorumOf(raft.about)(one, (peer) => has(peer, term, upTo)));
   const terms = [node.currentTerm, ...evidence.termsOf(id)].filter((term) => term >= entry.term);
   const isSound = terms.some((term) => isCounted(term, firstOfTerm(node, term, entry.index)));
-  return isSound ? undefined : { terms, has, isCounted };
+  return { terms, isSound, has, isCounted };
 }
 
 /** The first entry of a term from `from` on; Infinity if the log has none. */

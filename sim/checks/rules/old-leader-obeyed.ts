@@ -1,4 +1,6 @@
-import { acknowledges } from '../facts/receivers.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { World } from '../../world.ts';
+import type { LeaderRequest } from '../facts/backlog.ts';
 import { rule } from '../rule.ts';
 
 export const oldLeaderObeyed = rule({
@@ -9,26 +11,90 @@ export const oldLeaderObeyed = rule({
   guardsSafety: true,
   says: 'AppendEntries and InstallSnapshot of earlier terms change nothing.',
   source: 'paper 5.1',
-  waivers: ['during-write'],
+  exemptions: {
+    'during-write': {
+      when: 'the node is writing, so it may be acting on an earlier request',
+      still: 'a request that arrived in time during those writes asks for the same change',
+    },
+    'own-work': {
+      when: 'the node leads, and may do its own work in any call',
+      still: 'it only commits, or appends entries of its own term',
+    },
+  },
   on: {
-    readOldRequest(check, { id, name, disk }, { log, commitIndex, role }, term) {
-      const { before, out } = check.world;
-      if (role.kind === 'leader' && before.role === 'leader') return;
-      let does: readonly [fact: string, words: string] | undefined;
-      if (out.install !== null) does = ['snapshot', 'loads the snapshot'];
-      else if (log.lastIndex !== before.lastIndex || log.lastTerm !== before.lastTerm)
-        does = ['entries', 'changes its log'];
-      else if (commitIndex > before.commitIndex) does = ['commit', 'raises its commitIndex'];
-      else if (acknowledges(check.world, 1)) does = ['acknowledgement', 'acknowledges entries'];
-      if (does === undefined) return;
-      if (disk.pending.length > 0) return check.waive('during-write');
-      check.fail(id, {
-        facts: [does[0]],
-        about: { term },
-        message: `${name} is in term ${before.term}, but obeys a request of term ${term}`,
-        expected: 'it rejects or ignores a request of an earlier term',
-        observed: `it ${does[1]}`,
-      });
+    readOldRequest(check, { id, name, disk }, node, term) {
+      const { before } = check.world;
+      const leads = node.role.kind === 'leader' && before.role === 'leader';
+      for (const { fact, words, isOwn, follows } of effectsOf(check.world, node)) {
+        if (leads && isOwn) check.waive('own-work');
+        else if (disk.pending.length > 0 && check.ledger.backlog.hasRequest(id, follows))
+          check.waive('during-write');
+        else
+          return check.fail(id, {
+            facts: [fact],
+            about: { term },
+            message: `${name} is in term ${before.term}, but obeys a request of term ${term}`,
+            expected: 'it rejects or ignores a request of an earlier term',
+            observed: `it ${words}`,
+          });
+      }
     },
   },
 });
+
+/** Something that the present call does. */
+interface Effect {
+  readonly fact: string;
+  readonly words: string;
+  /** Whether a leader does this without any request. */
+  readonly isOwn: boolean;
+  /** Whether a request asks for it. */
+  readonly follows: (request: LeaderRequest) => boolean;
+}
+
+function* effectsOf(
+  { before, out }: World,
+  { log, commitIndex, currentTerm }: NodeView,
+): Generator<Effect> {
+  const { install } = out;
+  if (install !== null)
+    yield {
+      fact: 'snapshot',
+      words: 'loads the snapshot',
+      isOwn: false,
+      follows: (request) => request.kind === 'snapshot-request' && request.index === install.index,
+    };
+  const { lastIndex, lastTerm } = log;
+  if (lastIndex !== before.lastIndex || lastTerm !== before.lastTerm)
+    yield {
+      fact: 'entries',
+      words: 'changes its log',
+      isOwn: lastIndex > before.lastIndex && lastTerm === currentTerm,
+      follows: (request) =>
+        request.kind === 'snapshot-request'
+          ? request.index === lastIndex
+          : request.entries.some(({ index, term }) =>
+              index === lastIndex
+                ? term === lastTerm
+                : index === lastIndex + 1 && index <= before.lastIndex,
+            ),
+    };
+  if (commitIndex > before.commitIndex)
+    yield {
+      fact: 'commit',
+      words: 'raises its commitIndex',
+      isOwn: true,
+      follows: (request) =>
+        commitIndex <= (request.kind === 'append-request' ? request.leaderCommit : request.index),
+    };
+  for (const message of [...out.messages, ...out.messagesAfterWrite]) {
+    if (message.kind !== 'append-response' || !message.success || message.matchIndex === 0)
+      continue;
+    yield {
+      fact: 'acknowledgement',
+      words: 'acknowledges entries',
+      isOwn: false,
+      follows: ({ from, term }) => from === message.to && term === message.term,
+    };
+  }
+}

@@ -11,8 +11,22 @@ export const termNotDurable = rule({
   code: 'term-not-durable',
   headline: 'Message sent before its term is durable',
   evidence: 'act',
-  says: 'A message’s term is durable before it is sent, except in a response that grants no vote and acknowledges no entry.',
+  says: 'A message’s term is durable before it is sent.',
   source: 'paper Figure 2',
+  exemptions: {
+    'during-write': {
+      when: 'the write of the term has begun',
+      still: 'the message is a response that grants no vote and acknowledges no entry',
+    },
+    'repeated-term': {
+      when: 'a response repeats a term that its sender has not adopted',
+      still: 'the response is a rejection',
+    },
+    'candidate-rejects': {
+      when: 'a candidate puts off the write of its term until it asks for votes',
+      still: 'it sends only rejections until then',
+    },
+  },
   on: {
     sendsUnwrittenTerm(check, { id, name, disk, core }, message) {
       const { kind, term } = message;
@@ -21,10 +35,12 @@ export const termNotDurable = rule({
         'granted' in message
           ? !message.granted
           : 'matchIndex' in message && message.matchIndex === 0;
-      // A rejection may also repeat the term of its request without adopting it.
-      if (isEmpty && (isWriting || term > (core?.currentTerm ?? term))) return;
-      // A candidate may put off its write until it asks for votes.
-      if (isEmpty && core?.role.kind === 'candidate') return;
+      if (isEmpty && isWriting) return check.waive('during-write');
+      const isRejection = isEmpty && !(kind === 'append-response' && message.success);
+      if (isRejection && core !== null) {
+        if (term > core.currentTerm) return check.waive('repeated-term');
+        if (core.role.kind === 'candidate') return check.waive('candidate-rejects');
+      }
       const isAlone = core !== null && isSoleVoter(core.configuration, id);
       check.fail(id, {
         facts: [

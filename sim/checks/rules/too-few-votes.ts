@@ -1,6 +1,7 @@
 import { configurationText } from '../../common/describe-requests.ts';
 import { endpointNames } from '../../common/endpoint.ts';
 import { otherQuorum } from '../facts/causes.ts';
+import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
 import { quorumFacts } from '../facts/commits.ts';
 import { pretenceOf } from '../facts/pretence.ts';
 import { rule } from '../rule.ts';
@@ -13,9 +14,13 @@ export const tooFewVotes = rule({
   says: 'A quorum of a leader’s newest configuration has voted for it.',
   source: 'paper 5.2, 6',
   reports: ['status', 'messages'],
+  exemptions: {
+    'during-write': DEPOSED_DURING_WRITE,
+  },
   on: {
     votesCounted(check, server, _node, { term, configuration, voted, hasQuorum }) {
       if (hasQuorum) return;
+      if (check.ledger.claim.putOff()) return check.waive('during-write');
       const { id, name } = server;
       const pretence = pretenceOf(check.world, server, term, 'no quorum has voted for it');
       if (pretence !== undefined) return check.fail(id, { ...pretence, about: { term } });

@@ -1,5 +1,6 @@
 import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
+import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
 import { pretenceOf } from '../facts/pretence.ts';
 import { rule } from '../rule.ts';
 
@@ -11,10 +12,14 @@ export const twoLeaders = rule({
   says: 'At most one leader is elected per term.',
   source: 'paper 5.2',
   reports: ['status'],
+  exemptions: {
+    'during-write': DEPOSED_DURING_WRITE,
+  },
   on: {
     elected(check, server, term, first) {
       const { id, name, core } = server;
       if (first === id) return;
+      if (check.ledger.claim.putOff()) return check.waive('during-write');
       const about = { nodes: [first], term };
       const pretence = pretenceOf(
         check.world,

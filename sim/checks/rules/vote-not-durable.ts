@@ -4,17 +4,37 @@ import type { Server } from '../../server/server.ts';
 import { standsFor, voteText } from '../facts/votes.ts';
 import { type Check, rule } from '../rule.ts';
 
+const LATER_TERM = {
+  when: 'the message leaves after the node has entered a later term',
+  still: 'that term is durable, so the node cannot vote again',
+};
+
 export const voteNotDurable = rule({
   property: 'durable-promises',
   code: 'vote-not-durable',
   headline: 'Vote sent before it is durable',
   evidence: 'act',
-  says: 'A vote is durable before it is sent, unless it is for the winner.',
+  says: 'A vote is durable before it is sent.',
   source: 'paper Figure 2',
+  exemptions: {
+    'later-term': LATER_TERM,
+    'for-winner': {
+      when: 'the candidate has already won the term',
+      still: 'the votes that elected it were durable',
+    },
+    'winner-stored': {
+      when: 'the node has replaced its vote with the winner of the term',
+      still: 'the winner’s name is durable, so the node cannot vote again',
+    },
+  },
   on: {
     reliesOnVote(check, server, term, candidate) {
-      if (candidate !== server.id && !check.ledger.wasElected(candidate, term))
-        checkStored(check, server, term, candidate);
+      const { id, disk } = server;
+      if (candidate === id || !lacksVote(server, term, candidate)) return;
+      if (disk.term > term) return check.waive('later-term');
+      if (check.ledger.wasElected(candidate, term)) return check.waive('for-winner');
+      if (standsFor(check.ledger, candidate, disk)) return check.waive('winner-stored');
+      reportVote(check, server, term, candidate);
     },
   },
 });
@@ -26,23 +46,28 @@ export const ownVoteNotDurable = rule({
   evidence: 'act',
   says: 'A leader that needed its own vote sends nothing until that vote is durable.',
   source: 'paper Figure 2',
+  exemptions: {
+    'later-term': LATER_TERM,
+  },
   on: {
     reliesOnVote(check, server, term, candidate) {
-      // `vote-cleared` judges what replaces it later.
-      if (candidate === server.id && check.ledger.durable[server.id].ownVoteTerm !== term)
-        checkStored(check, server, term, candidate);
+      const { id, disk } = server;
+      if (candidate !== id || !lacksVote(server, term, id)) return;
+      // It was durable. `vote-cleared` judges what has replaced it.
+      if (check.ledger.durable[id].ownVoteTerm === term) return;
+      if (disk.term > term) return check.waive('later-term');
+      // If its disk names another winner, `two-leaders` reports that.
+      if (!standsFor(check.ledger, id, disk)) reportVote(check, server, term, id);
     },
   },
 });
 
-/** A later term on the disk keeps a node from voting again, too. An earlier one breaks another rule. */
-function checkStored(
-  check: Check,
-  { id, name, disk }: Server,
-  term: Term,
-  candidate: NodeId,
-): void {
-  if (disk.term !== term || standsFor(check.ledger, candidate, disk)) return;
+/** An earlier term on the disk breaks `term-not-durable` instead. */
+function lacksVote({ disk }: Server, term: Term, candidate: NodeId): boolean {
+  return disk.term > term || (disk.term === term && disk.votedFor !== candidate);
+}
+
+function reportVote(check: Check, { id, name, disk }: Server, term: Term, candidate: NodeId): void {
   const isWriting = disk.pending.some(
     (write) => write.term === term && write.votedFor === candidate,
   );

@@ -1,3 +1,6 @@
-import type { SomeCases } from './trial.ts';
+import { COMMITS } from './logs/commits.ts';
+import { FOLLOWERS } from './logs/followers.ts';
+import { STATUSES } from './logs/statuses.ts';
+import { VOTES } from './logs/votes.ts';
 
-export const LOGS = {} satisfies SomeCases;
+export const LOGS = { ...COMMITS, ...FOLLOWERS, ...STATUSES, ...VOTES };
