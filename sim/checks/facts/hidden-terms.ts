@@ -28,8 +28,9 @@ export function deferForNewerLeader({ ledger }: Check, deferred: DeferredBreach)
   return true;
 }
 
-export function writtenTerm(_check: Check, { disk }: Server): Term {
-  return disk.term;
+/** The term on a node's disk once all of its writes are durable, including that of the present call. */
+export function writtenTerm({ world }: Check, { core, disk }: Server): Term {
+  return (core && world.raft.library?.stored(core).currentTerm) ?? disk.term;
 }
 
 /** Judges the nodes whose writes have ended, before the next message can bring them a newer term. */
