@@ -174,7 +174,6 @@ export class Checks implements Partial<Events> {
   }
 
   handedOver(order: TimeoutNow): void {
-    this.contacts.handedOver();
     this.staleReads.handedOver(order);
     this.rules.handedOver(order);
   }
@@ -182,6 +181,7 @@ export class Checks implements Partial<Events> {
   delivered(packet: Packet): void {
     this.evidence.delivered(packet);
     this.checker.delivered(packet);
+    this.contacts.delivered(packet);
     this.receivers.delivered(packet);
     this.rules.delivered(packet);
   }
@@ -324,6 +324,7 @@ export class Checks implements Partial<Events> {
   tickEnded(): void {
     const { world } = this;
     this.contacts.tickEnded();
+    this.checker.orders.tickEnded(world);
     this.leaderships.tickEnded();
     this.rules.tickEnded();
     if (!world.halted) this.snapshots.tickEnded();

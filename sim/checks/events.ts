@@ -32,12 +32,13 @@ import type { WrongAnswer } from './facts/client-history.ts';
 import type { CommitStall } from './facts/commit-stalls.ts';
 import type { DoubtfulCommit } from './facts/commits.ts';
 import type { AppendedChange } from './facts/configurations.ts';
-import type { Contacts, NewTerm } from './facts/contacts.ts';
+import type { Contacts, Heeding, NewTerm } from './facts/contacts.ts';
 import type { Election } from './facts/leaders.ts';
 import type { Leadership, Leaderships } from './facts/leaderships.ts';
 import type { Divergence, Removal } from './facts/logs.ts';
 import type { ReadStart } from './facts/reads.ts';
-import type { Grant, Patience } from './facts/receivers.ts';
+import type { Patience } from './facts/patience.ts';
+import type { Grant } from './facts/receivers.ts';
 import type { EndedWait, Open } from './facts/request-waits.ts';
 import type { SnapshotUse } from './facts/snapshots.ts';
 import type { SentVote, TermMessage, Vote } from './facts/votes.ts';
@@ -169,7 +170,7 @@ export interface RuleEvents {
   /** Without a reported log: a state machine is about to be replaced by a library's snapshot of so many commands. */
   restoringCommands(server: Server, count: number): void;
   /** A node adopts a term from a candidate, although it leads or is in contact with the leader. */
-  heedsCandidate(server: Server, node: NodeView, candidate: NodeId, contacts: Contacts): void;
+  heedsCandidate(server: Server, node: NodeView, heeding: Heeding, contacts: Contacts): void;
   /** A node enters a term by its own campaign, or before any campaign for it. */
   termRaised(server: Server, node: NodeView, newTerm: NewTerm, contacts: Contacts): void;
   /** A leader steps down in its own term. */
@@ -182,11 +183,11 @@ export interface RuleEvents {
   granted(server: Server, grant: Grant): void;
   /** A node has read an AppendEntries or InstallSnapshot of an earlier term. */
   readOldRequest(server: Server, node: NodeView, term: Term): void;
-  /** A candidate has accepted an AppendEntries. `mayHurry`: see `Patience`. */
-  candidateAccepted(server: Server, node: NodeView, term: Term, mayHurry: boolean): void;
+  /** A candidate has accepted an AppendEntries of its term. */
+  candidateAccepted(server: Server, node: NodeView, patience: Patience): void;
   followerTimedOut(server: Server, node: NodeView, patience: Patience): void;
   /** A pre-candidate becomes a candidate. */
-  preVoteEnded(server: Server, node: NodeView, mayHurry: boolean): void;
+  preVoteEnded(server: Server, node: NodeView): void;
   /** A node may answer a read, once it has applied the read's index. */
   readAllowed(server: Server, node: NodeView, read: PendingRead, start: ReadStart): void;
   /** A node stores or loads a snapshot. */

@@ -2,7 +2,12 @@
 
 export type Fault =
   /** A node is told to campaign. */
-  | { readonly kind: 'campaign'; readonly force: boolean; readonly breaksLease: boolean }
+  | {
+      readonly kind: 'campaign';
+      readonly force: boolean;
+      readonly breaksLease: boolean;
+      readonly preVote?: boolean;
+    }
   | {
       readonly kind:
         | 'step-down'
@@ -21,4 +26,6 @@ export type Fault =
         | 'renew'
         /** No check depends on what it is. */
         | 'other';
+      /** The peer that is said to be unreachable. */
+      readonly peer?: number;
     };

@@ -92,6 +92,7 @@ export function reportUnreachable(world: World, id: NodeId, peer: NodeId): boole
   if (core === null || !server.isLive) return false;
   world.noteFault(id, `unreachable ${peer}`, `is told that ${endpointName(peer)} is unreachable`, {
     kind: 'unreachable',
+    peer,
   });
   world.noteHost('peers are reported as unreachable');
   world.guarded(() =>

@@ -16,6 +16,8 @@ import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import type { RuleBook } from '../rule-book.ts';
 import { blocksOnWrites, isBlockedByWrite, rpcTicksOf } from '../design.ts';
+import { type Contact, contactLike, interrupt, type Lapse, loseContact } from './contact.ts';
+import { hearingOf } from './hearing.ts';
 
 /** How a node came to a new term. */
 export interface NewTerm {
@@ -24,40 +26,11 @@ export interface NewTerm {
   readonly since: number;
 }
 
-/** When a node began to request pre-votes, and for which term. */
-interface Asked {
-  readonly at: number;
+/** A node that hears the leader adopts the term of a candidate. */
+export interface Heeding {
+  readonly candidate: NodeId;
   readonly term: Term;
-}
-
-/** What is known of the contact between a node and the leader. */
-interface Contact {
-  /** The first tick of the present contact; `NEVER` without contact. */
-  since: number;
-  /** The node's own clock when it last heard from the leader; -1 for never. */
-  heardAt: number;
-  /** The leader's own clock when the node last answered it; -1 for never. */
-  answeredAt: number;
-  /** The leader's unanswered requests to the node, and its own clock then. Only where they time out. */
-  requests: readonly { readonly id: number; readonly at: number }[];
-  asked: Asked | null;
-  /** An earlier request whose pre-votes may still count, such as one from before a restart. */
-  askedEarlier: Asked | null;
-  /** Whether its timer may run out earlier than its options allow. */
-  hasShortTimer: boolean;
-}
-
-/** A copy of a contact, or the contact of a new node. */
-function contactLike(other?: Contact): Contact {
-  return {
-    since: other?.since ?? NEVER,
-    heardAt: other?.heardAt ?? -1,
-    answeredAt: other?.answeredAt ?? -1,
-    requests: other?.requests ?? [],
-    asked: other?.asked ?? null,
-    askedEarlier: other?.askedEarlier ?? null,
-    hasShortTimer: other?.hasShortTimer ?? false,
-  };
+  readonly hearing: Lapse | 'heard';
 }
 
 /** Remembers which nodes are in contact with the leader. Plain data; copied with the world. */
@@ -76,8 +49,10 @@ export class Contacts {
   /** The index of the leader's newest configuration, and its own clock when that was noticed. */
   private configurationIndex = 0;
   configuredAt = 0;
-  /** Whether the node that is reading a vote request must ignore it. */
-  private mustIgnore = false;
+  /** Whether the leader has sent a TimeoutNow. */
+  private hasHandedOver = false;
+  /** How the node that is reading an unforced vote request hears the leader, if it does. */
+  private hearing: Lapse | 'heard' | undefined = undefined;
   /** Whether a leader ignores responses to requests that have timed out. */
   readonly hasRpcs: boolean;
 
@@ -93,17 +68,29 @@ export class Contacts {
   }
 
   voteRequested(server: Server, node: NodeView, request: VoteRequest): void {
-    const { from } = request;
-    // Voters accept a forced campaign even while they are in contact with their leader.
-    const isForced = this.world.checker.orders.wasForced(request);
     const isFollowing = node.role.kind === 'follower' || server.id === this.leader;
-    this.mustIgnore =
-      !isForced && isFollowing && from !== this.leader && this.isInContact(server, node);
+    const hasLeft = (server.disk.pending.at(-1) ?? server.disk).term > this.term;
+    this.hearing =
+      isFollowing && !hasLeft && !this.isForced(request) ? this.stateOf(server) : undefined;
+  }
+
+  /** Voters accept a forced campaign even while they are in contact with their leader. */
+  private isForced(request: VoteRequest): boolean {
+    const { from, term, force } = request;
+    const { orders } = this.world.checker;
+    const { transferTerm } = this.contacts[from];
+    // Not every adapter reports `force`. A voter cannot know that a candidate obeys an old TimeoutNow.
+    const wasTold = transferTerm >= 0 || orders.of(from).oldOrderInTerm >= this.term;
+    return orders.wasForced(request) || term === transferTerm || (force && wasTold);
   }
 
   voteConsidered(server: Server, node: NodeView, { from }: VoteRequest, before: Before): void {
-    if (this.mustIgnore && node.currentTerm > before.term)
-      this.rules.heedsCandidate(server, node, from, this);
+    const { hearing, world } = this;
+    if (hearing === undefined || server.core === null) return;
+    const stored = world.out.write.needed ? world.raft.library?.stored(server.core) : undefined;
+    const term = Math.max(node.currentTerm, stored?.currentTerm ?? 0);
+    if (term > before.term)
+      this.rules.heedsCandidate(server, node, { candidate: from, term, hearing }, this);
   }
 
   /** Undefined for a node that does not exist. */
@@ -111,12 +98,19 @@ export class Contacts {
     return this.contacts.at(id);
   }
 
-  heardLeader(server: Server, { currentTerm }: NodeView, term: Term): void {
-    if (term !== this.term || term !== currentTerm || isBlockedByWrite(this.world, server)) return;
-    // A connection may hold a request back behind one that was lost, so that the library never sees it.
-    // Such a library may also reset its timer only for a request that it accepts.
-    if (this.hasRpcs && !accepts(this.world)) return;
-    this.contacts[server.id].heardAt = server.ownTicks;
+  heardLeader(server: Server, node: NodeView, term: Term): void {
+    if (term !== this.term || term !== node.currentTerm) return;
+    const contact = this.contacts[server.id];
+    const isPlain = !this.hasRpcs && !isBlockedByWrite(this.world, server);
+    const hearing = isPlain ? 'heard' : hearingOf(this.world, server, node);
+    if (hearing === 'heard') contact.heardAt = server.ownTicks;
+    else if (hearing === 'rejected') contact.rejectedAt = server.ownTicks;
+    else contact.unreadAt = server.ownTicks;
+  }
+
+  delivered(packet: Packet): void {
+    if (packet.kind === 'timeout-now' && packet.term >= this.term)
+      interrupt(this.contacts[packet.to]);
   }
 
   answered(server: Server, _node: NodeView, by: NodeId, term: Term, response?: PeerResponse): void {
@@ -144,6 +138,17 @@ export class Contacts {
       // Not every status tells a pre-candidate from a follower or a candidate.
       const { from, term } = packet;
       if (this.contacts[from].asked?.term !== term) this.noteAsking(from, term);
+    } else if (packet.kind === 'timeout-now') {
+      this.hasHandedOver ||= packet.term >= this.term;
+      const target = this.contacts.at(packet.to);
+      if (target !== undefined && packet.term >= this.term)
+        target.transferTerm = Math.max(target.transferTerm, 0);
+    } else if (packet.kind === 'vote-request') {
+      const contact = this.contacts[packet.from];
+      if (contact.transferTerm === 0 && packet.term > this.term) contact.transferTerm = packet.term;
+    } else if (this.hasRpcs && packet.kind === 'pre-vote-response') {
+      // A node that has only rejected requests may have timed out in this tick.
+      this.timerDue(this.world.nodes[packet.from]);
     } else if (this.hasRpcs && packet.kind === 'append-request' && packet.from === this.leader) {
       const contact = this.contacts.at(packet.to);
       if (contact === undefined) return;
@@ -174,10 +179,18 @@ export class Contacts {
   }
 
   /** Some statements of a scenario interfere with leadership. */
-  faultNoted(endpoint: Endpoint, { kind }: Fault): void {
+  faultNoted(endpoint: Endpoint, fault: Fault): void {
+    const { kind } = fault;
     if (kind === 'step-down') this.forgetLeader();
-    else if (kind === 'campaign' || kind === 'forget-leader') this.forget();
     else if (kind === 'election-timeout') this.optionsChanged(this.world.nodes[endpoint]);
+    else if (
+      kind === 'campaign' ||
+      kind === 'forget-leader' ||
+      (kind === 'unreachable' && fault.peer === this.leader)
+    )
+      interrupt(this.contacts[endpoint]);
+    // A leader may step down for that campaign before it shows the new term.
+    if (kind === 'campaign') this.forgetAnswers();
   }
 
   optionsChanged({ id, core, timeoutGiven }: Server): void {
@@ -185,7 +198,8 @@ export class Contacts {
     if (core !== null && timeout >= 0 && timeout < core.options.electionTimeoutTicksMin) {
       this.contacts[id].hasShortTimer = true;
     }
-    this.forget();
+    interrupt(this.contacts[id]);
+    if (id === this.leader) this.forgetAnswers();
   }
 
   /** The new generation may repeat terms of the old one, which is no longer checked. */
@@ -194,17 +208,19 @@ export class Contacts {
     this.term = 0;
   }
 
-  /** A campaign that the leader asked for is no disruption. */
+  /** Stops checking the present term. Only programs call this, through `listeners.disruption`. */
   handedOver(): void {
     this.forgetLeader();
   }
 
   /** Checks nothing until a quorum has been in contact with a leader again. */
   private forget(): void {
-    for (const contact of this.contacts) {
-      loseContact(contact);
-      contact.answeredAt = -1;
-    }
+    this.contacts.forEach(loseContact);
+    this.forgetAnswers();
+  }
+
+  private forgetAnswers(): void {
+    for (const contact of this.contacts) contact.answeredAt = -1;
   }
 
   /** Stops checking the present term, because its leader was made to step down. */
@@ -230,16 +246,22 @@ export class Contacts {
       this.term = currentTerm;
       this.configurationIndex = -1;
       if (this.hasRpcs) for (const contact of this.contacts) contact.requests = [];
-      this.isOutdated = false;
+      for (const contact of this.contacts) contact.transferTerm = -1;
+      this.isOutdated = this.hasHandedOver = false;
       this.forget();
     }
     if (role.kind !== 'leader' && before.role === 'leader' && before.term === currentTerm) {
       // It may grant a pre-vote before this tick ends.
       loseContact(this.contacts[id]);
+      if (this.hasHandedOver && id === this.leader) this.forgetLeader();
       this.rules.steppedDown(server, node, this);
       if (reasonToMakeWay(this.world, server, node) !== undefined) this.forgetLeader();
     }
-    if (currentTerm <= before.term) return;
+    if (currentTerm <= before.term) {
+      if (role.kind === 'candidate')
+        this.campaignedTerm = Math.max(this.campaignedTerm, currentTerm);
+      return;
+    }
     if (role.kind === 'candidate' || this.hasCampaigned(server, node)) {
       // A node that needs only its own vote requests no pre-votes.
       if (before.role === 'follower') this.noteTimeout(id);
@@ -268,10 +290,12 @@ export class Contacts {
     );
   }
 
-  /** A node with a short timer may have given up its leader before others would. */
+  /** A node with a short timer or an order may have given up its leader before others would. */
   private noteTimeout(id: NodeId): void {
     const contact = this.contacts[id];
-    if (contact.hasShortTimer) loseContact(contact);
+    const isOrdered = this.world.checker.orders.openTo(id, this.term).length > 0;
+    if (contact.hasShortTimer || isOrdered) interrupt(contact);
+    else if (contact.rejectedAt >= 0) this.timerDue(this.world.nodes[id]);
     contact.hasShortTimer = false;
   }
 
@@ -281,8 +305,6 @@ export class Contacts {
     const { asked, askedEarlier } = contact;
     contact.asked = null;
     // A node that needs pre-votes but requested none is checked as if it had requested them now.
-    // Campaigns that a scenario orders are not reported, because all contacts were forgotten
-    // before.
     const own = asked?.at ?? (node.options.preVote ? now : NEVER);
     const isLate = askedEarlier?.term === node.currentTerm;
     const askedAt = isLate ? Math.min(own, askedEarlier.at) : own;
@@ -324,37 +346,43 @@ export class Contacts {
       core !== null &&
       pausedSince < 0 &&
       core.options.preVote &&
-      this.isInContact(server, core) &&
+      this.stateOf(server) === 'heard' &&
       !isBlockedByWrite(this.world, server)
     );
   }
 
-  /** Whether a node must ignore candidates, because it leads or is in contact with the leader. */
-  private isInContact(server: Server, { currentTerm, options, role }: NodeView): boolean {
-    const { id, ownTicks, generation } = server;
-    if (generation !== this.world.generation) return false;
-    if (!options.checkQuorum || currentTerm !== this.term || this.leader === NOBODY) return false;
-    if (id === this.leader) return role.kind === 'leader';
-    const { heardAt } = this.contacts[id];
-    return heardAt >= 0 && ownTicks - heardAt < options.electionTimeoutTicksMin;
+  /** `heard` if a node must ignore candidates. Undefined if it has got no recent request of the leader. */
+  stateOf({ id, core, ownTicks, generation }: Server): Lapse | 'heard' | undefined {
+    if (core === null || generation !== this.world.generation) return undefined;
+    const { currentTerm, options, role } = core;
+    if (!options.checkQuorum || currentTerm !== this.term || this.leader === NOBODY)
+      return undefined;
+    if (id === this.leader) return role.kind === 'leader' ? 'heard' : undefined;
+    const contact = this.contacts[id];
+    const after = Math.max(-1, ownTicks - options.electionTimeoutTicksMin);
+    if (contact.heardAt > after) return 'heard';
+    if (contact.rejectedAt > after)
+      return role.kind === 'follower' && core.leaderId === this.leader
+        ? 'heard'
+        : 'rejected-request';
+    if (contact.interruptedAt > after) return 'hurried';
+    return contact.unreadAt > after ? 'unread-request' : undefined;
+  }
+
+  /** Whether a node's new term is the first after the leader's. Terms need not be consecutive. */
+  isNextTerm({ id, currentTerm }: NodeView): boolean {
+    const { term, world } = this;
+    if (currentTerm === term + 1) return true;
+    if (world.before.term !== term || this.campaignedTerm > term) return false;
+    return world.nodes.every(
+      (one) => one.id === id || (one.core?.currentTerm ?? one.disk.term) <= term,
+    );
   }
 
   copy(world: World, rules: RuleBook): Contacts {
     const contacts = this.contacts.map(contactLike);
     return Object.assign(new Contacts(world, rules), this, { world, rules, contacts });
   }
-}
-
-function accepts({ out }: World): boolean {
-  return [...out.messages, ...out.messagesAfterWrite].some(
-    (sent) =>
-      (sent.kind === 'append-response' && sent.success) || sent.kind === 'snapshot-response',
-  );
-}
-
-function loseContact(contact: Contact): void {
-  contact.since = NEVER;
-  contact.heardAt = -1;
 }
 
 /** Why a leader that steps down in this call lets another be elected; undefined if it has no reason. */

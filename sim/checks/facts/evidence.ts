@@ -23,6 +23,15 @@ export interface Campaign {
   readonly everGranted: boolean[];
 }
 
+/** A vote that has reached a candidate, and those before it. */
+interface ArrivedVote {
+  readonly term: Term;
+  readonly voter: NodeId;
+  /** The highest term of this vote and the earlier ones. */
+  readonly highestTerm: Term;
+  readonly earlier: ArrivedVote | undefined;
+}
+
 /** What has reached the leader of `term`. */
 interface Acknowledgements {
   readonly term: Term;
@@ -50,6 +59,11 @@ export class Evidence implements Listener {
   private readonly world: WorldView;
   /** By candidate. */
   private campaigns: (Campaign | undefined)[] = [];
+  /** By candidate. They outlast its campaigns and its crashes. */
+  private votes: (ArrivedVote | undefined)[] = [];
+  /** By candidate: the term of its last request for pre-votes, and those that have arrived. Never changed. */
+  private preVotes: ({ readonly term: Term; readonly voters: readonly NodeId[] } | undefined)[] =
+    [];
   /** By leader. */
   private acknowledgements: (Acknowledgements | undefined)[] = [];
   /** By leader: those of its last terms and lives, and of peers that were wiped since. Never changed. */
@@ -62,6 +76,27 @@ export class Evidence implements Listener {
   /** The last campaign for which a node has sent a request since it started. It may be over. */
   campaignOf(id: NodeId): Campaign | undefined {
     return this.campaigns[id];
+  }
+
+  /**
+   * Whether a vote has ever reached its candidate.
+   * @internal
+   */
+  hasVoteArrived(candidate: NodeId, term: Term, voter: NodeId): boolean {
+    for (let vote = this.votes[candidate]; vote && vote.highestTerm >= term; vote = vote.earlier)
+      if (vote.term === term && vote.voter === voter) return true;
+    return false;
+  }
+
+  /**
+   * The nodes whose pre-votes have reached a candidate that now enters a term.
+   * @internal
+   */
+  preVotersOf(candidate: NodeId, term: Term): readonly NodeId[] {
+    const known = this.preVotes[candidate];
+    // A request may carry the term that its sender was in.
+    const isCurrent = known?.term === term || this.campaigns[candidate]?.pre === true;
+    return isCurrent ? (known?.voters ?? []) : [];
   }
 
   /** The highest index that `peer` has acknowledged to a node in that node's term; 0 for none. */
@@ -106,6 +141,7 @@ export class Evidence implements Listener {
     if (kind !== 'vote-request' && kind !== 'pre-vote-request') return;
     const { from, to, term } = packet;
     const pre = kind === 'pre-vote-request';
+    if (pre && this.preVotes[from]?.term !== term) this.preVotes[from] = { term, voters: [] };
     let campaign = this.campaigns[from];
     if (campaign?.term !== term || campaign.pre !== pre) {
       campaign = this.campaigns[from] = {
@@ -124,12 +160,25 @@ export class Evidence implements Listener {
   delivered(packet: Packet): void {
     if (packet.kind === 'vote-response' || packet.kind === 'pre-vote-response') {
       this.noteBallot(packet, 'received');
+      if (packet.granted) this.noteVote(packet);
     } else if (packet.kind === 'other') {
       // A library may confirm its leadership by messages of its own.
       const { to, from, term } = packet;
       if (this.world.nodes[to].core?.currentTerm !== term) return;
       noteRequest(this.recordOf(to, term, from), from, packet);
     }
+  }
+
+  private noteVote({ kind, from: voter, to, term }: Answer): void {
+    if (kind === 'pre-vote-response') {
+      const known = this.preVotes[to];
+      if (known?.voters.includes(voter) === false)
+        this.preVotes[to] = { term: known.term, voters: [...known.voters, voter] };
+      return;
+    }
+    const earlier = this.votes[to];
+    const highestTerm = Math.max(term, earlier?.highestTerm ?? 0);
+    this.votes[to] = { term, voter, highestTerm, earlier };
   }
 
   private noteBallot({ kind, from, to, term, granted }: Answer, stage: 'sent' | 'received'): void {
@@ -210,6 +259,8 @@ export class Evidence implements Listener {
         },
     );
     copy.acknowledgements = this.acknowledgements.map((one) => one && copyOf(one));
+    copy.preVotes = this.preVotes.slice();
+    copy.votes = this.votes.slice();
     copy.former = this.former.slice();
     return copy;
   }

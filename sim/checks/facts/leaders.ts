@@ -1,6 +1,6 @@
 // Notes in the ledger who leads a term: by a status that is believed, or by what only leaders do.
 
-import type { Configuration, NodeId, Term } from '../../../core/index.ts';
+import type { Configuration, ConfigurationAt, NodeId, Term } from '../../../core/index.ts';
 import { hasMajority, isSoleVoter } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
@@ -105,16 +105,13 @@ function countVotes(checker: SafetyChecker, server: Server, node: NodeView, term
 }
 
 function electionOf(
-  { votes }: SafetyChecker,
+  { votes, world }: SafetyChecker,
   server: Server,
   node: NodeView,
   term: Term,
 ): Election | undefined {
   const { id, disk } = server;
-  // A leader whose term shows only in a late message may have got other members since.
-  const configurations = server.configurations
-    .slice(node.currentTerm > term ? 0 : -1)
-    .map((at) => at.configuration);
+  const configurations = electorates(world, server, node, term).map((at) => at.configuration);
   const configuration = configurations.at(-1);
   if (configuration === undefined) return undefined;
   const hasSent = (voter: NodeId): boolean => votes[voter]?.get(term) === id;
@@ -126,4 +123,18 @@ function electionOf(
     hasSent(voter) || (voter === id && hasOwnVote && !votes[id].has(term));
   const hasQuorum = isElected((voter) => voter === id || hasSent(voter));
   return { term, configurations, configuration, voted, hasOwnVote, hasQuorum };
+}
+
+/** A leader whose term shows only in a late message may have got other members since it was elected. */
+function electorates(
+  { raft }: SafetyChecker['world'],
+  { configurations }: Server,
+  { currentTerm, log }: NodeView,
+  term: Term,
+): readonly ConfigurationAt[] {
+  if (currentTerm <= term) return configurations.slice(-1);
+  const earlier = configurations.filter(({ index }) => (log.termAt(index) ?? 0) < term);
+  // A snapshot hides the terms of its entries, and no log tells when an entry was applied.
+  if (log.baseTerm >= term || earlier.length === 0) return configurations;
+  return raft.about.membersCountOn === 'append' ? earlier.slice(-1) : earlier;
 }

@@ -1,6 +1,8 @@
 // Which nodes were told to campaign, by the test or by a TimeoutNow.
 
 import type { NodeId, Term, VoteRequest } from '../../../core/index.ts';
+import type { WorldView } from '../../listener.ts';
+import { waitsForDisk } from '../design.ts';
 
 export interface Ordered {
   /** Its term when the test last told it to campaign; -1 if it never did. */
@@ -9,12 +11,78 @@ export interface Ordered {
   readonly oldOrderInTerm: Term;
   /** Terms for which the test made it campaign by force. */
   readonly forcedTerms: readonly Term[];
-  /** Whether it was told so during a write. A library may then obey later, in a term that is not known. */
+  /** Whether it was told so during a write, and may still obey, in a term that is not known. */
   readonly mayForceLate: boolean;
+}
+
+/** An order that explains one campaign. It ends with that campaign, a crash, or after an election timeout. */
+export interface OpenOrder {
+  readonly to: NodeId;
+  readonly by: 'campaign' | 'forced-campaign' | 'timeout-now';
+  readonly skipsPreVote: boolean;
+  /** That of the TimeoutNow, or else that of the node. */
+  readonly term: Term;
+  /** Whether it arrived while the node was blocked. The next campaign to show may then be an earlier one. */
+  readonly isQueued: boolean;
+  readonly hasCampaigned: boolean;
+  /** The node's own clock when the order arrived, or when the node was last blocked since. */
+  readonly at: number;
 }
 
 export class Orders {
   private byNode: (Ordered | undefined)[] = [];
+  /** Replaced, never changed. */
+  private open: readonly OpenOrder[] = [];
+
+  give(world: WorldView, order: Pick<OpenOrder, 'to' | 'by' | 'skipsPreVote' | 'term'>): void {
+    const server = world.nodes[order.to];
+    const isQueued = waitsForDisk(world, server);
+    this.open = [...this.open, { ...order, isQueued, hasCampaigned: false, at: server.ownTicks }];
+  }
+
+  /** A TimeoutNow counts only if it is of `term` or a later one. */
+  openTo(id: NodeId, term: Term = 0): readonly OpenOrder[] {
+    return this.open.filter(
+      (one) => one.to === id && (one.by !== 'timeout-now' || one.term >= term),
+    );
+  }
+
+  /** A node requests pre-votes for a term, or enters it as a candidate. */
+  campaigned(id: NodeId, term: Term, isPre: boolean): void {
+    if (this.open.length === 0) return;
+    // A library that stores its term first shows it only after the call.
+    const isForced = this.openTo(id).some(
+      ({ by, isQueued }) => by === 'forced-campaign' && !isQueued,
+    );
+    if (isForced && !isPre) this.noteForced(id, term);
+    this.open = this.open.flatMap((one) => {
+      if (one.to !== id || (isPre && one.by !== 'campaign')) return [one];
+      return one.isQueued ? [{ ...one, hasCampaigned: true }] : [];
+    });
+  }
+
+  started(id: NodeId): void {
+    this.close(({ to }) => to === id);
+  }
+
+  tickEnded(world: WorldView): void {
+    if (this.open.length === 0) return;
+    const { nodes } = world;
+    const waits = ({ to }: OpenOrder): boolean => waitsForDisk(world, nodes[to]);
+    this.open = this.open.map((one) => (waits(one) ? { ...one, at: nodes[one.to].ownTicks } : one));
+    this.close((one) => {
+      const { ownTicks, options } = nodes[one.to];
+      return ownTicks - one.at > (one.hasCampaigned ? 0 : options.electionTimeoutTicksMin);
+    });
+  }
+
+  private close(isOver: (order: OpenOrder) => boolean): void {
+    const closed = this.open.filter(isOver);
+    this.open = this.open.filter((one) => !closed.includes(one));
+    for (const { to } of closed)
+      if (!this.openTo(to).some(({ by }) => by === 'forced-campaign'))
+        this.note(to, { mayForceLate: false });
+  }
 
   of(id: NodeId): Ordered {
     return (this.byNode[id] ??= {
@@ -30,7 +98,8 @@ export class Orders {
   }
 
   noteForced(id: NodeId, term: Term): void {
-    this.note(id, { forcedTerms: [...this.of(id).forcedTerms, term] });
+    const { forcedTerms } = this.of(id);
+    if (!forcedTerms.includes(term)) this.note(id, { forcedTerms: [...forcedTerms, term] });
   }
 
   /** Whether a RequestVote follows from `campaign … by force`. */
@@ -40,6 +109,6 @@ export class Orders {
   }
 
   copy(): Orders {
-    return Object.assign(new Orders(), { byNode: this.byNode.slice() });
+    return Object.assign(new Orders(), { byNode: this.byNode.slice(), open: this.open });
   }
 }

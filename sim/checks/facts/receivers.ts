@@ -9,6 +9,8 @@ import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import type { RuleBook } from '../rule-book.ts';
+import { hearingOf } from './hearing.ts';
+import { freshPatience, LONG_AGO, type Patience } from './patience.ts';
 
 type Request = Extract<Packet, { kind: 'vote-request' | 'pre-vote-request' }>;
 type Response = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
@@ -19,6 +21,8 @@ interface Asked {
   readonly objection: 'old-term' | 'shorter-log' | 'none';
   /** Whether the voter's disk already had a vote for that candidate in that term. */
   readonly wasStored: boolean;
+  /** Whether the log on that disk was more up to date than the candidate's. */
+  readonly wasBehindDisk: boolean;
   /** The voter's own clock when it arrived. */
   readonly at: number;
 }
@@ -29,29 +33,7 @@ export interface Grant {
   readonly isPre: boolean;
   /** The requests that it may answer, oldest first, up to one against which nothing stood. */
   readonly requests: readonly Asked[];
-  /** Whether nothing stood against one of them, or the vote is for the winner, and so decides nothing more. */
-  readonly isSound: boolean;
 }
-
-/** What a follower has waited for, by its own clock. */
-export interface Patience {
-  readonly leader: NodeId;
-  /** When it last accepted a request of that leader; -1 for never. */
-  readonly acceptedAt: number;
-  /** When it got the last request for a vote that it granted. */
-  readonly votedAt: number | undefined;
-  /** Whether it may campaign early, because it was told to, or its timer was set or drawn before. */
-  readonly mayHurry: boolean;
-}
-
-const HURRIES: readonly Fault['kind'][] = [
-  'campaign',
-  'forget-leader',
-  'election-timeout',
-  'unreachable',
-  // A timer that has run out may be acted on late, and one may be reset late.
-  'goroutine-pause',
-];
 
 /** A voter answers at once, or after the writes that are under way. Until then, all are kept. */
 const REQUESTS_KEPT = 32;
@@ -61,41 +43,62 @@ export class Receivers {
   private readonly rules: RuleBook;
   /** By voter and `campaignKey`, oldest first. A voter whose disk is never idle has thousands. */
   private asked: (Map<string, Asked> | undefined)[] = [];
-  /** By node: its own clock when it last accepted a request of its leader; -1 for never. */
-  private acceptedAt: number[];
-  /** By node: its own clock when it got the last request for a vote that it granted. */
-  private votedAt: (number | undefined)[] = [];
-  /** By node: whether its next timeout may be early, because it was ordered or drawn before. */
-  private mayHurry: boolean[];
+  /** By node. */
+  private patience: Patience[];
 
   constructor(world: World, rules: RuleBook) {
     this.world = world;
     this.rules = rules;
-    this.acceptedAt = world.nodes.map(() => -1);
-    this.mayHurry = world.nodes.map(() => false);
+    this.patience = world.nodes.map(() => freshPatience(0));
   }
 
   nodeAdded(id: NodeId): void {
-    this.acceptedAt[id] = -1;
-    this.mayHurry[id] = false;
+    this.patience[id] = freshPatience(0);
   }
 
-  started({ id }: Server): void {
-    this.votedAt[id] = undefined;
-    this.acceptedAt[id] = -1;
+  started({ id, options }: Server): void {
+    this.patience[id] = freshPatience(options.electionTimeoutTicksMin);
+    this.world.checker.orders.started(id);
   }
 
-  faultNoted(endpoint: Endpoint, { kind }: Fault): void {
-    if (HURRIES.includes(kind) && endpoint in this.mayHurry) this.mayHurry[endpoint] = true;
+  faultNoted(endpoint: Endpoint, fault: Fault): void {
+    if (!(endpoint in this.patience)) return;
+    const { world } = this;
+    const patience = this.patience[endpoint];
+    const { core, ownTicks, timeoutGiven } = world.nodes[endpoint];
+    const { kind } = fault;
+    if (kind === 'election-timeout') patience.timeout = Math.min(patience.timeout, timeoutGiven);
+    else if (kind === 'goroutine-pause') patience.pausedAt = ownTicks;
+    else if (kind === 'forget-leader' || (kind === 'unreachable' && fault.peer === core?.leaderId))
+      patience.suspectedAt = ownTicks;
+    else if (kind === 'campaign') {
+      // A library that has only one way to start an election may skip the pre-vote in it.
+      const skipsPreVote =
+        fault.force || fault.preVote === false || !world.raft.about.can.has('forced-campaigns');
+      const by = fault.force ? 'forced-campaign' : 'campaign';
+      world.checker.orders.give(world, {
+        to: endpoint,
+        by,
+        skipsPreVote,
+        term: core?.currentTerm ?? 0,
+      });
+    }
   }
 
-  optionsChanged({ id }: Server): void {
-    this.mayHurry[id] = true;
+  optionsChanged({ id, options }: Server): void {
+    const patience = this.patience[id];
+    patience.timeout = Math.min(patience.timeout, options.electionTimeoutTicksMin);
   }
 
   delivered(packet: Packet): void {
     const { kind, to } = packet;
-    if (kind === 'timeout-now') this.mayHurry[to] = true;
+    if (kind === 'timeout-now')
+      this.world.checker.orders.give(this.world, {
+        to,
+        by: kind,
+        skipsPreVote: true,
+        term: packet.term,
+      });
     if (kind !== 'vote-request' && kind !== 'pre-vote-request') return;
     const voter = this.world.nodes[to];
     let objection: Asked['objection'] = isBehind(packet, voter) ? 'shorter-log' : 'none';
@@ -103,8 +106,10 @@ export class Receivers {
       objection = 'old-term';
     const asked = (this.asked[to] ??= new Map<string, Asked>());
     const key = campaignKey(kind, packet.from, packet.term);
+    const isPre = kind === 'pre-vote-request';
+    if (isPre && objection !== 'none') this.forgetAnswered(asked, voter, packet.from);
     const same = asked.get(key);
-    if (same?.objection === 'none') return;
+    if (same?.objection === 'none' && !(isPre && objection === 'none')) return;
     asked.delete(key);
     for (const oldest of asked.keys()) {
       if (asked.size < REQUESTS_KEPT || voter.disk.pending.length > 0) break;
@@ -112,13 +117,32 @@ export class Receivers {
     }
     const isStored = voter.disk.term === packet.term && voter.disk.votedFor === packet.from;
     const wasStored = same?.wasStored ?? isStored;
-    asked.set(key, { request: packet, objection, wasStored, at: voter.ownTicks });
+    const { readableIndex, readableTerm } = voter.disk;
+    const wasBehindDisk =
+      same?.wasBehindDisk !== false &&
+      isNewer(readableIndex, readableTerm, packet.lastLogIndex, packet.lastLogTerm);
+    asked.set(key, { request: packet, objection, wasStored, wasBehindDisk, at: voter.ownTicks });
+  }
+
+  /** A pre-vote does not name its request, so one from long ago must not justify it. */
+  private forgetAnswered(asked: Map<string, Asked>, voter: Server, candidate: NodeId): void {
+    const { disk, applier, goroutines, ownTicks, options } = voter;
+    if (disk.pending.length > 0 || applier.isSlow || goroutines.waiting > 0) return;
+    for (const [key, { request, at }] of asked) {
+      const isOld = ownTicks - at >= options.electionTimeoutTicksMin;
+      if (isOld && request.kind === 'pre-vote-request' && request.from === candidate)
+        asked.delete(key);
+    }
   }
 
   sent(packet: Packet): void {
     const { kind } = packet;
+    const { orders } = this.world.checker;
     if ((kind === 'vote-response' || kind === 'pre-vote-response') && packet.granted)
       this.noteGrant(packet);
+    else if (kind === 'pre-vote-request') orders.campaigned(packet.from, packet.term, true);
+    else if (kind === 'vote-request' && orders.wasForced(packet))
+      orders.noteForced(packet.from, packet.term);
   }
 
   private noteGrant({ kind, from, to: candidate, term }: Response): void {
@@ -129,11 +153,8 @@ export class Receivers {
       ? this.preVoteRequests(from, candidate)
       : this.voteRequests(from, candidate, term);
     const granted = requests.find(({ objection }) => objection === 'none');
-    if (!isPre) this.votedAt[from] = granted?.at;
-    const isSound =
-      granted !== undefined || (!isPre && this.world.checker.wasElected(candidate, term));
-    if (this.isChecked(server))
-      this.rules.granted(server, { candidate, term, isPre, requests, isSound });
+    if (!isPre) this.patience[from].votedAt = granted?.at ?? LONG_AGO;
+    if (this.isChecked(server)) this.rules.granted(server, { candidate, term, isPre, requests });
   }
 
   private voteRequests(voter: NodeId, candidate: NodeId, term: Term): Asked[] {
@@ -154,38 +175,36 @@ export class Receivers {
   heardLeader(server: Server, node: NodeView, term: Term): void {
     const { before } = this.world;
     if (term < before.term && this.isChecked(server)) this.rules.readOldRequest(server, node, term);
-    const isNews = this.acceptedAt[server.id] !== server.ownTicks || node.role.kind === 'candidate';
-    if (term === before.term && isNews && acknowledges(this.world, 0))
-      this.noteAccepted(server, node, term);
-  }
-
-  private noteAccepted(server: Server, node: NodeView, term: Term): void {
-    const { id } = server;
-    // What a node does during a write may be due to earlier messages.
-    if (server.disk.pending.length === 0) this.acceptedAt[id] = server.ownTicks;
-    if (node.role.kind === 'candidate' && this.isChecked(server))
-      this.rules.candidateAccepted(server, node, term, this.mayHurry[id]);
+    if (term !== node.currentTerm) return;
+    const patience = this.patience[server.id];
+    const hearing = node.isMirror === true ? hearingOf(this.world, server, node) : 'heard';
+    patience.term = term;
+    if (hearing === 'heard') patience.heardAt = server.ownTicks;
+    else if (hearing === 'rejected') patience.rejectedAt = server.ownTicks;
+    else patience.unreadAt = server.ownTicks;
+    if (node.role.kind === 'candidate' && acknowledges(this.world, 0) && this.isChecked(server))
+      this.rules.candidateAccepted(server, node, patience);
   }
 
   timedOut(server: Server): void {
-    const { id, core } = server;
-    const { role, leaderId: leader } = this.world.before;
-    const patience = {
-      leader,
-      acceptedAt: this.acceptedAt[id],
-      votedAt: this.votedAt[id],
-      mayHurry: this.mayHurry[id],
-    };
-    this.acceptedAt[id] = -1;
-    this.votedAt[id] = undefined;
-    if (core === null || role !== 'follower') return;
-    this.mayHurry[id] = false;
-    if (this.isChecked(server)) this.rules.followerTimedOut(server, core, patience);
+    const { id, core, options } = server;
+    const patience = this.patience[id];
+    const hasFollowed = core !== null && this.world.before.role === 'follower';
+    const timeout = hasFollowed ? options.electionTimeoutTicksMin : patience.timeout;
+    this.patience[id] = { ...freshPatience(timeout), pausedAt: patience.pausedAt };
+    if (hasFollowed && this.isChecked(server)) this.rules.followerTimedOut(server, core, patience);
   }
 
   advanced(server: Server, node: NodeView, before: Before): void {
-    if (before.role === 'pre-candidate' && node.role.kind === 'candidate' && this.isChecked(server))
-      this.rules.preVoteEnded(server, node, this.mayHurry[server.id]);
+    const { kind } = node.role;
+    if (before.role === 'pre-candidate' && kind === 'candidate' && this.isChecked(server))
+      this.rules.preVoteEnded(server, node);
+    // A status may show the term of a campaign before the role.
+    const isNew =
+      node.currentTerm > before.term ||
+      (kind === 'candidate' && before.role === 'follower' && node.votedFor === server.id);
+    if ((kind === 'candidate' || kind === 'leader') && isNew)
+      this.world.checker.orders.campaigned(server.id, node.currentTerm, false);
   }
 
   private isChecked({ generation }: Server): boolean {
@@ -195,9 +214,7 @@ export class Receivers {
   copy(world: World, rules: RuleBook): Receivers {
     const copy = new Receivers(world, rules);
     copy.asked = this.asked.map((asked) => asked && new Map(asked));
-    copy.acceptedAt = this.acceptedAt.slice();
-    copy.votedAt = this.votedAt.slice();
-    copy.mayHurry = this.mayHurry.slice();
+    copy.patience = this.patience.map((one) => ({ ...one }));
     return copy;
   }
 }
@@ -222,17 +239,9 @@ function campaignKey(kind: Request['kind'], candidate: NodeId, term: Term): stri
   return `${kind} ${candidate} ${term}`;
 }
 
-/** Whether a voter's log is more up to date than a candidate's, in its memory and on its disk. */
-export function isBehind(
-  { lastLogIndex: index, lastLogTerm: term }: Request,
-  voter: Server,
-): boolean {
-  const { core, disk } = voter;
-  return (
-    core !== null &&
-    isNewer(core.log.lastIndex, core.log.lastTerm, index, term) &&
-    isNewer(disk.readableIndex, disk.readableTerm, index, term)
-  );
+/** Whether a voter's log is more up to date than a candidate's. */
+export function isBehind({ lastLogIndex, lastLogTerm }: Request, { core }: Server): boolean {
+  return core !== null && isNewer(core.log.lastIndex, core.log.lastTerm, lastLogIndex, lastLogTerm);
 }
 
 export function isNewer(

@@ -1,3 +1,5 @@
+import { isBlockedByWrite } from '../design.ts';
+import { isAfterPause } from '../facts/patience.ts';
 import { rule } from '../rule.ts';
 
 export const candidateStays = rule({
@@ -8,12 +10,26 @@ export const candidateStays = rule({
   says: 'A candidate that accepts the leader of its term becomes a follower.',
   source: 'paper 5.2',
   reports: ['status', 'messages'],
-  waivers: ['during-write', 'hurried'],
+  exemptions: {
+    'during-write': {
+      when: 'the node is blocked in a write, so its status may be out of date',
+      still: 'it is a follower after any request that it accepts between writes',
+    },
+    hurried: {
+      when: 'the node was just told to campaign, and may show its role before its new term',
+      still: 'an order explains one campaign, within one election timeout',
+    },
+    'paused-goroutine': {
+      when: 'a goroutine of the node is paused, and may be the one that changes its role',
+      still: 'the rule applies again one election timeout after the pause',
+    },
+  },
   on: {
-    candidateAccepted(check, { id, name, disk }, { currentTerm }, term, mayHurry) {
-      if (currentTerm !== term) return;
-      if (disk.pending.length > 0) return check.waive('during-write');
-      if (mayHurry) return check.waive('hurried');
+    candidateAccepted(check, server, { currentTerm: term }, patience) {
+      const { id, name } = server;
+      if (isBlockedByWrite(check.world, server)) return check.waive('during-write');
+      if (check.ledger.orders.openTo(id).length > 0) return check.waive('hurried');
+      if (isAfterPause(server, patience)) return check.waive('paused-goroutine');
       check.fail(id, {
         about: { term },
         message: `${name} accepts a request of the leader of term ${term}, but stays a candidate`,

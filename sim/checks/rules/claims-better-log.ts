@@ -9,11 +9,23 @@ export const claimsBetterLog = rule({
   evidence: 'act',
   says: 'A candidate does not overstate its log.',
   source: 'paper 5.4.1',
+  exemptions: {
+    'log-replaced': {
+      when: 'the request has waited for a write, and a leader may have replaced entries since',
+      still: 'the node has ended its campaign, and another has won that term or a later one',
+    },
+  },
   on: {
     requestsVote(check, { id, name, core }, { term, lastLogIndex, lastLogTerm }) {
-      if (core?.currentTerm !== term || core.role.kind !== 'candidate') return;
+      if (core === null) return;
       const { lastIndex, lastTerm } = core.log;
       if (!isNewer(lastLogIndex, lastLogTerm, lastIndex, lastTerm)) return;
+      const hasEnded =
+        core.currentTerm === term ? core.role.kind !== 'candidate' : core.currentTerm > term;
+      const hasLost = [...check.ledger.leaders].some(
+        ([led, leader]) => led >= term && leader !== id,
+      );
+      if (hasEnded && hasLost) return check.waive('log-replaced');
       check.fail(id, {
         about: { term, index: lastIndex },
         message: `${name} asks for votes in term ${term} with a log that it does not have`,

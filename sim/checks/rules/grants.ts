@@ -1,7 +1,12 @@
 import { endpointName, positionName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
 import { type Grant, isBehind } from '../facts/receivers.ts';
-import { type Breach, type Check, rule } from '../rule.ts';
+import { type Breach, rule } from '../rule.ts';
+
+const WINNER = {
+  when: 'the candidate has already won that term, so the vote decides nothing',
+  still: 'every vote for another candidate, or before the victory, is checked',
+};
 
 export const voteForShorterLog = rule({
   property: 'leader-completeness',
@@ -10,9 +15,13 @@ export const voteForShorterLog = rule({
   evidence: 'act',
   says: 'A node votes only for a log at least as up to date as its own.',
   source: 'paper 5.4.1',
+  exemptions: { winner: WINNER },
   on: {
     granted(check, server, grant) {
-      if (!grant.isPre) checkLog(check, server, grant);
+      const breach = grant.isPre ? undefined : outdatedLog(server, grant);
+      if (breach === undefined) return;
+      if (check.ledger.wasElected(grant.candidate, grant.term)) return check.waive('winner');
+      check.fail(server.id, breach);
     },
   },
 });
@@ -24,9 +33,19 @@ export const preVoteForShorterLog = rule({
   evidence: 'convention',
   says: 'A node pre-votes only for a log at least as up to date as its own.',
   source: 'thesis 9.6',
+  exemptions: {
+    'during-write': {
+      when: 'the entries that make the voter’s log better were not durable when the request arrived',
+      still: 'the candidate’s log is as up to date as the voter’s disk',
+    },
+  },
   on: {
     granted(check, server, grant) {
-      if (grant.isPre) checkLog(check, server, grant);
+      const breach = grant.isPre ? outdatedLog(server, grant) : undefined;
+      if (breach === undefined) return;
+      if (grant.requests.some(({ wasBehindDisk }) => !wasBehindDisk))
+        return check.waive('during-write');
+      check.fail(server.id, breach);
     },
   },
 });
@@ -39,10 +58,12 @@ export const voteNotAskedFor = rule({
   says: 'A vote answers a request of its term.',
   source: 'paper Figure 2',
   reports: ['status', 'messages'],
+  exemptions: { winner: WINNER },
   on: {
     granted(check, server, grant) {
-      if (!grant.isPre && !grant.isSound && grant.requests.length === 0)
-        check.fail(server.id, wrongTerm(server, grant, 'no request of that term has reached it'));
+      if (grant.isPre || grant.requests.length > 0) return;
+      if (check.ledger.wasElected(grant.candidate, grant.term)) return check.waive('winner');
+      check.fail(server.id, wrongTerm(server, grant, 'no request of that term has reached it'));
     },
   },
 });
@@ -58,7 +79,7 @@ export const voteInOldTerm = rule({
   reports: ['status', 'messages'],
   on: {
     granted(check, server, grant) {
-      if (!grant.isSound && grant.requests.at(-1)?.objection === 'old-term')
+      if (grant.requests.at(-1)?.objection === 'old-term')
         check.fail(
           server.id,
           wrongTerm(server, grant, 'it was in a later term when the request arrived'),
@@ -67,21 +88,21 @@ export const voteInOldTerm = rule({
   },
 });
 
-function checkLog(check: Check, server: Server, grant: Grant): void {
+function outdatedLog(server: Server, grant: Grant): Breach | undefined {
   const { core } = server;
-  const { candidate, term, requests, isSound } = grant;
+  const { candidate, term, requests } = grant;
   const asked = requests.at(-1);
-  if (isSound || asked?.objection !== 'shorter-log' || core === null) return;
-  if (!requests.every(({ request }) => isBehind(request, server))) return;
+  if (asked?.objection !== 'shorter-log' || core === null) return undefined;
+  if (!requests.every(({ request }) => isBehind(request, server))) return undefined;
   const { lastLogIndex, lastLogTerm } = asked.request;
   const byLog = lastLogTerm === core.log.lastTerm ? 'same-last-term' : 'earlier-last-term';
-  check.fail(server.id, {
+  return {
     details: [asked.wasStored ? 'vote-was-stored' : byLog],
     about: { nodes: [candidate], term },
     message: `${giving(server, grant)}, although its own log is more up to date`,
     expected: `a log that ends at ${positionName(core.log.lastIndex, core.log.lastTerm)} or later`,
     observed: `the log of ${endpointName(candidate)} ends at ${positionName(lastLogIndex, lastLogTerm)}`,
-  });
+  };
 }
 
 function wrongTerm(server: Server, grant: Grant, although: string): Breach {

@@ -1,6 +1,13 @@
+import type { Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
-import { isBlockedByWrite } from '../design.ts';
+import type { NodeView } from '../../common/node-view.ts';
 import { rule } from '../rule.ts';
+
+// With pre-vote, a library may guard its leader only there. `pre-votes-against-leader` checks that.
+const DURING_WRITE = {
+  when: 'pre-vote is on, leases are off, and so far only a write shows the candidate’s term',
+  still: 'no candidate wins a pre-vote while a quorum hears the leader',
+};
 
 export const leaderHeedsCandidate = rule({
   property: 'no-disruption',
@@ -12,12 +19,12 @@ export const leaderHeedsCandidate = rule({
   source: 'thesis 4.2.3',
   reports: ['status', 'messages'],
   needs: ['check-quorum'],
-  waivers: ['during-write'],
+  exemptions: { 'during-write': DURING_WRITE },
   on: {
-    heedsCandidate(check, server, { currentTerm }, candidate, { leader, term }) {
+    heedsCandidate(check, server, node, { candidate, term: currentTerm }, { leader, term }) {
       const { id, name } = server;
       if (id !== leader) return;
-      if (isBlockedByWrite(check.world, server)) return check.waive('during-write');
+      if (reliesOnPreVote(node, currentTerm)) return check.waive('during-write');
       check.fail(id, {
         about: { nodes: [candidate, leader], term: currentTerm },
         message: `${name} adopts term ${currentTerm} from the candidate ${endpointName(candidate)}, although it leads term ${term}`,
@@ -34,24 +41,50 @@ export const followerHeedsCandidate = rule({
   headline: 'Follower leaves a live leader for a candidate',
   evidence: 'convention',
   guardsSafety: 'with-leases',
-  says: 'A follower with check-quorum ignores unforced campaigns while it hears its leader.',
+  says: 'A follower with check-quorum ignores unforced campaigns while it hears a live leader.',
   source: 'thesis 4.2.3',
   reports: ['status', 'messages'],
   needs: ['check-quorum'],
-  waivers: ['during-write'],
+  exemptions: {
+    'during-write': DURING_WRITE,
+    'own-leader': {
+      when: 'the candidate is the follower’s leader, which has therefore stepped down',
+      still: 'the follower ignores all other candidates',
+    },
+    hurried: {
+      when: 'the test or a TimeoutNow made this follower give up its leader, or changed its timer or options',
+      still:
+        'other followers ignore candidates, and so does this one after its leader’s next request',
+    },
+    'rejected-request': {
+      when: 'a library with `rpcTimeout` and without leases has only rejected its leader’s requests, and has timed out',
+      still: 'it ignores candidates as long as it names that leader',
+    },
+    'unread-request': {
+      when: 'the leader’s request may still wait behind a blocking write or a lost RPC',
+      still: 'the follower ignores candidates after each request that it has read',
+    },
+  },
   on: {
-    heedsCandidate(check, server, { currentTerm, options }, candidate, contacts) {
+    heedsCandidate(check, server, node, { candidate, term: currentTerm, hearing }, contacts) {
       const { id, name, ownTicks } = server;
       const { leader } = contacts;
       if (id === leader) return;
-      if (isBlockedByWrite(check.world, server)) return check.waive('during-write');
-      const ago = ownTicks - (contacts.of(id)?.heardAt ?? 0);
+      if (candidate === leader) return check.waive('own-leader');
+      if (hearing !== 'heard') return check.waive(hearing);
+      if (reliesOnPreVote(node, currentTerm)) return check.waive('during-write');
+      const { heardAt = 0, rejectedAt = 0 } = contacts.of(id) ?? {};
+      const ago = ownTicks - Math.max(heardAt, rejectedAt);
       check.fail(id, {
         about: { nodes: [candidate, leader], term: currentTerm },
         message: `${name} adopts term ${currentTerm} from the candidate ${endpointName(candidate)}, although it ${contacts.text()}`,
         expected: `with check-quorum, ${name} ignores candidates while it is in contact with a leader`,
-        observed: `${name} heard from its leader ${ago} of its ticks earlier, less than the shortest election timeout of ${options.electionTimeoutTicksMin}`,
+        observed: `${name} heard from its leader ${ago} of its ticks earlier, less than the shortest election timeout of ${node.options.electionTimeoutTicksMin}`,
       });
     },
   },
 });
+
+function reliesOnPreVote({ currentTerm, options }: NodeView, adopted: Term): boolean {
+  return currentTerm < adopted && options.preVote && !options.leaseReads;
+}

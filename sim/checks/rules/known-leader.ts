@@ -16,7 +16,16 @@ export const leaderNeverElected = rule({
   says: 'The leader that a follower names was elected.',
   source: 'paper 5.2',
   reports: ['status'],
-  waivers: ['during-write', 'leader-hint'],
+  exemptions: {
+    'during-write': {
+      when: 'storage blocks, so the named node may have won, and crashed or resigned before it showed that',
+      still: 'the votes of a quorum have reached the named node',
+    },
+    'leader-hint': {
+      when: 'the library does not claim `exact-leader`, so it may name a candidate as a hint',
+      still: 'that candidate got the follower’s latest vote',
+    },
+  },
   on: {
     followerChanged(check, server, node) {
       const { ledger } = check;
@@ -33,10 +42,15 @@ export const leaderOfEarlierTerm = rule({
   code: 'leader-of-earlier-term',
   headline: 'Follower names the leader of an earlier term',
   evidence: 'convention',
-  says: 'A follower stops naming an earlier leader once it commits an entry of its term.',
+  says: 'A follower does not name the leader of an earlier term.',
   source: 'paper 5.2',
   reports: ['status', 'writes'],
-  waivers: ['leader-hint'],
+  exemptions: {
+    'leader-hint': {
+      when: 'the library does not claim `exact-leader`, so it may keep its last leader as a hint',
+      still: 'the hint ends once the follower commits an entry of its term',
+    },
+  },
   on: {
     followerChanged(check, server, node, before) {
       const { ledger, world } = check;
@@ -55,7 +69,7 @@ function namesOther(ledger: Ledger, { leaderId, currentTerm }: NodeView): boolea
   return leaderId !== NOBODY && !ledger.wasElected(leaderId, currentTerm);
 }
 
-/** Whether the named node was sent a quorum's votes, and may have crashed or resigned behind the write that followed its victory. */
+/** Whether the named node has got a quorum's votes, and may have crashed or resigned behind the write that followed its victory. */
 function mayHaveWonUnseen(
   { world, votes }: Ledger,
   { leaderId: id, currentTerm }: NodeView,
@@ -70,7 +84,12 @@ function mayHaveWonUnseen(
       (term) =>
         term <= currentTerm &&
         campaign?.term !== term &&
-        hasMajority(configuration, (voter) => voter === id || votes[voter]?.get(term) === id),
+        hasMajority(
+          configuration,
+          (voter) =>
+            voter === id ||
+            (world.evidence?.hasVoteArrived(id, term, voter) ?? votes[voter]?.get(term) === id),
+        ),
     ),
   );
 }
@@ -84,7 +103,7 @@ function namesCandidate(
   const { about } = world.raft;
   if (about.can.has('exact-leader') || ledger.hasLed(leaderId, currentTerm, Infinity)) return false;
   if (isReported(about, 'writes') && votedFor === leaderId) return true;
-  if (isReported(about, 'messages')) return [...votes[id].values()].includes(leaderId);
+  if (isReported(about, 'messages')) return [...votes[id].values()].at(-1) === leaderId;
   return (world.nodes.at(leaderId)?.campaigns.length ?? 0) > 0;
 }
 

@@ -1,25 +1,43 @@
 // A term lasts while a quorum is in contact with its leader.
 
+import type { NodeId } from '../../../core/index.ts';
 import { NEVER } from '../../common/latency.ts';
 import { hasMajority } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import type { World } from '../../world.ts';
 import type { Contacts } from '../facts/contacts.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
+
+const HURRIED = {
+  when: 'the test or the leader’s TimeoutNow has just told the node to campaign without a pre-vote',
+  still: 'an order explains one campaign of that node, within one election timeout',
+};
+
+const DURING_WRITE = {
+  when: 'the node was told to campaign during a blocking write, and may obey after it',
+  still: 'the order explains one campaign, within one election timeout after the write',
+};
+
+const FORMER_LEADER = {
+  when: 'the node is that leader, and has stepped down or restarted',
+  still: 'no other node begins a term in this way',
+};
 
 export const termWithoutCampaign = rule({
   property: 'no-disruption',
   code: 'term-without-campaign',
   headline: 'Term rises without an election',
   evidence: 'convention',
-  says: 'While a quorum hears a leader, no term begins without a campaign.',
+  says: 'While a quorum hears a live leader, no term begins without a campaign.',
   source: 'thesis 9.6',
   reports: ['status', 'messages'],
   needs: ['pre-vote', 'check-quorum'],
+  exemptions: { hurried: HURRIED, 'former-leader': FORMER_LEADER },
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
-      if (by !== 'no-campaign' || !disrupts(check.world, node, since, contacts)) return;
+      if (by !== 'no-campaign' || !disrupts(node, since, contacts)) return;
+      if (isFormerLeader(check, node, contacts)) return check.waive('former-leader');
+      if (orderOf(check, node, contacts) !== undefined) return check.waive('hurried');
       check.fail(server.id, {
         facts: contacts.factsOf(server),
         about: { nodes: [contacts.leader], term: contacts.term },
@@ -36,15 +54,16 @@ export const campaignWithoutPreVotes = rule({
   code: 'campaign-without-pre-votes',
   headline: 'Election without pre-vote',
   evidence: 'convention',
-  says: 'While a quorum hears a leader, no candidate skips the pre-vote.',
+  says: 'While a quorum hears a live leader, no candidate skips the pre-vote.',
   source: 'thesis 9.6',
   reports: ['status', 'messages'],
   needs: ['pre-vote', 'check-quorum'],
-  waivers: ['during-write'],
+  exemptions: { hurried: HURRIED, 'during-write': DURING_WRITE },
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
-      if (by !== 'no-pre-votes' || !disrupts(check.world, node, since, contacts)) return;
-      if (mayObeyLate(check, node)) return check.waive('during-write');
+      if (by !== 'no-pre-votes' || !disrupts(node, since, contacts)) return;
+      const order = orderOf(check, node, contacts);
+      if (order !== undefined) return check.waive(order);
       const what = `campaigns for term ${node.currentTerm}`;
       check.fail(server.id, disruption(server, contacts, what, 'it requested no pre-votes'));
     },
@@ -56,15 +75,29 @@ export const preVotesAgainstLeader = rule({
   code: 'pre-votes-against-leader',
   headline: 'Pre-vote won against a live leader',
   evidence: 'convention',
-  says: 'While a quorum hears a leader, no node wins a pre-vote.',
+  says: 'While a quorum hears a live leader, no node wins a pre-vote.',
   source: 'thesis 9.6',
   reports: ['status', 'messages'],
   needs: ['pre-vote', 'check-quorum'],
-  waivers: ['during-write'],
+  exemptions: {
+    hurried: HURRIED,
+    'during-write': DURING_WRITE,
+    'former-leader': FORMER_LEADER,
+    'lapsed-contact': {
+      when: 'some of that quorum were told to give up the leader, timed out on rejected requests, or read none',
+      still: 'the nodes that have kept their contact are no quorum',
+    },
+  },
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
-      if (by !== 'pre-votes' || !disrupts(check.world, node, since, contacts)) return;
-      if (mayObeyLate(check, node)) return check.waive('during-write');
+      if (by !== 'pre-votes') return;
+      if (!disrupts(node, since, contacts)) {
+        if (disruptsWithLapses(check, node, since, contacts)) check.waive('lapsed-contact');
+        return;
+      }
+      if (isFormerLeader(check, node, contacts)) return check.waive('former-leader');
+      const order = orderOf(check, node, contacts);
+      if (order !== undefined) return check.waive(order);
       const observed = `pre-votes requested in tick ${since} were granted by tick ${check.world.now}`;
       check.fail(
         server.id,
@@ -75,17 +108,46 @@ export const preVotesAgainstLeader = rule({
 });
 
 /** Whether a node has left a term whose leader has had a quorum in contact, without a break since `tick`. */
-function disrupts({ before }: World, node: NodeView, tick: number, contacts: Contacts): boolean {
-  if (node.currentTerm !== contacts.term + 1) return false;
-  // Followers may vote for their own leader once it has stepped down or restarted.
-  if (node.id === contacts.leader && before.role !== 'leader') return false;
-  return hasMajority(node.configuration, (id) => (contacts.of(id)?.since ?? NEVER) < tick);
+function disrupts(node: NodeView, tick: number, contacts: Contacts): boolean {
+  return (
+    hasMajority(node.configuration, (id) => hasHeard(id, tick, contacts)) &&
+    contacts.isNextTerm(node)
+  );
+}
+
+function disruptsWithLapses(
+  { world }: Check,
+  node: NodeView,
+  tick: number,
+  contacts: Contacts,
+): boolean {
+  const counts = (id: NodeId): boolean =>
+    hasHeard(id, tick, contacts) ||
+    (id in world.nodes && (contacts.stateOf(world.nodes[id]) ?? 'heard') !== 'heard');
+  return hasMajority(node.configuration, counts) && contacts.isNextTerm(node);
+}
+
+function hasHeard(id: NodeId, tick: number, contacts: Contacts): boolean {
+  return (contacts.of(id)?.since ?? NEVER) < tick;
+}
+
+function isFormerLeader({ world }: Check, { id }: NodeView, { leader }: Contacts): boolean {
+  return id === leader && world.before.role !== 'leader';
 }
 
 /** A library that waits for its disk may show only now that it has obeyed an order, even after a term that it never showed. */
-function mayObeyLate({ ledger, world }: Check, { id, currentTerm }: NodeView): boolean {
-  const { mayForceLate, orderedInTerm } = ledger.orders.of(id);
-  return mayForceLate && [currentTerm - 1, world.before.term].includes(orderedInTerm);
+function orderOf(
+  { ledger, world }: Check,
+  { id, currentTerm }: NodeView,
+  contacts: Contacts,
+): 'hurried' | 'during-write' | undefined {
+  const order = ledger.orders
+    .openTo(id, contacts.term)
+    .find(
+      ({ skipsPreVote, hasCampaigned, term }) =>
+        skipsPreVote && (!hasCampaigned || [currentTerm - 1, world.before.term].includes(term)),
+    );
+  return order && (order.isQueued ? 'during-write' : 'hurried');
 }
 
 function disruption(server: Server, contacts: Contacts, what: string, observed: string): Breach {

@@ -1,8 +1,24 @@
+import { NOBODY } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { isSoleVoter, mayVote } from '../../common/majority.ts';
-import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import { rule } from '../rule.ts';
+import { isAfterPause, type Patience } from '../facts/patience.ts';
+import { type Check, rule } from '../rule.ts';
+
+const HURRIES = {
+  hurried: {
+    when: 'the test set a shorter timeout for the node, or its earlier options allowed one',
+    still: 'the node waits for that timeout, and for a full one the next time',
+  },
+  ordered: {
+    when: 'the test or a TimeoutNow has just told the node to campaign, or that its leader is gone',
+    still: 'an order explains one campaign, within one election timeout',
+  },
+  'paused-goroutine': {
+    when: 'a goroutine of the node is paused, so it may reset its timer or act on it late',
+    still: 'the rule applies again one election timeout after the pause',
+  },
+};
 
 export const voteRestartsNoTimer = rule({
   property: 'no-disruption',
@@ -14,11 +30,20 @@ export const voteRestartsNoTimer = rule({
   reports: ['status', 'messages'],
   // A library that takes no timeouts from its host may watch only its leader, and have no such timer.
   needs: ['timeouts'],
-  waivers: ['hurried'],
+  exemptions: {
+    ...HURRIES,
+    'sole-voter': {
+      when: 'the node is the only voter of its configuration, so it waits for nobody',
+      still: 'a node that needs another vote waits',
+    },
+  },
   on: {
-    followerTimedOut(check, server, node, { votedAt, mayHurry }) {
-      if (votedAt === undefined || !isEarly(server, node, votedAt)) return;
-      if (mayHurry) return check.waive('hurried');
+    followerTimedOut(check, server, node, patience) {
+      const { votedAt } = patience;
+      if (!isEarly(server, votedAt)) return;
+      if (isSoleVoter(node.configuration, server.id)) return check.waive('sole-voter');
+      const hurry = hurryOf(check, server, patience, votedAt);
+      if (hurry !== undefined) return check.waive(hurry);
       const { id, name, ownTicks, options } = server;
       check.fail(id, {
         about: { term: check.world.before.term },
@@ -38,33 +63,60 @@ export const timesOutEarly = rule({
   says: 'A follower waits a full election timeout for a leader that is a voter.',
   source: 'paper 5.2',
   reports: ['status', 'messages'],
-  waivers: ['hurried'],
+  exemptions: {
+    ...HURRIES,
+    'rejected-request': {
+      when: 'a library with `rpcTimeout` and without leases has answered its leader, but accepted no entries',
+      still: 'it waits a full timeout after the last request that it accepted',
+    },
+    'unread-request': {
+      when: 'the library has not answered or stored its leader’s request at once, so it may not have read it',
+      still: 'it waits a full timeout after the last request that it read',
+    },
+  },
   on: {
-    followerTimedOut(check, server, node, { leader, acceptedAt, mayHurry }) {
-      if (
-        acceptedAt < 0 ||
-        !isEarly(server, node, acceptedAt) ||
-        !mayVote(node.configuration, leader)
-      )
-        return;
-      if (mayHurry) return check.waive('hurried');
+    followerTimedOut(check, server, node, patience) {
+      const { term, heardAt, rejectedAt, unreadAt } = patience;
+      if (!isEarly(server, Math.max(heardAt, rejectedAt, unreadAt))) return;
+      const { before } = check.world;
+      // A node may drop the name of its leader some ticks before it campaigns.
+      const hasDropped = before.leaderId === NOBODY && before.term === term;
+      const leader = hasDropped ? (check.ledger.leaders.get(term) ?? NOBODY) : before.leaderId;
+      if (!mayVote(node.configuration, leader)) return;
+      if (!isEarly(server, heardAt))
+        return check.waive(isEarly(server, rejectedAt) ? 'rejected-request' : 'unread-request');
+      const hurry = hurryOf(check, server, patience, heardAt);
+      if (hurry !== undefined) return check.waive(hurry);
       const { id, name, ownTicks, options } = server;
       check.fail(id, {
         facts: node.configurationIndex > node.commitIndex ? ['change-is-open'] : [],
         about: { nodes: [leader] },
         message: `${name} gives up its leader ${endpointName(leader)} before the shortest election timeout has passed`,
         expected: `it waits for at least ${options.electionTimeoutTicksMin} ticks`,
-        observed: `it accepted a request of its leader ${ownTicks - acceptedAt} of its ticks earlier`,
+        observed: `it got a request of its leader ${ownTicks - heardAt} of its ticks earlier`,
       });
     },
   },
 });
 
-/** A library's clock may have moved within the tick in which the request arrived. A sole voter waits for nobody. */
+/** A library's clock may have moved within the tick in which the request arrived. */
 function isEarly(
-  { id, ownTicks, options }: Server,
-  { configuration }: NodeView,
+  { ownTicks, options }: Server,
   since: number,
+  timeout = options.electionTimeoutTicksMin,
 ): boolean {
-  return ownTicks - since + 1 < options.electionTimeoutTicksMin && !isSoleVoter(configuration, id);
+  return ownTicks - since + 1 < timeout;
+}
+
+/** Why a timer that was reset at `since` may have expired already. */
+function hurryOf(
+  { ledger, world }: Check,
+  server: Server,
+  patience: Patience,
+  since: number,
+): keyof typeof HURRIES | undefined {
+  if (!isEarly(server, since, patience.timeout)) return 'hurried';
+  const orders = ledger.orders.openTo(server.id, world.before.term);
+  if (orders.length > 0 || patience.suspectedAt >= since) return 'ordered';
+  return isAfterPause(server, patience) ? 'paused-goroutine' : undefined;
 }

@@ -12,15 +12,20 @@ export const tooFewPreVotes = rule({
   says: 'A pre-candidate raises its term only with a quorum of pre-votes.',
   source: 'thesis 9.6',
   reports: ['status', 'messages'],
-  waivers: ['hurried'],
+  exemptions: {
+    hurried: {
+      when: 'the test or a TimeoutNow has just told the node to campaign without a pre-vote',
+      still: 'an order explains one campaign, within one election timeout',
+    },
+  },
   on: {
-    preVoteEnded(check, { id, name }, { currentTerm: term, configuration }, mayHurry) {
+    preVoteEnded(check, { id, name }, { currentTerm: term, configuration }) {
       const { evidence, before, nodes } = check.world;
-      const campaign = evidence.campaignOf(id);
-      if (campaign?.pre !== true || campaign.term !== term) return;
-      const hasGranted = (voter: NodeId): boolean => voter === id || campaign.everGranted[voter];
+      const voters = evidence.preVotersOf(id, term);
+      const hasGranted = (voter: NodeId): boolean => voter === id || voters.includes(voter);
       if ([configuration, before.configuration].some((one) => hasMajority(one, hasGranted))) return;
-      if (mayHurry) return check.waive('hurried');
+      if (check.ledger.orders.openTo(id).some(({ skipsPreVote }) => skipsPreVote))
+        return check.waive('hurried');
       const peers = [...nodes.keys()].filter((peer) => peer !== id && hasGranted(peer));
       check.fail(id, {
         about: { term },

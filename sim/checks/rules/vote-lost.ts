@@ -4,7 +4,17 @@ import { isMember, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { standsFor, type Vote, voteText } from '../facts/votes.ts';
-import { type Check, rule } from '../rule.ts';
+import { type Breach, rule } from '../rule.ts';
+
+const UNSENT = {
+  when: 'the vote was never sent, and has not made the node a leader',
+  still: 'the vote binds the node if it is sent after all',
+};
+
+const REMOVED = {
+  when: 'a committed configuration has removed or demoted the node',
+  still: 'it sends no second vote in that term',
+};
 
 export const voteCleared = rule({
   property: 'term-and-vote-monotone',
@@ -14,9 +24,21 @@ export const voteCleared = rule({
   guardsSafety: true,
   says: 'A voter keeps its vote until the term ends.',
   source: 'paper Figure 2',
+  exemptions: { 'unsent-vote': UNSENT, removed: REMOVED },
   on: {
     termOrVoteChanged(check, server, before, now) {
-      if (now.votedFor === NOBODY) checkKept(check, server, before, now);
+      const { ledger } = check;
+      const { id, core, disk } = server;
+      if (now.term !== before.term || now.votedFor !== NOBODY) return;
+      // The disk only follows a status, which was judged when it changed.
+      if (now === disk && core?.currentTerm === now.term && core.votedFor === NOBODY) return;
+      // A candidate's own vote may not have counted yet, but no design drops it.
+      const dropsOwn = now !== disk && before.votedFor === id;
+      const given = ledger.votes[id].get(now.term) ?? (dropsOwn ? id : undefined);
+      if (given === undefined) return check.waive('unsent-vote');
+      if (!standsFor(ledger, given, before)) return;
+      if (isRemoved(ledger, server)) return check.waive('removed');
+      check.fail(id, loss(server, given, now));
     },
   },
 });
@@ -29,9 +51,19 @@ export const voteChanged = rule({
   guardsSafety: true,
   says: 'Within a term, a vote changes only to the winner.',
   source: 'paper Figure 2',
+  exemptions: { 'unsent-vote': UNSENT },
   on: {
     termOrVoteChanged(check, server, before, now) {
-      if (now.votedFor !== NOBODY) checkKept(check, server, before, now);
+      const { ledger } = check;
+      if (now.term !== before.term || now.votedFor === NOBODY) return;
+      const sent = ledger.votes[server.id].get(now.term);
+      const given = sent ?? before.votedFor;
+      if (given === NOBODY || standsFor(ledger, given, now)) return;
+      if (sent === undefined) return check.waive('unsent-vote');
+      // Otherwise the loss was reported before.
+      const wasKept =
+        before.votedFor === NOBODY ? isRemoved(ledger, server) : standsFor(ledger, given, before);
+      if (wasKept) check.fail(server.id, loss(server, given, now));
     },
   },
 });
@@ -45,12 +77,14 @@ export const sentVoteErased = rule({
   actFormOf: ['vote-cleared'],
   says: 'A voter does not erase a sent vote from disk without storing anything in its place.',
   source: 'paper Figure 2',
+  exemptions: { removed: REMOVED },
   on: {
     voteErased(check, server, before) {
       const { id, name, disk } = server;
       const { term, votedFor } = before;
       const isSent = votedFor !== id && check.ledger.votes[id].get(term) === votedFor;
-      if (!isSent || isRemoved(server)) return;
+      if (!isSent) return;
+      if (isRemoved(check.ledger, server)) return check.waive('removed');
       check.fail(id, {
         about: { nodes: [votedFor], term },
         message: `${name} has sent ${endpointName(votedFor)} its vote of term ${term}, and now erases it from its disk`,
@@ -61,40 +95,25 @@ export const sentVoteErased = rule({
   },
 });
 
-function checkKept(check: Check, server: Server, before: Vote, now: Vote): void {
-  const { ledger } = check;
-  const { id, name, disk } = server;
+function loss({ name, disk }: Server, given: NodeId, now: Vote): Breach {
   const { term, votedFor } = now;
   const isStored = now === disk;
-  // A candidate's own vote may not have counted yet, but no design drops it.
-  const dropsOwn = !isStored && before.votedFor === id && votedFor === NOBODY;
-  const given = ledger.votes[id].get(term) ?? (dropsOwn ? id : undefined);
-  if (term !== before.term || given === undefined) return;
-  if (!keepsVote(ledger, server, given, before) || keepsVote(ledger, server, given, now)) return;
-  check.fail(id, {
+  return {
     facts: isStored ? ['on-disk'] : [],
     about: { nodes: [given], term },
     message: `${name} voted for ${endpointName(given)} in term ${term} and now has ${voteText(votedFor)}${isStored ? ' on its disk' : ''}`,
     expected: voteText(given),
     observed: voteText(votedFor),
-  });
+  };
 }
 
-/** Whether a node that voted for `given` may have this instead. One that was removed may have none. */
-function keepsVote(ledger: Ledger, server: Server, given: NodeId, vote: Vote): boolean {
-  if (vote.votedFor !== NOBODY) return standsFor(ledger, given, vote);
-  const { core, disk } = server;
+function isRemoved({ committedIndex }: Ledger, { id, core }: Server): boolean {
   if (core === null) return false;
-  // The disk only follows a status, which was judged when it changed.
-  if (vote === disk && core.currentTerm === vote.term && core.votedFor === NOBODY) return true;
-  return isRemoved(server);
-}
-
-function isRemoved({ id, core }: Server): boolean {
-  if (core === null) return false;
-  if (core.configurationIndex > 0 && !mayVote(core.configuration, id)) return true;
+  const { configuration, configurationIndex, commitIndex } = core;
+  const isCommitted = configurationIndex <= Math.max(commitIndex, committedIndex);
+  if (configurationIndex > 0 && isCommitted && !mayVote(configuration, id)) return true;
   // It may commit its removal when its log already has an entry that adds it again.
-  const known = core.configurations.filter(({ index }) => index <= core.commitIndex);
-  const belongs = known.map(({ configuration }) => isMember(configuration, id));
+  const known = core.configurations.filter(({ index }) => index <= commitIndex);
+  const belongs = known.map((at) => isMember(at.configuration, id));
   return belongs.includes(true) && belongs.at(-1) === false;
 }

@@ -17,10 +17,10 @@ export const votesNotArrived = rule({
     votesCounted(check, server, _node, { term, configurations, configuration, hasQuorum }) {
       const { id, name } = server;
       const { evidence, nodes } = check.ledger.world;
-      const campaign = evidence?.campaignOf(id);
-      // After a restart, it is unknown which had.
-      if (!hasQuorum || campaign?.term !== term || campaign.pre) return;
-      const hasArrived = (voter: NodeId): boolean => voter === id || campaign.everGranted[voter];
+      // `too-few-votes` reports votes that were never sent.
+      if (!hasQuorum || evidence === undefined) return;
+      const hasArrived = (voter: NodeId): boolean =>
+        voter === id || evidence.hasVoteArrived(id, term, voter);
       if (configurations.some((one) => hasMajority(one, hasArrived))) return;
       const peers = [...nodes.keys()].filter((peer) => peer !== id && hasArrived(peer));
       check.fail(id, {

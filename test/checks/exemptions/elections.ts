@@ -1,3 +1,5 @@
-import type { SomeCases } from './trial.ts';
+import { DISRUPTIONS } from './elections/disruptions.ts';
+import { TIMERS } from './elections/timers.ts';
+import { VOTES } from './elections/votes.ts';
 
-export const ELECTIONS = {} satisfies SomeCases;
+export const ELECTIONS = { ...VOTES, ...TIMERS, ...DISRUPTIONS };
