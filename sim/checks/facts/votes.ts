@@ -11,6 +11,7 @@ import {
 } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
+import { isReported } from '../../common/model.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
@@ -46,12 +47,15 @@ export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteR
   const { from, to, term } = vote;
   const { core } = sender;
   // As long as a voter stands for election, it counts on its own vote. But only its status says so.
-  if (
+  const stands =
     core?.currentTerm === term &&
     core.role.kind === 'candidate' &&
     mayVote(core.configuration, from) &&
-    !checker.votes[from].has(term)
-  ) {
+    !checker.votes[from].has(term);
+  if (stands && lacksOwnVote(checker, sender, term)) {
+    if (!checker.wasElected(to, term)) checker.rules.waive('two-votes/own-vote-not-stored');
+    noteVote(checker, from, term, to);
+  } else if (stands) {
     checker.rules.votedAsCandidate(from, term, to);
     checker.votes[from].set(term, checker.claim.isTrusted ? from : to);
   } else noteVote(checker, from, term, to);
@@ -63,6 +67,12 @@ export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteR
     const { lastIndex, lastTerm } = core.log;
     checker.lastVote[from] = { term, lastIndex, lastTerm, hasRestarted: false };
   }
+}
+
+/** Whether a candidate's vote for itself has never reached its disk, as far as that can be seen. */
+function lacksOwnVote({ world, durable }: Ledger, server: Server, term: Term): boolean {
+  if (!isReported(world.raft.about, 'writes')) return server.hasStorageError;
+  return durable[server.id].ownVoteTerm !== term && server.core?.votedFor !== server.id;
 }
 
 /** A write became durable. */

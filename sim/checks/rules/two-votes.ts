@@ -10,6 +10,12 @@ export const twoVotes = rule({
   says: 'A node votes once per term, apart from a later vote for the winner.',
   source: 'paper 5.2',
   reports: ['status', 'messages'],
+  exemptions: {
+    'own-vote-not-stored': {
+      when: 'a candidate has not stored its own vote, as after a storage error, and votes for another',
+      still: 'it does not lead by its own vote in that term',
+    },
+  },
   on: {
     voted(check, voter, term, candidate, first) {
       if (isSecond(check, voter, term, candidate, first))

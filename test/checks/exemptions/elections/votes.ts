@@ -8,6 +8,16 @@ import { before, beside, eachTick } from './edits.ts';
 const IS_GRANTED = 'if (!isStale && isFree && isUpToDate) {';
 const beforeGrant = (code: string): Edit => before('election.ts', IS_GRANTED, code);
 
+/** A candidate votes for itself only once that makes it win. */
+const VOTES_LAST: readonly Edit[] = [
+  ['election.ts', 'if (isSeparate) node.save({ vote: node.id });', ''],
+  before(
+    'election.ts',
+    "if (node.on.has('resumes'))",
+    'if (node.hard.vote !== NOBODY) return; node.save({ vote: node.id });',
+  ),
+];
+
 /** A voter holds back its vote for n0, and may take it back. */
 const HOLDS_VOTE = beforeGrant(
   'if (from === 0 && term === 1 && !isPre && isFree) { node.held = serial; return node.save({ vote: 0 }); }',
@@ -80,6 +90,19 @@ const NAMES_CANDIDATE = before(
 );
 
 export const VOTES = {
+  'two-votes/own-vote-not-stored': beside(
+    {
+      design: 'separate-vote',
+      edits: VOTES_LAST,
+      lines: `${PLAIN}; crash 2; drop all vote-response to 1; campaign 0; campaign 1; settle`,
+    },
+    {
+      mistake: 'counts its own vote after it has voted for another',
+      edits: [
+        ['election.ts', 'if (node.hard.vote !== NOBODY) return; node.save({ vote: node.id });', ''],
+      ],
+    },
+  ),
   'vote-cleared/unsent-vote': unsentVote(-1),
   'vote-changed/unsent-vote': unsentVote(2),
   'vote-cleared/removed': removed([]),
