@@ -63,6 +63,8 @@ class Polls {
   private rounds = 0;
   /** Those at the end in which no leader took part at all. */
   private roundsWithoutLeader = 0;
+  /** Those at the end with only messages of replication, with which nobody looks for a leader. */
+  private roundsWithoutPoll = 0;
   /** A round delivers as many packets as were in flight when it began. */
   private left: number;
   private committedIndex: number;
@@ -75,11 +77,11 @@ class Polls {
 
   /** Whether more deliveries are pointless. A leader may be sending a long snapshot, so it gets them all. */
   get isCertain(): boolean {
-    return this.roundsWithoutLeader >= POLLS_MAX;
+    return this.roundsWithoutLeader >= POLLS_MAX && this.roundsWithoutPoll < POLLS_MAX;
   }
 
   get isLikely(): boolean {
-    return this.rounds >= POLLS_MAX;
+    return this.rounds >= POLLS_MAX && this.roundsWithoutPoll < POLLS_MAX;
   }
 
   note({ kind, from, to }: Packet): void {
@@ -88,10 +90,12 @@ class Polls {
     const isProgress = kind.includes('vote') || checker.committedIndex > this.committedIndex;
     if (isProgress || (leads(from) && kind !== 'other')) this.rounds = 0;
     if (isProgress || leads(from) || leads(to)) this.roundsWithoutLeader = 0;
+    if (!kind.startsWith('append') && !kind.startsWith('snapshot')) this.roundsWithoutPoll = 0;
     this.committedIndex = checker.committedIndex;
     this.left -= 1;
     if (this.left > 0) return;
     this.rounds += 1;
+    this.roundsWithoutPoll += 1;
     this.roundsWithoutLeader += 1;
     this.left = Math.min(network.wheel.count, ROUND_PACKETS_MAX);
   }

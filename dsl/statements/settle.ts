@@ -23,11 +23,15 @@ export const settle = statement({
     let end = world.trySettling(among, world.setup.impatient === true ? IMPATIENT_MAX : SETTLE_MAX);
     const deliveries = Math.max(SETTLE_MAX, end === 'endless' ? catchUpDeliveries(world) : 0);
     if (deliveries > SETTLE_MAX) end = world.trySettling(among, deliveries - SETTLE_MAX);
-    if (end === 'polling')
+    if (deliveries > SETTLE_MAX && end === 'settled' && !world.halted)
+      world.checks.rules.waive('endless-exchange/catching-up');
+    if (end === 'polling') {
+      world.checks.rules.waive('endless-exchange/polling');
       world.note(
         '`settle` gave up',
         `in tick ${world.now}, nodes kept polling each other, which only time can end`,
       );
+    }
     if (end === 'settled' || end === 'polling') return unmatched;
     if (end === 'endless' && world.edition.stopsEndlessExchanges)
       reportOverrun(world, { of: 'settle', deliveries });

@@ -3,6 +3,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { rpcTicksOf } from '../checks/design.ts';
+import { hindranceOf } from '../checks/facts/hindrances.ts';
 import { Unsupported } from '../common/implementation.ts';
 import { completeDueWrites } from '../server/output-handler.ts';
 import { crashNode, SHUT_DOWN } from '../server/server-lifecycle.ts';
@@ -11,6 +12,8 @@ import type { World } from '../world.ts';
 
 /** Election timeouts that a library gets, besides the time for which it may wait for a peer. */
 const TIMEOUTS = 3;
+/** It gets so many times as long in total, if it is held up in between. */
+const INTERRUPTED = 2;
 /** A host waits so many times as long if faults hold the shutdown up. */
 const PATIENCE = 5;
 
@@ -35,7 +38,7 @@ export function shutDown(world: World, id: NodeId): boolean {
 
 /** Ends a node whose shutdown is over or overdue. */
 export function advanceShutdown(world: World, server: Server): void {
-  const { shutdown, disk, applier, goroutines, options, ownTicks } = server;
+  const { shutdown, disk, applier, options, ownTicks } = server;
   if (shutdown === null || world.halted) return;
   const isCore = world.raft.library === undefined;
   if (isCore && world.now >= shutdown.writesDue) completeDueWrites(world, server, Infinity);
@@ -43,14 +46,19 @@ export function advanceShutdown(world: World, server: Server): void {
   const isWriting = disk.pending.length > 0;
   if (!isWriting && (isCore || shutdown.open === 0)) return crashNode(world, server, SHUT_DOWN);
   const bound = TIMEOUTS * options.electionTimeoutTicksMax + rpcTicksOf(world, options);
-  if (isWriting || applier.isSlow || goroutines.waiting > 0)
-    server.shutdown = { ...shutdown, freeSince: ownTicks };
-  else if (ownTicks - shutdown.freeSince > bound) {
+  const hindrance = hindranceOf(world, server, true);
+  const { ticks = 0, at = ownTicks } = shutdown.free ?? {};
+  const free = { ticks: hindrance === undefined ? ticks + ownTicks - at : ticks, at: ownTicks };
+  const freeSince = hindrance !== undefined || applier.isSlow ? ownTicks : shutdown.freeSince;
+  server.shutdown = { ...shutdown, freeSince, free };
+  const hasReturned = shutdown.open !== undefined;
+  if (ownTicks - freeSince > bound || (!hasReturned && free.ticks > INTERRUPTED * bound)) {
     world.checks.rules.shutdownOverdue(server, bound, shutdown.open);
     if (world.halted) return;
-    const hasReturned = shutdown.open !== undefined;
     return crashNode(world, server, hasReturned ? SHUT_DOWN : 'its shutdown hangs');
   }
+  if (hindrance !== undefined && !hasReturned && world.now - shutdown.since > bound)
+    world.checks.rules.waive(`shutdown-hangs/${hindrance}`);
   if (world.now - shutdown.since <= PATIENCE * bound) return;
   const why = `its disk, state machine or clock has held it up for ${PATIENCE * bound} ticks, so its host kills it`;
   world.note(`the shutdown of ${server.name} is not checked`, why);

@@ -124,6 +124,8 @@ export interface Shutdown {
   readonly writesDue: number;
   /** The node's own tick in which it last had to wait for a fault or its disk. */
   readonly freeSince: number;
+  /** In how many of its own ticks nothing held it up, counted until the tick `at`. */
+  readonly free?: { readonly ticks: number; readonly at: number };
   /** Once the library's shutdown has returned: how many requests still wait for it. */
   readonly open?: number;
 }

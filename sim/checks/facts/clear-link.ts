@@ -26,6 +26,7 @@ export function isClear(
   const { network, nodes } = world;
   const peer = nodes.at(id);
   if (peer === undefined || peer.core?.currentTerm !== leader.core?.currentTerm) return false;
+  if (peer.generation !== leader.generation) return false;
   const works = (server: Server): boolean =>
     server.isHealthySince(since) && server.disk.pending.length === 0;
   const hasLost = (from: NodeId, to: NodeId): boolean =>

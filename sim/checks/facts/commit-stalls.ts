@@ -14,6 +14,8 @@ export interface CommitStall {
   readonly term: Term;
   readonly commitIndex: LogIndex;
   readonly configuration: Configuration;
+  /** Whether a goroutine of the leader waits. What it has heard meanwhile may be out of date afterwards. */
+  readonly isPaused: boolean;
   /** The end of the leader's log when this began. */
   readonly lastIndex: LogIndex;
   /** The world's clock then. */
@@ -94,25 +96,20 @@ export class CommitStalls {
 
   tickEnded(): void {
     if (this.world.now % INTERVAL !== 0) return;
-    // A paused goroutine, on a leader or on its peer, may be the one that a commit waits for.
-    const isPaused = this.world.nodes.some(({ goroutines }) => goroutines.waiting > 0);
     for (const server of this.world.nodes) {
-      const { core, id, generation } = server;
-      if (
-        isPaused ||
-        core === null ||
-        !hasUncommitted(core) ||
-        generation !== this.world.generation
-      ) {
+      const { core, id } = server;
+      if (core === null || !hasUncommitted(core)) {
         this.stalls[id] = undefined;
         continue;
       }
+      const isPaused = server.goroutines.waiting > 0;
       const { currentTerm: term, commitIndex, configuration, log } = core;
       const stall = this.stalls[id];
       const isSame =
         stall?.term === term &&
         stall.commitIndex === commitIndex &&
-        stall.configuration === configuration;
+        stall.configuration === configuration &&
+        stall.isPaused === isPaused;
       if (isSame) {
         this.rules.commitStalls(server, core, stall);
         continue;
@@ -121,6 +118,7 @@ export class CommitStalls {
         term,
         commitIndex,
         configuration,
+        isPaused,
         lastIndex: log.lastIndex,
         since: this.world.now,
         trips: [],

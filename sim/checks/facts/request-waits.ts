@@ -10,6 +10,7 @@ import type { Request } from '../../listener.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { clearTicks, isClear } from './clear-link.ts';
+import type { Hindrance } from './hindrances.ts';
 
 /** What a node may wait for before it answers. */
 export type Wait =
@@ -49,6 +50,8 @@ export interface EndedWait {
   readonly because: string;
   /** Whether the cluster has recovered since, and the node has had its time again. */
   readonly isFinal?: boolean;
+  /** What has last held the node up since then, and its own clock at that time. */
+  readonly held?: { readonly by: Hindrance; readonly until: number };
 }
 
 /** A request without an answer. */

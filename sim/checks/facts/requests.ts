@@ -12,14 +12,22 @@ import { UNPLACED } from '../../common/raft.ts';
 import type { PeerResponse, Request } from '../../listener.ts';
 import { isRunning, type PendingRead, type Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
+import type { ExemptionId } from '../catalogue.ts';
 import type { RuleBook } from '../rule-book.ts';
 import { INTERVAL } from './clear-link.ts';
-import { waitsForDisk } from '../design.ts';
+import { blocksOnWrites } from '../design.ts';
+import { hindranceOf } from './hindrances.ts';
 import { endOfClearLinks, leads, locate, type Open, UNKNOWN, type Wait } from './request-waits.ts';
 
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
 const FOR_LEADER: Wait = { for: 'leader' };
+
+/** The exemptions for what a former leader has dropped. Its host rejects the reads that it knows to be lost. */
+const DROPPED: Partial<Record<Ask['kind'], ExemptionId>> = {
+  command: 'unanswered-command/stepped-down',
+  read: 'unanswered-read/unseen-wait',
+};
 
 export class Requests {
   private readonly world: World;
@@ -117,12 +125,12 @@ export class Requests {
   }
 
   tickEnded(): void {
-    const { now, nodes, generation } = this.world;
+    const { now, nodes } = this.world;
     if (now % INTERVAL !== 0) return;
     for (const server of nodes) {
       const { core, id } = server;
       const bySender = this.open[id];
-      if (core === null || bySender === undefined || server.generation !== generation) continue;
+      if (core === null || bySender === undefined) continue;
       if (!this.mayHaveOpen[id]) continue;
       this.mayHaveOpen[id] = false;
       for (const requests of bySender.values()) {
@@ -134,13 +142,15 @@ export class Requests {
 
   /** Whether a node still owes an answer that a rule has warned of. */
   get hasOverdue(): boolean {
-    return this.overdue().length > 0;
+    return this.overdue().some(({ dropped }) => dropped === undefined);
   }
 
   /** The cluster has recovered, and time has passed: what is overdue now will never be answered. */
   closeOverdue(): void {
-    for (const { server, core, open, ended } of this.overdue())
-      this.rules.requestOwed(server, core, open, { ...ended, isFinal: true });
+    for (const { server, core, open, ended, dropped } of this.overdue()) {
+      if (dropped !== undefined) this.rules.waive(dropped);
+      else this.rules.requestOwed(server, core, open, { ...ended, isFinal: true });
+    }
   }
 
   private overdue() {
@@ -149,12 +159,12 @@ export class Requests {
     return running.flatMap((server) =>
       [...(this.open[server.id]?.values() ?? [])].flat().flatMap((open) => {
         const { core } = server;
-        const { wait, ledTerm } = open;
+        const { wait, ledTerm, packet } = open;
+        if (wait.for !== 'overdue') return [];
         // A library may drop what it held back when it steps down.
         const mayBeDropped = !this.isPrompt && ledTerm > 0 && !leads(core, ledTerm);
-        return wait.for !== 'overdue' || mayBeDropped
-          ? []
-          : { server, core, open, ended: wait.ended };
+        const dropped = mayBeDropped ? DROPPED[kindOf(packet)] : undefined;
+        return { server, core, open, ended: wait.ended, dropped };
       }),
     );
   }
@@ -184,7 +194,7 @@ export class Requests {
   private look(server: Server, core: NodeView, open: Open): void {
     if (!this.isPrompt && kindOf(open.packet) === 'command') locate(server, core, open);
     const { wait } = open;
-    const { ownTicks, disk, applier, goroutines } = server;
+    const { ownTicks } = server;
     if (wait.for !== 'nothing') {
       const because = this.endOf(server, core, open);
       if (because !== undefined)
@@ -193,12 +203,11 @@ export class Requests {
         this.rules.requestUnseen(server, open);
       return;
     }
-    const isApplying = disk.pending.length > 0 && core.lastApplied < core.commitIndex;
-    if (isApplying || applier.isSlow || goroutines.waiting > 0)
-      open.wait = { ...wait, since: ownTicks };
-    else this.rules.requestOwed(server, core, open, wait);
-    // A library that blocks gets its full time again.
-    if (waitsForDisk(this.world, server)) open.wait = { ...wait, since: ownTicks };
+    const waitsForWrites = blocksOnWrites(this.world) || core.lastApplied < core.commitIndex;
+    const by = hindranceOf(this.world, server, waitsForWrites);
+    const owed = by === undefined ? wait : { ...wait, held: { by, until: ownTicks } };
+    open.wait = owed;
+    this.rules.requestOwed(server, core, open, owed);
   }
 
   /** Why a node has nothing to wait for any more; undefined while it has. */

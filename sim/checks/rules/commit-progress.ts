@@ -1,12 +1,13 @@
 import type { NodeId } from '../../../core/index.ts';
 import { endpointNames, positionName } from '../../common/endpoint.ts';
-import { checkGap } from '../../common/gaps.ts';
+import { checkGap, OMISSIONS } from '../../common/gaps.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
-import { rpcTicksOf, waitsForDisk } from '../design.ts';
+import { blocksOnWrites, rpcTicksOf } from '../design.ts';
 import { clearTicks, INTERVAL, isClear } from '../facts/clear-link.ts';
 import { type CommitStall, IDLE_TRIPS } from '../facts/commit-stalls.ts';
+import { type Hindrance, hindranceOf } from '../facts/hindrances.ts';
 import { commitFacts } from '../facts/lag.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
@@ -20,7 +21,24 @@ export const quorumIsReady = rule({
   evidence: 'convention',
   says: 'A leader commits or steps down if any quorum can store its entries.',
   source: 'thesis 10.2.1',
-  waivers: ['during-write', 'unseen-wait'],
+  exemptions: {
+    'during-write': {
+      when: 'the leader blocks on a write',
+      still: 'it commits in time once the write has ended',
+    },
+    'slow-apply': {
+      when: 'the leader blocks, and the test slows its state machine',
+      still: 'it commits in time once that fault has ended',
+    },
+    'paused-goroutine': {
+      when: 'a goroutine is paused on the leader, or on a peer whose acknowledgement it needs',
+      still: 'a leader that is not paused commits with any quorum of the other nodes',
+    },
+    'unseen-wait': {
+      when: OMISSIONS['unseen-wait'],
+      still: 'it commits with any healthy quorum that gets all its messages',
+    },
+  },
   on: {
     commitStalls(check, server, _node, stall) {
       // A response that comes after its timeout is ignored.
@@ -40,7 +58,16 @@ export const fullDisk = rule({
   says: 'With check-quorum, a leader with a full disk steps down if a quorum can write. Without `stalled-disks`, this only warns.',
   source: 'thesis 6.2',
   needs: ['check-quorum'],
-  waivers: ['not-promised'],
+  exemptions: {
+    'not-promised': {
+      when: 'the adapter does not list `stalled-disks`',
+      still: 'the run warns, and the leader commits once its disk has room',
+    },
+    'paused-goroutine': {
+      when: 'a goroutine of the leader is paused',
+      still: 'it steps down in time once its own goroutines run',
+    },
+  },
   on: {
     commitStalls(check, server, { options }, stall) {
       const { world } = check;
@@ -53,9 +80,14 @@ export const fullDisk = rule({
       if (stall.blockedSince === null || ownTicks - stall.blockedSince <= bound) return;
       const canWrite = (id: NodeId): boolean => {
         const other = world.nodes.at(id);
-        return other?.isLive === true && other.disk.fullSince < 0;
+        return (
+          other?.isLive === true &&
+          other.disk.fullSince < 0 &&
+          other.generation === server.generation
+        );
       };
       if (!hasMajority(stall.configuration, canWrite)) return;
+      if (stall.isPaused) return check.waive('paused-goroutine');
       const quorum = { bound, counts: canWrite, does: 'is running and can write' };
       if (world.raft.about.can.has('stalled-disks'))
         return reportStall(check, server, stall, quorum);
@@ -71,23 +103,31 @@ export const fullDisk = rule({
 });
 
 function checkPeers(
-  check: Check<unknown, 'during-write'>,
+  check: Check<unknown, Hindrance>,
   server: Server,
   stall: CommitStall,
   probes: boolean,
 ): void {
+  const { world } = check;
   const { id, ownTicks, disk, options } = server;
-  const isReady = (other: NodeId): boolean => {
+  const hasAll = (other: NodeId): boolean =>
+    (stall.trips[other]?.matchIndex ?? 0) >= stall.lastIndex;
+  const seemsReady = (other: NodeId): boolean => {
     if (other === id) return disk.pending.length === 0;
-    const trips = stall.trips[other];
     // Heartbeats may pass while entries are lost, unless they are known to probe for the entries.
-    return probes ? (trips?.count ?? 0) >= IDLE_TRIPS : (trips?.matchIndex ?? 0) >= stall.lastIndex;
+    return probes ? (stall.trips[other]?.count ?? 0) >= IDLE_TRIPS : hasAll(other);
   };
+  const isReady = (other: NodeId): boolean =>
+    seemsReady(other) && (hasAll(other) || !isPaused(world, other));
   const bound = options.electionTimeoutTicksMin;
-  const hasQuorum = hasMajority(stall.configuration, isReady);
-  const waits = waitsForDisk(check.world, server);
-  if (hasQuorum && waits && check.world.now - stall.since > bound) check.waive('during-write');
-  stall.readySince = hasQuorum && !waits ? (stall.readySince ?? ownTicks) : null;
+  if (!hasMajority(stall.configuration, seemsReady)) {
+    stall.readySince = null;
+    return;
+  }
+  let hindrance = blocksOnWrites(world) ? hindranceOf(world, server, true) : undefined;
+  if (stall.isPaused || !hasMajority(stall.configuration, isReady)) hindrance = 'paused-goroutine';
+  if (hindrance !== undefined && world.now - stall.since > bound) check.waive(hindrance);
+  stall.readySince = hindrance === undefined ? (stall.readySince ?? ownTicks) : null;
   if (stall.readySince !== null && ownTicks - stall.readySince > bound)
     reportStall(check, server, stall, {
       bound,
@@ -98,7 +138,7 @@ function checkPeers(
 
 /** Whatever its design, a leader commits with a quorum that is idle and gets all its messages. */
 function checkClearPeers(
-  check: Check<unknown, 'unseen-wait'>,
+  check: Check<unknown, 'unseen-wait' | 'paused-goroutine'>,
   server: Server,
   stall: CommitStall,
 ): void {
@@ -115,6 +155,9 @@ function checkClearPeers(
   const bound = clearTicks(world, server);
   if (stall.clearSince === null) {
     if (now - stall.since <= bound || !hasMajority(stall.configuration, isIdle)) return;
+    const runs = (id: NodeId): boolean => isIdle(id) && !isPaused(world, id);
+    if (stall.isPaused || !hasMajority(stall.configuration, runs))
+      return check.waive('paused-goroutine');
     world.noteGap(checkGap('slow-commits', 'unseen-wait'));
     check.waive('unseen-wait');
   } else if (now - stall.clearSince > bound)
@@ -123,6 +166,10 @@ function checkClearPeers(
       counts: isReady,
       does: 'is idle and gets all its messages',
     });
+}
+
+function isPaused({ nodes }: World, id: NodeId): boolean {
+  return nodes[id].goroutines.waiting > 0;
 }
 
 /** The nodes with which a leader could have committed within `bound` ticks, and what they do. */

@@ -66,6 +66,16 @@ export const endlessExchange = rule({
   says: 'While no time passes, nodes stop answering each other.',
   source: 'the bounds of a run',
   reports: [],
+  exemptions: {
+    polling: {
+      when: 'nodes poll with messages that are not Raft’s own, as for a leader, which only time can end',
+      still: 'an exchange of votes, entries or snapshots alone ends',
+    },
+    'catching-up': {
+      when: 'a long log or a snapshot of many chunks needs more deliveries than usual',
+      still: 'the exchange ends within a bound that grows with their size',
+    },
+  },
   on: {
     overran(check, overrun) {
       if (overrun.of !== 'settle') return;

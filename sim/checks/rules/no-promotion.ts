@@ -24,7 +24,18 @@ export const noPromotion = rule({
   source: 'thesis 4.2.1',
   level: 'expectation',
   needs: ['automatic-promotion'],
-  state: () => ({ chance: null as Chance | null }),
+  exemptions: {
+    'cannot-change': {
+      when: 'a transfer or another change is under way, or the leader has no commit in its term',
+      still: 'the learner is promoted in time afterwards',
+    },
+    'unsteady-contact': {
+      when: 'the network is slow or unreliable, or the leader or the learner has a fault',
+      still: 'the learner is promoted once faults have ended',
+    },
+  },
+  // `heldTicks`: for how long an exemption has applied to a learner that has the whole log.
+  state: () => ({ chance: null as Chance | null, heldTicks: 0 }),
   on: {
     faulted({ state }) {
       state.chance = null;
@@ -38,10 +49,17 @@ export const noPromotion = rule({
         return;
       const { configuration, currentTerm: term, log, options, role } = core;
       const [learner] = configuration.staged;
-      if (!couldPromote(world, core, role, learner)) return;
+      const timeout = options.electionTimeoutTicksMin;
+      const canChange = mayChange(core, role);
+      if (!canChange || !isInContact(world, core, learner)) {
+        state.heldTicks = role.matchIndex[learner] === log.lastIndex ? state.heldTicks + 1 : 0;
+        if (state.heldTicks > 2 * timeout)
+          check.waive(canChange ? 'unsteady-contact' : 'cannot-change');
+        return;
+      }
+      state.heldTicks = 0;
       const isSame = chance?.configuration === configuration && chance.term === term;
       const lastIndexes = [...(isSame ? chance.lastIndexes : []), log.lastIndex];
-      const timeout = options.electionTimeoutTicksMin;
       const lag = timeout >> 1;
       if ((role.matchIndex[learner] ?? 0) < (lastIndexes.at(-1 - lag) ?? 0)) return;
       // The round that is under way may be a slow one, but the next is not.
@@ -64,19 +82,20 @@ export const noPromotion = rule({
   },
 });
 
-/** Whether the leader may change its configuration, and regularly hears from the learner. */
-function couldPromote(
-  { network, nodes, now }: World,
-  core: Node,
-  role: Leader,
-  learner: NodeId,
-): boolean {
-  const { configuration, commitIndex, options } = core;
+function mayChange(core: Node, role: Leader): boolean {
+  const { configuration, commitIndex } = core;
   return (
     role.transfer === null &&
     !isJoint(configuration) &&
     core.configurationIndex <= commitIndex &&
-    core.log.termAt(commitIndex) === core.currentTerm &&
+    core.log.termAt(commitIndex) === core.currentTerm
+  );
+}
+
+/** Whether the leader regularly hears from the learner. */
+function isInContact({ network, nodes, now }: World, core: Node, learner: NodeId): boolean {
+  const { options } = core;
+  return (
     network.isReliable &&
     options.heartbeatTicks + 2 * network.latencyMax < options.electionTimeoutTicksMin &&
     nodes[learner].core?.leaderId === core.id &&

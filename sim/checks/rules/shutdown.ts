@@ -1,5 +1,7 @@
 import { rule } from '../rule.ts';
 
+const still = 'it returns once the node has been free for twice the usual time in total';
+
 export const shutdownHangs = rule({
   property: 'responsiveness',
   code: 'shutdown-hangs',
@@ -9,12 +11,20 @@ export const shutdownHangs = rule({
   source: 'common practice',
   needs: ['shutdown'],
   reports: [],
+  exemptions: {
+    'during-write': { when: 'a write of the node is pending', still },
+    'slow-apply': {
+      when: 'the test slows the node’s state machine, and entries wait for it',
+      still,
+    },
+    'paused-goroutine': { when: 'a goroutine of that node is paused', still },
+  },
   on: {
     shutdownOverdue(check, { id, name }, ticks, open) {
       if (open !== undefined) return;
       check.fail(id, {
         message: `the shutdown of ${name} does not return`,
-        expected: `it returns within ${ticks} ticks after its disk has answered`,
+        expected: `it returns within ${ticks} ticks in which nothing holds it up`,
         observed: `${name} has had no write under way for that long`,
       });
     },

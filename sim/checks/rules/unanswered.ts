@@ -2,74 +2,153 @@
 
 import type { Ask } from '../../../core/client/index.ts';
 import { endpointName, isClient, requestName } from '../../common/endpoint.ts';
-import { checkGap } from '../../common/gaps.ts';
+import { checkGap, OMISSIONS } from '../../common/gaps.ts';
 import { hasLeft } from '../../server/active-configurations.ts';
-import { type Need, waitsForDisk } from '../design.ts';
+import type { Server } from '../../server/server.ts';
 import { clearTicks } from '../facts/clear-link.ts';
-import { UNKNOWN } from '../facts/request-waits.ts';
+import { type EndedWait, type Open, UNKNOWN } from '../facts/request-waits.ts';
 import { kindOf } from '../facts/requests.ts';
-import { type Rule, rule } from '../rule.ts';
+import { type Check, type Handlers, rule } from '../rule.ts';
 
-export const unansweredCommand = unanswered('command', 'a command', []);
-export const unansweredRead = unanswered('read', 'a read', []);
-export const unansweredChange = unanswered('change', 'a membership change', ['changes']);
-export const unansweredTransfer = unanswered('transfer', 'a leadership transfer', ['own-host']);
+const AFTERWARDS = 'it answers in time afterwards';
 
-function unanswered<const Kind extends Ask['kind']>(
-  kind: Kind,
-  what: string,
-  needs: readonly Need[],
-): Rule<`unanswered-${Kind}`> {
-  return rule({
+/** For every request that a library answers. */
+const DELAYS = {
+  'during-write': {
+    when: 'a write is pending, and the node blocks on it or has entries to apply',
+    still: AFTERWARDS,
+  },
+  'slow-apply': {
+    when: 'the test slows the node’s state machine, and entries wait for it',
+    still: 'it answers in time once no entry waits',
+  },
+  'paused-goroutine': { when: 'a goroutine of that node is paused', still: AFTERWARDS },
+  shutdown: {
+    when: 'that node is shutting down',
+    still: 'the shutdown returns in time, and `open-after-shutdown` warns of open requests',
+  },
+  removed: {
+    when: 'without `prompt-answers`, the node’s removal is committed, so the library may have stopped it',
+    still: 'voters and learners of the committed configuration answer',
+  },
+};
+
+/** For commands and reads, which a library may also hold back unseen. */
+const DELAYS_AND_DROPS = {
+  ...DELAYS,
+  'unseen-wait': {
+    when: `without \`prompt-answers\`, ${OMISSIONS['unseen-wait']}`,
+    still:
+      'a leader appends commands, and answers reads while a healthy quorum gets all its messages',
+  },
+};
+
+export const unansweredCommand = rule({
+  ...about('command', 'a command'),
+  exemptions: {
+    ...DELAYS_AND_DROPS,
+    'stepped-down': {
+      when: 'without `prompt-answers`, a leader has held the request back, and then stepped down',
+      still: 'the delay gets a warning, and a node that keeps leading answers in the end',
+    },
+  },
+  on: { ...owed('command'), ...unseen('command') },
+});
+
+export const unansweredRead = rule({
+  ...about('read', 'a read'),
+  exemptions: DELAYS_AND_DROPS,
+  on: { ...owed('read'), ...unseen('read') },
+});
+
+export const unansweredChange = rule({
+  ...about('change', 'a membership change'),
+  needs: ['changes'],
+  exemptions: DELAYS,
+  on: {
+    ...owed('change'),
+    // Only after `removed`, which has been counted.
+    requestUnseen: (check, server, open) => void notesGap(check, 'change', server, open),
+  },
+});
+
+export const unansweredTransfer = rule({
+  ...about('transfer', 'a leadership transfer'),
+  needs: ['own-host'],
+  on: {
+    // The host answers in the same call, so nothing can hold that up.
+    requestOwed(check, server, _node, open, wait) {
+      if (kindOf(open.packet) === 'transfer' && isLate(check, server, wait.since))
+        reportSilence(check, server, open, wait);
+    },
+  },
+});
+
+function about<const Kind extends Ask['kind']>(kind: Kind, what: string) {
+  return {
     property: 'responsiveness',
     code: `unanswered-${kind}`,
     headline: `No answer to ${what}`,
     evidence: 'outcome',
     says: `A node answers or rejects ${what} once it waits for no peer or disk.`,
     source: 'thesis 6.2, 6.4',
-    needs,
-    waivers: ['during-write', 'unseen-wait', 'removed'],
-    on: {
-      requestOwed(check, server, { options }, open, wait) {
-        const { since, after, because, isFinal = false } = wait;
-        const { world } = check;
-        const { packet, arrivedAt } = open;
-        const { id, name, ownTicks } = server;
-        const bound = options.electionTimeoutTicksMin;
-        if (kindOf(packet) !== kind || world.halted) return;
-        // `open-after-shutdown` judges these.
-        if (server.shutdown !== null) return;
-        if (waitsForDisk(world, server) && !isFinal) {
-          if (world.now - arrivedAt > bound) check.waive('during-write');
-          return;
-        }
-        if (ownTicks - since <= bound) return;
-        const { configuration } = world.checker.committedConfiguration;
-        if (!world.raft.about.can.has('prompt-answers') && hasLeft(world, configuration, id)) {
-          open.wait = UNKNOWN;
-          return check.waive('removed');
-        }
-        const via = isClient(packet.from) ? '' : ` from ${endpointName(packet.from)}`;
-        const when = isFinal ? 'after the cluster has recovered' : `within ${bound} ticks`;
-        open.wait = { for: 'overdue', ended: wait };
-        check.fail(id, {
-          evidence: isFinal ? 'outcome' : 'convention',
-          facts: [`after-${after}`],
-          details: configuration.voters.length === 1 ? ['one-voter-left'] : [],
-          message: `${name} neither answers nor rejects the ${kind} ${requestName(packet.request)}, which it received${via} in tick ${arrivedAt}`,
-          expected: `an answer or a rejection ${when}, because ${because}`,
-          observed: `none after ${ownTicks - since} ticks`,
-          request: packet.request,
-        });
-      },
-      // Counts a request that stays open for so long that its node might deserve the blame.
-      requestUnseen(check, server, { packet, arrivedAt }) {
-        const { world } = check;
-        const bound = clearTicks(world, server) + server.options.electionTimeoutTicksMin;
-        if (kindOf(packet) !== kind || world.now - arrivedAt <= 2 * bound) return;
-        world.noteGap(checkGap('slow-answers', 'unseen-wait'));
-        check.waive('unseen-wait');
-      },
+  } as const;
+}
+
+function owed(kind: Ask['kind']): Handlers<object, keyof typeof DELAYS> {
+  return {
+    requestOwed(check, server, _node, open, wait) {
+      const { world } = check;
+      const { since, held } = wait;
+      if (kindOf(open.packet) !== kind || !isLate(check, server, since)) return;
+      if (held !== undefined && !isLate(check, server, held.until)) return check.waive(held.by);
+      if (server.shutdown !== null) return check.waive('shutdown');
+      const { configuration } = world.checker.committedConfiguration;
+      if (world.raft.about.can.has('prompt-answers') || !hasLeft(world, configuration, server.id))
+        return reportSilence(check, server, open, wait);
+      open.wait = UNKNOWN;
+      check.waive('removed');
     },
+  };
+}
+
+function unseen(kind: Ask['kind']): Handlers<object, 'unseen-wait'> {
+  return {
+    requestUnseen(check, server, open) {
+      if (notesGap(check, kind, server, open)) check.waive('unseen-wait');
+    },
+  };
+}
+
+/** Notes a request that stays open for so long that its node might deserve the blame. */
+function notesGap({ world }: Check, kind: Ask['kind'], server: Server, open: Open): boolean {
+  const bound = clearTicks(world, server) + server.options.electionTimeoutTicksMin;
+  if (kindOf(open.packet) !== kind || world.now - open.arrivedAt <= 2 * bound) return false;
+  world.noteGap(checkGap('slow-answers', 'unseen-wait'));
+  return true;
+}
+
+function isLate({ world }: Check, { ownTicks, options }: Server, since: number): boolean {
+  return !world.halted && ownTicks - since > options.electionTimeoutTicksMin;
+}
+
+function reportSilence(check: Check, server: Server, open: Open, wait: EndedWait): void {
+  const { since, held, after, because, isFinal = false } = wait;
+  const { packet, arrivedAt } = open;
+  const { id, name, ownTicks, options } = server;
+  const { configuration } = check.world.checker.committedConfiguration;
+  const via = isClient(packet.from) ? '' : ` from ${endpointName(packet.from)}`;
+  const when = isFinal
+    ? 'after the cluster has recovered'
+    : `within ${options.electionTimeoutTicksMin} ticks`;
+  open.wait = { for: 'overdue', ended: wait };
+  check.fail(id, {
+    evidence: isFinal ? 'outcome' : 'convention',
+    facts: [`after-${after}`],
+    details: configuration.voters.length === 1 ? ['one-voter-left'] : [],
+    message: `${name} neither answers nor rejects the ${kindOf(packet)} ${requestName(packet.request)}, which it received${via} in tick ${arrivedAt}`,
+    expected: `an answer or a rejection ${when}, because ${because}`,
+    observed: `none after ${ownTicks - (held?.until ?? since)} ticks`,
+    request: packet.request,
   });
 }

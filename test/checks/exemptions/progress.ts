@@ -1,3 +1,8 @@
+import { DEADLINES } from './progress/deadlines.ts';
+import { REQUESTS } from './progress/requests.ts';
 import type { SomeCases } from './trial.ts';
 
-export const PROGRESS = {} satisfies SomeCases;
+export const PROGRESS = {
+  ...REQUESTS,
+  ...DEADLINES,
+} satisfies SomeCases;
