@@ -146,6 +146,7 @@ export {
 } from './trace/event-line.ts';
 export { type Divergence, divergenceOf, type Ending, type Step, stepsTo } from './trace/chain.ts';
 export * as faults from './faults/index.ts';
+export { countExcuse } from './liveness/excused.ts';
 export { drawIsolatedQuorum, checkIsolatedQuorum } from './liveness/isolated-quorum.ts';
 export {
   CannotContinue,

@@ -70,15 +70,18 @@ export function takeKnown(world: World, copy: World): void {
   }
 }
 
-/** Takes over all that a copy of the world went on past: known findings, warnings, and waivers of the user or the adapter. */
+/** Takes over all that a copy of the world went on past: known findings, warnings, and waivers. */
 export function takeTolerated(world: World, copy: World): void {
   takeKnown(world, copy);
   for (const warning of copy.warnings)
     addWarning(world, { ...warning, message: `in a recovery check, ${warning.message}` });
+  takeWaivers(world, copy);
+}
+
+export function takeWaivers(world: World, copy: World): void {
   for (const name of copy.checks.rules.waived) {
     const [rule, waiver] = name.split('/');
-    if (waiver === 'by-adapter' || waiver === 'by-user')
-      world.checks.rules.noteWaiver(rule, waiver);
+    world.checks.rules.noteWaiver(rule, waiver);
   }
 }
 

@@ -2,6 +2,7 @@
 
 import {
   checkGap,
+  countExcuse,
   endpointNames,
   checkIsolatedQuorum,
   takeTolerated,
@@ -34,6 +35,8 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   const isOne = ids.length === 1;
   world.remark('note', `recovery of ${names} alone: ${state}`);
   if (excuse !== undefined) world.noteGap(checkGap('recover-alone', excuse, reason));
+  // A check that has run has counted its own excuse, and turned itself off.
+  if (excuse !== undefined && copy.checker.checks('convergence')) countExcuse(world, excuse);
   if (state === 'impossible' && !outcome.warnings.addSkipped(place, reason)) {
     const note = `cannot check whether ${names} ${isOne ? 'recovers' : 'recover'} alone: ${reason}`;
     if (!world.notes.includes(note)) world.notes.push(note);

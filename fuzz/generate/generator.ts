@@ -6,6 +6,7 @@ import type { RandomOrder, RandomPort, RandomStream, Statement } from '../../dsl
 import {
   CAPABILITIES,
   checkGap,
+  countExcuse,
   drawIsolatedQuorum,
   modelGap,
   reportsLess,
@@ -166,8 +167,10 @@ export class Generator implements RandomStream {
       this.hasEnded = true;
       if (this.order.until === null) noteCoverage(world);
       const majority = drawIsolatedQuorum(world, saltOf(this.seed, 'isolated quorum'), 0);
-      if (majority === null) world.noteGap(checkGap('recover-alone', 'no-intact-majority'));
-      else this.queue.push(`check {${majority.join(' ')}} recover alone`);
+      if (majority === null) {
+        world.noteGap(checkGap('recover-alone', 'no-intact-majority'));
+        countExcuse(world, 'no-intact-majority');
+      } else this.queue.push(`check {${majority.join(' ')}} recover alone`);
     }
   }
 

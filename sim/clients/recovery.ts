@@ -2,6 +2,7 @@
 // cluster. See "Disaster recovery" in docs/internals/deviations.md.
 
 import { type DurableState, type NodeId, recoveredState } from '../../core/index.ts';
+import { checkClientHistory } from '../checks/facts/client-history.ts';
 import { endpointNames } from '../common/endpoint.ts';
 import type { PropertyId } from '../common/properties.ts';
 import { dropInFlight } from '../faults/messages.ts';
@@ -108,17 +109,31 @@ function restartAll(world: World, recovery: Recovery): void {
   const what = `an operator made ${endpointNames(voters)} ${role} in tick ${world.now}`;
   const facts = [...(recovery.facts ?? []), ...unfencedFacts(world, voters)];
   world.notes.push([`unsafe: ${what}${how}`, ...facts].join('; '));
+  endChecks(world, what, fencing);
   beginGeneration(world, recovery);
-  // Where old members stop only on contact, the line asks for two clusters until then.
-  const split: PropertyId[] =
-    world.edition.fencesOnContact && fencing.length === 0 ? ['no-split-brain'] : [];
-  for (const property of [...VOIDED_BY_RECOVERY, ...split]) {
-    if (world.checker.checks(property)) world.suspend(property, what, 'recovery');
-  }
   for (const server of survivors) {
     world.noteFault(server.id, 'recover', 'is made a voter of a new generation');
     world.guarded(() => startNode(world, server));
   }
+}
+
+/** Checks the answers so far, and turns off what the recovery can break. */
+function endChecks(world: World, why: string, fencing: readonly NodeId[]): void {
+  const { rules } = world.checks;
+  const voided = VOIDED_BY_RECOVERY.filter((property) => world.checker.checks(property));
+  if (world.setup.machine === undefined) checkClientHistory(world);
+  for (const rule of ['stale-read', 'unexplained-answer', 'request-applied-twice'] as const)
+    rules.waive(`${rule}/recovery`);
+  // Where old members stop only on contact, the line asks for two clusters until then.
+  if (
+    world.edition.fencesOnContact &&
+    fencing.length === 0 &&
+    world.checker.checks('no-split-brain')
+  ) {
+    rules.waive('two-clusters-serve/recovery');
+    voided.push('no-split-brain');
+  }
+  for (const property of voided) world.suspend(property, why, 'recovery');
 }
 
 function stop(world: World, { id, disk }: Server): void {

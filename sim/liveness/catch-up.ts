@@ -3,13 +3,16 @@
 // Source: paper section 5.3, "the leader retries AppendEntries RPCs indefinitely".
 
 import type { LogIndex, NodeId } from '../../core/index.ts';
-import { checkGap, type Gap } from '../common/gaps.ts';
+import { checkGap, type Excuse, type Gap } from '../common/gaps.ts';
 import { isMember } from '../common/majority.ts';
 import { isReported } from '../common/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { World } from '../world.ts';
 import { Deadline } from './deadline.ts';
 import { liveServers } from './electable.ts';
+import { countExcuse } from './excused.ts';
+import { hasSteadyLeader } from './timing-requirement.ts';
+import { retimedCopy, takeOutcome } from './trials.ts';
 import { unrecoverable } from './unrecoverable.ts';
 
 /** Lets an idle world catch up. Unless it `isDone` already, call `advance` until it returns true. */
@@ -23,6 +26,7 @@ export class CatchUp {
   private readonly world: World;
   /** The end of the log at the start. Clients may still add to it, and members never reach a moving end. */
   private readonly end: LogIndex;
+  private isRetimed = false;
 
   constructor(world: World) {
     const { checks, checker } = world;
@@ -43,7 +47,7 @@ export class CatchUp {
     return true;
   }
 
-  /** Whether all members have applied all that their leader can commit without a new write. */
+  /** Whether all members have applied all that their leader can commit without a new write. Then it counts what they lack. */
   isDone(): boolean {
     const { world, end } = this;
     const members = membersOf(world);
@@ -51,7 +55,22 @@ export class CatchUp {
     const leader = world.currentLeader()?.core;
     if (leader === undefined) return false;
     const index = Math.min(end, committable(world, leader));
-    return members.every((one) => one.currentTerm === leader.currentTerm && has(one, index));
+    if (!members.every((one) => one.currentTerm === leader.currentTerm && has(one, index)))
+      return false;
+    this.countRest(members, index);
+    return true;
+  }
+
+  /** All members have what they owe, which is the log up to `index`. */
+  private countRest(members: readonly NodeView[], index: LogIndex): void {
+    const { checks, checker, raft } = this.world;
+    const all = Math.min(this.end, checks.commands?.all.length ?? checker.committedIndex);
+    if (members.some((one) => !has(one, all)))
+      checks.rules.waive('idle-member-behind/no-entry-in-term');
+    const skips = ({ id, lastApplied }: NodeView): boolean =>
+      lastApplied < index && this.world.node(id).disk.pending.length === 0;
+    if (raft.library !== undefined && members.some(skips))
+      checks.rules.waive('idle-member-behind/only-commands');
   }
 
   private judge(): void {
@@ -59,13 +78,40 @@ export class CatchUp {
     const members = membersOf(world);
     this.owed = Math.min(this.end, committed(world, members));
     const behind = members.filter((member) => !has(member, this.owed));
-    if (behind.length === 0) return;
+    if (behind.length === 0) {
+      // Without a leader, the next step fails or has an excuse.
+      if (world.currentLeader() !== undefined) this.countRest(members, this.owed);
+      return;
+    }
     const isUnknown =
       !isReported(world.raft.about, 'status') && members.some(({ options }) => !options.noOp);
+    if (isUnknown) {
+      this.gap = checkGap('catch-up', 'unknown-leader');
+      return world.checks.rules.waive('idle-member-behind/unknown-leader');
+    }
     const excuse = unrecoverable(world);
-    if (isUnknown) this.gap = checkGap('catch-up', 'unknown-leader');
-    else if (excuse !== undefined) this.gap = checkGap('catch-up', excuse.code, excuse.detail);
-    else this.behind = behind.map(({ id }) => id);
+    const ids = behind.map(({ id }) => id);
+    this.behind = excuse === undefined ? ids : this.unexplained(ids, excuse);
+    if (excuse === undefined || this.behind.length > 0) return;
+    this.gap = checkGap('catch-up', excuse.code, excuse.detail);
+    countExcuse(world, excuse.code, 'idle-member-behind');
+  }
+
+  /** Those of the members `behind` that an excuse does not explain. */
+  private unexplained(behind: readonly NodeId[], excuse: Excuse): readonly NodeId[] {
+    const { world } = this;
+    if (hasSteadyLeader(world, liveServers(world))) {
+      if (excuse.code === 'removed-disturber') return behind;
+      if (excuse.code === 'damaged-leader')
+        return behind.filter((id) => !world.node(id).eventCounts.has('checksum-mismatch'));
+    }
+    const copy = this.isRetimed ? undefined : retimedCopy(world, excuse);
+    if (copy === undefined) return [];
+    const again = new CatchUp(copy);
+    again.isRetimed = true;
+    while (!again.advance()) continue;
+    takeOutcome(world, copy, 'a better timing');
+    return behind.filter((id) => again.behind.includes(id));
   }
 }
 

@@ -12,24 +12,26 @@ import { probeOldClusters } from '../clients/split-brain.ts';
 import { commandAsk } from '../common/command.ts';
 import { PROBE, PROBES_LAST } from '../common/endpoint.ts';
 import { checkGap, type Excuse } from '../common/gaps.ts';
-import { ImplementationFailure } from '../common/implementation.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import type { NodeView } from '../common/node-view.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
 import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
 import { type Reason, reasonText, whyStalled } from '../explain/index.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
 import type { RunningServer, Server } from '../server/server.ts';
-import { takeKnown } from '../tolerance.ts';
+import { takeKnown, takeWaivers } from '../tolerance.ts';
 import type { World } from '../world.ts';
-import { isServing, type MissingRead, missingReads } from './fresh-reads.ts';
+import { type MissingRead, missingReads } from './fresh-reads.ts';
 import { findRule } from '../checks/catalogue.ts';
 import { CatchUp } from './catch-up.ts';
 import { Deadline, recoveringServers } from './deadline.ts';
-import { IdleJoint, isChanging, owesEnd } from './idle-joint.ts';
+import { awaitsWrite, IdleJoint, isChanging, owesEnd } from './idle-joint.ts';
 import { longestTimeout, tripTicks, usualTicks } from './recovery-time.ts';
 import { liveServers } from './electable.ts';
 import { freezeOthers, silenceOthers } from './freeze.ts';
 import { stallDetails, stallFacts } from './stall-facts.ts';
+import { countExcuse } from './excused.ts';
+import { arePeersUpToDate } from './read-only-peers.ts';
+import { retimedCopy, takeOutcome, unlessCrashed } from './trials.ts';
 import { unrecoverable } from './unrecoverable.ts';
 import { isOutside, isReported } from '../common/model.ts';
 import { presumedLeader } from '../server/presumed-leader.ts';
@@ -41,10 +43,9 @@ import { presumedLeader } from '../server/presumed-leader.ts';
 const READ_TIMEOUTS = 2;
 const READ_TRIPS = 24;
 
-/** Stopped members that a read-only peer can try one after the other within the bound. */
-const STOPPED_MAX = 10;
-
 const CURED = 'with one more write, the cluster recovers';
+const RETIMED =
+  'the timing of this test does not explain the stall: this report shows a copy of the cluster with fast messages and writes, which stalls too';
 const NO_OP_ASSUMED =
   'this assumes that a new leader appends an empty entry; if the library does not, declare `fixed.noOp: false` in `hello`';
 
@@ -100,6 +101,9 @@ export class Convergence {
   private readAt = 0;
   /** Once the cluster has recovered: the tick by which nodes must give the answers that are overdue. */
   private answersDue: number | undefined;
+  /** The check of a copy that has stalled with a better timing, too. Reports are about that one. */
+  private retimed: Convergence | undefined;
+  private isRetimed = false;
 
   /**
    * Ends all faults of the world and restarts nodes. With `among`, only these nodes recover; the
@@ -107,7 +111,7 @@ export class Convergence {
    */
   constructor(world: World, among?: readonly NodeId[] | null);
   /** @internal For a copy of a world whose check has come to the new write. */
-  constructor(world: World, among: null, from: 'write');
+  constructor(world: World, among: readonly NodeId[] | null, from: 'write');
   constructor(world: World, among: readonly NodeId[] | null = null, from?: 'write') {
     this.world = world;
     this.among = among;
@@ -152,13 +156,20 @@ export class Convergence {
     return this.world.nodes.some(({ options }) => options.maxLeaderTicks > 0);
   }
 
+  /** That has its own warning. If such a candidate applies the new write, no user sees a stall. */
+  private get obeysAsCandidate(): boolean {
+    return this.world.warnings.some(({ rule }) => rule === 'candidate-stays');
+  }
+
   /** Where a late answer was only a warning, one that never comes is still a failure. */
   private awaitAnswers(): void {
     const { world } = this;
     const { requests } = world.checks;
-    if (world.failOn !== 'convention' && this.among === null && requests.hasOverdue) {
-      this.answersDue ??= world.now + usualTicks(world, this.servers);
-      if (world.now < this.answersDue) return;
+    if (world.failOn !== 'convention' && this.among === null) {
+      if (requests.hasOverdue) {
+        this.answersDue ??= world.now + usualTicks(world, this.servers);
+        if (world.now < this.answersDue) return;
+      }
       requests.closeOverdue();
     }
     this.endAsConverged();
@@ -168,7 +179,12 @@ export class Convergence {
     const { world } = this;
     const isBehind = ({ state, core }: Server): boolean =>
       state === 'read-only' && (core?.commitIndex ?? 0) < this.target;
-    if (this.servers.some(isBehind)) world.noteGap(checkGap('read-only-peers', 'no-source'));
+    if (this.servers.some(isBehind)) {
+      world.noteGap(checkGap('read-only-peers', 'no-source'));
+      countExcuse(world, 'no-source');
+    }
+    if (this.obeysAsCandidate && this.hasEqualLogs() && !this.hasEqualLogs(false))
+      world.checks.rules.waive('member-behind/obeys-as-candidate');
     if (world.generation > 0) probeOldClusters(world, usualTicks(world, world.nodes));
     this.state = world.halted ? 'stalled' : 'converged';
   }
@@ -177,6 +193,7 @@ export class Convergence {
     this.state = 'impossible';
     this.reason = detail;
     this.code = code;
+    if (this.world.checker.checks('convergence')) countExcuse(this.world, code, this.lack().rule);
     this.world.suspend('convergence', detail, code);
   }
 
@@ -234,6 +251,7 @@ export class Convergence {
       while (!catchUp.advance()) continue;
       if (catchUp.gap !== undefined) this.world.noteGap(catchUp.gap);
       takeKnown(this.world, copy);
+      takeWaivers(this.world, copy);
       return copy.halted || catchUp.behind.length > 0;
     });
   }
@@ -271,6 +289,7 @@ export class Convergence {
     const { world } = this;
     if (!this.mustLeaveJoint) return false;
     this.mustLeaveJoint = false;
+    if (awaitsWrite(leader)) world.checks.rules.waive('idle-joint/no-entry-in-term');
     if (!owesEnd(leader) || !world.checker.checks('convergence')) return false;
     if (world.edition.failsOnIdleJoint) {
       this.idleJoint = new IdleJoint(world);
@@ -279,10 +298,9 @@ export class Convergence {
     }
     const copy = world.copy();
     const idleJoint = new IdleJoint(copy);
-    unlessCrashed(undefined, () => {
-      while (!idleJoint.advance()) continue;
-      this.judgeIdleJoint(idleJoint, copy);
-    });
+    while (!idleJoint.advance()) continue;
+    takeWaivers(world, copy);
+    this.judgeIdleJoint(idleJoint, copy);
     return false;
   }
 
@@ -303,7 +321,8 @@ export class Convergence {
   private checkStall(): void {
     const { world } = this;
     const excuse = unrecoverable(world);
-    if (excuse === undefined || this.stallsWithout(excuse.culprit)) this.state = 'stalled';
+    if (excuse === undefined || this.stallsWithout(excuse.culprit) || this.stallsRetimed(excuse))
+      this.state = 'stalled';
     else this.endAsImpossible(excuse);
   }
 
@@ -311,12 +330,28 @@ export class Convergence {
   private stallsWithout(culprit: NodeId | undefined): boolean {
     if (culprit === undefined) return false;
     const others = liveServers(this.world).flatMap(({ id }) => (id === culprit ? [] : id));
-    return others.length > 0 && Convergence.alone(this.world.copy(), others).finish() === 'stalled';
+    if (others.length === 0) return false;
+    const copy = this.world.copy();
+    const state = Convergence.alone(copy, others).finish();
+    takeWaivers(this.world, copy);
+    return state === 'stalled';
+  }
+
+  /** Whether the cluster stalls even without the timing that an excuse blames. Tried in a copy. */
+  private stallsRetimed(excuse: Excuse): boolean {
+    const copy = this.isRetimed ? undefined : retimedCopy(this.world, excuse);
+    if (copy === undefined) return false;
+    const rest = new Convergence(copy, this.among, 'write');
+    rest.isRetimed = true;
+    const state = rest.finish();
+    if (takeOutcome(this.world, copy, 'a better timing')) return this.world.halted;
+    if (state === 'stalled') this.retimed = rest;
+    return this.retimed !== undefined;
   }
 
   /** What is missing after a stall, in one sentence. */
   missing(): string {
-    return this.lack().message;
+    return (this.retimed ?? this).lack().message;
   }
 
   /** The same as a stable code, with the facts that tell its causes apart. */
@@ -326,6 +361,7 @@ export class Convergence {
     readonly details?: readonly string[];
     readonly evidence?: 'outcome';
   } {
+    if (this.retimed !== undefined) return this.retimed.cause();
     const facts = stallFacts(this.world, this.catchUp?.owed ?? this.target, this.limit.traffic);
     // Users see a stall, even if its rule is only a convention before the recovery.
     const { rule, details: ofRun = [] } = this.lack();
@@ -335,8 +371,14 @@ export class Convergence {
 
   /** The world whose nodes and events show the stall. Reads are tried in a copy. */
   get stalledWorld(): World {
+    if (this.retimed !== undefined) return this.retimed.stalledWorld;
     const isOfReads = findRule(this.lack().rule)?.parts?.includes('final-reads') === true;
     return (isOfReads ? this.unread?.world : undefined) ?? this.world;
+  }
+
+  /** @internal The copy that reports are about, if the cluster stalls with a better timing, too. */
+  get retimedWorld(): World | undefined {
+    return this.retimed?.world;
   }
 
   private lack(): {
@@ -350,7 +392,7 @@ export class Convergence {
       idleBehind: this.catchUp?.behind ?? [],
       hasWritten: this.target > 0 || isOutside(this.world.raft.about, 'clients'),
       unpromoted: leader === undefined ? [] : this.stagedMembers(leader),
-      arePeersUpToDate: this.arePeersUpToDate(),
+      arePeersUpToDate: arePeersUpToDate(this.world, this.servers, this.target),
       read: this.hasEqualLogs() ? this.unread : undefined,
       isChanging: leader !== undefined && isChanging(leader.core),
     });
@@ -363,6 +405,7 @@ export class Convergence {
 
   /** The same as data, where they are. */
   reasons(): readonly (Reason | string)[] {
+    if (this.retimed !== undefined) return [RETIMED, ...this.retimed.reasons()];
     const why = whyStalled(this.world);
     if (this.isCuredByWrite) {
       const isBlackBox = !isReported(this.world.raft.about, 'status');
@@ -385,7 +428,11 @@ export class Convergence {
     }
     if (this.target === 0) this.write(leader.id);
     if (this.target === 0 || !this.hasEqualLogs()) return false;
-    return among !== null || (this.stagedMembers(leader).length === 0 && this.arePeersUpToDate());
+    return (
+      among !== null ||
+      (this.stagedMembers(leader).length === 0 &&
+        arePeersUpToDate(world, this.servers, this.target))
+    );
   }
 
   /** `hasConverged`, if the log is not reported. The client finds a node that accepts its write. */
@@ -455,7 +502,7 @@ export class Convergence {
    * Whether all running members follow one leader and have applied the log up to the new write.
    * Later writes of clients may still be in progress.
    */
-  private hasEqualLogs(): boolean {
+  private hasEqualLogs(obeysAsCandidate = this.obeysAsCandidate): boolean {
     const { world, target } = this;
     if (!isReported(world.raft.about, 'status'))
       return this.servers.every(({ core }) => core === null || core.lastApplied >= target);
@@ -465,8 +512,6 @@ export class Convergence {
       ({ id, core, condition }) =>
         condition === 'up' && core !== null && isMember(leader.configuration, id),
     );
-    // That has its own warning. If such a candidate applies the new write, no user sees a stall.
-    const obeysAsCandidate = world.warnings.some(({ rule }) => rule === 'candidate-stays');
     return (
       hasMajority(leader.configuration, (id) => members.some((member) => member.id === id)) &&
       members.every(
@@ -484,42 +529,5 @@ export class Convergence {
     // A promotion is a change of the members, so it waits until an operator ends the joint ones.
     if (role.kind !== 'leader' || configuration.staysJoint === true) return [];
     return configuration.staged.filter((id) => role.matchIndex[id] === log.lastIndex);
-  }
-
-  /** Whether every read-only peer that can get the new write has it. */
-  private arePeersUpToDate(): boolean {
-    return this.servers.every((server) => {
-      const core = insideOf(server.core);
-      if (core?.role.kind !== 'read-only' || core.commitIndex >= this.target) return true;
-      const { source, members } = core.role;
-      if (this.world.nodes.at(source)?.condition === 'up') return !this.hasSource(server);
-      // The peer looks for another source, but cannot try too many stopped members in time.
-      const serving = members.filter((id) => isServing(this.world, id));
-      return serving.length === 0 || members.length - serving.length > STOPPED_MAX;
-    });
-  }
-
-  /** Whether a peer gets undamaged entries from a member, directly or through other peers. */
-  private hasSource(peer: Server): boolean {
-    let role = insideOf(peer.core)?.role;
-    for (let steps = 0; role?.kind === 'read-only' && steps < this.world.nodes.length; steps++) {
-      const { source } = role;
-      const server = this.world.nodes.at(source);
-      // Damaged entries fail the peer's checksums, and it asks no other node for them.
-      if (server?.generation !== peer.generation || server.damagedIndex > 0) return false;
-      if (isServing(this.world, source)) return true;
-      role = insideOf(server.core)?.role;
-    }
-    return false;
-  }
-}
-
-/** The result of a trial in a copy, or `otherwise` if the library crashes or hangs there. */
-function unlessCrashed<Result>(otherwise: Result, trial: () => Result): Result {
-  try {
-    return trial();
-  } catch (error) {
-    if (error instanceof ImplementationFailure) return otherwise;
-    throw error;
   }
 }

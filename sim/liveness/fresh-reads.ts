@@ -8,12 +8,15 @@ import { endpointName, PROBES_FIRST, READS_LAST } from '../common/endpoint.ts';
 import { checkGap } from '../common/gaps.ts';
 import { isMember } from '../common/majority.ts';
 import { silenceOperators } from '../clients/operators.ts';
-import type { Server } from '../server/server.ts';
-import { takeTolerated } from '../tolerance.ts';
+import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import { patientCopy, takeOutcome } from './trials.ts';
 
 /** The most members that get a read, besides the leader. */
 const MEMBERS_MAX = READS_LAST - PROBES_FIRST - 1;
+
+/** How often reads are repeated if a change of leader keeps them from being served. */
+const REPEATS = 3;
 
 /** A read that was not served. */
 export interface MissingRead {
@@ -33,12 +36,48 @@ export interface MissingRead {
 export function missingReads(world: World, ticks: number): MissingRead | undefined {
   const leader = world.leader();
   if (leader === undefined || !world.raft.about.can.has('reads')) return undefined;
-  const copy = world.copy();
+  const copy = patientCopy(world);
   // A membership change could take the quorum away in the meantime.
   silenceOperators(copy);
-  // These would stop the copy, and so hide the read that it fails to serve.
-  copy.checker.suspend('responsiveness');
-  copy.checker.suspend('commit-progress');
+  const { currentTerm } = leader.core;
+  const missing = tryReads(copy, leader, ticks);
+  // After an election, even of the same node, missing answers say nothing about reads.
+  const hasChanged = copy.leader()?.core.currentTerm !== currentTerm;
+  const again = hasChanged && missing !== undefined ? missingAgain(copy, ticks) : undefined;
+  if (takeOutcome(world, copy, 'new reads')) return undefined;
+  if (!hasChanged) return missing;
+  if (again !== undefined) return again;
+  world.noteGap(checkGap('final-reads', 'leader-changed'));
+  if (missing !== undefined) world.checks.rules.waive(`${ruleOf(missing)}/leader-changed`);
+  return undefined;
+}
+
+function ruleOf({ isAtLeader, isRefused }: MissingRead) {
+  if (!isAtLeader) return 'member-ignores-read';
+  return isRefused ? 'leader-refuses-read' : 'leader-ignores-read';
+}
+
+/** A read that is missing time after time, although each leader lasts for as long as nobody reads. */
+function missingAgain(copy: World, ticks: number): MissingRead | undefined {
+  let missing: MissingRead | undefined;
+  for (let count = 0; count < REPEATS; count++) {
+    runUntil(copy, copy.now + ticks, () => false);
+    const idle = copy.copy();
+    const leader = copy.leader();
+    if (leader === undefined || copy.halted) return undefined;
+    const hasChanged = (): boolean => idle.leader()?.core.currentTerm !== leader.core.currentTerm;
+    runUntil(idle, idle.now + ticks, hasChanged);
+    if (hasChanged()) return undefined;
+    missing = tryReads(copy, leader, ticks);
+    if (missing === undefined || copy.halted) return undefined;
+  }
+  const why = `the final check's reads failed ${REPEATS + 1} times, at first with a change of leader; without reads, the later leaders kept leading`;
+  return missing && { ...missing, why };
+}
+
+/** Sends the reads in `copy`, and returns the first that is not served within `ticks`. */
+function tryReads(copy: World, leader: RunningServer, ticks: number): MissingRead | undefined {
+  const startedAt = copy.now;
   const others = copy.nodes.filter(({ id }) => id !== leader.id && isServing(copy, id));
   const asked = [leader, ...others.slice(0, MEMBERS_MAX)].map(({ id }) => id);
   const until = copy.now + ticks;
@@ -52,21 +91,10 @@ export function missingReads(world: World, ticks: number): MissingRead | undefin
   }
   const reads = asked.map((id, offset) => readAt(copy, id, PROBES_FIRST + 1 + offset));
   runUntil(copy, until, () => reads.every((read) => read() !== undefined));
-  takeTolerated(world, copy);
-  if (copy.violation !== undefined) {
-    const message = `when the final check tries new reads, ${copy.violation.message}`;
-    world.reportViolation({ ...copy.violation, message });
-    if (world.halted) world.failedCopy = copy;
-    return undefined;
-  }
-  // After an election, even of the same node, missing answers say nothing about reads.
-  if (copy.leader()?.core.currentTerm !== currentTerm) {
-    world.noteGap(checkGap('final-reads', 'leader-changed'));
-    return undefined;
-  }
   // A node that was removed in the meantime no longer learns what is committed.
   const silent = asked.findIndex(
-    (id, offset) => isServing(copy, id) && reads[offset]() === undefined,
+    (id, offset) =>
+      (copy.leader() === undefined || isServing(copy, id)) && reads[offset]() === undefined,
   );
   if (silent >= 0) {
     const server = copy.node(asked[silent]);
@@ -76,7 +104,7 @@ export function missingReads(world: World, ticks: number): MissingRead | undefin
       isAtLeader: server.id === leader.id,
       isRefused: false,
       world: copy,
-      why: `${why}: tried by the final check for ${copy.now - world.now} ticks`,
+      why: `${why}: tried by the final check for ${copy.now - startedAt} ticks`,
     };
   }
   if (reads[0]() === 'ok') return undefined;

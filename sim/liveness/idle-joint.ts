@@ -47,15 +47,13 @@ export function isChanging({ configuration }: NodeView): boolean {
   return isJoint(configuration) && configuration.staysJoint !== true;
 }
 
-/**
- * Whether a leader has yet to append the entry that ends its joint configuration. Without a no-op, it may
- * wait for a write, because it changes no members before it has committed in its term (thesis 4.1).
- */
+/** Whether a leader has yet to append the entry that ends its joint configuration, and can do so now. */
 export function owesEnd(leader: NodeView): boolean {
+  return isChanging(leader) && !awaitsWrite(leader) && changesNotInEffect(leader).length === 0;
+}
+
+/** Without a no-op, it may wait for a write, because it changes no members before it has committed in its term (thesis 4.1). */
+export function awaitsWrite(leader: NodeView): boolean {
   const { options, log, currentTerm } = leader;
-  return (
-    isChanging(leader) &&
-    (options.noOp || log.lastTerm === currentTerm) &&
-    changesNotInEffect(leader).length === 0
-  );
+  return isChanging(leader) && !options.noOp && log.lastTerm !== currentTerm;
 }

@@ -67,6 +67,7 @@ export function checkIsolatedQuorum(world: World, ids: readonly NodeId[]): Isola
   return {
     ...end,
     state,
+    world: convergence.retimedWorld ?? copy,
     reason: convergence.missing(),
     why: convergence.why(),
     reasons: convergence.reasons(),

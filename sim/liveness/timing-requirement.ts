@@ -6,7 +6,13 @@ import { designOf } from '../common/design.ts';
 import { type Excuse, excuseOf } from '../common/gaps.ts';
 import { hasMajority, isSoleVoter, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
-import { DECIDED_PERCENT_MIN, decidedPercent, longestTimeout, tripTicks } from './recovery-time.ts';
+import {
+  DECIDED_PERCENT_MIN,
+  decidedPercent,
+  longestTimeout,
+  tripTicks,
+  usualTicks,
+} from './recovery-time.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isReported } from '../common/model.ts';
@@ -39,6 +45,12 @@ export function isIdle({ now, raft }: World, servers: readonly Server[]): boolea
     ({ state, roleSince, disk }) =>
       state === 'follower' && roleSince < since && disk.pending.length === 0,
   );
+}
+
+/** Whether one node has led for all the time that a recovery usually takes. */
+export function hasSteadyLeader(world: World, servers: readonly Server[]): boolean {
+  const leader = world.currentLeader();
+  return leader !== undefined && world.now - leader.roleSince >= usualTicks(world, servers);
 }
 
 /** Why the slowest messages and writes break the timing requirement; undefined if not. */
@@ -111,6 +123,7 @@ function tieReason(
   servers: readonly Server[],
   candidates: readonly Server[],
 ): string | undefined {
+  if (hasSteadyLeader(world, servers)) return undefined;
   const ticks = Math.max(1, tripTicks(world));
   const isRarelyDecided = decidedPercent(world, servers) < DECIDED_PERCENT_MIN;
   const tying = candidates.filter(

@@ -8,6 +8,7 @@ import { createAdapter, type Switch } from '../../tools/designs/raft/index.ts';
 import { runCase } from '../checks/case.ts';
 import { CASES } from '../checks/cases/index.ts';
 import { IS_LONG } from '../setup/sweep.ts';
+import { edited } from './planted.ts';
 
 /** Changes what one node answers. Each start of a node has its own. */
 type Habit = (id: number) => (output: AdapterOutput, call: Call) => void;
@@ -65,24 +66,24 @@ function polls(target: number, hops: number, when: Call['call']): Habit {
   };
 }
 
-test('votes that may come after the deadline of an RPC excuse a stall, but only on a slow disk', () => {
-  const ends = [2, 0].map((ticks) => {
-    const create = () => {
-      const answer = createAdapter(['blocking', 'rpc'], '1');
-      return (call: Call) => {
-        const isVote = call.call === 'step' && JSON.stringify(call.body).includes('vote-response');
-        if (call.call !== 'hello') return isVote ? {} : answer(call);
-        const hello = answer(call) as HelloAnswer;
-        return { ...hello, contract: { ...hello.contract, rpcTimeout: 1 } };
-      };
-    };
+test('votes that may come after the deadline of an RPC excuse a stall, but only if a fast disk ends it', async () => {
+  const endWith = async (ticks: number, deadline: number) => {
+    const create = await edited('blocking+rpc', [
+      ['switches.ts', 'RPC_TIMEOUT = 2', 'RPC_TIMEOUT = 1'],
+      [
+        'election.ts',
+        'if (vote.refused',
+        `if (node.now - node.timerStartedAt > ${deadline} || vote.refused`,
+      ],
+    ]);
     const text = `cluster of 2 with preVote off\nset disk.latency to ${ticks}..${ticks}`;
     const raft = new Adapter(() => connectionTo(create));
     const { verdict, gaps = [] } = runTest(parseFile('a.raft', text).tests[0], { raft });
     return [verdict, gaps.some(({ code }) => code === 'convergence/slow-messages')];
-  });
-  expect(ends).toEqual([
+  };
+  expect([await endWith(2, 5), await endWith(2, 0), await endWith(0, 0)]).toEqual([
     ['passed', true],
+    ['stalled', false],
     ['stalled', false],
   ]);
 });

@@ -80,7 +80,9 @@ export class ClientHistory implements Listener {
     const isDoubtful =
       ask.kind === 'read' &&
       checks.leases.doubtUntil >= sending.tick &&
-      (ask.manner === 'lease' || nodes.some(({ options }) => leasesAllReads(raft.about, options)));
+      (ask.manner === 'lease' ||
+        nodes.some(({ options }) => leasesAllReads(raft.about, options))) &&
+      checks.staleReads.waivesLeaseRead(request);
     this.records.push({ ended, sending, endedOrder: this.count, isDoubtful });
   }
 

@@ -3,7 +3,13 @@
 // assumption, lease reads are no longer checked. When it breaks the second, for instance by a forced
 // campaign, they are not checked until all present leases have ended. The report says so.
 
-import { NOBODY, type NodeId, type Options, type VoteRequest } from '../../../core/index.ts';
+import {
+  NOBODY,
+  type NodeId,
+  type Options,
+  type Term,
+  type VoteRequest,
+} from '../../../core/index.ts';
 import type { Endpoint } from '../../common/endpoint.ts';
 import type { Fault } from '../../common/fault.ts';
 import { checkGap } from '../../common/gaps.ts';
@@ -18,6 +24,9 @@ import { isReported } from '../../common/model.ts';
 export class Leases {
   /** The last tick in which a lease read may be stale because the test broke its lease; -1 at first. */
   doubtUntil = -1;
+  /** The same without stopped clocks, which break only the leases of `stoppedTerms`. */
+  private allUntil = -1;
+  private stoppedTerms: readonly Term[] = [];
   private readonly world: World;
 
   constructor(world: World) {
@@ -49,8 +58,15 @@ export class Leases {
 
   /** While a leader's clock is stopped, its lease does not end. Followers only wait longer. */
   private stopped(server: Server): void {
-    if (leadsByLease(server, this.world))
-      this.voidLeases(`the clock of ${server.name} was stopped while it led`);
+    if (server.core === null || !leadsByLease(server, this.world)) return;
+    const { currentTerm: term } = server.core;
+    if (!this.stoppedTerms.includes(term)) this.stoppedTerms = [...this.stoppedTerms, term];
+    this.noteDoubt(NEVER, `the clock of ${server.name} was stopped while it led`);
+  }
+
+  /** Whether the test has broken the lease of the leader of a term, for a read that began in a tick. */
+  isBroken(term: Term, tick: number): boolean {
+    return this.allUntil >= tick || this.stoppedTerms.includes(term);
   }
 
   optionsChanged(server: Server, before: Options): void {
@@ -79,6 +95,11 @@ export class Leases {
   }
 
   private doubt(until: number, reason: string): void {
+    this.allUntil = Math.max(this.allUntil, until);
+    this.noteDoubt(until, reason);
+  }
+
+  private noteDoubt(until: number, reason: string): void {
     if (until <= this.doubtUntil) return;
     this.doubtUntil = until;
     const why = `${reason} (tick ${this.world.now})`;
@@ -140,6 +161,8 @@ export class Leases {
   copy(world: World): Leases {
     const copy = new Leases(world);
     copy.doubtUntil = this.doubtUntil;
+    copy.allUntil = this.allUntil;
+    copy.stoppedTerms = this.stoppedTerms;
     return copy;
   }
 }

@@ -5,11 +5,13 @@ import {
   type LogIndex,
   NOBODY,
   type NodeId,
+  type RequestId,
   type Term,
   type TimeoutNow,
 } from '../../../core/index.ts';
 import { requestName } from '../../common/endpoint.ts';
 import { hasMajority, isSoleVoter, mayVote } from '../../common/majority.ts';
+import { isReported } from '../../common/model.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { Request } from '../../listener.ts';
@@ -29,13 +31,18 @@ interface Circumstances {
   readonly details: readonly string[];
 }
 
+interface Judgement extends Circumstances {
+  /** Whether a lease that the test broke can explain the read. */
+  readonly fitsBrokenLease: boolean;
+}
+
 /** Notes the circumstances of each read that is allowed before all that it must see. */
 export class StaleReads {
   private readonly world: World;
   /** By the name of the read. */
-  private facts = new Map<string, Circumstances>();
+  private facts = new Map<string, Judgement>();
   /** By `answerKey`: the facts at a leader as it answered a follower, which hears of that later. */
-  private forwarded = new Map<string, Circumstances>();
+  private forwarded = new Map<string, Judgement>();
   /** By node. */
   private arrivals: (Arrival | undefined)[] = [];
   /** By node: the last term in which it told another to campaign. */
@@ -49,7 +56,18 @@ export class StaleReads {
 
   /** Those of a read such as `c1.2`; undefined if its index was high enough. */
   circumstancesOf(name: string): Circumstances | undefined {
-    return this.facts.get(name);
+    const judged = this.facts.get(name);
+    return judged && { facts: judged.facts, details: judged.details };
+  }
+
+  /** Whether a lease read that ends while leases are in doubt is left out of the history. Counts that. */
+  waivesLeaseRead(request: RequestId): boolean {
+    const { raft, checks } = this.world;
+    const judged = this.facts.get(requestName(request));
+    const isSeen = isReported(raft.about, 'writes');
+    if (isSeen && judged?.fitsBrokenLease === false) return false;
+    if (!isSeen || judged !== undefined) checks.rules.waive('stale-read/broken-lease');
+    return true;
   }
 
   factsOf(name: string): readonly string[] | undefined {
@@ -90,7 +108,7 @@ export class StaleReads {
   }
 
   /** The facts if `server` now vouches for an index that is too low for a read. */
-  private judge(server: Server, read: PendingRead, index: LogIndex): Circumstances | undefined {
+  private judge(server: Server, read: PendingRead, index: LogIndex): Judgement | undefined {
     const { history, clients } = this.world;
     const { client, sequence } = read.packet.request;
     const sending = history.sendings.get(client);
@@ -99,7 +117,16 @@ export class StaleReads {
     const isByLease = read.manner === 'lease' && server.options.leaseReads;
     const facts = this.causeOf(server, index, isByLease, sending.answers ?? 0).sort();
     const isOfLease = facts.includes('by-lease') && facts.includes('replaced-leader');
-    return { facts, details: isOfLease && !this.isPromised(server) ? ['promises-expired'] : [] };
+    const details = isOfLease && !this.isPromised(server) ? ['promises-expired'] : [];
+    return { facts, details, fitsBrokenLease: this.fitsBrokenLease(server, index, sending.tick) };
+  }
+
+  /** A broken lease hides only that there is a later leader. It is unknown whose lease a follower relied on. */
+  private fitsBrokenLease({ core }: Server, index: LogIndex, sentAt: number): boolean {
+    const { checker, checks } = this.world;
+    const newest = checker.commitOf(checker.committedIndex)?.inTerm ?? Infinity;
+    if (core?.role.kind !== 'leader') return newest > (checker.commitOf(index)?.term ?? 0);
+    return newest > core.currentTerm && checks.leases.isBroken(core.currentTerm, sentAt);
   }
 
   /** Whether a quorum has heard from a leader so recently that it should still withhold its votes. */

@@ -1,6 +1,14 @@
 import { endpointName } from '../../common/endpoint.ts';
+import { OMISSIONS } from '../../common/gaps.ts';
 import type { MissingRead } from '../../liveness/fresh-reads.ts';
 import { type Check, reportMissing, rule } from '../rule.ts';
+
+const exemptions = {
+  'leader-changed': {
+    when: OMISSIONS['leader-changed'],
+    still: 'one of three more tries succeeds, unless leaders also change without reads',
+  },
+};
 
 export const leaderIgnoresRead = rule({
   property: 'convergence',
@@ -12,6 +20,7 @@ export const leaderIgnoresRead = rule({
   reports: ['status'],
   needs: ['reads'],
   parts: ['final-reads'],
+  exemptions,
   on: {
     stalled(check, { read }) {
       if (read?.isAtLeader === true && !read.isRefused) reportSilence(check, read);
@@ -29,6 +38,7 @@ export const memberIgnoresRead = rule({
   reports: ['status'],
   needs: ['reads'],
   parts: ['final-reads'],
+  exemptions,
   on: {
     stalled(check, { read }) {
       if (read?.isAtLeader === false) reportSilence(check, read);
@@ -46,6 +56,7 @@ export const leaderRefusesRead = rule({
   reports: ['status'],
   needs: ['reads'],
   parts: ['final-reads'],
+  exemptions,
   on: {
     stalled(check, { read }) {
       if (read?.isRefused === true)

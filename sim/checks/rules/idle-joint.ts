@@ -11,6 +11,12 @@ export const idleJoint = rule({
   source: 'paper 6',
   level: 'expectation',
   reports: ['status', 'writes'],
+  exemptions: {
+    'no-entry-in-term': {
+      when: 'a leader without a no-op has no entry of its term, so it may not change the configuration',
+      still: 'the joint configuration ends once the leader has such an entry',
+    },
+  },
   on: {
     idledInJoint(check, { id, name }, { configuration, configurationIndex: index }, ticks) {
       const onlyWarns = !check.world.edition.failsOnIdleJoint;

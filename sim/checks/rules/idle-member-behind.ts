@@ -1,4 +1,6 @@
 import { endpointNames } from '../../common/endpoint.ts';
+import { EXCUSES, OMISSIONS } from '../../common/gaps.ts';
+import { excuses } from '../excuses.ts';
 import { reportMissing, rule } from '../rule.ts';
 
 export const idleMemberBehind = rule({
@@ -10,6 +12,25 @@ export const idleMemberBehind = rule({
   source: 'paper 5.3',
   reports: [],
   parts: ['catch-up'],
+  exemptions: {
+    ...excuses('short-terms'),
+    'damaged-leader': {
+      when: EXCUSES['damaged-leader'],
+      still: 'members that have rejected no damaged entry catch up',
+    },
+    'no-entry-in-term': {
+      when: 'the leader has no entry of its term, so it cannot know all that is committed',
+      still: 'members apply what that leader knows to be committed',
+    },
+    'only-commands': {
+      when: 'a library hands out no-ops and configurations only with the next command',
+      still: 'members commit those entries, and apply every command',
+    },
+    'unknown-leader': {
+      when: OMISSIONS['unknown-leader'],
+      still: 'members catch up after a new write',
+    },
+  },
   on: {
     stalled(check, { idleBehind: behind }) {
       if (behind.length === 0) return;

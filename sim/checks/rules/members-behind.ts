@@ -1,3 +1,4 @@
+import { excuses } from '../excuses.ts';
 import { reportMissing, rule } from '../rule.ts';
 
 export const staysJoint = rule({
@@ -25,6 +26,13 @@ export const memberBehind = rule({
   source: 'paper 5.6',
   reports: [],
   parts: ['recover-alone'],
+  exemptions: {
+    ...excuses('damaged-leader', 'short-terms'),
+    'obeys-as-candidate': {
+      when: 'a member stays a candidate, and `candidate-stays` has warned of that',
+      still: 'it has the leader’s term, and applies the new write',
+    },
+  },
   on: {
     // It is the last in the list, and names every stall that no other rule does.
     stalled(check) {

@@ -1,3 +1,4 @@
+import { excuses } from '../excuses.ts';
 import { reportMissing, rule } from '../rule.ts';
 
 export const noLeader = rule({
@@ -9,6 +10,14 @@ export const noLeader = rule({
   source: 'paper 5.6',
   reports: ['status'],
   parts: ['recover-alone'],
+  exemptions: excuses(
+    'no-majority',
+    'no-known-majority',
+    'open-change',
+    'removed-disturber',
+    'slow-messages',
+    'equal-timeouts',
+  ),
   on: {
     stalled(check, { leader }) {
       if (leader === undefined) reportMissing(check, 'there is no leader');
@@ -25,6 +34,15 @@ export const noWrite = rule({
   source: 'paper 5.6',
   reports: [],
   parts: ['recover-alone'],
+  exemptions: excuses(
+    'no-majority',
+    'open-change',
+    'damaged-leader',
+    'slow-messages',
+    'equal-timeouts',
+    'lost-data',
+    'no-intact-majority',
+  ),
   on: {
     stalled(check, { hasWritten }) {
       if (!hasWritten) reportMissing(check, 'a new write did not succeed');

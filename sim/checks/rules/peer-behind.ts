@@ -1,3 +1,4 @@
+import { excuses } from '../excuses.ts';
 import { reportMissing, rule } from '../rule.ts';
 
 export const peerBehind = rule({
@@ -9,6 +10,7 @@ export const peerBehind = rule({
   source: 'paper 5.6',
   needs: ['read-only-peers'],
   parts: ['read-only-peers'],
+  exemptions: excuses('no-source'),
   on: {
     stalled(check, { arePeersUpToDate }) {
       if (!arePeersUpToDate)

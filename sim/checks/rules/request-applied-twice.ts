@@ -1,5 +1,6 @@
 import type { Entry, LogIndex } from '../../../core/index.ts';
 import { requestName } from '../../common/endpoint.ts';
+import { excuses } from '../excuses.ts';
 import { originOf } from '../facts/logs.ts';
 import type { Server } from '../../server/server.ts';
 import { type Breach, rule } from '../rule.ts';
@@ -12,6 +13,7 @@ export const requestAppliedTwice = rule({
   says: 'A client’s request takes effect at one index.',
   source: 'thesis 6.3',
   reports: [],
+  exemptions: excuses('recovery'),
   on: {
     tookEffect(check, server, entry, first) {
       if (entry.index !== first) check.fail(server.id, secondEffect(server, entry, first));

@@ -19,9 +19,15 @@ export const twoClustersServe = rule({
   code: 'two-clusters-serve',
   headline: 'Split brain',
   evidence: 'outcome',
-  says: 'After `recover`, the old and the new cluster do not both serve clients.',
+  says: 'After `recover`, the old and the new cluster do not both serve writes or linearizable reads.',
   source: 'paper 6, Figure 10',
   needs: ['recovery'],
+  exemptions: {
+    recovery: {
+      when: 'in edition 0.1, `recover` without `fencing` stops old members only on contact',
+      still: 'the rule applies if the line has `fencing`',
+    },
+  },
   // By generation: its latest service.
   state: () => ({ services: new Map<number, Service>() }),
   on: {

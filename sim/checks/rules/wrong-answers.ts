@@ -1,4 +1,5 @@
 import { WORLD } from '../../common/endpoint.ts';
+import { excuses } from '../excuses.ts';
 import { rule } from '../rule.ts';
 
 export const staleRead = rule({
@@ -10,6 +11,7 @@ export const staleRead = rule({
   source: 'paper 8',
   reports: [],
   parts: ['lease-reads'],
+  exemptions: excuses('broken-lease', 'recovery'),
   on: {
     answeredWrongly(check, answer) {
       if (answer.facts !== undefined) check.fail(WORLD, answer);
@@ -25,6 +27,7 @@ export const unexplainedAnswer = rule({
   says: 'Some order of all requests explains every response.',
   source: 'Herlihy and Wing, 1990',
   reports: [],
+  exemptions: excuses('recovery'),
   on: {
     // Without facts the cause is unknown, so the finding is like no other.
     answeredWrongly(check, answer) {

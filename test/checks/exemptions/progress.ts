@@ -1,8 +1,14 @@
+import { ANSWERS } from './progress/answers.ts';
 import { DEADLINES } from './progress/deadlines.ts';
+import { LAST_STEPS } from './progress/last-steps.ts';
 import { REQUESTS } from './progress/requests.ts';
+import { STALLS } from './progress/stalls.ts';
 import type { SomeCases } from './trial.ts';
 
 export const PROGRESS = {
   ...REQUESTS,
   ...DEADLINES,
+  ...STALLS,
+  ...LAST_STEPS,
+  ...ANSWERS,
 } satisfies SomeCases;

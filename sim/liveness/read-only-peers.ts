@@ -1,0 +1,41 @@
+// What the final check demands of read-only peers.
+
+import type { LogIndex } from '../../core/index.ts';
+import { insideOf } from '../common/node-view.ts';
+import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+import { isServing } from './fresh-reads.ts';
+
+/** Stopped members that a read-only peer can try one after the other within the bound. */
+const STOPPED_MAX = 10;
+
+/** Whether every read-only peer that can get the new write has it. */
+export function arePeersUpToDate(
+  world: World,
+  servers: readonly Server[],
+  target: LogIndex,
+): boolean {
+  return servers.every((server) => {
+    const core = insideOf(server.core);
+    if (core?.role.kind !== 'read-only' || core.commitIndex >= target) return true;
+    const { source, members } = core.role;
+    if (world.nodes.at(source)?.condition === 'up') return !hasSource(world, server);
+    // The peer looks for another source, but cannot try too many stopped members in time.
+    const serving = members.filter((id) => isServing(world, id));
+    return serving.length === 0 || members.length - serving.length > STOPPED_MAX;
+  });
+}
+
+/** Whether a peer gets undamaged entries from a member, directly or through other peers. */
+function hasSource(world: World, peer: Server): boolean {
+  let role = insideOf(peer.core)?.role;
+  for (let steps = 0; role?.kind === 'read-only' && steps < world.nodes.length; steps++) {
+    const { source } = role;
+    const server = world.nodes.at(source);
+    // Damaged entries fail the peer's checksums, and it asks no other node for them.
+    if (server?.generation !== peer.generation || server.damagedIndex > 0) return false;
+    if (isServing(world, source)) return true;
+    role = insideOf(server.core)?.role;
+  }
+  return false;
+}

@@ -1,0 +1,56 @@
+// Copies of a world in which the final check tries something out.
+
+import type { Excuse } from '../common/gaps.ts';
+import { ImplementationFailure } from '../common/implementation.ts';
+import { setOptions } from '../faults/index.ts';
+import { takeTolerated } from '../tolerance.ts';
+import type { World } from '../world.ts';
+import { liveServers } from './electable.ts';
+import { tripTicks } from './recovery-time.ts';
+
+const OF_TIMING: readonly Excuse['code'][] = ['slow-messages', 'equal-timeouts', 'short-terms'];
+
+/** A copy without the rules that would stop it early, and so hide what it fails to do. */
+export function patientCopy(world: World): World {
+  const copy = world.copy();
+  copy.checker.suspend('responsiveness');
+  copy.checker.suspend('commit-progress');
+  return copy;
+}
+
+/**
+ * If an excuse blames the timing: a copy with fast messages and writes, in which the slow ones are over. Only the
+ * built-in Raft also gets varied timeouts and unlimited terms, because a library takes options only at its start.
+ */
+export function retimedCopy(world: World, { code }: Excuse): World | undefined {
+  if (!OF_TIMING.includes(code)) return undefined;
+  const copy = patientCopy(world);
+  copy.network.setLatency({ min: 1, max: 1 });
+  copy.settings.diskLatency = { min: 0, max: 0 };
+  for (const { id, options } of copy.raft.library === undefined ? liveServers(copy) : []) {
+    const most = Math.max(options.electionTimeoutTicksMax, 2 * options.electionTimeoutTicksMin);
+    setOptions(copy, id, { electionTimeoutTicksMax: most, maxLeaderTicks: 0 });
+  }
+  for (let left = tripTicks(world); left > 0; left--) copy.tick();
+  return copy;
+}
+
+/** Takes over what a copy went on past, and the violation that stopped it. Returns whether there is one. */
+export function takeOutcome(world: World, copy: World, tried: string): boolean {
+  takeTolerated(world, copy);
+  if (copy.violation === undefined) return false;
+  const message = `when the final check tries ${tried}, ${copy.violation.message}`;
+  world.reportViolation({ ...copy.violation, message });
+  if (world.halted) world.failedCopy = copy.failedCopy ?? copy;
+  return true;
+}
+
+/** The result of a trial in a copy, or `otherwise` if the library crashes or hangs there. */
+export function unlessCrashed<Result>(otherwise: Result, trial: () => Result): Result {
+  try {
+    return trial();
+  } catch (error) {
+    if (error instanceof ImplementationFailure) return otherwise;
+    throw error;
+  }
+}
