@@ -10,15 +10,12 @@ let modules: Promise<Modules> | undefined;
 const patterns: KnownPattern[] = [];
 let isStopped = (): boolean => false;
 
-export default serve(async (asked: Asked | Prepare, heartbeat: Heartbeat) => {
+export default serve(async (asked: Asked | Prepare | 'leave', heartbeat: Heartbeat) => {
+  if (asked === 'leave') return (await modules)?.raft?.end();
   isStopped = () => heartbeat.isStopped;
   patterns.splice(0, Infinity, ...(asked.tested.patterns ?? []));
   const tested = { ...asked.tested, patterns: asked.tested.patterns && patterns };
   modules ??= loadModules(tested, undefined, () => isStopped());
   const loaded = await modules;
   return 'task' in asked ? doTask(loaded, asked, heartbeat) : null;
-}, endAdapter);
-
-async function endAdapter(): Promise<void> {
-  (await modules)?.raft?.end();
-}
+});

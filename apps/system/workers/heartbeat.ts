@@ -36,17 +36,11 @@ export interface Envelope<Order> {
   readonly cells: Int32Array<SharedArrayBuffer>;
 }
 
-/**
- * The default export of a thread's file: answers one order after another, by `work`. `leave` ends what the thread has
- * started, if its pool has a `graceMs`.
- */
+/** The default export of a thread's file: answers one order after another, by `work`. */
 export function serve<Order, Answer>(
   work: (order: Order, heartbeat: Heartbeat) => Answer | Promise<Answer>,
-  leave?: () => Promise<void>,
-): (envelope: Envelope<Order> | 'leave') => Promise<Answer | void> {
-  return async (envelope) => {
-    if (envelope === 'leave') return leave?.();
-    const { order, cells } = envelope;
+): (envelope: Envelope<Order>) => Promise<Answer> {
+  return async ({ order, cells }) => {
     const heartbeat = new Heartbeat(cells);
     heartbeat.beat();
     return work(order, heartbeat);

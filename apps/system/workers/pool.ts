@@ -19,7 +19,7 @@ export interface PoolOptions {
   readonly growthMax?: number;
   /** Whether each thread has only some seconds of work. It sets V8 for the whole process. */
   readonly isBrief?: boolean;
-  /** Milliseconds that `close` waits at most for open orders, and again for the threads to leave. By default none. */
+  /** Milliseconds that `close` waits at most for open orders, and again for the last order of each thread, `'leave'`. Without it, there is no such order. */
   readonly graceMs?: number;
 }
 
@@ -42,7 +42,7 @@ const LOOK_MS = 100;
 
 /** Threads that answer orders. Orders and answers are plain data. */
 export class WorkerPool<Order, Answer> {
-  private readonly threads: Piscina<Envelope<Order> | 'leave', Answer>;
+  private readonly threads: Piscina<Envelope<Order | 'leave'>, Answer>;
   private readonly patienceMs: number;
   private readonly growthMax: number;
   private readonly graceMs: number;
@@ -115,7 +115,9 @@ export class WorkerPool<Order, Answer> {
       this.stop();
       await settledWithin(graceMs, [...this.working.values()]);
       // Each idle thread takes one, because all are handed out before any is answered.
-      const leaving = threads.threads.map(() => threads.run('leave'));
+      const leaving = threads.threads.map(() =>
+        threads.run({ order: 'leave', cells: new Heartbeat().cells }),
+      );
       await settledWithin(graceMs, leaving);
     }
     await threads.destroy();
