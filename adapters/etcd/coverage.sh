@@ -12,7 +12,7 @@ options=(--adapter "'$out/adapter'" --known adapters/known/etcd-3.7.0.json --no-
 export GOCOVERDIR=$out/counters
 status=0
 node bin/whitewater.js suite "${options[@]}" >"$out/suite.jsonl" || status=$?
-node bin/whitewater.js fuzz "${options[@]}" --no-shrink --out "$out/bugs" "$@" >"$out/fuzz.jsonl" || status=$?
+node bin/whitewater.js fuzz "${options[@]}" --edition 0.8 --no-shrink --out "$out/bugs" "$@" >"$out/fuzz.jsonl" || status=$?
 ((status == 0)) || echo "a test failed; see suite.jsonl and fuzz.jsonl in $out" >&2
 
 # Each line of the profile is FILE:PLACE STATEMENTS COUNT.

@@ -3,7 +3,7 @@
 import { basename, posix } from 'node:path';
 import { grouped } from '../../sim/view/index.ts';
 import { type Finding, findingsOf, KINDS } from './findings.ts';
-import { optionsOf } from './known.ts';
+import { LISTS_EDITION, optionsOf } from './known.ts';
 import { commands, distinct, table } from './markdown.ts';
 import { measuredOf } from './measure.ts';
 import type { Program } from './programs.ts';
@@ -75,7 +75,16 @@ function figures(programs: readonly Program[]): string[] {
     ),
     commands(
       ['suite', ...optionsOf(first)],
-      ['fuzz', '--runs', `${runs}`, '--seed', seed, ...optionsOf(first)],
+      [
+        'fuzz',
+        '--edition',
+        LISTS_EDITION,
+        '--runs',
+        `${runs}`,
+        '--seed',
+        seed,
+        ...optionsOf(first),
+      ],
     ),
     `No other test or run failed. A test is skipped if it needs a feature that the library or its adapter lacks.
 A run counts for a finding if it matches the finding's entry in the list. We did not trace every run, so some may have another cause.

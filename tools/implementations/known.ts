@@ -5,8 +5,12 @@ import { resolve } from 'node:path';
 import { shownPath } from '../../apps/system/files/port.ts';
 import { type KnownCase, type KnownEntry, readKnownFile } from '../../apps/system/known/format.ts';
 import { scenarioPath } from '../../apps/system/known/scenarios.ts';
+import type { EditionName } from '../../sim/index.ts';
 import { type Impact, IMPACTS, type Label, LABELS } from './labels.ts';
 import type { Program } from './programs.ts';
+
+/** The edition in which the lists have their rates, and so that of the random runs that check them. */
+export const LISTS_EDITION: EditionName = '0.8';
 
 /** An entry of a program's list. */
 export interface Listed extends KnownEntry, Label {

@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 import { globSync } from 'tinyglobby';
 import { loadModules } from '../../apps/system/engine-loader.ts';
 import { runToEnd } from '../../apps/system/execute.ts';
-import { NEWEST_EDITION } from '../../sim/index.ts';
+import { LISTS_EDITION } from '../implementations/known.ts';
 import type { Summary } from '../implementations/measure.ts';
 import { LibraryCopy } from '../mutants/copy.ts';
 import { LIBRARIES } from '../mutants/libraries.ts';
@@ -115,7 +115,7 @@ function pushJob(kind: Change['kind'], adapter: string): string {
 function fuzz(adapter: string, runs: string, ...more: string[]): Summary {
   const out = join(copy.folder, `out-${++sessions}`);
   const words = ['--seed', '1', '--runs', runs, '--jobs', values.jobs, '--no-shrink', '--out', out];
-  return whitewater(adapter, 'fuzz', ...words, ...more);
+  return whitewater(adapter, 'fuzz', '--edition', LISTS_EDITION, ...words, ...more);
 }
 
 function whitewater(adapter: string, ...words: string[]): Summary {
@@ -138,7 +138,7 @@ async function hashesOf(adapter: string): Promise<string[]> {
   const hashes = [];
   for (let index = 0; index < HASHED_RUNS; index += 1) {
     const spec = { seed: `1.${index}`, profile: 'everything', overrides: {} } as const;
-    const run = new RandomRun({ ...spec, edition: NEWEST_EDITION }, { raft });
+    const run = new RandomRun({ ...spec, edition: LISTS_EDITION }, { raft });
     hashes.push((await runToEnd(run, new AbortController().signal, {})).hash);
   }
   raft?.end();
