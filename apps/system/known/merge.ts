@@ -1,0 +1,125 @@
+// A three-way merge of lists: what an update has changed, and what someone else has changed in the file meanwhile.
+
+import { isDeepStrictEqual as isSame } from 'node:util';
+import { findingName } from '../../../sim/index.ts';
+import { patternOf, runKeyOf, titleOf } from './cases.ts';
+import type { KnownCase, KnownEntry, KnownFile, Rates } from './format.ts';
+
+/** Merges a part that both sides have changed. `base` is undefined if both have added it. */
+type Join<Part> = (base: Part | undefined, ours: Part, theirs: Part) => Part;
+
+/** Both sides have changed the part that the message names. */
+export class Conflict extends Error {}
+
+/** `base` is the list as it was read, if there was one. Errors: a `Conflict`. */
+export function mergedList(
+  base: KnownFile | undefined,
+  ours: KnownFile,
+  theirs: KnownFile,
+): KnownFile {
+  // What we have found says nothing about another library, or another version of it.
+  const { name, version } = theirs.implementation;
+  const versions = [undefined, base?.implementation.version, ours.implementation.version];
+  if (name !== ours.implementation.name || !versions.includes(version))
+    throw new Conflict('`implementation`');
+  const findings = byKey((entry) => entryKey(entry, base?.findings ?? []), entryName, mergedEntry);
+  const rates = byKey(ratesName, ratesName, mergedRates);
+  return byField<KnownFile>('the list', { findings, rates })(base, ours, theirs);
+}
+
+const mergedEntry: Join<KnownEntry> = (base, ours, theirs) => {
+  const name = entryName(theirs);
+  const alsoIn = byKey<string>(String, String);
+  const cases = byKey(caseKey, () => `a case of ${name}`, byField<KnownCase>(name, { alsoIn }));
+  // Of an entry that both have added, ours is not explained yet.
+  const own = base === undefined ? { ...ours, reason: theirs.reason } : ours;
+  const entry = byField<KnownEntry>(name, { cases })(base, own, theirs);
+  if (entry.cases.length === 0) throw new Conflict(name);
+  return entry;
+};
+
+/** Each session has counted only the signatures that it knew. */
+const mergedRates: Join<Rates> = (base, ours, theirs) => {
+  if (ours.runs !== theirs.runs) throw new Conflict(ratesName(ours));
+  const isOld = (name: string): boolean =>
+    base?.runs === ours.runs && base.signatures[name] === ours.signatures[name];
+  const counted = Object.entries(ours.signatures).filter(([name]) => !isOld(name));
+  return { ...ours, signatures: { ...theirs.signatures, ...Object.fromEntries(counted) } };
+};
+
+/** Entries have no ids, and people reorder and reword them. So one is known by the old entry with which it shares most cases. */
+function entryKey({ cases }: KnownEntry, old: readonly KnownEntry[]): string {
+  const keys = cases.map(caseKey);
+  const shares = old.map(
+    (entry) => entry.cases.filter((one) => keys.includes(caseKey(one))).length,
+  );
+  const most = Math.max(0, ...shares);
+  return most > 0 ? String(shares.indexOf(most)) : keys.join();
+}
+
+function caseKey(one: KnownCase): string {
+  return `${findingName(patternOf(one))} ${runKeyOf(one)}`;
+}
+
+function entryName(entry: KnownEntry): string {
+  return `the entry "${titleOf(entry)}"`;
+}
+
+function ratesName({ edition, options }: Rates): string {
+  return `the rates for edition ${edition} with ${options}`;
+}
+
+/** Undefined stands for a part that is not there. */
+function merged<Part>(
+  [base, ours, theirs]: readonly (Part | undefined)[],
+  name: string,
+  join?: Join<Part>,
+): Part | undefined {
+  if (isSame(ours, base) || isSame(ours, theirs)) return theirs;
+  if (isSame(theirs, base)) return ours;
+  if (join === undefined || ours === undefined || theirs === undefined) throw new Conflict(name);
+  return join(base, ours, theirs);
+}
+
+function byField<Whole extends object>(
+  name: string,
+  joins: { [Field in keyof Whole]?: Join<NonNullable<Whole[Field]>> },
+): Join<Whole> {
+  return (base, ours, theirs) => {
+    const fields = Object.keys({ ...theirs, ...ours }) as (keyof Whole & string)[];
+    const pairs = fields.map((field) => {
+      const sides = [base, ours, theirs].map((side) => side?.[field] ?? undefined);
+      return [field, merged(sides, `\`${field}\` of ${name}`, joins[field])] as const;
+    });
+    return Object.fromEntries(pairs.filter(([, value]) => value !== undefined)) as Whole;
+  };
+}
+
+/** Keeps their order, and appends what we have added. Items with one key are paired in their order. */
+function byKey<Item>(
+  keyOf: (item: Item) => string,
+  nameOf: (item: Item) => string,
+  join?: Join<Item>,
+): Join<Item[]> {
+  return (...lists) => {
+    const sides = lists.map((items = []) => {
+      const side = new Map<string, Item>();
+      for (const item of items) {
+        let key = keyOf(item);
+        while (side.has(key)) key += '+';
+        side.set(key, item);
+      }
+      return side;
+    });
+    const [, ours, theirs] = sides;
+    return [...new Map([...theirs, ...ours])]
+      .map(([key, item]) =>
+        merged(
+          sides.map((side) => side.get(key)),
+          nameOf(item),
+          join,
+        ),
+      )
+      .filter((item) => item !== undefined);
+  };
+}

@@ -1,0 +1,71 @@
+// Writes an updated list. An update can take hours, in which people and other updates change the file.
+
+import { createHash } from 'node:crypto';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { quoted } from '../../../sim/view/index.ts';
+import { systemReason, UsageError } from '../exit.ts';
+import { replaceFile } from '../files/replace.ts';
+import { type KnownFile, readKnownFile } from './format.ts';
+import { Conflict, mergedList } from './merge.ts';
+
+/** The lock is held only from reading the file to replacing it. */
+const LOCK_WAIT_MS = 3000;
+const LOCK_POLL_MS = 20;
+
+/** `read` is what the file had when the update began. Errors: a `UsageError`, which says where `ours` is kept instead. */
+export function saveList(
+  path: string,
+  shown: string,
+  read: KnownFile | undefined,
+  ours: KnownFile,
+): void {
+  try {
+    whileLocked(path, shown, () => {
+      const isNew = read === undefined && !existsSync(path);
+      const list = isNew ? ours : mergedList(read, ours, readKnownFile(path, shown));
+      replaceFile(path, textOf(list), shown);
+    });
+  } catch (error) {
+    if (!(error instanceof Conflict || error instanceof UsageError)) throw error;
+    const why =
+      error instanceof Conflict
+        ? `${error.message} has changed meanwhile, in conflict with this update`
+        : error.message;
+    // Beside the list, so that the paths of its scenarios hold.
+    const text = textOf(ours);
+    const ending = `.${createHash('sha256').update(text).digest('hex').slice(0, 8)}.unmerged`;
+    replaceFile(path + ending, text, shown + ending);
+    throw new UsageError(
+      `${shown} was not updated: ${why}`,
+      `the list with this command’s results is in ${quoted(shown + ending)}; copy what you need from there, or repeat the command`,
+    );
+  }
+}
+
+function textOf(list: KnownFile): string {
+  return `${JSON.stringify(list, null, 2)}\n`;
+}
+
+function whileLocked(path: string, shown: string, work: () => void): void {
+  const lock = `${path}.lock`;
+  for (let waited = 0; !takes(lock, `${shown}.lock`); waited += LOCK_POLL_MS) {
+    if (waited >= LOCK_WAIT_MS)
+      throw new UsageError(`it is locked; if no other update is running, delete ${shown}.lock`);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LOCK_POLL_MS);
+  }
+  try {
+    work();
+  } finally {
+    rmSync(lock, { force: true });
+  }
+}
+
+function takes(lock: string, shown: string): boolean {
+  try {
+    writeFileSync(lock, '', { flag: 'wx' });
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
+    throw new UsageError(`cannot write ${shown}: ${systemReason(error, 'write')}`);
+  }
+}
