@@ -54,18 +54,21 @@ export { WAIVERS } from './checks/waivers.ts';
 export { copyOfStates, isInCoreSearch, type RuleStates } from './checks/rule-book.ts';
 export { SafetyChecker } from './checks/facts/checker.ts';
 export {
+  bugIdOf,
   bugKeyOf,
-  crashFacts,
   detailedName,
   type Finding,
   findingName,
   findingOf,
   type FindingPattern,
+  isOwnPanic,
+  isPanic,
   type Level,
   matchesFinding,
   ruleName,
   type Tolerated,
 } from './common/finding.ts';
+export { crashFacts } from './common/panic-message.ts';
 export type { Subjects, Violation } from './common/violation.ts';
 export { beginChaos } from './faults/chaos.ts';
 export { checkClientHistory } from './checks/facts/client-history.ts';

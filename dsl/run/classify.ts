@@ -27,10 +27,11 @@ export function classify(
   const { verdict, id, problem, statement } = failing;
   const earlier = after.length === 0 ? {} : { after };
   if (id !== undefined) {
-    const site = problem.panic?.frames.at(0)?.function;
+    const { function: site, line = 0 } = problem.panic?.frames.at(0) ?? {};
     const finding = {
       ...findingOf({ ...problem, property: id }, after),
       ...(site !== undefined && { site }),
+      ...(line > 0 && { line }),
     };
     return { level: levelOf(id, finding.rule), evidence: evidenceOf(problem), finding, ...earlier };
   }

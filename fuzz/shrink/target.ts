@@ -3,7 +3,7 @@
 import type { TestResult } from '../../dsl/index.ts';
 import {
   answersTo,
-  bugKeyOf,
+  bugIdOf,
   type Finding,
   findProperty,
   type PropertyId,
@@ -68,12 +68,12 @@ export function targetOf(original: Ending, { property, known }: ShrinkOptions): 
       [violated, property].some((id) => id === propertyOf(result));
     if (known === undefined) return { ...kind, shows, standsFor: staysInModel };
   }
-  const key = bugKeyOf(finding);
+  const key = bugIdOf(finding);
   return {
     ...kind,
     shows: ({ result }) => {
       const other = result.failure?.finding;
-      return other !== undefined && bugKeyOf(other) === key;
+      return other !== undefined && bugIdOf(other) === key;
     },
     standsFor: (ending) => staysInModel(ending) && needsNoMore(ending.result, finding),
   };

@@ -1,5 +1,12 @@
 // What a failure is, apart from the nodes, numbers and words of one run. Known findings are matched by this.
 
+import {
+  differInFewWords,
+  haveOneTemplate,
+  isCommonplace,
+  shareHalfTheirWords,
+  templateOf,
+} from './panic-message.ts';
 import type { Violation } from './violation.ts';
 
 /** How much a finding matters. An application would notice `harm`; a `rule` is a step of Raft's safety argument; an `expectation` is what a feature or a test promises. */
@@ -17,6 +24,8 @@ export interface Finding {
   readonly details?: readonly string[];
   /** For a panic: the library's function in which it happened, if the adapter says so. */
   readonly site?: string;
+  /** Its line there. Edits move it, so a list of known findings does not store it. */
+  readonly line?: number;
   /** The known rules and expectations that broke earlier in the run, each as `ruleName` writes it. */
   readonly after: readonly string[];
 }
@@ -63,19 +72,45 @@ export function matchesFinding(pattern: FindingPattern, finding: Finding): boole
   if (pattern.property !== finding.property || pattern.rule !== finding.rule) return false;
   const covers = ({ facts }: Finding, other: Finding): boolean =>
     other.facts.every((fact) => facts.includes(fact) || pattern.ignoring?.includes(fact));
+  const hasFacts = covers(pattern, finding) && covers(finding, pattern);
   return (
-    ((covers(pattern, finding) && covers(finding, pattern)) || isSamePanic(pattern, finding)) &&
+    (hasFacts ? !isPanicElsewhere(pattern, finding) : hasOtherValues(pattern, finding)) &&
     (pattern.details ?? []).every((detail) => finding.details?.includes(detail)) &&
     pattern.after.every((name) => finding.after.includes(name))
   );
 }
 
-/** A panic's message can have random words. One function can also have several panics, so half of the words must stay. */
-function isSamePanic(one: Finding, other: Finding): boolean {
-  if (one.site === undefined || one.site !== other.site) return false;
-  const [ours, theirs] = [one, other].map(({ facts }) => facts.join(' ').split(' '));
-  const changed = ours.filter((word) => !theirs.includes(word)).length;
-  return changed <= Math.max(1, ours.length / 2);
+/** Whether a finding is a crash with a message, which is its only fact. */
+export function isPanic({ rule, facts }: Finding): boolean {
+  return rule === 'crash' && facts.length === 1;
+}
+
+/** Two assertions can have the same message, such as none. A library's own error can surface in several functions. */
+function isPanicElsewhere(one: Finding, other: Finding): boolean {
+  if (!isPanic(one) || one.facts[0] !== other.facts[0]) return false;
+  return differ(one.site, other.site) ? isCommonplace(one.facts[0]) : differ(one.line, other.line);
+}
+
+/** Whether two panics with different messages come from one assertion. */
+function hasOtherValues(one: Finding, other: Finding): boolean {
+  if (!isPanic(one) || !isPanic(other)) return false;
+  if (differ(one.site, other.site) || differ(one.line, other.line)) return false;
+  const [[ours], [theirs]] = [one.facts, other.facts];
+  const isOneLine = one.line !== undefined && one.line === other.line;
+  return haveOneTemplate(ours, theirs) || (isOneLine && shareHalfTheirWords(ours, theirs));
+}
+
+/** Whether the scenario of a listed panic still ends in that, although its function may have moved or have another name. */
+export function isOwnPanic(listed: Finding, found: Finding): boolean {
+  if (!isPanic(listed) || !isPanic(found)) return false;
+  const [[ours], [theirs]] = [listed.facts, found.facts];
+  if (differ(listed.site, found.site)) return ours === theirs;
+  return haveOneTemplate(ours, theirs) || differInFewWords(ours, theirs);
+}
+
+/** Whether both are known, and not the same. */
+function differ<Part>(one: Part | undefined, other: Part | undefined): boolean {
+  return one !== undefined && other !== undefined && one !== other;
 }
 
 /** `durable-promises/vote-not-durable`. */
@@ -90,7 +125,7 @@ export function findingName(finding: Finding): string {
 }
 
 /**
- * The one definition of "the same bug": the rule and its facts. The fact of a panic is its message, which can differ in
+ * The name of a bug that outlasts edits: the rule and its facts. The fact of a panic is its message, which can differ in
  * each run, so its function takes that place if it is known.
  */
 export function bugKeyOf(finding: Finding): string {
@@ -98,17 +133,14 @@ export function bugKeyOf(finding: Finding): string {
   return findingName(site === undefined ? finding : { ...finding, facts: [`in ${site}`] });
 }
 
+/** The one definition of "the same bug" in one build of a library. Each assertion of a function is another. */
+export function bugIdOf(finding: Finding): string {
+  const { site, line, facts } = finding;
+  if (site === undefined) return bugKeyOf(finding);
+  return `${bugKeyOf(finding)}: ${line ?? templateOf(facts.join())}`;
+}
+
 /** The rule with its facts and details. */
 export function detailedName(finding: Finding): string {
   return findingName({ ...finding, facts: [...finding.facts, ...(finding.details ?? [])] });
-}
-
-/** What an implementation said as it crashed, as a fact: the first line, without numbers and addresses. */
-export function crashFacts(said: string): string[] {
-  const [line] = said.trim().split('\n', 1);
-  const words = line
-    .slice(0, 1_000)
-    .replace(/\b0x[\da-f]+\b|\b(?=[a-f]*\d)[\da-f]+\b|\d+/gi, 'N')
-    .replace(/\bN(?:,? N\b)+/g, 'N');
-  return words === '' ? [] : [words.slice(0, 200).trim()];
 }

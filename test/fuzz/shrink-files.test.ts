@@ -90,7 +90,7 @@ check 0.config is not {2}
 });
 
 describe('the same bug', () => {
-  it('is a panic in the same function, whatever it says', () => {
+  it('is a panic at the same line, whatever it says', () => {
     let panics = 0;
     const raft = stillAdapter((call) => {
       if (call.call !== 'campaign') return undefined;

@@ -38,7 +38,7 @@ function panicOf(panic: string, names: string[], more: AdapterOutput = {}, hello
   return failure;
 }
 
-test('panics in one function are one bug, whatever their words, and keep their facts', () => {
+test('panics in one function have one key, whatever their words, and keep their facts', () => {
   const [one, same, other] = [
     panicOf('lost apple', ['raft.step']),
     panicOf('lost pear', ['raft.(*DefaultLogger).Panicf', 'raft.step']),

@@ -44,7 +44,8 @@ export async function simulatedJudge(
   // The list is checked on the library for which it was written.
   const adapter = quoted(copy.buildAdapter('unchanged'));
   const unchanged = await loadModules({ adapter, known }, root);
-  const { patterns = [] } = unchanged;
+  // Planting moves the line of a known panic.
+  const patterns = (unchanged.patterns ?? []).map(({ line: _line, ...pattern }) => pattern);
   const planted = await loadModules({ adapter: command, patterns }, root);
   const trials = session === undefined ? suiteTrials(planted, root) : randomTrials(session);
   const names = [...trials.keys()];

@@ -45,6 +45,8 @@ export interface Examiner {
   list(failures: readonly (SavedOutcome | null)[], totals: Totals): boolean;
   /** The rates that the list has for such a session. */
   readonly rates?: Rates | undefined;
+  /** Whether such a session cannot update the list. */
+  readonly refusesUpdate?: boolean | undefined;
   /** Tells the list what the runs have shown, which decides whether some entries are fixed. */
   searched?(totals: Totals): Promise<void>;
   example?(order: OrderOf<'example'>): Promise<AnswerOf<'example'>>;
@@ -59,6 +61,7 @@ export async function localExaminer(
   const { session, options, workers, host } = tools;
   const { known, raft } = modules;
   const rates = known?.ratesFor(kindOf(session));
+  const whyUnrated = known?.whyUnrated(kindOf(session));
   const keepPage = await pageKeeper(options, engineOf(modules), host);
   const run = (file: string, more?: SavedOptions): Promise<SavedRun> =>
     runSaved(file, { modules, workers, host, tested: options, ...more });
@@ -84,6 +87,7 @@ export async function localExaminer(
       options.updateKnown === true &&
       updateKnown(known, failures, { session, totals }, host),
     rates,
+    refusesUpdate: known?.refusesUpdate,
     async searched(totals) {
       known?.meet(totals.bugs.flatMap(({ first }) => first.finding ?? []));
       const sample = options.shard === undefined && sampleOf(session, totals);
@@ -93,6 +97,11 @@ export async function localExaminer(
       const answered = await workers.ask('example', order);
       return answered.kind === 'answer' ? answered.answer : null;
     },
-    knownSummary: ({ seen }) => known && { ...known.summary(seen), ...(rates && { rates }) },
+    knownSummary: ({ seen, inexact }) =>
+      known && {
+        ...known.summary(seen, inexact),
+        ...(rates && { rates }),
+        ...(whyUnrated && { whyUnrated }),
+      },
   };
 }

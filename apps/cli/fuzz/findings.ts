@@ -162,9 +162,11 @@ export class Findings {
         signature,
         known: this.earlier.showing(signature)?.result.file ?? null,
       };
-    if (outcome === null || groupIn(session, symptomOf(outcome.result, session)) === bug.key)
+    const symptom = outcome && symptomOf(outcome.result, session);
+    // Version 0.8.0 named its groups by `keyOf`.
+    if (symptom === null || [groupIn(session, symptom), keyOf(symptom)].includes(bug.key))
       return { ...report, outcome, signature };
-    const instead = outcome.result.failure?.message ?? 'it passed';
+    const instead = outcome?.result.failure?.message ?? 'it passed';
     return {
       ...report,
       problem: saved.problem ?? `when ${file} was repeated, it did not show this bug: ${instead}`,

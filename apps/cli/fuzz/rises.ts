@@ -1,12 +1,12 @@
 // A fuzz session against the rates of its list of known bugs: what has become more frequent, with an example of each.
 
 import { allotWork, BUDGET_RUNS } from '../../../fuzz/index.ts';
-import { replayLine } from '../../../sim/view/index.ts';
+import { commandName, replayLine, testedIn } from '../../../sim/view/index.ts';
 import { keyOf } from '../../system/failures/grouping.ts';
 import { withRemarks } from '../../system/failures/remarks.ts';
 import { statementLines } from '../../system/failures/statements.ts';
 import { largeRisesIn, type Rise, type Sample } from '../../system/known/rates.ts';
-import type { ShownRise } from '../../system/known/summary.ts';
+import type { KnownSummary, ShownRise } from '../../system/known/summary.ts';
 import { typedLine } from '../command-line.ts';
 import type { Tools } from './run-session.ts';
 import type { FuzzSession, Totals } from './schemas.ts';
@@ -21,6 +21,26 @@ export function kindOf(session: FuzzSession): Pick<Sample, 'edition' | 'options'
 /** Undefined if an earlier version made some of the runs. */
 export function sampleOf(session: FuzzSession, { runs, signatures }: Totals): Sample | undefined {
   return signatures && { ...kindOf(session), runs, signatures };
+}
+
+/** What a session says if it was compared with no rates. A shard's file must not hold the command, which names a program. */
+export function unratedIn(
+  known: KnownSummary,
+  totals: Totals,
+  { session, options, examiner }: Tools,
+): Pick<KnownSummary, 'whyUnrated' | 'ratesCommand'> {
+  const isUncounted = known.rates && totals.runs > 0 && totals.signatures === undefined;
+  const whyUnrated = isUncounted ? 'an earlier version made some of these runs' : known.whyUnrated;
+  if (whyUnrated === undefined) return {};
+  const { edition, profile, overrides, failOn = options.failOn, waive, implementation } = session;
+  const ratesCommand = typedLine(`${commandName()} fuzz`, {
+    ...testedIn(options),
+    ...{ edition, profile, ...overrides, failOn, waive },
+    adapter: options.adapter ?? (implementation && 'COMMAND'),
+    known: examiner.refusesUpdate ? 'NEW-LIST.json' : known.file,
+    updateKnown: true,
+  });
+  return { whyUnrated, ratesCommand };
 }
 
 export async function risesOf(totals: Totals, tools: Tools): Promise<ShownRise[]> {

@@ -20,7 +20,7 @@ import type { Examiner } from './examiner.ts';
 import { Findings } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
 import type { FuzzReporter, FuzzSessionSummary } from './report.ts';
-import { risesOf } from './rises.ts';
+import { risesOf, unratedIn } from './rises.ts';
 import { makeRuns, type Runner } from './runs.ts';
 import { isLast, joined } from './summary.ts';
 import { groupOf } from './totals.ts';
@@ -103,7 +103,11 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     waivers: usedWaivers(totals.waived ?? {}, examiner.reach.waivers),
     nextStep: examiner.reach.nextStep,
     commonCause: findings.commonCause,
-    knownFindings: known && { ...known, ...(risen.length > 0 && { risen }) },
+    knownFindings: known && {
+      ...known,
+      ...unratedIn(known, totals, tools),
+      ...(risen.length > 0 && { risen }),
+    },
     shardFile: interrupted
       ? undefined
       : tools.saveShard?.({ summary, smalls, elapsedMs: elapsedMs + host.now() - searched }),

@@ -126,6 +126,7 @@ export const FindingSchema = closed({
   facts: Texts,
   details: Type.Optional(Texts),
   site: Type.Optional(Text),
+  line: Type.Optional(Count),
   after: Texts,
 } satisfies FieldsOf<Finding>);
 
@@ -200,6 +201,8 @@ const TotalsSchema = closed({
   ),
   /** By signature of the known findings: the runs that showed it, and the first. Absent without a list, and before 0.8.0. */
   signatures: optional(Type.Record(Text, closed({ runs: Count, first: Count }))),
+  /** Known panics whose message or function is not the listed one. Absent if there are none. */
+  inexact: optional(Type.Array(closed({ entry: Count, message: Text, index: Count }))),
   gaps: Type.Array(
     closed({
       kind: oneOf<CountedGap['kind']>(['skipped', 'excused', 'unchecked']),

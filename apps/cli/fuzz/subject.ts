@@ -47,7 +47,8 @@ export async function loadSubject(
   // cases have been verified.
   if (known?.version === 1) await known.verify(host.interrupted);
   const listed =
-    patterns && checksumOf(patterns.map(({ path: _path, site: _site, ...rest }) => rest));
+    patterns &&
+    checksumOf(patterns.map(({ path: _path, site: _site, line: _line, ...rest }) => rest));
   if (options.verifiesLater !== true) await known?.verify(host.interrupted);
   // It was only asked what it is: the threads have their own.
   raft?.end();

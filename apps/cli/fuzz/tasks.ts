@@ -192,7 +192,7 @@ function totalsOf(
 ): Totals {
   const result = run.result();
   const { ticks, hash, failure, coverage, verdict, tolerated = [] } = result;
-  const { entries, isAccepted } = matchOf(patterns, result);
+  const { entries, isAccepted, inexact } = matchOf(patterns, result);
   const failed = failure === undefined || isAccepted ? null : failedRun(session, index, run);
   return {
     runs: 1,
@@ -207,6 +207,7 @@ function totalsOf(
         signaturesIn(patterns, result).map((name) => [name, { runs: 1, first: index }]),
       ),
     }),
+    ...(inexact && { inexact: [{ ...inexact, index }] }),
     gaps: countedGaps(result),
     waived: countedWaivers(result),
     warnings: countedWarnings(result, index),

@@ -3,7 +3,8 @@
 
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { Coverage, type CoverageData, EDITIONS, foldText } from '../../../sim/index.ts';
-import { joinedGroups, keyOf, type Symptom } from '../../system/failures/grouping.ts';
+import { idOf, joinedGroups, type Symptom } from '../../system/failures/grouping.ts';
+import { joinedInexact } from '../../system/known/inexact.ts';
 import { joinedTallies } from '../../system/known/rates.ts';
 import { joinedGaps, joinedWaivers } from '../report/account.ts';
 import { joinedWarnings } from '../report/warnings.ts';
@@ -47,7 +48,7 @@ export function countsWaivers({ runs, waived }: Totals): boolean {
 
 /** A bug that one run has shown. */
 export function bugOf({ edition }: FuzzSession, run: FailedRun): Bug {
-  const key = EDITIONS[edition].groupsByRule && { key: keyOf(run) };
+  const key = EDITIONS[edition].groupsByRule && { key: idOf(run) };
   return { signature: run.signature, ...key, runs: 1, first: run, smallest: run };
 }
 
@@ -58,7 +59,7 @@ export function groupOf({ key, signature }: Pick<Bug, 'key' | 'signature'>): str
 
 /** The name of the bug that a failure would count as. */
 export function groupIn({ edition }: FuzzSession, symptom: Symptom): string {
-  return EDITIONS[edition].groupsByRule ? keyOf(symptom) : symptom.signature;
+  return EDITIONS[edition].groupsByRule ? idOf(symptom) : symptom.signature;
 }
 
 /** The totals of two groups of runs. */
@@ -79,6 +80,9 @@ export function sumOf(one: Totals, other: Totals): Totals {
     accepted: one.accepted + other.accepted,
     continued: one.continued + other.continued,
     seen,
+    ...((one.inexact ?? other.inexact) && {
+      inexact: joinedInexact([...(one.inexact ?? []), ...(other.inexact ?? [])]),
+    }),
     ...([one, other].every(({ runs, signatures }) => runs === 0 || signatures) &&
       (one.signatures ?? other.signatures) && {
         signatures: joinedTallies(one.signatures ?? {}, other.signatures ?? {}),

@@ -2,9 +2,9 @@
 // are verified, so it is what they would have answered with a verified list.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import type { Finding } from '../../../sim/index.ts';
+import { type Finding, isPanic, matchesFinding } from '../../../sim/index.ts';
 import type { KnownFindings } from '../../system/known/list.ts';
-import { findingsOf } from '../../system/known/match.ts';
+import { findingsOf, type KnownPattern } from '../../system/known/match.ts';
 import type { Batch } from './tasks.ts';
 import type { TaskName, Workers } from './workers.ts';
 
@@ -13,16 +13,44 @@ export function verifying(workers: Workers, known: KnownFindings, signal: AbortS
     async ask(task, order) {
       for (;;) {
         const { revision } = known;
+        const trusted = [...known.patterns];
         const answered = await workers.ask(task, order);
         const findings =
           answered.kind === 'answer' ? reliedOn(task, answered.answer, known) : 'all';
         await (findings === 'all' ? known.verify(signal) : known.verifyFindings(findings, signal));
-        if (revision === known.revision) return answered;
+        const found = answered.kind === 'answer' ? foundIn(task, answered.answer) : [];
+        if (revision === known.revision && agreeOnPanics(trusted, known.patterns, found))
+          return answered;
       }
     },
     stop: () => workers.stop(),
     close: () => workers.close(),
   };
+}
+
+function foundIn(task: TaskName, answer: unknown): readonly Finding[] {
+  if (answer === null) return [];
+  if (task === 'batch') return (answer as Batch).findings ?? [];
+  return task === 'test' ? findingsOf(answer as TestResult) : [];
+}
+
+/** Verifying a panic gives it a line, which seldom changes what it accepts. */
+function agreeOnPanics(
+  before: readonly KnownPattern[],
+  after: readonly KnownPattern[],
+  found: readonly Finding[],
+): boolean {
+  const verdictsOf = (patterns: readonly KnownPattern[]): string =>
+    JSON.stringify(
+      found
+        .filter(isPanic)
+        .map((panic) =>
+          patterns
+            .filter((one) => matchesFinding(one, panic))
+            .map(({ entry, facts, site }) => [entry, facts, site ?? panic.site]),
+        ),
+    );
+  return verdictsOf(before) === verdictsOf(after);
 }
 
 /**

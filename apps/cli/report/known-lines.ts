@@ -5,9 +5,12 @@ import type { Rise } from '../../system/known/rates.ts';
 import type { KnownSummary, StaleCase } from '../../system/known/summary.ts';
 
 export function knownLines(summary: KnownSummary): string[] {
-  const { seen, undecided = [], named = [], recorded } = summary;
+  const { seen, inexact = [], undecided = [], named = [], recorded } = summary;
   return [
     ...seen.map(({ runs, reason }) => `known in ${counted(runs, 'run')}: ${reason}`),
+    ...inexact.map(
+      ({ message, reason }) => `not an exact match: ${message} (accepted as: ${reason})`,
+    ),
     ...fixedIn(summary).map(({ reason }) => `fixed: ${reason}`),
     ...undecided.map(({ reason, why }) => `cannot tell: ${reason} (${why})`),
     ...staleIn(summary).map(
@@ -70,6 +73,7 @@ function nextSteps(summary: KnownSummary): string[] {
     isRemovable && `to remove what is fixed from ${file}, add --update-known`,
     risen && added === undefined && accept,
     added !== undefined && writtenLine(summary, added),
+    unratedLine(summary),
     whyUnrecorded && `note: ${file} got no new rates, because ${whyUnrecorded}`,
     whyUnchanged && `warning: ${file} was not updated, because ${whyUnchanged}`,
     needsSuite &&
@@ -77,6 +81,13 @@ function nextSteps(summary: KnownSummary): string[] {
     version === 1 &&
       `note: ${file} has version 1, which can hide new bugs; to convert it, ${update}`,
   ].filter((line) => typeof line === 'string');
+}
+
+/** An update says itself what became of the rates. */
+function unratedLine({ file, whyUnrated, ratesCommand, added }: KnownSummary): string | undefined {
+  if (whyUnrated === undefined || ratesCommand === undefined || added !== undefined)
+    return undefined;
+  return `note: ${quoted(file)} cannot show whether a known bug has become more frequent, because ${whyUnrated}; to record rates for such runs, type ${ratesCommand}`;
 }
 
 function writtenLine(summary: KnownSummary, added: number): string {

@@ -162,5 +162,6 @@ export function isAccepted({ known, difference }: TestOutcome): boolean {
 /** What a report says about such a test. */
 export function acceptedText({ known, result }: TestOutcome): string {
   const level = result.failure?.level;
-  return `known ${level === undefined ? 'finding' : LEVELS[level]}: ${known?.reasons.at(-1) ?? ''}`;
+  const actual = known?.inexact ? `; here, ${known.inexact.message}` : '';
+  return `known ${level === undefined ? 'finding' : LEVELS[level]}: ${known?.reasons.at(-1) ?? ''}${actual}`;
 }

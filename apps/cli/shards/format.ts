@@ -63,6 +63,7 @@ const ShardFileSchema = closed({
       file: Text,
       version: Type.Optional(Count),
       seen: Type.Array(closed({ entry: Count, reason: Text, runs: Count })),
+      inexact: Type.Optional(Type.Array(closed({ entry: Count, reason: Text, message: Text }))),
       stale: Type.Array(
         closed({
           entry: Type.Optional(Count),
@@ -91,7 +92,8 @@ const ShardFileSchema = closed({
         ),
       ),
       rates: Type.Optional(RatesSchema),
-    } satisfies FieldsOf<Omit<KnownSummary, keyof Update | 'risen'>>),
+      whyUnrated: Type.Optional(Text),
+    } satisfies FieldsOf<Omit<KnownSummary, keyof Update | 'risen' | 'ratesCommand'>>),
   ),
 });
 

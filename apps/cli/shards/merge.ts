@@ -3,6 +3,7 @@
 import { joinedStrictness } from '../../../dsl/index.ts';
 import { engineOf, type EngineOptions } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
+import { joinedInexact } from '../../system/known/inexact.ts';
 import { jointStanding } from '../../system/known/standing.ts';
 import type { Host } from '../../system/host.ts';
 import { commandName, printable, quoted, type Tested } from '../../../sim/view/index.ts';
@@ -135,6 +136,7 @@ function recordedExaminer(shards: readonly ShardFile[], lacking: string, { err }
   const [{ reach, known }] = shards;
   const seen = shards.flatMap((shard) => shard.known?.seen ?? []);
   const reasons = new Map(seen.map(({ entry, reason }) => [entry, reason]));
+  const inexact = joinedInexact(shards.flatMap((shard) => shard.known?.inexact ?? []));
   let isNoted = false;
   return {
     reach,
@@ -158,6 +160,7 @@ function recordedExaminer(shards: readonly ShardFile[], lacking: string, { err }
     knownSummary: (totals) =>
       known && {
         ...known,
+        ...(inexact.length > 0 && { inexact }),
         ...jointStanding(
           shards.flatMap((shard) => shard.known ?? []),
           totals.seen,

@@ -187,5 +187,6 @@ function compare(one: Place, other: Place): number {
 
 /** What can change while the suite runs. */
 function inputsOf({ suite, known }: SuiteOrder): string {
-  return JSON.stringify([suite, known]);
+  // A panic ends its run, known or not, so the run does not depend on where a listed one turns out to be.
+  return JSON.stringify([suite, known?.map(({ site: _site, line: _line, ...rest }) => rest)]);
 }

@@ -1,7 +1,13 @@
 // Which failures are one bug, and which run stands for it.
 
 import type { TestResult, Verdict } from '../../../dsl/index.ts';
-import { bugKeyOf, type EvidenceKind, type Finding, type Level } from '../../../sim/index.ts';
+import {
+  bugIdOf,
+  bugKeyOf,
+  type EvidenceKind,
+  type Finding,
+  type Level,
+} from '../../../sim/index.ts';
 import { signatureIn } from './signature.ts';
 
 /** What is kept of a failure without its run. */
@@ -29,7 +35,12 @@ export function symptomOf(result: TestResult, session: { readonly known?: string
   return { verdict: result.verdict, level, evidence, finding, signature };
 }
 
-/** The same for all failures of one bug. */
+/** The same for all failures of one bug, and only for those. */
+export function idOf({ finding, signature }: Symptom): string {
+  return finding === undefined ? signature : bugIdOf(finding);
+}
+
+/** What files and reports call a bug. It outlasts edits of the library, so the panics of one function share it. */
 export function keyOf({ finding, signature }: Symptom): string {
   return finding === undefined ? signature : bugKeyOf(finding);
 }

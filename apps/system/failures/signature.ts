@@ -1,5 +1,5 @@
 // The `signature` of a failure: what broke, in the same words, whatever nodes, values and numbers they name. Programs read
-// it, and fuzz sessions before edition 0.8 are grouped by it. All else uses `bugKeyOf`.
+// it, and fuzz sessions before edition 0.8 are grouped by it. All else uses `bugIdOf`.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { findingName, findProperty } from '../../../sim/index.ts';

@@ -22,8 +22,8 @@ export function titleOf({ title, reason }: KnownEntry): string {
 }
 
 export function patternOf(one: KnownCase): FindingPattern {
-  const { property, rule = '', facts = [], site, details, after = [], ignoring = [] } = one;
-  const more = { ...(details && { details }), ...(site && { site }) };
+  const { property, rule = '', facts = [], site, line, details, after = [], ignoring = [] } = one;
+  const more = { ...(details && { details }), ...(site && { site }), ...(line && { line }) };
   return { property, rule, facts, after, ignoring, ...more };
 }
 
@@ -48,12 +48,13 @@ export function isOfLine({ property }: Pick<Finding, 'property'>): boolean {
 }
 
 export function fieldsOf(finding: Finding): Omit<KnownCase, 'scenario'> {
-  const { property, rule, facts, site, details, after } = finding;
+  const { property, rule, facts, site, line, details, after } = finding;
   return {
     property,
     ...(rule !== '' && { rule }),
     ...(facts.length > 0 && { facts: [...facts] }),
     ...(site && { site }),
+    ...(line && { line }),
     ...(details && { details: [...details] }),
     ...(after.length > 0 && { after: [...after] }),
   };

@@ -98,8 +98,8 @@ const File = Type.Object(
   CLOSED,
 );
 
-/** One way in which a finding shows, with a test that shows it. */
-export type KnownCase = Static<typeof Case>;
+/** One way in which a finding shows, with a test that shows it. `line` is where that test panics today, and is not stored. */
+export type KnownCase = Static<typeof Case> & { line?: number };
 /** Something that a team has accepted. */
 export type KnownEntry = Static<typeof Entry>;
 /** In how many of the runs of one fuzz session each signature occurred. */

@@ -3,19 +3,26 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { detailedName, type Finding, matchesFinding, type Report } from '../../../sim/index.ts';
+import {
+  detailedName,
+  type Finding,
+  isPanic,
+  matchesFinding,
+  type Report,
+} from '../../../sim/index.ts';
 import type { EngineOptions, Modules } from '../engine-loader.ts';
 import { UsageError } from '../exit.ts';
 import { runsToRuleOut } from '../failures/recheck.ts';
 import { shownPath } from '../files/port.ts';
-import { replaceFile } from '../files/replace.ts';
 import { targetPath } from '../files/target.ts';
 import { casesOf, isOfLine, patternOf, referenceOf, signaturesOf, titleOf } from './cases.ts';
 import { FORMAT, type KnownFile, type Rates, readKnownFile } from './format.ts';
+import { type Inexact, joinedInexact } from './inexact.ts';
 import { findingsOf, isSpecific, type KnownPattern, type Match, matchOf } from './match.ts';
-import { ratesFor, type Sample } from './rates.ts';
+import { ratesFor, type Sample, whyNoneApply } from './rates.ts';
 import { type NewFailure, type Recording, recordRates } from './record-rates.ts';
 import { lostReports, reliesOn, reportsField } from './reports.ts';
+import { saveList } from './save.ts';
 import { type ScenarioRun, Scenarios } from './scenarios.ts';
 import { standingOf } from './standing.ts';
 import { shippedNameOf, type TestPlace } from './suite-tests.ts';
@@ -45,12 +52,14 @@ export class KnownFindings {
   private readonly scenarios: Scenarios;
   private readonly verifier: Verifier;
   private readonly updater: Updater;
+  /** What the file had at the start; undefined if there was none. */
+  private readonly read: KnownFile | undefined;
   private readonly versionRead: number;
-  private readonly ratesRead: KnownFile['rates'];
   /** The reports that the list may rely on, and the adapter lacks. */
   private readonly lost: readonly Report[];
   private readonly whyUnchanged: string | undefined;
   private readonly met = new Map<string, Finding>();
+  private inexact: Inexact[] = [];
   private recording: Recording | undefined;
   private saved: (Pick<KnownSummary, 'needsSuite'> & Recording) | undefined;
 
@@ -71,13 +80,13 @@ export class KnownFindings {
     this.file = isNew
       ? { ...FORMAT, implementation: tested, ...reportsField(about), findings: [] }
       : readKnownFile(this.path, shown);
+    this.read = isNew ? undefined : structuredClone(this.file);
     const listed = this.file.implementation;
     if (listed.name !== name || ![version, release].includes(listed.version ?? version)) {
       if (listed.name !== name || !isUpdated) throw otherImplementation(shown, listed, tested);
       this.file.implementation = tested;
     }
     this.versionRead = this.file.version;
-    this.ratesRead = this.file.rates;
     this.lost = lostReports(this.file, about);
     const lack = `the adapter does not report ${this.lost.map((one) => `\`${one}\``).join(', ')}`;
     const doubt = this.lost.length === 0 ? undefined : `${lack}, which the list may rely on`;
@@ -110,10 +119,16 @@ export class KnownFindings {
     return this.verifier.verify(() => true, signal);
   }
 
-  /** Verifies the cases that may have accepted some findings. */
+  /** Verifies the cases that may have accepted some findings, and the panics that may once their place is known. */
   verifyFindings(findings: readonly Finding[], signal: AbortSignal): Promise<void> {
+    const hasNewPanic = findings.some(
+      (finding) => isPanic(finding) && !this.patterns.some((one) => matchesFinding(one, finding)),
+    );
+    const sites = findings.flatMap(({ site }) => site ?? []);
     return this.verifier.verify(({ one }) => {
       const pattern = patternOf(one);
+      if (isPanic(pattern) && sites.some((site) => hasNewPanic || site === (one.site ?? site)))
+        return true;
       return isSpecific(pattern) && findings.some((finding) => matchesFinding(pattern, finding));
     }, signal);
   }
@@ -180,6 +195,7 @@ export class KnownFindings {
   match(result: TestResult): KnownMatch {
     const match = matchOf(this.patterns, result, resolve(this.folder, result.file));
     if (!match.isAccepted && result.failure?.finding) this.meet([result.failure.finding]);
+    if (match.inexact) this.inexact = joinedInexact([...this.inexact, match.inexact]);
     return { ...match, reasons: match.entries.map((entry) => titleOf(this.file.findings[entry])) };
   }
 
@@ -225,7 +241,20 @@ export class KnownFindings {
 
   /** The rates that the list had, when it was read, for the runs of a fuzz session. */
   ratesFor(runs: Pick<Sample, 'edition' | 'options'>): Rates | undefined {
-    return this.lost.length > 0 ? undefined : ratesFor(this.ratesRead, runs);
+    return this.lost.length > 0 ? undefined : ratesFor(this.read?.rates, runs);
+  }
+
+  /** Why `ratesFor` has none, unless the list has nothing that random runs can show. */
+  whyUnrated(runs: Pick<Sample, 'edition' | 'options'>): string | undefined {
+    const { findings = [], rates } = this.read ?? {};
+    if (this.ratesFor(runs) || findings.flatMap(signaturesOf).length === 0) return undefined;
+    if (this.lost.length > 0) return 'it may rely on reports that this adapter lacks';
+    return whyNoneApply(rates, runs);
+  }
+
+  /** Whether `--update-known` would refuse this adapter, or this `--fail-on`. */
+  get refusesUpdate(): boolean {
+    return reliesOn(this.file, this.lost) || this.verifier.isLooser;
   }
 
   /** Rechecks the entries that a whole fuzz session has not shown, although their rates make that unlikely. */
@@ -255,13 +284,21 @@ export class KnownFindings {
   save(hasRunSuite = false): void {
     if (this.whyUnchanged !== undefined) return;
     const fixed = standingOf(this.file, this.verifier, this.met.values(), {}).fixed;
-    replaceFile(this.path, this.updater.text(fixed.map(({ entry }) => entry)), this.shown);
+    saveList(
+      this.path,
+      this.shown,
+      this.read,
+      this.updater.result(fixed.map(({ entry }) => entry)),
+    );
     const needsSuite = this.versionRead === 1 && !hasRunSuite;
     this.saved = { ...(needsSuite && { needsSuite }), ...this.recording };
   }
 
-  /** `runs`: how many showed each entry, by its place. */
-  summary(runs: Readonly<Record<string, number>>): KnownSummary {
+  /** `runs`: how many showed each entry, by its place. `ofThreads`: the inexact matches that `match` has not seen. */
+  summary(
+    runs: Readonly<Record<string, number>>,
+    ofThreads: readonly Inexact[] = [],
+  ): KnownSummary {
     const { saved, file, updater, verifier, whyUnchanged } = this;
     const reasonOf = (entry: number): string => titleOf(file.findings[entry]);
     const named = [...updater.named].map(([entry, { size }]) => ({
@@ -269,12 +306,16 @@ export class KnownFindings {
       tests: size,
     }));
     const { fixed, undecided } = standingOf(file, verifier, this.met.values(), runs);
+    const inexact = joinedInexact([...this.inexact, ...verifier.inexact, ...ofThreads]).map(
+      ({ entry, message }) => ({ entry, reason: reasonOf(entry), message }),
+    );
     return {
       file: this.shown,
       version: saved === undefined ? this.versionRead : file.version,
       seen: Object.keys(runs)
         .map(Number)
         .map((entry) => ({ entry, reason: reasonOf(entry), runs: runs[entry] })),
+      ...(inexact.length > 0 && { inexact }),
       stale: casesOf(file).flatMap(({ one, entry }) => {
         const { problem, passes = false } = verifier.stale.get(one) ?? {};
         if (problem === undefined || verifier.isPending(entry)) return [];

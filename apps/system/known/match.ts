@@ -8,6 +8,7 @@ import {
   levelOf,
   PROPERTIES,
 } from '../../../sim/index.ts';
+import { type Inexact, inexactMessage } from './inexact.ts';
 import { suiteNameOf, type TestPlace } from './suite-tests.ts';
 
 /** A case of the list, ready to be matched, with the test that shows it. Plain data. */
@@ -30,6 +31,7 @@ export interface Match {
   readonly entries: readonly number[];
   /** Whether it failed, and in a way that is known. */
   readonly isAccepted: boolean;
+  readonly inexact?: Inexact;
 }
 
 /** Whether a finding says enough about its cause to be recognised outside its own test. */
@@ -81,9 +83,11 @@ export function matchOf(
   });
   const isAccepted = result.failure?.finding !== undefined && acceptors.at(-1)?.length !== 0;
   const last = isAccepted ? entries.slice(-1) : [];
+  const message = isAccepted ? inexactMessage(result, acceptors.at(-1) ?? []) : undefined;
   return {
     entries: [...new Set(entries.filter((entry) => !last.includes(entry))), ...last],
     isAccepted,
+    ...(message !== undefined && { inexact: { entry: last[0], message } }),
   };
 }
 

@@ -71,6 +71,17 @@ export function ratesFor(
   return all?.find((rates) => rates.edition === edition && rates.options === options);
 }
 
+/** A clause about a list for which `ratesFor` finds nothing. */
+export function whyNoneApply(
+  all: readonly Rates[] | undefined,
+  { options }: Pick<Rates, 'options'>,
+): string {
+  const nearest = all?.findLast((rates) => rates.options === options) ?? all?.at(-1);
+  if (nearest === undefined) return 'it has no rates';
+  const other = nearest.options === options ? '' : ` with ${nearest.options}`;
+  return `its rates are for edition ${nearest.edition}${other}`;
+}
+
 /** Every rise, however small. A signature without a recorded rate has none. */
 export function risesIn({ runs, signatures }: Sample, recorded: Rates): Rise[] {
   return Object.entries(recorded.signatures)

@@ -1,6 +1,7 @@
 // What a command has to say about its list of known findings. Plain data.
 
 import type { Rates } from './format.ts';
+import type { Inexact } from './inexact.ts';
 import type { Rise } from './rates.ts';
 
 export interface KnownSummary extends Update {
@@ -13,6 +14,8 @@ export interface KnownSummary extends Update {
     readonly reason: string;
     readonly runs: number;
   }[];
+  /** Accepted panics whose message or function is not the listed one. Absent if there are none. */
+  readonly inexact?: readonly (Inexact & { readonly reason: string })[];
   /** Cases that their scenarios no longer show, of those that the command has verified. */
   readonly stale: readonly StaleCase[];
   readonly fixed?: readonly FixedEntry[];
@@ -20,6 +23,9 @@ export interface KnownSummary extends Update {
   readonly undecided?: readonly UndecidedEntry[];
   /** Of a fuzz session: the rates that the list had for its edition and options. */
   readonly rates?: Rates;
+  /** Why no rates apply to a fuzz session, and the command that records some. */
+  readonly whyUnrated?: string;
+  readonly ratesCommand?: string;
   /** The signatures that are far more frequent. They fail the session, unless it has `recorded` its rates. Absent if there are none. */
   readonly risen?: readonly ShownRise[];
 }

@@ -50,16 +50,11 @@ export class Updater {
     this.verifier = verifier;
   }
 
-  /** Brings the list to the present version. A panic gets the function that its scenario shows today. */
+  /** Brings the list to the present version. */
   convert(): void {
     const { file, verifier } = this;
     if (file.version === 1) this.narrow();
     file.version = FORMAT.version;
-    for (const one of verifier.shown.keys()) {
-      const { finding } = verifier.trialOf(one)?.result.failure ?? {};
-      if (finding?.site !== undefined && matchesFinding(patternOf(one), finding))
-        one.site = finding.site;
-    }
     verifier.refresh();
   }
 
@@ -123,7 +118,7 @@ export class Updater {
   }
 
   /** The list as it is saved: without some entries, and without the rates that no case has any more. */
-  text(removed: readonly number[]): string {
+  result(removed: readonly number[]): KnownFile {
     const { format, version, implementation, reports } = this.file;
     const kept = this.file.findings.filter((_, entry) => !removed.includes(entry));
     const findings = kept.map((entry) => ({ ...entry, cases: entry.cases.map(tidy) }));
@@ -132,8 +127,14 @@ export class Updater {
       const counts = Object.entries(one.signatures).filter(([name]) => names.includes(name));
       return { ...one, signatures: Object.fromEntries(counts) };
     });
-    const file = { format, version, implementation, reports, findings, rates };
-    return `${JSON.stringify(file, null, 2)}\n`;
+    return {
+      format,
+      version,
+      implementation,
+      ...(reports && { reports }),
+      findings,
+      ...(rates && { rates }),
+    };
   }
 
   /** If a case has accepted a finding before its conversion, it does not need the details that this finding lacks. */
@@ -242,7 +243,8 @@ export class Updater {
   }
 }
 
-function tidy(one: KnownCase): object {
-  const fields = Object.entries(one);
-  return Object.fromEntries(fields.sort(([a], [b]) => ORDER.indexOf(a) - ORDER.indexOf(b)));
+function tidy({ line: _line, ...one }: KnownCase): KnownCase {
+  const fields = Object.entries(one).sort(([a], [b]) => ORDER.indexOf(a) - ORDER.indexOf(b));
+  // The first spread sets the order of the fields.
+  return { ...Object.fromEntries(fields), ...one };
 }

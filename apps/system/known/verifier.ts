@@ -2,12 +2,19 @@
 // take time, so an entry is trusted until a result relies on it. If it then expires, that run is repeated.
 
 import { type TestCase, type TestResult, unreachedText } from '../../../dsl/index.ts';
-import { acceptorsOf, detailedName, type Finding, matchesFinding } from '../../../sim/index.ts';
+import {
+  acceptorsOf,
+  detailedName,
+  type Finding,
+  isOwnPanic,
+  matchesFinding,
+} from '../../../sim/index.ts';
 import { type Checks, isKilled, onlyWarns } from '../failures/recheck-run.ts';
 import type { Recheck, Suspect } from '../failures/recheck.ts';
 import { casesOf, formsOf, isOfLine, type Listed, patternOf, restate, runKeyOf } from './cases.ts';
 import { recheckEntry } from './entry-recheck.ts';
 import type { KnownCase, KnownFile } from './format.ts';
+import { type Inexact, inexactMessage } from './inexact.ts';
 import {
   findingsOf,
   isSpecific,
@@ -41,6 +48,8 @@ export class Verifier {
   readonly stale = new Map<KnownCase, Stale>();
   /** By entry, for those whose cases are all stale. An entry that is fixed has expired. */
   readonly answers = new Map<number, Recheck<KnownCase>>();
+  /** The panics that their own scenarios now show in other words. */
+  readonly inexact: Inexact[] = [];
   private readonly file: KnownFile;
   private readonly scenarios: Scenarios;
   private readonly checks: Checks;
@@ -235,6 +244,7 @@ export class Verifier {
 
   private judge(listed: Listed, { result }: Trial): void {
     const { one } = listed;
+    this.locate(listed, result);
     const found = this.shownBy(listed, result);
     if (found !== undefined) {
       // A line that was reworded takes its present text.
@@ -250,6 +260,17 @@ export class Verifier {
     for (const known of [this.trials, this.reruns, this.shown, this.stale, this.answers])
       known.clear();
     this.revision += 1;
+  }
+
+  /** A panic takes the function and line at which its scenario ends today. They tell it from other assertions, in a list of any age. */
+  private locate({ one, entry }: Listed, result: TestResult): void {
+    const [listed, { finding }] = [patternOf(one), result.failure ?? {}];
+    if (finding?.site === undefined || !isOwnPanic(listed, finding)) return;
+    const place = { site: finding.site, ...(finding.line && { line: finding.line }) };
+    if (!matchesFinding({ ...listed, ...place, after: [] }, finding)) return;
+    Object.assign(one, place);
+    const message = inexactMessage(result, [listed]);
+    if (message !== undefined) this.inexact.push({ entry, message });
   }
 
   private shownBy(listed: Listed, result: TestResult): Finding | undefined {

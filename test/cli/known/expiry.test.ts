@@ -9,7 +9,6 @@ import { FORMAT, type KnownCase, type KnownFile } from '../../../apps/system/kno
 import type { KnownSummary } from '../../../apps/system/known/summary.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
 import { findRule } from '../../../sim/checks/catalogue.ts';
-import { type Finding, matchesFinding } from '../../../sim/index.ts';
 import { AdapterFailure } from '../../../sim/protocol/index.ts';
 import { partialAdapter } from '../../protocol/partial-adapter.ts';
 import { objectsOf } from '../odd-library.ts';
@@ -175,18 +174,4 @@ test('Ctrl-C while the adapter starts is no mistake', async () => {
   });
   onTestFinished(() => spy.mockRestore());
   expect(await runCommandLine(['run', 'two.raft', '--adapter', 'odd'], host)).toBe(130);
-});
-
-test('a panic with a random word matches by its function, and another panic there does not', () => {
-  const panic = (message: string, site?: string): Finding => ({
-    ...{ property: 'assertion', rule: 'crash', facts: [message], after: [] },
-    ...(site && { site }),
-  });
-  const listed = panic('lost entry for otter', 'log.append');
-  expect(matchesFinding(listed, panic('lost entry for heron', 'log.append'))).toBe(true);
-  expect(matchesFinding(listed, panic('lost entry for otter', 'log.renamed'))).toBe(true);
-  expect(matchesFinding(listed, panic('lost entry for heron', 'log.compact'))).toBe(false);
-  expect(matchesFinding(listed, panic('index out of range', 'log.append'))).toBe(false);
-  const old = panic('lost entry for otter');
-  expect(matchesFinding(old, panic('lost entry for heron', 'log.append'))).toBe(false);
 });

@@ -158,6 +158,25 @@ describe('a fuzz session', () => {
     expect(counts()).toEqual([[undefined, 30]]);
   });
 
+  test('says that no rates apply to it, with a command that records them', async () => {
+    const { fuzz, fuzzing, type, summaryOf } = project();
+    plant(30);
+    expect((await fuzz('-n 1')).whyUnrated).toBe('it has no rates');
+    await fuzz('-n 2 --edition 0.7 --update-known');
+    expect((await fuzz('-n 1 --edition 0.7')).whyUnrated).toBeUndefined();
+    expect((await fuzz('-n 1 --edition 0.7 --clients 2')).whyUnrated).toContain('--profile crash');
+    const { whyUnrated, ratesCommand = '' } = await fuzz('-n 1');
+    expect(whyUnrated).toBe('its rates are for edition 0.7');
+    expect((await type(fuzzing('-n 1'))).out).toContain(ratesCommand);
+    await fuzz('-n 1 --shard 1/1 --out shards');
+    expect(await summaryOf('merge shards --out merged')).toMatchObject({
+      whyUnrated,
+      ratesCommand,
+    });
+    await type(`${ratesCommand.replace('whitewater ', '')} -n 2`);
+    expect((await fuzz('-n 1')).whyUnrated).toBeUndefined();
+  });
+
   test('gives the same verdict in shards, also without the list', async () => {
     const { fuzz, summaryOf, path } = project();
     plant(30);
