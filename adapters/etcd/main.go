@@ -27,7 +27,7 @@ func main() {
 		Can: []string{
 			"campaign", "timeouts", "changes", "joint-consensus", "learners", "transfer", "reads",
 			"snapshots", "progress", "forced-campaigns", "exact-leader", "explicit-joint",
-			"durable-state-machine", "read-errors", "unreachable-peers", "aborted-transfers",
+			"durable-state-machine", "read-errors", "start-errors", "unreachable-peers", "aborted-transfers",
 		},
 		Options: []string{
 			"electionTimeoutTicksMax", "preVote", "checkQuorum", "batchSizeMax", "inflightMax",

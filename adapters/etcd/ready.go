@@ -18,6 +18,7 @@ func (n *node) Take(out *protocol.Output) {
 		out.Progress = n.progress()
 	}
 	out.TransferAborted = n.hasAbortedTransfer()
+	out.Raised, n.raised = n.raised, nil
 	out.Failed, n.failed = n.failed, nil
 	if n.isVerbose {
 		out.Log, n.logged = n.logged, nil

@@ -14,6 +14,7 @@ type storage struct {
 	members confState // as applied
 
 	failsNextRead bool
+	raised        []protocol.Raised // for the next answer
 	// With slow snapshots, each one is ready only when the library asks for the second time.
 	hasSlowSnapshots bool
 	prepared         uint64
@@ -23,6 +24,7 @@ func openStorage(call *protocol.Call) *storage {
 	s := &storage{
 		MemoryStorage:    raft.NewMemoryStorage(),
 		members:          field(confStateOf(&call.Members)),
+		failsNextRead:    len(call.Failing) > 0,
 		hasSlowSnapshots: call.Setting("slowSnapshots") == 1,
 		hard: field(&pb.HardState{
 			Term: field(new(call.Term)),
@@ -86,6 +88,7 @@ func (s *storage) Snapshot() (snapshot, error) {
 func (s *storage) read() error {
 	if s.failsNextRead {
 		s.failsNextRead = false
+		s.raised = append(s.raised, protocol.Raised{Access: "read"})
 		return protocol.ErrStorage
 	}
 	return nil

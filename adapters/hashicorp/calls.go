@@ -34,10 +34,7 @@ func (n *node) Do(call *protocol.Call) error {
 		n.machine.allow(uint64(call.Limit)) // -1 becomes the highest index
 		return nil
 	case "failStorage":
-		n.store.failsNext[call.Access] = true
-		if call.Access == "write" {
-			n.store.failsWhen = call.When
-		}
+		n.store.failNext(call.Access, call.When)
 		return nil
 	case "shutdown":
 		return n.raft.Shutdown().Error()

@@ -93,7 +93,7 @@ func (m *machine) handOut(log *raft.Log) {
 }
 
 func (m *machine) Restore(reader io.ReadCloser) error {
-	if m.store.failsRestore {
+	if m.store.failsRestore || !m.store.hasStarted && m.store.fails("load") {
 		m.store.failsRestore = false
 		return protocol.ErrStorage
 	}

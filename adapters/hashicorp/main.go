@@ -25,7 +25,7 @@ func main() {
 		Version:      protocol.VersionOf(goMod, "github.com/hashicorp/raft"),
 		Can: []string{
 			"changes", "learners", "transfer", "reads", "snapshots", "lost-messages", "slow-apply",
-			"write-errors", "read-errors", "late-write-errors", "snapshot-errors", "shutdown",
+			"write-errors", "read-errors", "late-write-errors", "snapshot-errors", "start-errors", "shutdown",
 		},
 		Options: []string{"preVote", "batchEntriesMax"},
 		Fixed:   map[string]bool{"checkQuorum": true},

@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"strings"
 
@@ -42,15 +43,25 @@ func start(host *goroutines.Host, call *protocol.Call) (goroutines.Library, erro
 	if !call.Joins {
 		err := raft.BootstrapCluster(config, store, store, store, n.transport, configurationOf(call.Members))
 		if err != nil && !errors.Is(err, raft.ErrCantBootstrap) {
+			stopAfterStorageError(host, err)
 			return nil, err
 		}
 	}
 	var err error
 	if n.raft, err = raft.NewRaft(config, fsm, store, store, store, n.transport); err != nil {
+		stopAfterStorageError(host, err)
 		panic(err) // a refusal would skip the test
 	}
 	store.hasStarted = true
 	return n, nil
+}
+
+// stopAfterStorageError ends a start that an injected error has failed. The library does not always
+// quote that error.
+func stopAfterStorageError(host *goroutines.Host, err error) {
+	if len(host.Out.Raised) > 0 {
+		panic(fmt.Errorf("%w (%w)", err, protocol.ErrStorage))
+	}
 }
 
 func (n *node) Report(out *protocol.Output) {

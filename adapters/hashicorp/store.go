@@ -62,13 +62,27 @@ func openStore(host *goroutines.Host, call *protocol.Call) *store {
 	if call.Snapshot != nil {
 		s.snapshots = []*snapshot{snapshotOf(call.Snapshot)}
 	}
+	for _, each := range call.Failing {
+		s.failNext(each.Access, each.When)
+	}
 	return s
+}
+
+func (s *store) failNext(access, when string) {
+	s.failsNext[access] = true
+	if access == "write" {
+		s.failsWhen = when
+	}
 }
 
 // fails says whether the test wants an error from this access.
 func (s *store) fails(access string) bool {
-	defer delete(s.failsNext, access)
-	return s.failsNext[access]
+	if !s.failsNext[access] {
+		return false
+	}
+	delete(s.failsNext, access)
+	s.host.Out.Raised = append(s.host.Out.Raised, protocol.Raised{Access: access})
+	return true
 }
 
 // write blocks until a change is durable.

@@ -1,6 +1,8 @@
-import { endpointName, faults, type Server } from '../../sim/index.ts';
-import { cover, eachNode } from '../run/each-node.ts';
-import { numberOf, rangeOf } from '../run/scope.ts';
+import { endpointName, faults, type Server, type StorageAccess } from '../../sim/index.ts';
+import { cover, eachNode, whyOfRole, yetToJoin } from '../run/each-node.ts';
+import type { Problem } from '../run/result.ts';
+import type { Operand } from '../syntax/ast.ts';
+import { numberOf, rangeOf, type Scope } from '../run/scope.ts';
 import { count, duration, laterValue, node, oneOf, range, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
 import { diskLatency, diskSpace, ofNodes } from '../run/changes.ts';
@@ -61,18 +63,16 @@ export const diskErrs = statement({
     if (stored && access === 'read')
       by.accept('duplicate', span, 'a read stores nothing', 'delete `after storing it`');
   },
-  act: ({ nodes, access, stored }, run) =>
-    eachNode([nodes], run, 'runs', (id) => faults.failStorage(run.world, id, access, !!stored)),
+  act: ({ nodes, access, stored }, run) => injectError(nodes, run, access, !!stored),
 });
 
 export const diskErrsOnSnapshot = statement({
   family: 'disks and clocks',
   syntax: ['disk', { nodes: node }, 'fails next snapshot', { access: oneOf('save', 'load') }],
-  help: 'Returns an error when the state machine next takes a snapshot, or installs one. The library may continue or stop.',
+  help: 'Returns an error when the state machine next takes a snapshot, or loads one. The library may continue or stop.',
   example: 'disk 0 fails next snapshot save',
   needs: () => ['snapshot-errors'],
-  act: ({ nodes, access }, run) =>
-    eachNode([nodes], run, 'runs', (id) => faults.failStorage(run.world, id, access)),
+  act: ({ nodes, access }, run) => injectError(nodes, run, access),
 });
 
 export const diskFull = statement({
@@ -133,6 +133,23 @@ export const diskWorks = statement({
   changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency, diskSpace),
   act: ({ nodes }, run) => cover([nodes], run, (id) => faults.mendDisk(run.world, id)),
 });
+
+function injectError(
+  nodes: Operand,
+  scope: Scope,
+  access: StorageAccess,
+  isStored = false,
+): Problem | undefined {
+  const { world } = scope;
+  const inject = (id: number): boolean => faults.failStorage(world, id, access, isStored);
+  const problem = eachNode([nodes], scope, 'runs', inject, (server) =>
+    server.core === null
+      ? ['write `edition 0.9` above the test, where a stopped node gets the error as it starts']
+      : whyOfRole(world, server),
+  );
+  if (world.raft.about.can.has('start-errors')) yetToJoin([nodes], scope).forEach(inject);
+  return problem;
+}
 
 function whyNoWrites({ id, name, disk }: Server): readonly string[] {
   if (disk.pending.length > 0) return [`${name} is paused`];

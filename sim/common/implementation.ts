@@ -59,6 +59,7 @@ export const CAPABILITIES = {
   'read-errors': 'handle injected read errors',
   'late-write-errors': 'handle a write that is stored although it fails',
   'snapshot-errors': 'handle a snapshot that cannot be saved or loaded',
+  'start-errors': 'be given a storage error before it starts',
   shutdown: 'shut down cleanly',
   'unreachable-peers': 'be told that a peer is unreachable',
   'aborted-transfers': 'report an aborted leadership transfer',

@@ -38,6 +38,8 @@ export type Notice =
   | { readonly kind: 'read-dropped'; readonly name: string; readonly request: RequestId }
   /** The library confirms a read for which the host no longer waits. */
   | { readonly kind: 'late-read'; readonly name: string; readonly index: LogIndex }
+  /** The library has got an error that the test asked for. */
+  | { readonly kind: 'raised'; readonly access: StorageAccess }
   | Stopped
   /** A wiped node leads as the sole voter of a configuration that it was given, and does not know that it was added again. */
   | { readonly kind: 'former-leader' }
@@ -98,6 +100,12 @@ export type LogWrite =
 /** What can return an error: a write or read of the storage, or a state machine that saves or loads a snapshot. */
 export const STORAGE_ACCESSES = ['write', 'read', 'save', 'load'] as const;
 export type StorageAccess = (typeof STORAGE_ACCESSES)[number];
+
+/** An access that is to fail, as in the call `failStorage`. */
+export interface FailingAccess {
+  readonly access: StorageAccess;
+  readonly when?: 'late' | 'stored';
+}
 
 /** A call of the protocol, without its node. */
 export interface Order {

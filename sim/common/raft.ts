@@ -4,7 +4,7 @@ import * as core from '../../core/index.ts';
 import type { Edition } from './edition.ts';
 import type { ClientRequest } from './packet.ts';
 import { CAPABILITIES, type Capability, type Implementation } from './implementation.ts';
-import type { Library } from './library.ts';
+import type { FailingAccess, Library } from './library.ts';
 import type { SettingValues } from './own-settings.ts';
 import type { Goroutines } from './places.ts';
 
@@ -28,6 +28,8 @@ export interface Boot {
   readonly settings?: SettingValues;
   /** By place: which of its goroutines wait there. */
   readonly pauses?: ReadonlyMap<string, Goroutines>;
+  /** The accesses to its storage whose next one fails. */
+  readonly failing?: readonly FailingAccess[];
   /** The members as of the last entry that a durable state machine has applied. */
   readonly appliedMembers?: core.ConfigurationAt | undefined;
   readonly edition?: Edition;

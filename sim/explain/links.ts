@@ -2,7 +2,7 @@
 
 import type { NodeId, Term } from '../../core/index.ts';
 import type { Packet, PacketKind } from '../common/packet.ts';
-import { linkKey, type PacketFilter } from '../network/network.ts';
+import { isAmong, linkKey, type PacketFilter } from '../network/network.ts';
 import type { Server } from '../server/server.ts';
 import type { EventPointer } from '../trace/find-event.ts';
 import type { World } from '../world.ts';
@@ -152,8 +152,8 @@ function mayCatch({ from, to, kind, term, entries }: PacketFilter, way: Way, own
     way.kinds.some(
       (each) => each === (kind ?? each) && (!needsEntries || each === 'append-request'),
     ) &&
-    (from?.includes(way.from) ?? true) &&
-    (to?.includes(way.to) ?? true) &&
+    (from === undefined || isAmong(from, way.from)) &&
+    (to === undefined || isAmong(to, way.to)) &&
     (term === undefined || (term.min <= own && own <= term.max))
   );
 }

@@ -96,6 +96,7 @@ function obstaclesIn({
   settings,
   setup,
   chaos,
+  edition,
 }: World): [is: boolean, what: string, hint?: string][] {
   const some = (is: (server: Server) => boolean): boolean => nodes.some(is);
   const timeless = 'because it lets no time pass';
@@ -126,7 +127,11 @@ function obstaclesIn({
     [
       some(
         ({ disk, crashesBeforeSync }) =>
-          disk.fullSince >= 0 || disk.failsNextSync || disk.failsNextRead || crashesBeforeSync,
+          disk.fullSince >= 0 ||
+          disk.failsNextSync ||
+          disk.failsNextRead ||
+          (disk.failsNextLoad && edition.failsStarts === true) ||
+          crashesBeforeSync,
       ),
       'full or failing disks',
     ],

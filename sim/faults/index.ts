@@ -30,7 +30,7 @@ export {
 export { everyNode } from './later-nodes.ts';
 export { keepClientsBusy } from './load.ts';
 export { shutDown } from './shutdown.ts';
-export { failStorage } from './storage-errors.ts';
+export { failStorage, isErrorDue } from './storage-errors.ts';
 export { clog, delay, setChance, setLatency, setQueue, setShuffle } from './links.ts';
 export {
   crash,

@@ -1,20 +1,15 @@
 // Errors that a host passes on to its node: those of the storage, and of a state machine's snapshots.
 
 import type { NodeId } from '../../core/index.ts';
-import type { StorageAccess } from '../common/library.ts';
+import { Unsupported } from '../common/implementation.ts';
+import type { FailingAccess, StorageAccess } from '../common/library.ts';
+import { afterInjection, ERROR_FLAGS } from '../server/injected-errors.ts';
+import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-
-/** The core leaves its disk and its state machine to its host, which keeps these. */
-const FLAGS = {
-  write: 'failsNextSync',
-  read: 'failsNextRead',
-  save: 'failsNextSave',
-  load: 'failsNextLoad',
-} as const;
 
 /**
  * Makes a node's next access of this kind return an error. With `isStored`, a write reaches the disk all the same. Returns
- * false if the node does not run.
+ * false if the node is paused, or before edition 0.9 stopped. Errors: throws `Unsupported`.
  */
 export function failStorage(
   world: World,
@@ -25,7 +20,8 @@ export function failStorage(
   const server = world.node(id);
   const { core, disk } = server;
   const { library, about } = world.raft;
-  if (core === null || !server.isLive) return false;
+  if (core === null ? world.edition.failsStarts !== true : !server.isLive) return false;
+  if (core === null && !about.can.has('start-errors')) throw Unsupported.of('start-errors');
   const isOfSnapshot = access === 'save' || access === 'load';
   const text = `its next ${isOfSnapshot ? 'snapshot ' : ''}${access} will return an error`;
   const [code, more] = isStored ? ['stored', ', although it is stored'] : [access, ''];
@@ -33,14 +29,24 @@ export function failStorage(
   world.noteHost(isOfSnapshot ? 'snapshots fail' : 'storage returns errors');
   if (isStored) world.noteHost('a write is stored although it fails');
   if (library === undefined) {
-    disk[FLAGS[access]] = true;
+    disk[ERROR_FLAGS[access]] = true;
     if (access === 'write') disk.storesFailingWrite = isStored;
     return true;
   }
-  server.hasStorageError = true;
   const isLate = world.edition.hasHarshHosts === true && about.can.has('late-write-errors');
   const when = isStored ? 'stored' : isLate && access === 'write' && 'late';
-  const order = { call: 'failStorage', access, ...(when && { when }) };
+  const failing: FailingAccess = { access, ...(when && { when }) };
+  disk.errors = afterInjection(disk.errors, failing, core !== null);
+  if (core === null) return true;
+  server.hasStorageError = true;
+  const order = { call: 'failStorage', ...failing };
   world.guarded(() => world.call(server, core, (out) => library.order(core, order, out)));
   return true;
+}
+
+/** Whether such an error may still come. */
+export function isErrorDue({ disk, core }: Server, access: StorageAccess): boolean {
+  const { due, told } = disk.errors;
+  const isTold = core !== null && told.includes(access);
+  return isTold || disk[ERROR_FLAGS[access]] || due.some((one) => one.access === access);
 }

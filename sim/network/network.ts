@@ -121,7 +121,7 @@ export function isOfLater({ from, to }: Link): boolean {
 }
 
 /** A list that has the later nodes has all nodes. */
-function isAmong(ends: readonly Endpoint[], end: Endpoint): boolean {
+export function isAmong(ends: readonly Endpoint[], end: Endpoint): boolean {
   return ends.includes(end) || (ends.includes(LATER) && !isClient(end));
 }
 

@@ -153,8 +153,14 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
   return (
     contradictionInSettings(hello) ??
     contradictionInVersion3(hello) ??
-    contradictionInVersion4(hello)
+    contradictionInVersion4(hello) ??
+    contradictionInVersion5(hello)
   );
+}
+
+function contradictionInVersion5({ protocol, can }: HelloAnswer): string | undefined {
+  if (protocol >= 5 || !can.includes('start-errors')) return undefined;
+  return `has \`start-errors\` in \`can\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
 }
 
 /** The rules whose bound an adapter can raise, each with its own in minimum election timeouts. */

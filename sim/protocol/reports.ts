@@ -28,13 +28,15 @@ export function contradictionInReports({
 /** A field that the adapter has not declared, as the end of a sentence about the answer. */
 export function undeclaredIn(
   output: AdapterOutput,
-  { protocol }: HelloAnswer,
+  { protocol, can }: HelloAnswer,
   about: Pick<Implementation, 'reports'>,
 ): string | undefined {
   const { applied, restored, adapterError } = output;
   const newer = protocol < 4 ? fieldOfVersion4(output) : undefined;
   if (newer !== undefined)
     return `has a field \`${newer}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 4\``;
+  if (has(output.raised) && !can.includes('start-errors'))
+    return 'has a field `raised`, but `can` in `hello` lacks `start-errors`: add it there, or leave out `raised`';
   if (applied !== undefined || restored !== undefined || adapterError !== undefined) {
     const field = VERSION_3_FIELDS.find((name) => output[name] !== undefined);
     if (protocol < 3 && field !== undefined)

@@ -38,6 +38,7 @@ export function startNode(
   // A run whose answers are remembered is part of a search, even if it keeps a trace.
   const wantsStacks = adapter.hello.protocol >= 4 && remote.isVerbose && root === UNBORN;
   const pauses = [...(boot.pauses ?? [])].map(([place, goroutines]) => ({ place, goroutines }));
+  const failing = [...(boot.failing ?? [])];
   const hasClock = adapter.hello.wantsClock === true && boot.edition?.keepsClocks === true;
   const covered = snapshot?.index ?? 0;
   const written = boot.isWrittenApart === true ? WrittenLog.apartFromSnapshot(durable) : undefined;
@@ -69,6 +70,7 @@ export function startNode(
     ...(!isFirstVersion && initial.voters.length === 0 ? { joins: true } : {}),
     ...(!isFirstVersion && isVerbose === true ? { verbose: true } : {}),
     ...(pauses.length > 0 ? { pauses } : {}),
+    ...(failing.length > 0 ? { failing } : {}),
     ...(wantsStacks ? { stacks: true } : {}),
     ...(hasClock ? { clock: boot.clock ?? 0 } : {}),
   });
@@ -95,6 +97,7 @@ export function startNode(
   // Only the library can read its term from an opaque disk.
   if (!node.mirror.hasLog) node.currentTerm = status?.term ?? 0;
   node.mirror.appliedAtStart = applied;
+  node.mirror.mayStop = failing.length > 0;
   node.mirror.written = written;
   node.mirror.guessesRejections = isFirstVersion && boot.edition?.guessesRejections === true;
   if (appliedMembers !== undefined && appliedMembers.index > node.configurationIndex)

@@ -24,6 +24,8 @@ import type { Stored } from '../common/library.ts';
 import type { Packet } from '../common/packet.ts';
 import { Damage } from './damage.ts';
 import type { AppliedEnd } from './durable-machine.ts';
+import type { StorageAccess } from '../common/library.ts';
+import { counting, ERROR_FLAGS, NO_ERRORS } from './injected-errors.ts';
 
 /** A write that is not durable yet. */
 export interface PendingWrite extends WritePosition {
@@ -77,9 +79,11 @@ export class Disk {
   failsNextRead = false;
   /** @internal The write that fails is stored all the same. */
   storesFailingWrite = false;
-  /** @internal The state machine cannot save its next snapshot, or load the next one that it receives. */
+  /** @internal The state machine cannot save its next snapshot, or load the next one. */
   failsNextSave = false;
   failsNextLoad = false;
+  /** @internal */
+  errors = NO_ERRORS;
   /** Entries that were damaged, here or in the node's memory. Known by identity, since entries are shared. */
   private damagedEntries: readonly Entry[] = [];
   /** Damage that is only on the disk, so that a node meets it when it starts. */
@@ -320,6 +324,13 @@ export class Disk {
     this.storesFailingWrite = false;
     this.failsNextSave = false;
     this.failsNextLoad = false;
+    if (this.errors.due.length > 0) this.errors = { ...this.errors, due: [] };
+  }
+
+  /** @internal The host gets the error that a flag has announced. */
+  raise(access: StorageAccess): void {
+    this[ERROR_FLAGS[access]] = false;
+    this.errors = counting(this.errors, access);
   }
 
   /** Loses everything. */

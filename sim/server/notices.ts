@@ -5,6 +5,7 @@ import { isBeingRemoved, whyMayStop } from '../checks/facts/stops.ts';
 import type { Library, Stopped } from '../common/library.ts';
 import type { World } from '../world.ts';
 import { notePaused } from './goroutine-pauses.ts';
+import { afterGivingUp, afterRaising } from './injected-errors.ts';
 import { endAtFormerLeader } from './new-identity.ts';
 import { restoreCommands } from './own-snapshots.ts';
 import { refuseLate } from './request-handler.ts';
@@ -63,6 +64,10 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
       case 'shut-down':
         if (server.shutdown !== null) server.shutdown = { ...server.shutdown, open: notice.open };
         break;
+      case 'raised':
+        server.hasStorageError = true;
+        server.disk.errors = afterRaising(server.disk.errors, notice.access);
+        break;
       case 'stopped':
         return stop(world, server, notice);
       case 'violation':
@@ -78,6 +83,7 @@ function stop(world: World, server: Server, stopped: Stopped): void {
   const exemption = whyMayStop(world, server, stopped);
   if (exemption !== undefined) world.checks.rules.waive(`crash/${exemption}`);
   if (exemption === 'storage-error') {
+    server.disk.errors = afterGivingUp(server.disk.errors);
     crashNode(world, server, `it gives up after an error of its storage: ${why}`);
     server.restartAt = world.now + 1;
   } else if (exemption !== undefined) crashNode(world, server, STOPPED_AT_REMOVAL);

@@ -98,7 +98,7 @@ export function isOfNote(before: Before, core: Node, changedFrom: LogIndex, peer
 
 /** A host cannot go on with half a state. It starts again from the disk, which lacks that snapshot. */
 function failLoad(world: World, server: Server): void {
-  server.disk.failsNextLoad = false;
+  server.disk.raise('load');
   world.out.clear();
   crashNode(world, server, 'its state machine cannot load a snapshot');
   server.restartAt = world.now + 1;
@@ -262,7 +262,7 @@ export function completeDueWrites(
     if (disk.failsNextSync) {
       if (disk.storesFailingWrite) storeWrite(world, server, server.core);
       for (const listener of world.on.writeFailed) listener.writeFailed(server);
-      disk.failsNextSync = false;
+      disk.raise('write');
       crashNode(world, server, 'a write failed, and nothing can be said of what is on the disk');
       return;
     }

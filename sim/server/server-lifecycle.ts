@@ -14,6 +14,7 @@ import { saltOf } from '../common/random.ts';
 import { passOver } from '../guard.ts';
 import type { World } from '../world.ts';
 import { appliedIn, keepApplied } from './durable-machine.ts';
+import { afterBoot } from './injected-errors.ts';
 import type { Server } from './server.ts';
 import { StateMachine } from './state-machine.ts';
 
@@ -28,16 +29,7 @@ export function startNode(world: World, server: Server): void {
     retire(world, server, { condition: 'fenced', during: 'start', reason: server.reason });
     return;
   }
-  if (server.disk.failsNextRead) {
-    server.disk.failsNextRead = false;
-    server.restartAt = world.now + 1;
-    world.noteFault(
-      server.id,
-      'read-fails',
-      'cannot read its disk, and tries again in the next tick',
-    );
-    return;
-  }
+  if (server.disk.failsNextRead) return failStart(world, server, 'read');
   if (server.disk.wiped && world.setup.unsafeRejoin !== true) {
     const reason = 'its disk was wiped, and it was not added again';
     retire(world, server, { condition: 'wiped', during: 'start', reason });
@@ -53,7 +45,22 @@ export function startNode(world: World, server: Server): void {
   if (durable !== undefined && brokenIndex > 0)
     world.checks.rules.startsDamaged(server, brokenIndex);
   if (brokenIndex > 0 && world.halted) return;
-  if (durable !== undefined) run(world, server, durable);
+  if (durable === undefined) return;
+  const failsLoad = server.disk.failsNextLoad && world.edition.failsStarts === true;
+  if (failsLoad && durable.snapshot !== null) failStart(world, server, 'load');
+  else run(world, server, durable);
+}
+
+/** The host of the built-in Raft gets an injected error before its node runs. */
+function failStart(world: World, server: Server, access: 'read' | 'load'): void {
+  const what = access === 'read' ? 'read its disk' : 'load its snapshot';
+  server.disk.raise(access);
+  server.restartAt = world.now + 1;
+  if (world.edition.failsStarts === true) {
+    server.condition = 'down';
+    server.reason = `it could not ${what}`;
+  }
+  world.noteFault(server.id, `${access}-fails`, `cannot ${what}, and tries again in the next tick`);
 }
 
 function run(world: World, server: Server, durable: DurableState): void {
@@ -62,12 +69,15 @@ function run(world: World, server: Server, durable: DurableState): void {
     : undefined;
   // Even a restart within one tick takes time, so the clock shows no moment twice.
   server.downTicks += Math.max(world.now - server.since, server.incarnation > 1 ? 1 : 0);
+  const keepsErrors =
+    world.edition.failsStarts === true && world.raft.about.can.has('start-errors');
+  const failing = keepsErrors ? server.disk.errors.due : [];
   const core = world.raft.restoreNode(
     server.id,
     completeOptions(server.options),
     server.initialConfiguration,
     applied === undefined ? durable : { ...durable, applied: applied.index },
-    { ...bootOf(world, server), appliedMembers: applied?.members },
+    { ...bootOf(world, server), appliedMembers: applied?.members, failing },
   );
   server.core = core;
   server.condition = 'up';
@@ -80,6 +90,7 @@ function run(world: World, server: Server, durable: DurableState): void {
   if (applied !== undefined) resumeMachine(world, server, durable, applied.index);
   server.applier.beginAt(server.machine.lastApplied);
   for (const listener of world.on.started) listener.started(server, core);
+  server.disk.errors = afterBoot(server.disk.errors, failing);
   const afterStart = world.raft.library?.afterStart ?? null;
   if (afterStart !== null && !world.halted)
     world.call(server, core, (out) => afterStart(core, out));

@@ -50,7 +50,7 @@ function isBehindLibrary({ raft }: World, { applier }: Server): boolean {
 export function snapshotNow(world: World, server: Server, core: Node): boolean {
   if (isBehindLibrary(world, server)) return false;
   if (server.disk.failsNextSave && core.lastApplied > (core.snapshot?.index ?? 0)) {
-    server.disk.failsNextSave = false;
+    server.disk.raise('save');
     world.noteFault(server.id, 'save-fails', 'cannot save a snapshot, and keeps its log');
     return true;
   }

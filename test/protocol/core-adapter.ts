@@ -26,7 +26,13 @@ import { drawBetween, saltOf } from '../../sim/common/random.ts';
 
 type Core = typeof cleanCore;
 
-const LACKING = ['lost-messages', 'late-write-errors', 'snapshot-errors', 'shutdown'];
+const LACKING = [
+  'lost-messages',
+  'late-write-errors',
+  'snapshot-errors',
+  'shutdown',
+  'start-errors',
+];
 
 const HELLO: HelloAnswer = {
   protocol: 2,

@@ -69,6 +69,18 @@ static const ww_field pauses_fields[] = {
 };
 WW_TYPE(pauses);
 
+static const char *const failing_access_words[] = {
+  "write", "read", "save", "load", NULL,
+};
+static const char *const failing_when_words[] = {
+  "late", "stored", NULL,
+};
+static const ww_field failing_fields[] = {
+  {"access", true, WW_VALUE, WW_WORD, offsetof(ww_failing, access), 0, failing_access_words, NULL},
+  {"when", false, WW_VALUE, WW_WORD, offsetof(ww_failing, when), 0, failing_when_words, NULL},
+};
+WW_TYPE(failing);
+
 static const ww_field waiver_fields[] = {
   {"rule", true, WW_VALUE, WW_STRING, offsetof(ww_waiver, rule), 0, NULL, NULL},
   {"reason", true, WW_VALUE, WW_STRING, offsetof(ww_waiver, reason), 0, NULL, NULL},
@@ -180,7 +192,7 @@ static const char *const capabilities_words[] = {
   "probing-heartbeats", "prompt-answers", "steady-quorum-checks", "lost-messages",
   "explicit-joint", "slow-apply", "durable-state-machine", "write-errors", "read-errors",
   "unreachable-peers", "aborted-transfers", "late-write-errors", "snapshot-errors", "shutdown",
-  NULL,
+  "start-errors", NULL,
 };
 static const char *const supported_options_words[] = {
   "electionTimeoutTicksMax", "preVote", "checkQuorum", "batchSizeMax", "inflightMax", "noOp",
@@ -330,6 +342,14 @@ static const ww_field shut_down_fields[] = {
 };
 WW_TYPE(shut_down);
 
+static const char *const raised_access_words[] = {
+  "write", "read", "save", "load", NULL,
+};
+static const ww_field raised_fields[] = {
+  {"access", true, WW_VALUE, WW_WORD, offsetof(ww_raised, access), 0, raised_access_words, NULL},
+};
+WW_TYPE(raised);
+
 static const ww_field output_fields[] = {
   {"status", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, status), 0, NULL, &ww_status_type},
   {"statusAfterWrite", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, status_after_write), 0, NULL, &ww_status_type},
@@ -356,6 +376,7 @@ static const ww_field output_fields[] = {
   {"memory", false, WW_LIST, WW_STRUCT, offsetof(ww_output, memory), offsetof(ww_output, memory_count), NULL, &ww_memory_change_type},
   {"storedMembers", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, stored_members), 0, NULL, &ww_stored_members_type},
   {"shutDown", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, shut_down), 0, NULL, &ww_shut_down_type},
+  {"raised", false, WW_LIST, WW_STRUCT, offsetof(ww_output, raised), offsetof(ww_output, raised_count), NULL, &ww_raised_type},
 };
 WW_TYPE(output);
 
@@ -397,6 +418,7 @@ static const ww_field call_fields[] = {
   {"joins", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, joins), 0, NULL, NULL},
   {"verbose", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, verbose), 0, NULL, NULL},
   {"stacks", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, stacks), 0, NULL, NULL},
+  {"failing", false, WW_LIST, WW_STRUCT, offsetof(ww_call, failing), offsetof(ww_call, failing_count), NULL, &ww_failing_type},
   {"nodes", false, WW_LIST, WW_INTEGER, offsetof(ww_call, nodes), offsetof(ww_call, nodes_count), NULL, NULL},
   {"count", false, WW_VALUE, WW_INTEGER, offsetof(ww_call, count), 0, NULL, NULL},
   {"body", false, WW_VALUE, WW_BYTES, offsetof(ww_call, body), 0, NULL, NULL},

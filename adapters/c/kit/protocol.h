@@ -126,6 +126,25 @@ typedef struct ww_pauses {
   ww_pauses_goroutines goroutines;
 } ww_pauses;
 
+typedef enum ww_failing_access {
+  WW_FAILING_ACCESS_WRITE = 1,
+  WW_FAILING_ACCESS_READ = 2,
+  WW_FAILING_ACCESS_SAVE = 3,
+  WW_FAILING_ACCESS_LOAD = 4,
+} ww_failing_access;
+
+typedef enum ww_failing_when {
+  WW_FAILING_WHEN_LATE = 1,
+  WW_FAILING_WHEN_STORED = 2,
+} ww_failing_when;
+
+typedef struct ww_failing {
+  ww_failing_access access;
+  // For a `write`. `late`: report a write that changes nothing, and return the error once it is
+  // durable. `stored`: the same, but with the library's write.
+  ww_failing_when when;
+} ww_failing;
+
 typedef struct ww_waiver {
   // The code of a rule whose evidence is not `outcome`.
   const char *rule;
@@ -334,6 +353,7 @@ typedef uint64_t ww_capabilities;
 #define WW_CAN_LATE_WRITE_ERRORS (UINT64_C(1) << 29)
 #define WW_CAN_SNAPSHOT_ERRORS (UINT64_C(1) << 30)
 #define WW_CAN_SHUTDOWN (UINT64_C(1) << 31)
+#define WW_CAN_START_ERRORS (UINT64_C(1) << 32)
 
 typedef uint64_t ww_supported_options;
 #define WW_OPTION_ELECTION_TIMEOUT_TICKS_MAX (UINT64_C(1) << 0)
@@ -590,6 +610,17 @@ typedef struct ww_shut_down {
   int64_t open;
 } ww_shut_down;
 
+typedef enum ww_raised_access {
+  WW_RAISED_ACCESS_WRITE = 1,
+  WW_RAISED_ACCESS_READ = 2,
+  WW_RAISED_ACCESS_SAVE = 3,
+  WW_RAISED_ACCESS_LOAD = 4,
+} ww_raised_access;
+
+typedef struct ww_raised {
+  ww_raised_access access;
+} ww_raised;
+
 // The library's output. Omit empty fields.
 typedef struct ww_output {
   // A node's Raft state. Report it in the answer to `start`, and after each change.
@@ -660,6 +691,9 @@ typedef struct ww_output {
   const ww_stored_members *stored_members;
   // The library's shutdown has returned. Report it again whenever `open` changes.
   const ww_shut_down *shut_down;
+  // The injected storage errors that the library has got. It also counts beside `stopped`.
+  const ww_raised *raised;
+  size_t raised_count;
 } ww_output;
 
 typedef enum ww_call_name {
@@ -756,6 +790,9 @@ typedef struct ww_call {
   bool verbose;
   // `stacks` will be shown. It must change nothing else.
   bool stacks;
+  // The calls `failStorage` that are in effect before the library first uses its storage.
+  const ww_failing *failing;
+  size_t failing_count;
   const int64_t *nodes;
   size_t nodes_count;
   // How many ticks, at least 1.

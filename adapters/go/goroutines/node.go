@@ -54,7 +54,7 @@ func (n *node) Take(out *protocol.Output) {
 		n.end = cmp.Or(n.end, &end)
 	}
 	if n.end != nil {
-		n.end.Log = out.AllLog()
+		n.end.Log, n.end.Raised = out.AllLog(), out.Raised
 		*out, n.end = *n.end, nil
 	}
 }

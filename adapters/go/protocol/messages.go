@@ -89,6 +89,17 @@ type Pause struct {
 	Goroutines string `json:"goroutines"`
 }
 
+// Failing is a call failStorage that is in effect as a node starts.
+type Failing struct {
+	Access string `json:"access"`
+	When   string `json:"when"`
+}
+
+// Raised is an injected storage error that the library has got.
+type Raised struct {
+	Access string `json:"access"`
+}
+
 // ShutDown says that the library's shutdown has returned, and how many requests still wait for it.
 type ShutDown struct {
 	Open int `json:"open"`
@@ -176,6 +187,7 @@ type Call struct {
 	Goroutines string         `json:"goroutines"`
 	Pauses     []Pause        `json:"pauses"`
 	Clock      *int64         `json:"clock"`
+	Failing    []Failing      `json:"failing"`
 }
 
 // Setting is the value of one of the library's own settings in the call start.
@@ -370,6 +382,9 @@ type Output struct {
 	Memory        []MemoryChange `json:"memory,omitempty"`
 	StoredMembers *StoredMembers `json:"storedMembers,omitempty"`
 	ShutDown      *ShutDown      `json:"shutDown,omitempty"`
+
+	// This needs "start-errors" in About.Can.
+	Raised []Raised `json:"raised,omitempty"`
 
 	earlier []Output // what came before each StoreSync, with its write
 }

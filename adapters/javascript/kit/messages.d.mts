@@ -105,6 +105,15 @@ export interface Pauses {
   goroutines: 'next' | 'all' | 'none';
 }
 
+export interface Failing {
+  access: 'write' | 'read' | 'save' | 'load';
+  /**
+   * For a `write`. `late`: report a write that changes nothing, and return the error once it is
+   * durable. `stored`: the same, but with the library’s write.
+   */
+  when?: 'late' | 'stored';
+}
+
 /**
  * Starts a node from its disk. `members` is the configuration of the snapshot, or else the
  * initial configuration, which need not include this node.
@@ -149,6 +158,8 @@ export interface StartCall {
   verbose?: boolean;
   /** `stacks` will be shown. It must change nothing else. */
   stacks?: boolean;
+  /** The calls `failStorage` that are in effect before the library first uses its storage. */
+  failing?: Failing[];
 }
 
 /** Crashes a node. Its handle is never used again. */
@@ -434,7 +445,8 @@ export type Capability =
   | 'aborted-transfers'
   | 'late-write-errors'
   | 'snapshot-errors'
-  | 'shutdown';
+  | 'shutdown'
+  | 'start-errors';
 
 export type Setting =
   | 'electionTimeoutTicksMax'
@@ -532,7 +544,7 @@ export interface Contract {
 /** The answer to `hello`. */
 export interface About {
   /** The version that the adapter was written for. */
-  protocol: 1 | 2 | 3 | 4;
+  protocol: 1 | 2 | 3 | 4 | 5;
   /** The name of the library, such as `etcd raft`. */
   name: string;
   /** Its exact version. */
@@ -742,6 +754,10 @@ export interface ShutDown {
   open: number;
 }
 
+export interface Raised {
+  access: 'write' | 'read' | 'save' | 'load';
+}
+
 /** The library’s output. Omit empty fields. */
 export interface Output {
   /** A node’s Raft state. Report it in the answer to `start`, and after each change. */
@@ -812,6 +828,8 @@ export interface Output {
   storedMembers?: StoredMembers;
   /** The library’s shutdown has returned. Report it again whenever `open` changes. */
   shutDown?: ShutDown;
+  /** The injected storage errors that the library has got. It also counts beside `stopped`. */
+  raised?: Raised[];
 }
 
 export interface NodeOutput {
@@ -885,6 +903,8 @@ export interface NodeOutput {
   storedMembers?: StoredMembers;
   /** The library’s shutdown has returned. Report it again whenever `open` changes. */
   shutDown?: ShutDown;
+  /** The injected storage errors that the library has got. It also counts beside `stopped`. */
+  raised?: Raised[];
 }
 
 /** The answer to `tick`. */

@@ -28,6 +28,7 @@ pub fn hello() -> Hello {
             Can::UnreachablePeers,
             Can::LateWriteErrors,
             Can::SnapshotErrors,
+            Can::StartErrors,
             Can::Shutdown,
         ],
         settings: settings::ranges(),

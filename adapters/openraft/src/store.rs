@@ -68,6 +68,8 @@ impl Store {
             it.state.first.clone().into_iter().chain(start.entries.into_iter().map(entry_from));
         it.log = entries.map(|entry| (entry.log_id.index, entry)).collect();
         if let Some((meta, data)) = start.snapshot.map(snapshot_from) {
+            // The application loads this snapshot, before openraft runs.
+            host.access(Access::Load).unwrap_or_else(|why| panic!("cannot start: {why}"));
             // Whitewater drops a log that does not reach the snapshot. openraft would purge it now.
             let begin = it.state.purged.map_or(0, |id| id.index) + 1;
             if !it.log.contains_key(&begin) {

@@ -108,6 +108,16 @@ class Pauses(TypedDict):
     goroutines: Literal["next", "all", "none"]
 
 
+class _Failing(TypedDict):
+    access: Literal["write", "read", "save", "load"]
+
+
+class Failing(_Failing, total=False):
+    # For a `write`. `late`: report a write that changes nothing, and return the error once it is
+    # durable. `stored`: the same, but with the library’s write.
+    when: Literal["late", "stored"]
+
+
 class _StartCall(TypedDict):
     call: Literal["start"]
     # The handle by which later calls name this node. Always new.
@@ -149,6 +159,8 @@ class StartCall(_StartCall, total=False):
     verbose: bool
     # `stacks` will be shown. It must change nothing else.
     stacks: bool
+    # The calls `failStorage` that are in effect before the library first uses its storage.
+    failing: list[Failing]
 
 
 class StopCall(TypedDict):
@@ -424,6 +436,7 @@ Capability = Literal[
     "late-write-errors",
     "snapshot-errors",
     "shutdown",
+    "start-errors",
 ]
 
 
@@ -509,7 +522,7 @@ class Contract(TypedDict, total=False):
 
 class _About(TypedDict):
     # The version that the adapter was written for.
-    protocol: Literal[1, 2, 3, 4]
+    protocol: Literal[1, 2, 3, 4, 5]
     # The name of the library, such as `etcd raft`.
     name: str
     # Its exact version.
@@ -721,6 +734,10 @@ class ShutDown(TypedDict):
     open: int
 
 
+class Raised(TypedDict):
+    access: Literal["write", "read", "save", "load"]
+
+
 class Output(TypedDict, total=False):
     # A node’s Raft state. Report it in the answer to `start`, and after each change.
     status: Status
@@ -778,6 +795,8 @@ class Output(TypedDict, total=False):
     storedMembers: StoredMembers
     # The library’s shutdown has returned. Report it again whenever `open` changes.
     shutDown: ShutDown
+    # The injected storage errors that the library has got. It also counts beside `stopped`.
+    raised: list[Raised]
 
 
 class _NodeOutput(TypedDict):
@@ -842,6 +861,8 @@ class NodeOutput(_NodeOutput, total=False):
     storedMembers: StoredMembers
     # The library’s shutdown has returned. Report it again whenever `open` changes.
     shutDown: ShutDown
+    # The injected storage errors that the library has got. It also counts beside `stopped`.
+    raised: list[Raised]
 
 
 class _TickAnswer(TypedDict):

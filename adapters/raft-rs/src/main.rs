@@ -56,6 +56,7 @@ impl Node for RaftRs {
             ..Config::default()
         };
         let mut disk = Disk::default();
+        disk.fails_next_read.set(!start.failing.is_empty());
         if let Some(snapshot) = start.snapshot {
             disk.restore(snapshot_to(snapshot));
         }
@@ -184,6 +185,9 @@ impl Node for RaftRs {
         let was_transferring = replace(&mut self.was_transferring, raft.lead_transferee.is_some());
         output.transfer_aborted =
             was_transferring && !self.was_transferring && raft.state == StateRole::Leader;
+        if self.node.store().has_failed.take() {
+            output.raised.push(Raised { access: Access::Read });
+        }
         output.failed.append(&mut self.failed);
         output.log = self.logged.take();
         output
@@ -407,6 +411,7 @@ fn main() -> std::io::Result<()> {
             SlowApply,
             DurableStateMachine,
             ReadErrors,
+            StartErrors,
             UnreachablePeers,
             AbortedTransfers,
         ],

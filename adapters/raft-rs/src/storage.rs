@@ -17,11 +17,20 @@ pub struct Disk {
     pub snapshot: Snapshot,
     /// Whether the next read that the library can repeat finds its data temporarily unavailable.
     pub fails_next_read: Cell<bool>,
+    /// Whether a read has failed since the last answer.
+    pub has_failed: Cell<bool>,
     /// The reads of entries that failed so. The host says when they can be repeated.
     pub fetching: RefCell<Vec<GetEntriesContext>>,
 }
 
 impl Disk {
+    /// Whether the test wants an error from this read.
+    fn fails(&self) -> bool {
+        let fails = self.fails_next_read.take();
+        self.has_failed.set(self.has_failed.get() || fails);
+        fails
+    }
+
     /// Replaces the log from the first of these entries on.
     pub fn append(&mut self, entries: &[Entry]) {
         if let Some(first) = entries.first() {
@@ -65,7 +74,7 @@ impl Storage for Disk {
         if low <= self.base.0 {
             return Err(Error::Store(StorageError::Compacted));
         }
-        if context.can_async() && self.fails_next_read.take() {
+        if context.can_async() && self.fails() {
             self.fetching.borrow_mut().push(context);
             return Err(Error::Store(StorageError::LogTemporarilyUnavailable));
         }
@@ -94,7 +103,7 @@ impl Storage for Disk {
     }
 
     fn snapshot(&self, request_index: u64, _to: u64) -> Result<Snapshot> {
-        if self.snapshot.get_metadata().index >= request_index && !self.fails_next_read.take() {
+        if self.snapshot.get_metadata().index >= request_index && !self.fails() {
             Ok(self.snapshot.clone())
         } else {
             Err(Error::Store(StorageError::SnapshotTemporarilyUnavailable))

@@ -44,6 +44,8 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   const status = statusAfterWrite ?? output.status;
   if (panic !== undefined) throw failureOfPanic(node, panic, output);
   takeWords(node, output);
+  if (output.raised !== undefined)
+    for (const { access } of output.raised) mirror.notify({ kind: 'raised', access });
   if (stopped !== undefined) {
     // It ends before any of this answer is carried out.
     mirror.hasStopped = true;

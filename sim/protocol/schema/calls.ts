@@ -24,6 +24,14 @@ const pause = {
   ),
 };
 
+const failing = {
+  access: Type.Union(STORAGE_ACCESSES.map((access) => Type.Literal(access))),
+  when: choice(
+    ['late', 'stored'],
+    'For a `write`. `late`: report a write that changes nothing, and return the error once it is durable. `stored`: the same, but with the library’s write.',
+  ),
+};
+
 const OptionsSchema = object(
   {
     electionTimeoutTicksMin: natural('The minimum election timeout.'),
@@ -92,6 +100,12 @@ export const CALLS = {
       joins: flag('The node is not an initial member, so it must not bootstrap.'),
       verbose: flag('`log` and `view` will be shown. It must change nothing else.'),
       stacks: flag('`stacks` will be shown. It must change nothing else.'),
+      failing: Type.Optional(
+        Type.Array(object(failing), {
+          description:
+            'The calls `failStorage` that are in effect before the library first uses its storage.',
+        }),
+      ),
     },
     'Starts a node from its disk. `members` is the configuration of the snapshot, or else the initial configuration, which need not include this node.',
   ),
@@ -198,14 +212,7 @@ export const CALLS = {
   ),
   failStorage: call(
     'failStorage',
-    {
-      node,
-      access: Type.Union(STORAGE_ACCESSES.map((access) => Type.Literal(access))),
-      when: choice(
-        ['late', 'stored'],
-        'For a `write`. `late`: report a write that changes nothing, and return the error once it is durable. `stored`: the same, but with the library’s write.',
-      ),
-    },
+    { node, ...failing },
     'Makes the library’s next `write` or `read` of its storage return an error, or the next `save` or `load` of a snapshot by its state machine.',
   ),
   pause: call('pause', { node, ...pause }, 'Makes goroutines that hold no lock wait at a place.'),

@@ -52,6 +52,7 @@ export const CAPABILITIES = {
   'late-write-errors': '`when` in `failStorage`',
   'snapshot-errors': '`save` and `load` in `failStorage`',
   shutdown: '`shutdown`, and `shutDown` in answers',
+  'start-errors': '`failing` in `start`, and `raised` in answers',
 } as const;
 
 /** Something that an implementation may be able to do. */

@@ -1,7 +1,7 @@
 // The library's output after a call.
 
 import { Type } from '@sinclair/typebox';
-import { STACK_OCCASIONS } from '../../index.ts';
+import { STACK_OCCASIONS, STORAGE_ACCESSES } from '../../index.ts';
 import { EntrySchema, MembersSchema, SnapshotSchema } from './data.ts';
 import { flag, natural, nodeId, nodeOrNone, object, text } from './parts.ts';
 
@@ -248,6 +248,15 @@ const output = {
     object(
       { open: natural('How many of the calls `propose`, `read` and `change` still wait for it.') },
       'The library’s shutdown has returned. Report it again whenever `open` changes.',
+    ),
+  ),
+  raised: Type.Optional(
+    Type.Array(
+      object({ access: Type.Union(STORAGE_ACCESSES.map((access) => Type.Literal(access))) }),
+      {
+        description:
+          'The injected storage errors that the library has got. It also counts beside `stopped`.',
+      },
     ),
   ),
 };

@@ -25,10 +25,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Predicate;
 import whitewater.Protocol.About;
 import whitewater.Protocol.Call;
+import whitewater.Protocol.Capability;
 import whitewater.Protocol.Entry;
+import whitewater.Protocol.Failing;
 import whitewater.Protocol.Message;
 import whitewater.Protocol.MessageKind;
 import whitewater.Protocol.Output;
+import whitewater.Protocol.Raised;
 import whitewater.Protocol.Report;
 import whitewater.Protocol.Snapshot;
 import whitewater.Protocol.Stack;
@@ -48,6 +51,7 @@ public final class Host {
   final Set<String> printedErrors = new HashSet<>();
   private final boolean isProtocol4;
   private final boolean wantsStacks;
+  private final boolean reportsErrors;
   private final Blame blame;
   private final Threads threads;
   private final List<Report> reports;
@@ -79,6 +83,7 @@ public final class Host {
   private Output out;
   private List<String> log;
   private List<Stack> stacks;
+  private List<Raised> raised;
   private Predicate<String> isShown = line -> true;
 
   /** The last answer of a node that has ended. */
@@ -100,6 +105,17 @@ public final class Host {
     scheduler.runner = Scheduler.runners == null ? null : Scheduler.runners.apply(this);
     isVerbose = Boolean.TRUE.equals(start.verbose);
     setTick(Duration.ofSeconds(1), start.options.electionTimeoutTicksMin);
+    reportsErrors = about.can != null && about.can.contains(Capability.START_ERRORS);
+    if (start.failing != null) {
+      start.failing.forEach(each -> failNext(callOf(each)));
+    }
+  }
+
+  private static Call callOf(Failing failing) {
+    Call call = new Call(Call.Name.FAIL_STORAGE);
+    call.access = Call.Access.valueOf(failing.access.name());
+    call.when = failing.when == null ? null : Call.When.valueOf(failing.when.name());
+    return call;
   }
 
   /** A generator that is seeded with the node's seed. */
@@ -239,6 +255,9 @@ public final class Host {
     if (fault != null) {
       hasFailed = true;
       hasEverFailed = true;
+      if (reportsErrors) {
+        raised = with(raised, new Raised(Raised.Access.valueOf(fault.access.name())));
+      }
       throw new IOException("the test makes this access to the storage fail");
     }
   }
@@ -457,6 +476,9 @@ public final class Host {
     if (log != null) {
       out().log = log;
     }
+    if (raised != null) {
+      out().raised = raised;
+    }
     Output taken = out;
     if (taken != null && taken.write != null) {
       storedTerm = taken.write.term == null ? storedTerm : taken.write.term;
@@ -465,6 +487,7 @@ public final class Host {
     out = null;
     log = null;
     stacks = null;
+    raised = null;
     return taken;
   }
 

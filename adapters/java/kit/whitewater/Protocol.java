@@ -125,6 +125,11 @@ public final class Protocol {
     /** {@code stacks} will be shown. It must change nothing else. */
     public Boolean stacks;
 
+    /**
+     * The calls {@code failStorage} that are in effect before the library first uses its storage.
+     */
+    public List<Failing> failing;
+
     public List<Integer> nodes;
 
     /** How many ticks, at least 1. */
@@ -365,6 +370,37 @@ public final class Protocol {
     }
   }
 
+  public static final class Failing {
+    public enum Access {
+      @SerializedName("write") WRITE,
+      @SerializedName("read") READ,
+      @SerializedName("save") SAVE,
+      @SerializedName("load") LOAD,
+    }
+
+    public enum When {
+      @SerializedName("late") LATE,
+      @SerializedName("stored") STORED,
+    }
+
+    public Access access;
+
+    /**
+     * For a {@code write}. {@code late}: report a write that changes nothing, and return the error
+     * once it is durable. {@code stored}: the same, but with the library's write.
+     */
+    public When when;
+
+    public Failing(Access access) {
+      this.access = access;
+    }
+
+    public Failing when(When when) {
+      this.when = when;
+      return this;
+    }
+  }
+
   public enum Report {
     @SerializedName("status") STATUS,
     @SerializedName("messages") MESSAGES,
@@ -449,6 +485,7 @@ public final class Protocol {
     @SerializedName("late-write-errors") LATE_WRITE_ERRORS,
     @SerializedName("snapshot-errors") SNAPSHOT_ERRORS,
     @SerializedName("shutdown") SHUTDOWN,
+    @SerializedName("start-errors") START_ERRORS,
   }
 
   public enum Setting {
@@ -1175,6 +1212,15 @@ public final class Protocol {
   /** The library's shutdown has returned. Report it again whenever {@code open} changes. */
   public record ShutDown(int open) {}
 
+  public record Raised(Access access) {
+    public enum Access {
+      @SerializedName("write") WRITE,
+      @SerializedName("read") READ,
+      @SerializedName("save") SAVE,
+      @SerializedName("load") LOAD,
+    }
+  }
+
   /** The library's output. Omit empty fields. */
   public static final class Output {
     /** Set by the kit. */
@@ -1277,6 +1323,11 @@ public final class Protocol {
 
     /** The library's shutdown has returned. Report it again whenever {@code open} changes. */
     public ShutDown shutDown;
+
+    /**
+     * The injected storage errors that the library has got. It also counts beside {@code stopped}.
+     */
+    public List<Raised> raised;
 
     public Output() {}
   }

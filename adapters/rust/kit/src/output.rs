@@ -2,7 +2,7 @@
 
 use std::mem::take;
 
-use crate::{Call, EntryKind, Failed, FailedCall, Hello, Output, Report, Status, Write};
+use crate::{Call, Can, EntryKind, Failed, FailedCall, Hello, Output, Report, Status, Write};
 
 /// A call as [`Failed`] names it.
 pub(crate) type CallName = (FailedCall, String);
@@ -66,6 +66,7 @@ impl Output {
         self.log.append(&mut later.log);
         self.stacks.append(&mut later.stacks);
         self.paused.append(&mut later.paused);
+        self.raised.append(&mut later.raised);
         self.memory.append(&mut later.memory);
         self.stored_members = later.stored_members.or(self.stored_members.take());
         self.shut_down = later.shut_down.or(self.shut_down);
@@ -75,6 +76,7 @@ impl Output {
 
     /// Gives the answer the form for what the adapter reports.
     pub(crate) fn fit(&mut self, hello: &Hello) {
+        self.raised.retain(|_| hello.can.contains(&Can::StartErrors));
         if hello.has(Report::Writes) {
             return;
         }

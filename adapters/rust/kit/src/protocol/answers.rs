@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Entry, MemoryChange, StoredMembers, Write, is_default};
+use super::{Access, Entry, MemoryChange, StoredMembers, Write, is_default};
 
 /// What a node stores, sends and applies after a call.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -57,6 +57,9 @@ pub struct Output {
     /// After [`super::Call::Shutdown`], and again whenever it changes. `tasks` fills it in.
     #[serde(default, skip_serializing_if = "is_default")]
     pub shut_down: Option<ShutDown>,
+    /// It is sent only with [`super::Can::StartErrors`]. `tasks` fills it in.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub raised: Vec<Raised>,
     // The kit fills in the rest.
     #[serde(default, skip_serializing_if = "is_default")]
     pub status: Option<Status>,
@@ -251,4 +254,10 @@ pub enum Role {
     PreCandidate,
     Candidate,
     Leader,
+}
+
+/// An injected storage error that the library has got.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Raised {
+    pub access: Access,
 }

@@ -158,8 +158,16 @@ pub enum Access {
     Read,
     /// The state machine takes a snapshot.
     Save,
-    /// The state machine loads a snapshot that it has received.
+    /// The state machine loads a snapshot that it has received, or that it starts with.
     Load,
+}
+
+/// An access whose next one returns an error.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Failing {
+    pub access: Access,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub when: Option<When>,
 }
 
 /// How a write fails if its error comes only after the time that the disk takes.
@@ -214,6 +222,9 @@ pub struct Start {
     /// Each [`Call::Pause`] that is in effect.
     #[serde(default, skip_serializing_if = "is_default")]
     pub pauses: Vec<Pause>,
+    /// Each [`Call::FailStorage`] that is in effect. It needs [`super::Can::StartErrors`].
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub failing: Vec<Failing>,
 }
 
 impl Start {

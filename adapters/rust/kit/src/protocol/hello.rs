@@ -180,6 +180,7 @@ pub enum Can {
     LateWriteErrors,
     SnapshotErrors,
     Shutdown,
+    StartErrors,
 }
 
 /// The values of a setting that tests may choose. A switch goes from 0 to 1.

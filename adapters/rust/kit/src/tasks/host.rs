@@ -9,7 +9,7 @@ use std::time::Duration;
 use tokio::sync::{oneshot, watch};
 
 use super::{lock, network::Network};
-use crate::{Access, Entry, Output, STORAGE_ERROR, Start, Status, When, Write};
+use crate::{Access, Entry, Output, Raised, STORAGE_ERROR, Start, Status, When, Write};
 
 /// What a library's storage, transport and state machine talk to. Clones are the same host.
 #[derive(Clone)]
@@ -27,6 +27,8 @@ struct Errors {
     /// The kinds of access whose next one fails.
     due: Vec<(Access, Option<When>)>,
     has_failed: bool,
+    /// For the next answer.
+    raised: Vec<Raised>,
 }
 
 impl Errors {
@@ -35,7 +37,8 @@ impl Errors {
         self.due.extract_if(.., |due| *due == (access, when)).count() > 0
     }
 
-    fn raise(&mut self) -> io::Result<()> {
+    fn raise(&mut self, access: Access) -> io::Result<()> {
+        self.raised.push(Raised { access });
         self.has_failed = true;
         Err(io::Error::other(STORAGE_ERROR))
     }
@@ -59,10 +62,11 @@ impl Host {
     pub(super) fn new(start: &Start) -> Self {
         let tick_ms = 1000_u64.div_ceil(start.options.election_timeout_ticks_min.max(1));
         let answers = Answers { stored: (start.term, start.vote), ..Answers::default() };
+        let due = start.failing.iter().map(|it| (it.access, it.when)).collect();
         Self {
             tick: Duration::from_millis(tick_ms),
             answers: Arc::new(Mutex::new(answers)),
-            errors: Arc::default(),
+            errors: Arc::new(Mutex::new(Errors { due, ..Errors::default() })),
             apply_limit: watch::Sender::new(u64::MAX),
             network: Arc::new(Mutex::new(Network::new(start))),
         }
@@ -97,7 +101,7 @@ impl Host {
         }
         let (term, vote) = lock(&self.answers).stored;
         self.write(Write { term: Some(term), vote: Some(vote), ..Write::default() }, status).await;
-        lock(&self.errors).raise()
+        lock(&self.errors).raise(Access::Write)
     }
 
     /// Like [`Self::write`], but the result can be a [`When::Stored`] error.
@@ -110,7 +114,7 @@ impl Host {
         let (durable, errors) = (self.write(write, status), self.errors.clone());
         async move {
             durable.await;
-            if fails { lock(&errors).raise() } else { Ok(()) }
+            if fails { lock(&errors).raise(Access::Write) } else { Ok(()) }
         }
     }
 
@@ -137,7 +141,7 @@ impl Host {
     /// [`crate::Can::SnapshotErrors`].
     pub fn access(&self, access: Access) -> io::Result<()> {
         let errors = &mut *lock(&self.errors);
-        if errors.take(access, None) { errors.raise() } else { Ok(()) }
+        if errors.take(access, None) { errors.raise(access) } else { Ok(()) }
     }
 
     /// Whether the library has got such an error. If the library ends because of that, report
@@ -174,7 +178,8 @@ impl Host {
 
     pub(super) fn take_output(&self) -> Output {
         let answers = &mut *lock(&self.answers);
-        let output = answers.full.pop_front().unwrap_or_else(|| take(&mut answers.open));
+        let mut output = answers.full.pop_front().unwrap_or_else(|| take(&mut answers.open));
+        output.raised.append(&mut lock(&self.errors).raised);
         answers.reported_writes += usize::from(output.write.is_some());
         output
     }

@@ -96,12 +96,12 @@ final class Machine extends StateMachineAdapter {
 
   @Override
   public boolean onSnapshotLoad(SnapshotReader reader) {
-    // Whitewater knows of the snapshot that a node starts with.
-    if (log == null) {
-      return true;
-    }
     try {
       host.access(Call.Access.LOAD);
+      // Whitewater knows of the snapshot that a node starts with.
+      if (log == null) {
+        return true;
+      }
       Snapshot snapshot = Snapshots.read(reader.getPath(), reader.load());
       reportMemory();
       memory.load(snapshot);

@@ -28,6 +28,7 @@ public final class Main {
             Capability.LOST_MESSAGES,
             Capability.CONCURRENT_WRITES,
             Capability.WRITE_ERRORS,
+            Capability.START_ERRORS,
             Capability.LATE_WRITE_ERRORS,
             Capability.SNAPSHOT_ERRORS,
             Capability.SHUTDOWN);

@@ -82,7 +82,7 @@ final class Server implements Node {
 
   private void init(NodeOptions options) {
     if (!node.init(options)) {
-      host.panic("Node.init fails");
+      host.giveUp("Node.init fails");
     }
     started.complete(null);
   }

@@ -43,6 +43,7 @@ public final class Main {
             Capability.PROGRESS,
             Capability.EXACT_LEADER,
             Capability.WRITE_ERRORS,
+            Capability.START_ERRORS,
             Capability.UNREACHABLE_PEERS,
             Capability.ABORTED_TRANSFERS);
     List<Setting> options =
