@@ -196,7 +196,9 @@ export {
   type Network,
   type PacketFilter,
   type Rule,
+  type Sending,
 } from './network/network.ts';
+export { LOAD_KEY } from './clients/load.ts';
 export {
   type ClientRequest,
   type ClientResponse,

@@ -367,7 +367,7 @@ export class Outcome {
     const { unreached } = this;
     const verdict = unreached && this.verdict === 'passed' ? 'skipped' : this.verdict;
     const warnings = verdict === 'passed' ? this.warnings.list() : [];
-    const noted = verdict === 'failed' ? this.warnings.listForFailure() : warnings;
+    const noted = [...warnings, ...this.warnings.listNotes(verdict, warnings)];
     return {
       file: test.file,
       test: test.name,

@@ -398,8 +398,10 @@ export class TestRun {
     try {
       const departure = departureOf(action, state.world.raft.about);
       if (departure !== undefined) faults.noteDeparture(state.world, departure);
+      const watch = outcome.warnings.beginFault(kind?.effect, action, run);
       const answer = kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;
       if (typeof answer === 'number') outcome.noteRequest(answer, place);
+      else if (answer === undefined) watch?.();
       return answer;
     } catch (error) {
       if (!(error instanceof Unsupported) || error instanceof CannotContinue) throw error;

@@ -4,6 +4,7 @@ import { cover, eachNode, yetToJoin } from '../run/each-node.ts';
 import { numberOf, rangeOf } from '../run/scope.ts';
 import { count, duration, node, nodes, range, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
+import { nodeEffect } from '../warnings/effects/on-nodes.ts';
 
 export const pauseApply = statement({
   family: 'disks and clocks',
@@ -13,6 +14,8 @@ export const pauseApply = statement({
   example: 'pause apply on 1',
   needs: () => ['writes'],
   changes: ({ nodes }, run) => ofNodes(nodes, run, applyPause),
+  effect: ({ nodes }, run) =>
+    nodeEffect(nodes, run, { ...OF_APPLY, holds: ({ applier }) => applier.pausedSince >= 0 }),
   act: ({ nodes }, run) => {
     const pause = (id: number): boolean => faults.pauseApply(run.world, id);
     const problem = eachNode(nodes, run, 'applies entries', pause, whyPaused);
@@ -28,6 +31,7 @@ export const resumeApply = statement({
   example: 'pause apply on 1\nresume apply on 1',
   needs: () => ['writes'],
   changes: ({ nodes }, run) => ofNodes(nodes, run, applyPause, applyLag),
+  effect: 'no-fault',
   act: ({ nodes }, run) => {
     const resume = (id: number): boolean => faults.resumeApply(run.world, id);
     const problem = eachNode(nodes, run, 'applies late', resume, whyPrompt);
@@ -44,6 +48,8 @@ export const applyLags = statement({
   example: 'apply on 0 lags 2..5',
   needs: () => ['writes'],
   changes: ({ nodes }, run) => ofNodes([nodes], run, applyLag),
+  effect: ({ nodes }, run) =>
+    nodeEffect([nodes], run, { ...OF_APPLY, holds: ({ applier }) => applier.lag !== null }),
   act: ({ nodes, ticks }, run) =>
     cover([nodes], run, (id) => faults.lagApply(run.world, id, rangeOf(ticks, run))),
 });
@@ -59,6 +65,7 @@ export const applyNext = statement({
   help: 'Applies the next N committed entries now, on nodes that lag or pause.',
   example: 'pause apply on 1\ntick until 1.commitIndex is 1\napply next 1 entry on 1',
   needs: () => ['writes'],
+  effect: 'no-fault',
   act: ({ count, nodes }, run) => {
     const apply = (id: number): boolean => faults.applyEntries(run.world, id, numberOf(count, run));
     return eachNode(nodes, run, 'has so many entries waiting', apply, whyNoEntries);
@@ -79,3 +86,11 @@ function whyNoEntries(server: Server): readonly string[] {
   if (core === null || !server.isLive) return [];
   return [`${name} has committed up to ${core.commitIndex}, and applied up to ${core.lastApplied}`];
 }
+
+const isBehind = ({ core, applier }: Server): boolean =>
+  core !== null && core.commitIndex > applier.limit;
+
+const OF_APPLY = {
+  shownBy: { state: isBehind, advanced: isBehind },
+  reason: 'no committed entry had to wait',
+};

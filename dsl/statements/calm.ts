@@ -10,6 +10,7 @@ export const calm = statement({
     'heal/stop/clear/end/remove/reset [all] faults/failures/chaos | heal everything | (stop/end) nemesis':
       'calm',
   },
+  effect: 'no-fault',
   act: (_, run) => {
     run.watcher.clearFaults();
     faults.clearFaults(run.world);

@@ -16,6 +16,7 @@ export const campaign = statement({
       'campaign NODES',
   },
   needs: ({ force }) => (force ? ['campaign', 'forced-campaigns'] : ['campaign']),
+  effect: 'at-once',
   act: ({ nodes, force }, run) => {
     const { world } = run;
     let ignored: Problem | undefined;

@@ -3,6 +3,7 @@ import { rangeOf } from '../run/scope.ts';
 import { duration, range, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
 import { noteEnd } from '../run/changes.ts';
+import { neverTookEffect } from '../warnings/effects/probe.ts';
 
 export const chaos = statement({
   family: 'random runs',
@@ -22,5 +23,12 @@ export const chaos = statement({
       { key: 'chaos', undo: (world) => (world.chaos = before && { ...before }), note: noteEnd },
     ];
   },
+  effect: () => [
+    {
+      on: { crashing: (world) => world.chaos !== null && world.now >= world.chaos.nextAt },
+      lasts: (world) => world.chaos !== null,
+      otherwise: () => neverTookEffect('it crashed no leader'),
+    },
+  ],
   act: ({ every }, run) => beginChaos(run.world, rangeOf(every, run)),
 });

@@ -1,10 +1,11 @@
-import { faults } from '../../sim/index.ts';
+import { faults, type Server, type World } from '../../sim/index.ts';
 import { cover } from '../run/each-node.ts';
 import { numberOf } from '../run/scope.ts';
 import { count, duration, node, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
 import { ofNodes, clockRate } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { nodeEffect } from '../warnings/effects/on-nodes.ts';
 
 export const clockRuns = statement({
   family: 'disks and clocks',
@@ -41,6 +42,12 @@ export const clockRuns = statement({
     }) => `clock ${GROUP} runs ${Number(DIGITS || 2) * 100}%`,
   },
   changes: ({ nodes }, run) => ofNodes([nodes], run, clockRate),
+  effect: ({ nodes, percent }, run) => {
+    const rate = numberOf(percent, run);
+    return rate === 100
+      ? []
+      : nodeEffect([nodes], run, { ...OF_CLOCK, holds: ({ clock }) => clock.ratePercent === rate });
+  },
   act: ({ nodes, percent }, run) =>
     cover([nodes], run, (id) => faults.setClockRate(run.world, id, numberOf(percent, run))),
 });
@@ -56,6 +63,16 @@ export const clockStops = statement({
   ],
   help: 'Stops a clock for N ticks.',
   example: 'clock 1 stops 20',
+  effect: ({ nodes }, run) =>
+    nodeEffect([nodes], run, {
+      ...OF_CLOCK,
+      holds: ({ clock }, { now }) => clock.stoppedUntil >= now,
+    }),
   act: ({ nodes, duration }, run) =>
     cover([nodes], run, (id) => faults.stopClock(run.world, id, numberOf(duration, run))),
 });
+
+const OF_CLOCK = {
+  shownBy: { tick: ({ lastTick }: Server, { now }: World) => lastTick === now },
+  reason: 'the node ran for no tick while it lasted',
+};

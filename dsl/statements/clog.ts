@@ -3,6 +3,7 @@ import { eachLink } from '../run/links.ts';
 import { numberOf } from '../run/scope.ts';
 import { count, link, statement } from '../syntax/index.ts';
 import { MAX_DELAY } from '../syntax/operand-checker.ts';
+import { linksNamed, clogEffect } from '../warnings/effects/on-links.ts';
 
 export const clog = statement({
   family: 'network',
@@ -18,6 +19,7 @@ export const clog = statement({
   also: {
     'clog LINK for TIME': 'clog LINK for TIME',
   },
+  effect: ({ link }, run) => clogEffect(linksNamed(link, run)),
   act: ({ link, duration }, run) =>
     eachLink(link, run, (one) => faults.clog(run.world, one, numberOf(duration, run))),
 });

@@ -1,11 +1,12 @@
 import type { NodeId } from '../../core/index.ts';
 import { faults } from '../../sim/index.ts';
 import { eachMember, refusal } from '../run/members.ts';
-import { numberOf, type Scope } from '../run/scope.ts';
+import { nodesOf, numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { NOWHERE } from '../syntax/tokens.ts';
 import { after, count, made, node, optional, statement } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { compactionEffect, ignoredKeep } from '../warnings/effects/on-storage.ts';
 
 /** Stands for all that the node has applied. Programs rely on `to` being an operand, so it is not null. */
 const APPLIED: Operand = { kind: 'number', value: 0, text: '', span: NOWHERE };
@@ -36,6 +37,12 @@ export const compact = statement({
       }),
   },
   needs: () => ['snapshots'],
+  effect: ({ node, to }, run) => [
+    ...(isApplied(to) ? ignoredKeep(run) : []),
+    ...nodesOf(node, run).map((id) =>
+      compactionEffect(id, lastCovered(id, to, run) - keptBy(to, run), run),
+    ),
+  ],
   act: ({ node, to }, run) =>
     eachMember(node, run, (id) => {
       const { core, state } = run.world.node(id);

@@ -4,6 +4,7 @@ import type { Problem } from '../run/result.ts';
 import { nodesOf, numberOf } from '../run/scope.ts';
 import { after, count, node, oneOf, optional, statement } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { startEffect } from '../warnings/effects/on-nodes.ts';
 
 const how = optional(after('with', oneOf('zeros', 'stale data')));
 const KINDS = { zeros: 'zeroed', 'stale data': 'stale' } as const;
@@ -32,6 +33,7 @@ export const corruptEntry = statement({
     ),
   },
   needs: ({ how }) => (how === null ? ['damaged-memory'] : ['writes']),
+  effect: ({ nodes, how }, run) => (how === null ? [] : startEffect([nodes], run)),
   act: ({ nodes, index, how }, run) => {
     const { world } = run;
     const ids = nodesOf(nodes, run);
@@ -62,6 +64,7 @@ export const corruptRecord = statement({
   also: {
     'corrupt GROUP WORD DAMAGE': 'corrupt GROUP WORD DAMAGE',
   },
+  effect: ({ nodes }, run) => startEffect([nodes], run),
   act: ({ nodes, record, how }, run) => {
     const ids = nodesOf(nodes, run);
     if (ids.length === 0) return noMatch(nodes, run);

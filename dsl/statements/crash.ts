@@ -17,6 +17,7 @@ import {
 import { FOR } from './shared-options.ts';
 import { ofNodes, downtime } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { nodeEffect, growth } from '../warnings/effects/on-nodes.ts';
 
 const part = either({
   term: ['term'],
@@ -71,6 +72,22 @@ export const crash = statement({
         'delete one of them',
       );
   },
+  effect: ({ nodes, how }, run) => {
+    if (how === null) return [];
+    if (how === 'with torn tail')
+      return [
+        {
+          ...growth(nodes, run, ({ disk }) => disk.lastIndex - disk.syncedIndex, NOT_TORN),
+          lasts: () => false,
+        },
+      ];
+    return nodeEffect(nodes, run, {
+      holds: ({ crashesBeforeSync }) => crashesBeforeSync,
+      shownBy: { crashing: ({ disk }) => disk.pending.length > 0 },
+      reason: 'no write followed',
+      needsRunning: true,
+    });
+  },
   act: ({ nodes, how, kept }, run) => {
     if (!kept) return eachNode(nodes, run, 'runs', (id) => CRASHES[how ?? 'now'](run.world, id));
     const keep = (id: number): boolean => faults.crashKeeping(run.world, id, partsIn(kept, run));
@@ -97,3 +114,9 @@ const CRASHES = {
   'before next sync': faults.crashBeforeSync,
   'with torn tail': faults.crashTorn,
 };
+
+const NOT_TORN = {
+  kind: 'no-effect',
+  message: 'tore no entry, and was a plain crash: no append was the oldest pending write',
+  hint: 'hold one back with `disk NODE full` first, or add `# keep: REASON`',
+} as const;

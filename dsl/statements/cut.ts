@@ -3,6 +3,7 @@ import { eachLink } from '../run/links.ts';
 import { duration, link, statement } from '../syntax/index.ts';
 import { cuts, coveredLinks } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { linksNamed, cutEffect } from '../warnings/effects/on-links.ts';
 
 export const cut = statement({
   family: 'network',
@@ -29,5 +30,6 @@ export const cut = statement({
     }),
   },
   changes: ({ link }, run) => cuts(coveredLinks(link, run), run),
+  effect: ({ link }, run) => cutEffect(linksNamed(link, run)),
   act: ({ link }, run) => eachLink(link, run, (connection) => faults.cut(run.world, connection)),
 });

@@ -6,6 +6,7 @@ import { rangeOf } from '../run/scope.ts';
 import { duration, filter, range, statement } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { FOR, MESSAGES } from './shared-options.ts';
+import { slowKindEffect } from '../warnings/effects/on-links.ts';
 
 export const delayKind = statement({
   family: 'network',
@@ -27,6 +28,7 @@ export const delayKind = statement({
       'name one, such as `snapshot-request`, or delay whole links: `delay A..B on 0 -> 2`';
     by.accept('wrong-kind', span, 'this names no kind of message', hint);
   },
+  effect: ({ filter }, run) => slowKindEffect(filter, run),
   act: ({ filter, ticks, duration }, run) => {
     const problem = anyUnmatched([filter.from, filter.to], run);
     if (problem !== undefined) return problem;

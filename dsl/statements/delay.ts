@@ -5,6 +5,7 @@ import { duration, oneOf, onLink, optional, range, statement } from '../syntax/i
 import { FOR, ON_LINK } from './shared-options.ts';
 import { travel } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { linksNamed, delayEffect } from '../warnings/effects/on-links.ts';
 
 export const delay = statement({
   family: 'network',
@@ -50,6 +51,7 @@ export const delay = statement({
     'stop delaying [TRAFFIC] | (stop/no/end/clear/remove) delay~': 'delay 1',
   },
   changes: ({ on }, run) => travel('delay', on, run),
+  effect: ({ ticks, on }, run) => delayEffect(linksNamed(on, run), rangeOf(ticks, run), run),
   act: ({ ticks, shape, on }, run) => {
     const latency = rangeOf(ticks, run);
     const shaped = shape === null ? latency : { min: latency.min, max: latency.max, shape };

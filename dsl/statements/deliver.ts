@@ -22,6 +22,7 @@ export const deliver = statement({
         [`deliver next ${FILTER}`]: 'for just one',
       }),
   },
+  effect: 'no-fault',
   act: ({ amount, filter }, run) => {
     const { world } = run;
     const packets = packetFilter(filter, run);

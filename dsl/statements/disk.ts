@@ -7,6 +7,8 @@ import { count, duration, laterValue, node, oneOf, range, statement } from '../s
 import { FOR } from './shared-options.ts';
 import { diskLatency, diskSpace, ofNodes } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { nodeEffect, startEffect } from '../warnings/effects/on-nodes.ts';
+import { syncErrorEffect, errorEffect } from '../warnings/effects/on-storage.ts';
 
 export const diskSlow = statement({
   family: 'disks and clocks',
@@ -25,6 +27,15 @@ export const diskSlow = statement({
       'disk GROUP slow SPAN',
   },
   changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency),
+  effect: ({ nodes, ticks }, run) => {
+    const { min, max } = rangeOf(ticks, run);
+    if (max === 0) return [];
+    return nodeEffect([nodes], run, {
+      holds: ({ disk: { latency } }) => latency?.min === min && latency.max === max,
+      shownBy: { writing: () => true },
+      reason: 'it delayed no write',
+    });
+  },
   act: ({ nodes, ticks }, run) =>
     cover([nodes], run, (id) => faults.slowDisk(run.world, id, rangeOf(ticks, run))),
 });
@@ -40,6 +51,7 @@ export const diskFails = statement({
       { 'disk GROUP fails next sync': 'for an error', 'wipe GROUP': 'for the loss of all data' },
     ),
   },
+  effect: ({ nodes }, run) => syncErrorEffect(nodes, run),
   act: ({ nodes }, run) => cover([nodes], run, (id) => faults.failNextSync(run.world, id)),
 });
 
@@ -63,6 +75,7 @@ export const diskErrs = statement({
     if (stored && access === 'read')
       by.accept('duplicate', span, 'a read stores nothing', 'delete `after storing it`');
   },
+  effect: ({ nodes, access }, run) => errorEffect(nodes, access, run),
   act: ({ nodes, access, stored }, run) => injectError(nodes, run, access, !!stored),
 });
 
@@ -72,6 +85,7 @@ export const diskErrsOnSnapshot = statement({
   help: 'Returns an error when the state machine next takes a snapshot, or loads one. The library may continue or stop.',
   example: 'disk 0 fails next snapshot save',
   needs: () => ['snapshot-errors'],
+  effect: ({ nodes, access }, run) => errorEffect(nodes, access, run),
   act: ({ nodes, access }, run) => injectError(nodes, run, access),
 });
 
@@ -86,6 +100,12 @@ export const diskFull = statement({
       'disk GROUP full FOR',
   },
   changes: ({ nodes }, run) => ofNodes([nodes], run, diskSpace),
+  effect: ({ nodes }, run) =>
+    nodeEffect([nodes], run, {
+      holds: ({ disk }) => disk.fullSince >= 0,
+      shownBy: { writing: () => true, state: ({ disk }) => disk.pending.length > 0 },
+      reason: 'it blocked no write',
+    }),
   act: ({ nodes }, run) => cover([nodes], run, (id) => faults.fillDisk(run.world, id)),
 });
 
@@ -101,6 +121,7 @@ export const diskLoses = statement({
   help: 'Loses the last N entries, although they were reported durable.',
   example: 'disk 0 loses 3 entries',
   needs: () => ['writes'],
+  effect: ({ nodes }, run) => startEffect([nodes], run),
   act: ({ nodes, count }, run) => {
     const lose = (id: number): boolean => faults.loseSynced(run.world, id, numberOf(count, run));
     return eachNode([nodes], run, 'has durable entries to lose', lose, whyNoEntries);
@@ -118,6 +139,7 @@ export const diskCompletes = statement({
   ],
   help: 'Makes the oldest N writes durable now, even on a slow or full disk.',
   example: 'disk 0 full\ncampaign 0\nsettle\ndisk 0 completes 1 write',
+  effect: 'no-fault',
   act: ({ nodes, count }, run) => {
     const writes = numberOf(count, run);
     const complete = (id: number): boolean => faults.completeWrites(run.world, id, writes);
@@ -131,6 +153,7 @@ export const diskWorks = statement({
   help: 'Ends all faults of a disk. Lost data stays lost.',
   example: 'disk 0 works',
   changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency, diskSpace),
+  effect: 'no-fault',
   act: ({ nodes }, run) => cover([nodes], run, (id) => faults.mendDisk(run.world, id)),
 });
 
@@ -144,7 +167,7 @@ function injectError(
   const inject = (id: number): boolean => faults.failStorage(world, id, access, isStored);
   const problem = eachNode([nodes], scope, 'runs', inject, (server) =>
     server.core === null
-      ? ['write `edition 0.9` above the test, where a stopped node gets the error as it starts']
+      ? ['change the test to `edition 0.9`, where a stopped node gets the error as it starts']
       : whyOfRole(world, server),
   );
   if (world.raft.about.can.has('start-errors')) yetToJoin([nodes], scope).forEach(inject);

@@ -7,6 +7,7 @@ export const dropIt = statement({
   syntax: ['drop it'],
   help: 'Drops the message that is about to arrive. Only after `at event …:`.',
   example: 'at event 17 of tick 40: drop it',
+  effect: 'at-once',
   check: (_, by, { span, after }) => {
     if (after === 'atEvent') return;
     const message = '`drop it` can only follow `at event …:`, which says which message to drop';

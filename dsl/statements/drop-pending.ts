@@ -10,6 +10,7 @@ export const dropPending = statement({
   help: 'Drops the messages that are held or in flight now.',
   options: MESSAGES,
   example: 'campaign 0\ndrop pending from 0 to 1',
+  effect: 'at-once',
   act: ({ filter }, run) => {
     const problem = anyUnmatched([filter.from, filter.to], run);
     if (problem !== undefined) return problem;

@@ -5,6 +5,7 @@ import { amount, duration, filter, statement } from '../syntax/index.ts';
 import { FOR, MESSAGES } from './shared-options.ts';
 import { rule } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { ruleEffect } from '../warnings/effects/on-links.ts';
 
 export const drop = statement({
   family: 'network',
@@ -32,6 +33,7 @@ export const drop = statement({
       'drop next FILTER FOR': 'for just one',
     }),
   },
+  effect: ({ filter }, run) => ruleEffect(filter, run),
   act: ({ amount, filter, duration }, run) => {
     const problem = anyUnmatched([filter.from, filter.to], run);
     if (problem !== undefined) return problem;

@@ -5,6 +5,7 @@ import { duration, onLink, share, statement } from '../syntax/index.ts';
 import { FOR, ON_LINK } from './shared-options.ts';
 import { travel } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { chanceEffect } from '../warnings/effects/on-links.ts';
 
 export const duplicate = statement({
   family: 'network',
@@ -18,6 +19,7 @@ export const duplicate = statement({
     'stop duplicating [TRAFFIC]': 'duplicate 0%',
   },
   changes: ({ on }, run) => travel('duplicate', on, run),
+  effect: (fields, run) => chanceEffect('duplicate', fields, run),
   act: ({ percent, on }, run) =>
     onNetwork(on, run, (link) =>
       faults.setChance(run.world, 'duplicate', numberOf(percent, run), link),

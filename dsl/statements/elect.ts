@@ -37,6 +37,7 @@ export const elect = statement({
     }),
   },
   isBetweenEvents: false,
+  effect: 'no-fault',
   act: ({ node, bound }, run) => {
     const { world } = run;
     const problem = eachNode([node], run, 'runs', (id) => world.node(id).isLive);

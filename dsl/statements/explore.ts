@@ -82,6 +82,7 @@ export const explore = statement({
       }
     }
   },
+  effect: 'no-fault',
   act: ({ limits }, run) => {
     const { world, state, watcher } = run;
     const { explore: options = {} } = state.options;

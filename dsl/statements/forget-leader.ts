@@ -14,6 +14,7 @@ export const forgetLeader = statement({
   help: 'Makes followers forget their leader, so that they vote for candidates.',
   example: 'forget leader 2',
   needs: () => ['forget-leader'],
+  effect: 'at-once',
   act: ({ nodes }, run) => {
     let refused: Problem | undefined;
     const forget = (id: number): boolean => {

@@ -36,6 +36,7 @@ export const heal = statement({
     );
     return cuts(links, run);
   },
+  effect: 'no-fault',
   act: ({ nodes }, run) => {
     const ends = coveredByEach(nodes, run).flat();
     faults.heal(run.world, nodes.length === 0 ? null : ends);

@@ -4,6 +4,7 @@ import { packetFilter } from '../run/links.ts';
 import { duration, filter, statement } from '../syntax/index.ts';
 import { FOR, MESSAGES } from './shared-options.ts';
 import { rule } from '../run/changes.ts';
+import { ruleEffect } from '../warnings/effects/on-links.ts';
 
 export const hold = statement({
   family: 'network',
@@ -14,6 +15,7 @@ export const hold = statement({
   also: {
     'hold [back] [all] FILTER [FOR]': 'hold FILTER FOR',
   },
+  effect: ({ filter }, run) => ruleEffect(filter, run),
   act: ({ filter, duration }, run) => {
     const problem = anyUnmatched([filter.from, filter.to], run);
     if (problem !== undefined) return problem;

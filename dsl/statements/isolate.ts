@@ -3,6 +3,7 @@ import { cover } from '../run/each-node.ts';
 import { duration, nodes, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
 import { ofNodes, cuts, linksAround } from '../run/changes.ts';
+import { linksOfNodes, cutEffect } from '../warnings/effects/on-links.ts';
 
 export const isolate = statement({
   family: 'network',
@@ -16,5 +17,6 @@ export const isolate = statement({
     'cut NODES off [from OTHERS] [FOR] | cut NODES from OTHERS [FOR]': 'isolate NODES FOR',
   },
   changes: ({ nodes }, run) => ofNodes(nodes, run, ({ id }) => cuts(linksAround([id], run), run)),
+  effect: ({ nodes }, run) => cutEffect(linksOfNodes(nodes, run)),
   act: ({ nodes }, run) => cover(nodes, run, (id) => faults.isolate(run.world, id)),
 });

@@ -3,6 +3,7 @@ import { noteEnd } from '../run/changes.ts';
 import { numberOf } from '../run/scope.ts';
 import { count, duration, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
+import { loadEffect } from '../warnings/effects/on-clients.ts';
 
 export const keepBusy = statement({
   family: 'clients',
@@ -19,5 +20,6 @@ export const keepBusy = statement({
   changes: (_, { world: { busyClients } }) => [
     { key: 'load', undo: (world) => (world.busyClients = busyClients), note: noteEnd },
   ],
+  effect: ({ clients }, run) => loadEffect(numberOf(clients, run)),
   act: ({ clients }, run) => faults.keepClientsBusy(run.world, numberOf(clients, run)),
 });

@@ -5,6 +5,7 @@ import { duration, onLink, share, statement } from '../syntax/index.ts';
 import { FOR, ON_LINK } from './shared-options.ts';
 import { travel } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { chanceEffect } from '../warnings/effects/on-links.ts';
 
 export const lose = statement({
   family: 'network',
@@ -23,6 +24,7 @@ export const lose = statement({
     ),
   },
   changes: ({ on }, run) => travel('lose', on, run),
+  effect: (fields, run) => chanceEffect('lose', fields, run),
   act: ({ percent, on }, run) =>
     onNetwork(on, run, (link) => faults.setChance(run.world, 'lose', numberOf(percent, run), link)),
 });

@@ -7,5 +7,6 @@ export const noHostHelp = statement({
   help: 'Keeps the simulated host from taking a snapshot for a new member, and from stopping a removed leader.',
   example: 'no host help',
   isSetting: true,
+  effect: 'no-fault',
   act: (_, { world }) => faults.endHostHelp(world),
 });

@@ -1,11 +1,12 @@
 import { faults, LATER, type Server } from '../../sim/index.ts';
 import { noMatch } from '../run/each-node.ts';
-import { coveredBy, nodesOf } from '../run/scope.ts';
+import { coveredBy, namesAll, nodesOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { duration, list, nodes, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
 import { cuts, linksAround } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { linksOfNodes, cutEffect } from '../warnings/effects/on-links.ts';
 
 export const partition = statement({
   family: 'network',
@@ -55,6 +56,13 @@ export const partition = statement({
     if (members.some((group) => group.length === 0)) return [];
     return cuts(linksAround(faults.everyNode(run.world), run), run);
   },
+  effect: ({ groups }, run) =>
+    cutEffect(
+      linksOfNodes(
+        groups.flat().filter((one) => !namesAll(one, run)),
+        run,
+      ),
+    ),
   act: ({ groups }, run) => {
     const membersOf = (group: readonly Operand[]): number[] =>
       group.flatMap((one) => coveredBy(one, run));

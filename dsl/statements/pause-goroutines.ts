@@ -1,4 +1,4 @@
-import { faults, functionOf, type Place, Unsupported } from '../../sim/index.ts';
+import { faults, functionOf, type Place, type Server, Unsupported } from '../../sim/index.ts';
 import { goroutinePause, ofNodes } from '../run/changes.ts';
 import { cover } from '../run/each-node.ts';
 import type { Problem } from '../run/result.ts';
@@ -7,6 +7,8 @@ import { textOf } from '../run/scope.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import { duration, nodes, oneOf, statement, text } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
+import { growth, missedJoiners } from '../warnings/effects/on-nodes.ts';
+import { neverTookEffect } from '../warnings/effects/probe.ts';
 
 /** Whitewater puts it on the `edition` line of each file that it writes. */
 const SEAL = /^edition .*# saved by Whitewater /m;
@@ -28,6 +30,18 @@ export const pauseGoroutines = statement({
   example: 'pause goroutines at "Start/1" on 0 for 5',
   changes: ({ place, nodes }, run) =>
     ofNodes(nodes, run, (server) => goroutinePause(server, textOf(place, run))),
+  effect: ({ place, nodes }, run) => {
+    const name = textOf(place, run);
+    // A place that is gone has a note of its own.
+    if (run.world.raft.about.places?.some((known) => known.name === name) !== true) return [];
+    const holds = ({ goroutines }: Server): boolean => goroutines.wanted.has(name);
+    const caught = ({ goroutines }: Server): number => goroutines.caught?.get(name) ?? 0;
+    const effect = growth(nodes, run, caught, neverTookEffect('no goroutine waited there'));
+    return [
+      { ...effect, lasts: (world) => world.nodes.some(holds) },
+      ...missedJoiners(nodes, run, holds),
+    ];
+  },
   act: ({ which, place, nodes }, run) => {
     const { world } = run;
     const { places = [] } = world.raft.about;

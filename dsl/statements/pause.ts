@@ -3,6 +3,7 @@ import { eachNode } from '../run/each-node.ts';
 import { duration, nodes, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
 import { ofNodes, pausing } from '../run/changes.ts';
+import { nodeEffect } from '../warnings/effects/on-nodes.ts';
 
 export const pause = statement({
   family: 'nodes',
@@ -14,5 +15,12 @@ export const pause = statement({
     'pause/suspend/freeze NODES [FOR] | NODES pause~/freeze~ [FOR]': 'pause NODES FOR',
   },
   changes: ({ nodes }, run) => ofNodes(nodes, run, pausing),
+  effect: ({ nodes }, run) =>
+    nodeEffect(nodes, run, {
+      holds: ({ pausedSince }) => pausedSince >= 0,
+      shownBy: { tick: () => true, held: () => true, state: ({ disk }) => disk.pending.length > 0 },
+      reason: 'it held up no tick, message or write',
+      needsRunning: true,
+    }),
   act: ({ nodes }, run) => eachNode(nodes, run, 'runs', (id) => faults.pause(run.world, id)),
 });

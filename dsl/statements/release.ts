@@ -13,5 +13,6 @@ export const release = statement({
       'deliver all FILTER': 'to deliver only these, while later ones are still held',
     }),
   },
+  effect: 'no-fault',
   act: (_, run) => faults.release(run.world),
 });

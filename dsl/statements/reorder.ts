@@ -5,6 +5,7 @@ import { duration, onLink, share, statement } from '../syntax/index.ts';
 import { FOR, ON_LINK } from './shared-options.ts';
 import { travel } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { chanceEffect } from '../warnings/effects/on-links.ts';
 
 export const reorder = statement({
   family: 'network',
@@ -19,6 +20,7 @@ export const reorder = statement({
   },
   isRandom: true,
   changes: ({ on }, run) => travel('reorder', on, run),
+  effect: (fields, run) => chanceEffect('reorder', fields, run),
   act: ({ percent, on }, run) =>
     onNetwork(on, run, (link) =>
       faults.setChance(run.world, 'reorder', numberOf(percent, run), link),

@@ -4,6 +4,7 @@ import { numberOf } from '../run/scope.ts';
 import { duration, onLink, share, statement } from '../syntax/index.ts';
 import { FOR, ON_LINK } from './shared-options.ts';
 import { travel } from '../run/changes.ts';
+import { chanceEffect } from '../warnings/effects/on-links.ts';
 
 export const replay = statement({
   family: 'network',
@@ -12,6 +13,7 @@ export const replay = statement({
   options: { ...ON_LINK, ...FOR },
   example: 'replay 5%',
   changes: ({ on }, run) => travel('replay', on, run),
+  effect: (fields, run) => chanceEffect('replay', fields, run),
   act: ({ percent, on }, run) =>
     onNetwork(on, run, (link) =>
       faults.setChance(run.world, 'replay', numberOf(percent, run), link),

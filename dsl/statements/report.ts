@@ -2,6 +2,8 @@ import { faults } from '../../sim/index.ts';
 import { eachNode } from '../run/each-node.ts';
 import { eachMember } from '../run/members.ts';
 import { node, statement } from '../syntax/index.ts';
+import { neverTookEffect } from '../warnings/effects/probe.ts';
+import { nodesOf } from '../run/scope.ts';
 
 export const reportUnreachable = statement({
   family: 'network',
@@ -9,6 +11,10 @@ export const reportUnreachable = statement({
   help: 'Tells a node that a peer is unreachable, without cutting the link.',
   example: 'report 1 unreachable to 0',
   needs: () => ['unreachable-peers'],
+  effect: ({ peers, nodes }, run) =>
+    new Set([...nodesOf(peers, run), ...nodesOf(nodes, run)]).size > 1
+      ? []
+      : [{ on: {}, otherwise: () => neverTookEffect('a node is not its own peer') }],
   act: ({ peers, nodes }, run) =>
     eachMember(peers, run, (peer) =>
       eachNode(

@@ -37,6 +37,7 @@ export const restart = statement({
       'wipe IDS\nrestart IDS',
     'restart NODES from/with [its/their] disk~/snapshot~/log~/storage/data': 'restart NODES',
   },
+  effect: 'no-fault',
   act: ({ nodes, isShorter, after }, run) => {
     const delay = after === null ? 0 : numberOf(after, run);
     const start = (id: number): boolean => faults.restart(run.world, id, delay);

@@ -15,6 +15,7 @@ export const resume = statement({
   also: {
     'resume/unpause/unfreeze/continue/thaw NODES | NODES resume~': 'resume NODES',
   },
+  effect: 'no-fault',
   act: ({ nodes, order }, run) =>
     eachNode(
       nodes,

@@ -8,6 +8,7 @@ export const retryReads = statement({
   help: 'Requests a ReadIndex again for each unconfirmed read, with the same request id.',
   needs: () => ['reads'],
   example: 'client 1 reads x from 1\ntick 1\nretry reads on 1',
+  effect: 'at-once',
   act: ({ nodes }, run) =>
     eachNode(nodes, run, 'waits for a read', (id) => faults.retryReads(run.world, id)),
 });

@@ -59,6 +59,7 @@ export const runRandom = statement({
   },
   isRandom: true,
   isBetweenEvents: false,
+  effect: 'no-fault',
   act: ({ length, faults }, run) => {
     const { world, state, place } = run;
     const { random } = state.options;

@@ -2,6 +2,7 @@ import { faults } from '../../sim/index.ts';
 import { duration, flag, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
 import { cannot } from '../syntax/wordings/wording.ts';
+import { tickEffect } from '../warnings/effects/on-nodes.ts';
 
 export const shuffle = statement({
   family: 'network',
@@ -21,5 +22,6 @@ export const shuffle = statement({
     const wasOn = run.world.shuffle !== null;
     return [{ key: 'shuffle', undo: (world) => faults.setShuffle(world, wasOn) }];
   },
+  effect: ({ on }) => (on ? [tickEffect((world) => world.shuffle !== null)] : []),
   act: ({ on }, run) => faults.setShuffle(run.world, on),
 });

@@ -16,6 +16,7 @@ export const shutDown = statement({
   },
   needs: ({ how }) => (how === null ? [] : ['shutdown']),
   changes: ({ nodes }, run) => ofNodes(nodes, run, downtime),
+  effect: 'at-once',
   act: ({ nodes, how }, run) => {
     const { world, place } = run;
     if (how === null && world.edition.shutsDownCleanly !== true) {

@@ -2,6 +2,7 @@ import { faults } from '../../sim/index.ts';
 import { eachMember, refusal } from '../run/members.ts';
 import { node, statement } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { snapshotEffect } from '../warnings/effects/on-storage.ts';
 
 export const snapshot = statement({
   family: 'snapshots',
@@ -17,6 +18,7 @@ export const snapshot = statement({
     }),
   },
   needs: () => ['snapshots'],
+  effect: ({ node }, run) => snapshotEffect(node, run),
   act: ({ node }, run) =>
     eachMember(node, run, (id) => {
       if (faults.snapshot(run.world, id)) return undefined;

@@ -12,6 +12,7 @@ export const stepDown = statement({
     'step down | stepdown/step-down': 'step down leader',
   },
   needs: () => ['step-down'],
+  effect: 'at-once',
   act: ({ nodes }, run) =>
     instruct(
       nodes,

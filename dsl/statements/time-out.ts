@@ -19,6 +19,7 @@ export const timeOut = statement({
       'time out NODES',
   },
   isBetweenEvents: false,
+  effect: 'at-once',
   act: ({ nodes }, run) => expire(nodes, run),
 });
 
@@ -29,6 +30,7 @@ export const nominate = statement({
   example: 'nominate 1 2',
   needs: () => ['messages'],
   isBetweenEvents: false,
+  effect: 'at-once',
   act: ({ nodes }, run) => {
     const { world } = run;
     const ids = nodes.flatMap((selector) => nodesOf(selector, run));

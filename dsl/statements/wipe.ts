@@ -11,5 +11,6 @@ export const wipe = statement({
     'wipe/erase/destroy/lose [disk/data/storage [of/on]] NODE [OF] disk/data/storage | wipe/erase/destroy/lose disk/data/storage [of/on] NODES | disk NODE loses [its/all] data | NODES lose~ [its/their] disk~/data':
       'wipe NODE NODES',
   },
+  effect: 'at-once',
   act: ({ nodes }, run) => eachNode(nodes, run, 'exists', (id) => faults.wipe(run.world, id)),
 });

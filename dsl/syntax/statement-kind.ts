@@ -5,6 +5,7 @@ import type { Change } from '../run/changes.ts';
 import type { Problem } from '../run/result.ts';
 import type { Run } from '../run/run.ts';
 import type { Scope } from '../run/scope.ts';
+import type { Effect } from '../warnings/effects/probe.ts';
 import type { Operand } from './ast.ts';
 import type { Span } from './diagnostics.ts';
 import type { OperandChecker } from './operand-checker.ts';
@@ -50,6 +51,8 @@ export interface StatementKind<T> {
   ask?(fields: T, run: Scope): number | Problem;
   /** What it is about to change, so that this can be undone when its field `duration` is over. */
   changes?(fields: T, run: Scope): readonly Change[];
+  /** How a run shows that its fault took effect. A test gets a note if it never did. */
+  readonly effect?: Effect<T> | undefined;
   /** What an implementation must be able to do for it, or its adapter must report. */
   needs?(fields: T, about: Implementation): readonly Requirement[];
   /** Nodes that it brings into the cluster. */
@@ -64,7 +67,13 @@ export interface StatementKind<T> {
   describe?(fields: T, tests: TestGrouper, span: Span): void;
 }
 
+type FaultFamily = 'nodes' | 'network' | 'disks and clocks' | 'snapshots' | 'random runs';
+
+/** Every statement of a family with faults must declare its effect. */
+type Declared =
+  { readonly family: Exclude<Family, FaultFamily> } | { readonly effect: NonNullable<unknown> };
+
 /** Describes a kind of statement. The types of its fields follow from `syntax`. */
 export const statement = <const S extends Items>(
-  kind: { readonly syntax: S } & Omit<StatementKind<FieldsOf<S>>, 'syntax'>,
+  kind: { readonly syntax: S } & Omit<StatementKind<FieldsOf<S>>, 'syntax'> & Declared,
 ): StatementKind<FieldsOf<S>> => ({ ...kind, syntax: sequence(kind.syntax) });

@@ -4,10 +4,14 @@ import { askText, type Rule, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
 import { holds, markEvents } from '../conditions/evaluate.ts';
 import type { Place } from '../run/frames.ts';
-import type { RunState } from '../run/run.ts';
-import type { Condition, Operand, Statement } from '../syntax/ast.ts';
+import type { Verdict } from '../run/result.ts';
+import type { Run, RunState } from '../run/run.ts';
+import { ticksOf } from '../run/scope.ts';
+import type { Action, Condition, Operand, Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
 import { keyOf, selectorText, whyCertain } from './certain.ts';
+import { FaultWatch, type Noted } from './effects/fault-watch.ts';
+import type { Effect } from './effects/probe.ts';
 import { cannotFail, type Warning, warningAt, isKept, noEffect, type Remark } from './warning.ts';
 import { awaitsWrite, targetOf } from './targets.ts';
 import { byCommands } from './unsent.ts';
@@ -32,7 +36,7 @@ export class Warnings {
   /** How often statements in blocks and after colons have run. */
   private counts = new Map<Statement, number>();
   /** Warnings for which one execution is enough. */
-  private certain = new Map<Statement, { place: Place; remark: Remark }>();
+  private certain = new Map<Statement, Noted>();
   /** The rules that statements have added, by their filter, which copies of a rule share. */
   private rules = new Map<Rule['filter'], Rule>();
   private previous: Place | null = null;
@@ -42,7 +46,9 @@ export class Warnings {
   private endedAt = '';
   private sent: string | null = null;
   /** The last wait for a new leader that an earlier change of leader has ended at once. */
-  private misread: { place: Place; remark: Remark } | null = null;
+  private misread: Noted | null = null;
+  /** Null until the test has written a fault. */
+  private faults: FaultWatch | null = null;
 
   constructor(state: RunState) {
     this.state = state;
@@ -59,6 +65,7 @@ export class Warnings {
     copy.hasRules = this.hasRules;
     copy.endedAt = this.endedAt;
     copy.misread = this.misread;
+    copy.faults = this.faults?.copyFor(state.world) ?? null;
     return copy;
   }
 
@@ -70,6 +77,7 @@ export class Warnings {
     const { action } = statement;
     const { previous } = this;
     this.previous = place;
+    this.faults?.begin(place);
     this.hasRules ||= action.kind === 'whenever';
     if (frames.depth > 1 || place.isInside === true) {
       const count = (this.counts.get(statement) ?? 0) + 1;
@@ -79,6 +87,21 @@ export class Warnings {
     if (!('condition' in action)) return this.beginAction(place, schedule);
     const remark = this.remarkOn(place, action.condition, previous);
     return () => this.add(place, remark);
+  }
+
+  /** Call it just before a statement acts, and its result if it could. */
+  beginFault(
+    effect: Effect<unknown> | undefined,
+    action: Action,
+    run: Run,
+  ): (() => void) | undefined {
+    const { place, world } = run;
+    if (this.state.isPlan || place.isGenerated === true || typeof effect !== 'function')
+      return undefined;
+    const probes = effect(action, run);
+    const ticks =
+      'duration' in action && action.duration !== null ? ticksOf(action.duration, run) : 0;
+    return () => (this.faults ??= new FaultWatch(world)).add(place, probes, ticks);
   }
 
   /** Notes that the outcome of an operation is not known. */
@@ -105,15 +128,26 @@ export class Warnings {
     this.endedAt = momentOf(this.state.world);
   }
 
-  /** Those that may explain why a later line has failed. */
-  listForFailure(): readonly Warning[] {
-    const { misread, state } = this;
-    return misread === null ? [] : [warningAt(misread.place, misread.remark, state.test)];
+  /** The remarks beside the `listed` warnings, which fail no strict run. Some may explain why a later line has failed. */
+  listNotes(verdict: Verdict, listed: readonly Warning[]): readonly Warning[] {
+    const {
+      misread,
+      faults,
+      state: { test },
+    } = this;
+    const notes = misread !== null && verdict === 'failed' ? [misread] : [];
+    if (faults !== null && verdict !== 'skipped')
+      notes.push(...faults.caveats().filter(({ place }) => !isKept(place, test)));
+    const caveats = notes
+      .slice(0, WARNINGS_MAX)
+      .map(({ place, remark }) => warningAt(place, remark, test));
+    if (faults === null || verdict !== 'passed') return caveats;
+    const known = new Set([...listed, ...caveats].map(({ span }) => span));
+    return [...caveats, ...this.warningsOf(faults.idle()).filter(({ span }) => !known.has(span))];
   }
 
   /** The warnings so far. */
   list(): readonly Warning[] {
-    const { test } = this.state;
     const idle = new Map<Statement, number>();
     const found = new Map(this.certain);
     this.sent = null;
@@ -126,8 +160,18 @@ export class Warnings {
       if (count >= (this.counts.get(place.statement) ?? 1))
         found.set(place.statement, { place, remark });
     }
-    return [...found.values()]
-      .sort((one, other) => one.place.statement.span.line - other.place.statement.span.line)
+    if (this.state.world.edition.failsOnIdleFaults === true) {
+      for (const noted of this.faults?.idle() ?? [])
+        if (!found.has(noted.place.statement)) found.set(noted.place.statement, noted);
+    }
+    return this.warningsOf([...found.values()]);
+  }
+
+  /** In the order of their lines, and without those that the test accepts. */
+  private warningsOf(noted: readonly Noted[]): readonly Warning[] {
+    const { test } = this.state;
+    return noted
+      .toSorted((one, other) => one.place.statement.span.line - other.place.statement.span.line)
       .slice(0, WARNINGS_MAX)
       .flatMap(({ place, remark }) => {
         const warning = warningAt(place, remark, test);

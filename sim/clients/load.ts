@@ -7,7 +7,7 @@ import type { World } from '../world.ts';
 
 /** Their numbers begin here, far from those that tests use. */
 const FIRST = 901;
-const KEY = 'x';
+export const LOAD_KEY = 'x';
 
 /** Each client reads once in three requests, in turns. Every write has a value of its own. */
 export function tickLoad(world: World): void {
@@ -18,8 +18,8 @@ export function tickLoad(world: World): void {
     if (outstanding !== null) continue;
     const ask =
       canRead && (number + ended.length) % 3 === 0
-        ? ({ kind: 'read', query: KEY, manner: 'index' } as const)
-        : commandAsk({ kind: 'write', key: KEY, value: `v${number}-${ended.length + 1}` });
+        ? ({ kind: 'read', query: LOAD_KEY, manner: 'index' } as const)
+        : commandAsk({ kind: 'write', key: LOAD_KEY, value: `v${number}-${ended.length + 1}` });
     submit(world, number, { ask, to: null, redirects: true });
   }
 }

@@ -224,6 +224,8 @@ export class Network {
   /** What `hold` rules caught, in order of arrival. */
   held: Travelling[] = [];
   private readonly losses = new Map<number, Loss>();
+  /** How many packets were reordered, by key. */
+  private reordered = new Map<number, number>();
   private readonly links = new Map<number, LinkState>();
   /** @internal Whether a packet has ever been sent more than once. */
   hasDuplicated = false;
@@ -303,6 +305,7 @@ export class Network {
     this.order?.enter(packet, key);
     if (drawChance(salt, now, base + 2, reorder)) {
       due += drawReordering(salt, now, base + 3);
+      this.reordered.set(key, (this.reordered.get(key) ?? 0) + 1);
       this.order?.loosen(packet);
     } else if (own !== undefined) this.order?.loosen(packet);
     else due = this.inTurn(packet, due, now);
@@ -403,6 +406,19 @@ export class Network {
   /** The last loss on a link, if there was one. */
   lastLoss(from: Endpoint, to: Endpoint): Loss | undefined {
     return this.losses.get(linkKey(from, to));
+  }
+
+  /** @internal How many packets were reordered on some links. */
+  reorderedOn(counts: (link: Link) => boolean): number {
+    return [...this.reordered].reduce(
+      (sum, [key, count]) => sum + (counts(linkEnds(key)) ? count : 0),
+      0,
+    );
+  }
+
+  /** @internal The filters of all rules and delays. */
+  get filters(): readonly PacketFilter[] {
+    return [...this.rules, ...this.slowKinds].map(({ filter }) => filter);
   }
 
   /** The rule that catches an arriving packet, which counts it; undefined when none does. */
@@ -624,6 +640,7 @@ export class Network {
     copy.ownChances = new Map(this.ownChances);
     copy.cuts = new Map(this.cuts);
     copy.laterCuts = new Set(this.laterCuts);
+    copy.reordered = new Map(this.reordered);
     copy.pastCuts = new Map(this.pastCuts);
     copy.rules = this.rules.map((rule) => ({ ...rule }));
     copy.held = this.held.slice();

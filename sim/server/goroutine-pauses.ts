@@ -13,6 +13,8 @@ export interface GoroutinePauses {
   readonly untold: readonly string[];
   /** How many goroutines wait now. */
   readonly waiting: number;
+  /** By place: how many have ever begun to wait there. */
+  readonly caught?: ReadonlyMap<string, number>;
 }
 
 export const NO_PAUSES: GoroutinePauses = { wanted: new Map(), untold: [], waiting: 0 };
@@ -34,7 +36,9 @@ export function tellPauses(world: World, server: Server): void {
 export function notePaused(world: World, server: Server, goroutine: PausedGoroutine): void {
   const { id, goroutines } = server;
   const { place, where, waits } = goroutine;
-  server.goroutines = { ...goroutines, waiting: goroutines.waiting + (waits ? 1 : -1) };
+  const caught = new Map(goroutines.caught);
+  if (waits) caught.set(place, (caught.get(place) ?? 0) + 1);
+  server.goroutines = { ...goroutines, caught, waiting: goroutines.waiting + (waits ? 1 : -1) };
   world.lastFaultAt = world.now;
   world.checks.faultNoted(id, { kind: 'goroutine-pause' });
   const text = `${waits ? 'pauses' : 'resumes'} a goroutine at ${where}`;

@@ -1,0 +1,26 @@
+// The effect of a steady load.
+
+import { LOAD_KEY, type World } from '../../../sim/index.ts';
+import type { Place } from '../../run/frames.ts';
+import { textOf } from '../../run/scope.ts';
+import type { Remark } from '../warning.ts';
+import { tickEffect } from './on-nodes.ts';
+import type { Probe } from './probe.ts';
+
+export function loadEffect(clients: number): readonly Probe[] {
+  if (clients === 0) return [];
+  return [
+    tickEffect(({ busyClients }) => busyClients === clients),
+    { on: { statement: sharedKey } },
+  ];
+}
+
+function sharedKey(_: World, place: Place): Remark | false {
+  const { action, span } = place.statement;
+  if (!('key' in action) || textOf(action.key, place) !== LOAD_KEY) return false;
+  return {
+    kind: 'no-effect',
+    message: `overwrites the key \`${LOAD_KEY}\`, which line ${span.line} also uses`,
+    hint: 'give the test another key, or add `# keep: REASON`',
+  };
+}

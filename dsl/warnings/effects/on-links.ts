@@ -1,0 +1,227 @@
+// The effects of faults of the network.
+
+import {
+  type Chance,
+  type Endpoint,
+  endpointName,
+  faults,
+  isClient,
+  isReported,
+  LATER,
+  type Link as Direction,
+  linkKey,
+  matches,
+  type Network,
+  type Packet,
+  type PacketFilter,
+  type Range,
+  type World,
+} from '../../../sim/index.ts';
+import type { Place } from '../../run/frames.ts';
+import { packetFilter } from '../../run/links.ts';
+import { coveredByEach, endpointsOf, namesAll, numberOf, type Scope } from '../../run/scope.ts';
+import type { Link, MessageFilter, Operand } from '../../syntax/ast.ts';
+import type { Remark } from '../warning.ts';
+import {
+  type Diversion,
+  MISSES_LATER,
+  neverTookEffect,
+  ofOlderEdition,
+  type Probe,
+} from './probe.ts';
+
+/** One end of some links: the endpoints that it names now, and those that edition 0.9 adds when they join. */
+interface End {
+  readonly ids: readonly Endpoint[];
+  readonly adds: (id: Endpoint) => boolean;
+}
+
+/** All links from the first end of a pair to its second. */
+type Links = readonly (readonly [End, End])[];
+
+/** Whether a fault is in effect on a link. */
+type Holds = (network: Network, link: Direction) => boolean;
+
+/** The link between later nodes has the settings of the whole network. */
+const ANY_END: End = { ids: [LATER], adds: () => true };
+const EVERY_LINK: Links = [[ANY_END, ANY_END]];
+
+/** The links of `cut 0 -> 1` or `on 0 -> 1`; without that, all. */
+export function linksNamed(link: Link | null, scope: Scope): Links {
+  if (link === null) return EVERY_LINK;
+  const selectors = [link.from, link.to];
+  const [from, to] = coveredByEach(selectors, scope).map((ids, at): End => {
+    const isAll = namesAll(selectors[at], scope);
+    return { ids, adds: (id) => isAll && !isClient(id) };
+  });
+  return link.way === '<->' ? bothWays(from, to) : [[from, to]];
+}
+
+/** The links between some nodes and all nodes. */
+export function linksOfNodes(selectors: readonly Operand[], scope: Scope): Links {
+  const ids = coveredByEach(selectors, scope).flat();
+  const { length } = scope.world.nodes;
+  const isNew = (id: Endpoint): boolean => id >= length && !isClient(id);
+  const isAll = selectors.some((selector) => namesAll(selector, scope));
+  return bothWays(
+    { ids, adds: (id) => isAll && isNew(id) },
+    { ids: faults.everyNode(scope.world), adds: isNew },
+  );
+}
+
+function bothWays(one: End, other: End): Links {
+  return [
+    [one, other],
+    [other, one],
+  ];
+}
+
+export function cutEffect(links: Links): readonly Probe[] {
+  const holds: Holds = (network, link) => network.hasCut(link);
+  return onLinks(links, holds, 'it stopped no message', diverting(['cut']), endsCuts);
+}
+
+export function clogEffect(links: Links): readonly Probe[] {
+  const holds: Holds = ({ clogs }, { from, to }) => clogs.untilOf(linkKey(from, to)) !== undefined;
+  return onLinks(links, holds, 'it held up no message', diverting(['clogged']));
+}
+
+export function delayEffect(links: Links, latency: Range, { world }: Scope): readonly Probe[] {
+  const isIt = ({ min, max }: Range): boolean => min === latency.min && max === latency.max;
+  if (isIt(world.network.latency)) return [];
+  const holds: Holds = (network, { from, to }) => isIt(network.latencyOf(from, to));
+  return onLinks(links, holds, 'it delayed no message', (isHit) => ({
+    sent: (later, packet) => isHit(later, packet) && !later.network.hasCut(packet),
+  }));
+}
+
+const PAST = { lose: 'lost', duplicate: 'duplicated', reorder: 'reordered', replay: 'replayed' };
+/** The network calls a packet `replayed` that it has also duplicated. */
+const DIVERSIONS = {
+  lose: ['lost'],
+  duplicate: ['twice', 'replayed'],
+  replay: ['replayed'],
+} as const;
+
+export function chanceEffect(
+  chance: Chance,
+  { percent, on }: { readonly percent: Operand; readonly on: Link | null },
+  scope: Scope,
+): readonly Probe[] {
+  const share = numberOf(percent, scope);
+  if (share === 0) return [];
+  const links = linksNamed(on, scope);
+  const holds: Holds = (network, { from, to }) => network.chanceOn(from, to, chance) === share;
+  const reason = `it ${PAST[chance]} no message`;
+  if (chance !== 'reorder') return onLinks(links, holds, reason, diverting(DIVERSIONS[chance]));
+  const count = ({ network }: World): number => network.reorderedOn((link) => covers(links, link));
+  const before = count(scope.world);
+  return onLinks(links, holds, reason, () => ({ state: (world) => count(world) > before }));
+}
+
+type Seeing = (isHit: (world: World, packet: Packet) => boolean) => Probe['on'];
+
+function diverting(ways: readonly Diversion[]): Seeing {
+  return (isHit) => ({
+    diverted: (world, { packet, how }) => ways.includes(how) && isHit(world, packet),
+  });
+}
+
+function onLinks(
+  links: Links,
+  holds: Holds,
+  reason: string,
+  seeing: Seeing,
+  isEndedBy?: typeof endsCuts,
+): readonly Probe[] {
+  const holdsBetween = ({ network }: World, senders: End['ids'], receivers: End['ids']): boolean =>
+    senders.some((from) =>
+      receivers.some((to) => (from !== to || to === LATER) && holds(network, { from, to })),
+    );
+  const lasts = (world: World): boolean =>
+    links.some(([from, to]) => holdsBetween(world, from.ids, to.ids));
+  const on = seeing(({ network }, packet) => covers(links, packet) && holds(network, packet));
+  const effect = { on, lasts, otherwise: () => neverTookEffect(reason) };
+  const ends = links.flat();
+  if (!ends.some((end) => isLate(end, LATER))) return [effect];
+  const isJoiner = (id: Endpoint): boolean => ends.some((end) => isLate(end, id));
+  // A joiner would have the fault if the nodes of its end still have it.
+  const standIns = (end: End, id: Endpoint): End['ids'] => (isLate(end, id) ? end.ids : [id]);
+  const escapes = (world: World, { from, to }: Direction): boolean =>
+    links.some(
+      ([one, other]) =>
+        has(one, from) &&
+        has(other, to) &&
+        (isLate(one, from) || isLate(other, to)) &&
+        holdsBetween(world, standIns(one, from), standIns(other, to)),
+    );
+  const leak: Probe = {
+    on: {
+      delivered: (world, packet) =>
+        !holds(world.network, packet) && escapes(world, packet) && leakOf(world, packet),
+      statement: (world, place) => isEndedBy?.(world, place, isJoiner) ?? false,
+    },
+    lasts,
+    sleeps: hasNoJoiners,
+  };
+  return [effect, leak];
+}
+
+const has = ({ ids, adds }: End, id: Endpoint): boolean => adds(id) || ids.includes(id);
+const isLate = ({ ids, adds }: End, id: Endpoint): boolean => adds(id) && !ids.includes(id);
+const hasNoJoiners = ({ nodes, setup }: World): boolean =>
+  nodes.length === setup.nodes + (setup.learners ?? 0);
+
+function covers(links: Links, { from, to }: Direction): boolean {
+  return links.some(([one, other]) => has(one, from) && has(other, to));
+}
+
+/** Whether a statement would end the cuts of a joiner in any edition. */
+function endsCuts(
+  world: World,
+  { statement: { action }, variables }: Place,
+  isJoiner: (id: Endpoint) => boolean,
+): boolean {
+  if (action.kind !== 'heal') return action.kind === 'partition';
+  // A role names no node of a black box, which the statement itself must report.
+  if (!isReported(world.raft.about, 'status')) return true;
+  return action.nodes.some((node) => endpointsOf(node, { world, variables }).some(isJoiner));
+}
+
+function leakOf(world: World, { from, to }: Packet): Remark {
+  const evidence = `a message from ${endpointName(from)} reached ${endpointName(to)} at tick ${world.now}`;
+  return ofOlderEdition(world, MISSES_LATER, evidence);
+}
+
+export function slowKindEffect(filter: MessageFilter, scope: Scope): readonly Probe[] {
+  const packets = packetFilter(filter, scope);
+  const lasts = isInUse(packets);
+  const effect: Probe = {
+    on: {
+      sent: (world, packet) =>
+        matches(packets, packet) && !world.network.hasCut(packet) && lasts(world),
+    },
+    lasts,
+    otherwise: () => neverTookEffect('it delayed no message'),
+  };
+  return [effect, ...ruleEffect(filter, scope)];
+}
+
+/** Only what a filter misses in an older edition. A rule counts what it catches, and `Warnings` reads that. */
+export function ruleEffect(filter: MessageFilter, scope: Scope): readonly Probe[] {
+  const [isFromAll, isToAll] = [filter.from, filter.to].map(
+    (end) => end !== null && namesAll(end, scope),
+  );
+  if (scope.world.edition.coversLaterNodes === true || !(isFromAll || isToAll)) return [];
+  const packets = packetFilter(filter, scope);
+  const wide = { ...packets, ...(isFromAll && { from: [LATER] }), ...(isToAll && { to: [LATER] }) };
+  const lasts = isInUse(packets);
+  const delivered = (world: World, packet: Packet): Remark | false =>
+    matches(wide, packet) && !matches(packets, packet) && lasts(world) && leakOf(world, packet);
+  return [{ on: { delivered }, lasts, sleeps: hasNoJoiners }];
+}
+
+function isInUse(filter: PacketFilter): (world: World) => boolean {
+  const text = JSON.stringify(filter);
+  return ({ network }) => network.filters.some((other) => JSON.stringify(other) === text);
+}

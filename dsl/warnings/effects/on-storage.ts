@@ -1,0 +1,145 @@
+// The effects of storage errors and of compactions.
+
+import type { NodeId } from '../../../core/index.ts';
+import {
+  designOf,
+  faults,
+  type Server,
+  type StorageAccess,
+  type World,
+} from '../../../sim/index.ts';
+import { namesAll, type Scope } from '../../run/scope.ts';
+import type { Operand } from '../../syntax/ast.ts';
+import type { Remark } from '../warning.ts';
+import { growth, missedJoiners, serversUnder } from './on-nodes.ts';
+import { MISSES_LATER, neverTookEffect, ofOlderEdition, type Probe } from './probe.ts';
+
+const MISSED = {
+  write: 'no write failed',
+  read: 'no read failed',
+  save: 'no snapshot failed to save',
+  load: 'no snapshot failed to load',
+};
+
+const UNREPORTED: Remark = {
+  kind: 'unknown-outcome',
+  message:
+    'may never have taken effect: the adapter did not report whether the library got the error',
+  hint: 'let the adapter offer `start-errors` and report `raised`, or add `# keep: REASON`',
+};
+
+/** An error that the host gets, and never a library. */
+export function syncErrorEffect(nodes: Operand, scope: Scope): readonly Probe[] {
+  const isDue = ({ disk }: Server): boolean => disk.failsNextSync;
+  return [raising(nodes, 'write', scope, isDue), ...missedJoiners([nodes], scope, isDue)];
+}
+
+export function errorEffect(nodes: Operand, access: StorageAccess, scope: Scope): readonly Probe[] {
+  const servers = serversUnder([nodes], scope);
+  const isDue = (server: Server): boolean => faults.isErrorDue(server, access);
+  const { raft, edition } = scope.world;
+  const isReported = raft.about.can.has('start-errors');
+  const stops = (world: World): number =>
+    servers(world).reduce((sum, { disk }) => sum + disk.errors.unclearStops, 0);
+  const before = stops(scope.world);
+  const effect = {
+    ...raising(nodes, access, scope, isDue),
+    otherwise: (world: World) =>
+      isReported && stops(world) === before ? neverTookEffect(MISSED[access]) : UNREPORTED,
+  };
+  if (edition.failsStarts === true)
+    return isReported || !namesAll(nodes, scope) ? [effect] : [effect, UNTOLD_JOINER];
+  const started = (world: World, server: Server): Remark | false => {
+    const isSkipped =
+      raft.library !== undefined || (access === 'load' && server.disk.snapshot !== null);
+    if (!isReported || !isSkipped || !isDue(server) || !servers(world).includes(server))
+      return false;
+    return ofOlderEdition(
+      world,
+      'cannot fail a start',
+      `${server.name} started without the error at tick ${world.now}`,
+    );
+  };
+  return [
+    effect,
+    { on: { started }, lasts: effect.lasts },
+    ...missedJoiners([nodes], scope, isDue),
+  ];
+}
+
+const UNTOLD_JOINER: Probe = {
+  on: {
+    started: (_, { incarnation, name }) =>
+      incarnation === 1 && {
+        kind: 'no-effect',
+        message: `${MISSES_LATER}, because the adapter lacks \`start-errors\``,
+        hint: `repeat it for ${name} after that node has started`,
+      },
+  },
+};
+
+function raising(
+  nodes: Operand,
+  access: StorageAccess,
+  scope: Scope,
+  isDue: (server: Server) => boolean,
+): Probe & Required<Pick<Probe, 'lasts'>> {
+  const servers = serversUnder([nodes], scope);
+  const count = ({ disk }: Server): number => disk.errors.raised[access];
+  return {
+    ...growth([nodes], scope, count, neverTookEffect(MISSED[access])),
+    lasts: (world) => servers(world).some(isDue),
+  };
+}
+
+/** A snapshot that meets an injected error has done what the test wanted. */
+const failures = ({ disk: { errors } }: Server): number => errors.raised.save + errors.raised.write;
+const baseOf = ({ core, disk }: Server): number => core?.log.baseIndex ?? disk.base.index;
+
+export function snapshotEffect(nodes: Operand, scope: Scope): readonly Probe[] {
+  // Only a library that decides about its snapshots can decline one.
+  if (designOf(scope.world.raft.about).snapshots !== 'library') return [];
+  const count = (server: Server): number => (server.core?.snapshot?.index ?? 0) + failures(server);
+  return [growth([nodes], scope, count, neverTookEffect('the library stored no new snapshot'))];
+}
+
+/** A node is told to drop its log up to an entry. A library may drop less or more. */
+export function compactionEffect(id: NodeId, upTo: number, { world }: Scope): Probe {
+  const server = world.node(id);
+  const { name } = server;
+  const [before, failed, applied] = [
+    baseOf(server),
+    failures(server),
+    server.core?.lastApplied ?? 0,
+  ];
+  const inexact = (base: number): Remark => ({
+    kind: 'no-effect',
+    message: `was not obeyed: ${name} dropped its log up to entry ${base} instead of ${upTo}`,
+    hint: 'write `needs exact-snapshots` above the test if it depends on that, or add `# keep: REASON`',
+  });
+  if (upTo <= before) {
+    const reason = `${name} had no entry to drop, with \`snapshot.keep\` at ${world.settings.snapshotKeep}`;
+    return { on: {}, lasts: () => false, otherwise: () => neverTookEffect(reason) };
+  }
+  const state = (later: World): boolean | Remark => {
+    const node = later.node(id);
+    const base = baseOf(node);
+    const isExcess = base > upTo && base <= applied && node.toldToDrop === upTo;
+    return isExcess ? inexact(base) : base >= upTo || failures(node) > failed;
+  };
+  const otherwise = (later: World): Remark => {
+    const base = baseOf(later.node(id));
+    if (base > before) return inexact(base);
+    return { ...neverTookEffect(`${name} dropped no entry`), hint: inexact(base).hint };
+  };
+  return { on: { state }, otherwise };
+}
+
+/** In an older edition, `compact` drops the entries that `snapshot.keep` asks for. */
+export function ignoredKeep({ world }: Scope): readonly Probe[] {
+  const { snapshotKeep } = world.settings;
+  if (snapshotKeep === 0 || world.edition.compactKeepsEntries === true) return [];
+  const evidence = `it asked to keep no applied entry instead of ${snapshotKeep}`;
+  const remark = ofOlderEdition(world, 'ignores `snapshot.keep`', evidence);
+  return [{ on: { state: () => remark } }];
+}

@@ -1,0 +1,166 @@
+// A fault does what it says, or the test says that it did not.
+
+import { describe, expect, test } from 'vitest';
+import { statement } from '../../dsl/syntax/index.ts';
+import { runScenario, type ScenarioOptions } from '../../index.ts';
+import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
+import { answerer } from '../protocol/core-adapter.ts';
+
+const LED = 'cluster of 3; elect 0; client a; tick until all has applied a';
+const WRITE = 'client b; tick 9';
+
+function run(edition: string, lines: string, options: ScenarioOptions = {}) {
+  const { tests, report } = runScenario(
+    `edition ${edition}; ${LED}; ${lines}`.replaceAll('; ', '\n'),
+    options,
+  );
+  if (tests.length === 0) throw new Error(report);
+  return tests[0];
+}
+
+const notesOn = (line: string, { notes }: ReturnType<typeof run>) =>
+  notes.filter((note) => note.includes(`: \`${line}\` `));
+
+test.each([
+  ['isolate 2', 'heal; cut 0 -> 2; tick 9', 'tick 9'],
+  ['partition 2', 'heal', 'tick 9'],
+  ['cut 1 -> 2', 'cut 0 -> 2; tick 5', 'campaign 1; settle'],
+  ['clog 1 -> 2 for 5', 'tick 5', 'campaign 1; settle'],
+  ['lose 100% on 1 -> 2', WRITE, 'campaign 1'],
+  ['duplicate 100%', 'calm', WRITE],
+  ['replay 100%', 'calm', WRITE],
+  ['reorder 100% on 1 -> 2', `reorder 100% on 0 -> 1; ${WRITE}`, 'campaign 1'],
+  ['delay 3', 'delay 2; tick 9', 'delay 2 for 3; tick 9'],
+  ['delay pre-vote-request by 3', WRITE, 'campaign 1'],
+  ['shuffle', 'shuffle off; tick 1', 'tick 1'],
+  ['pause 1', 'resume 1', 'tick 1'],
+  ['crash 1 before next sync', 'crash 1', WRITE],
+  ['chaos leader dies every 20 ticks', 'tick 9', 'tick 21'],
+  ['keep 2 clients busy', 'calm', 'tick 9'],
+  ['clock 1 runs 50%', 'crash 1; tick 5', 'tick 5'],
+  ['clock 1 stops 1', 'calm', 'tick 1'],
+  ['pause apply on 1', 'tick 9', WRITE],
+  ['apply on 1 lags 0', 'tick 9', WRITE],
+  ['disk 1 slow 3', 'tick 9', WRITE],
+  ['disk 1 full for 5', `tick 9; ${WRITE}`, WRITE],
+  ['disk 1 fails next sync', 'crash 1', WRITE],
+  ['disk 1 fails next write', 'tick 9', WRITE],
+  ['disk 1 fails next read', WRITE, 'crash 1; restart 1'],
+  ['disk 1 fails next snapshot save', 'disk 1 works; compact 1', 'compact 1'],
+  ['disk 1 fails next snapshot load', WRITE, `isolate 1; ${WRITE}; compact 0; heal; tick 30`],
+  ['corrupt 1 vote', WRITE, 'crash 1; restart 1'],
+  ['disk 1 loses 1 entry', 'tick 9', 'crash 1; restart 1'],
+])('`%s` gets a note before `%s`, but not before `%s`', (fault, idle, effective) => {
+  for (const edition of ['0.8', '0.9']) {
+    const result = run(edition, `${fault}; ${idle}`);
+    expect(notesOn(fault, result)).toEqual([expect.stringContaining('never took effect')]);
+    expect((result.doubts ?? []).some((one) => one.statement === fault)).toBe(edition === '0.9');
+    const other = run(edition, `${fault}; ${effective}`);
+    expect([other.verdict, notesOn(fault, other)]).toEqual(['passed', []]);
+  }
+});
+
+test('an idle fault fails a strict run only from edition 0.9 on', () => {
+  const torn = 'crash 1 with torn tail';
+  const verdict = (edition: string, lines: string) => run(edition, lines, { strict: true }).verdict;
+  expect(notesOn(torn, run('0.8', torn))).toHaveLength(1);
+  expect([verdict('0.8', torn), verdict('0.9', torn)]).toEqual(['passed', 'failed']);
+  expect(verdict('0.9', `${torn}  # keep: any crash will do`)).toBe('passed');
+  expect(verdict('0.9', `disk 1 full; ${WRITE}; ${torn}`)).toBe('passed');
+});
+
+test('a fault in a loop needs to take effect only once', () => {
+  const lines = 'client b; repeat 3 times; disk 1 full; tick 9; disk 1 works; tick 2; end';
+  expect(run('0.9', lines).notes).toEqual([]);
+});
+
+test('the compiler asks a fault for its effect', () => {
+  // @ts-expect-error It has none.
+  const jam = statement({ family: 'network', syntax: ['jam'], help: '', example: '' });
+  expect(jam.effect).toBeUndefined();
+});
+
+const JOIN = 'add 3; tick 20; transfer leadership to 3; tick 20';
+
+test.each([
+  ['isolate 2', JOIN, 'add 3; tick 5'],
+  ['isolate 2', `${JOIN}; client b; tick 9; check 2 has not b`, `tick 5; heal; ${JOIN}`],
+  ['partition 2', JOIN, 'add 3; heal 3; tick 20; transfer leadership to 3; tick 20'],
+  ['delay 2 on 0 -> all', JOIN, WRITE],
+  ['drop all vote-request from all to 2', JOIN, 'add 3; tick 20'],
+  ['disk all slow 1', JOIN, `${WRITE}; disk all works; ${JOIN}`],
+  ['disk 1 fails next snapshot load', 'compact 1; crash 1; restart 1', 'crash 1; restart 1'],
+])('an older edition says that `%s` does less before `%s`', (fault, matters, harmless) => {
+  const notes = (edition: string, lines: string) =>
+    notesOn(fault, run(edition, `${fault}; ${lines}`)).filter((note) => note.includes('edition'));
+  expect(notes('0.8', matters)).toHaveLength(1);
+  expect([notes('0.8', harmless), notes('0.9', matters)]).toEqual([[], []]);
+  expect(run('0.9', `${fault}; ${matters}`).verdict).toBe('passed');
+});
+
+test.each([
+  ['0.8', 1, [expect.stringContaining('ignores `snapshot.keep`')]],
+  ['0.9', 1, []],
+  ['0.9', 5, [expect.stringContaining('never took effect')]],
+])('the notes of `compact` in edition %s, with %i entries to keep', (edition, keep, notes) => {
+  expect(run(edition, `set snapshot.keep to ${keep}; compact 0`).notes).toEqual(notes);
+});
+
+test('a load says that it overwrites a key of the test', () => {
+  const load = 'keep 3 clients busy';
+  const using = (key: string) =>
+    run('0.9', `${load}; client 1 writes ${key} = 5; tick 20; client 1 reads ${key} expecting 5`);
+  expect([using('x').verdict, notesOn(load, using('x')).length]).toEqual(['failed', 1]);
+  expect([using('y').verdict, using('y').notes]).toEqual(['passed', []]);
+});
+
+describe('a storage error at a start', () => {
+  const FAULT = 'disk 1 fails next snapshot load';
+  const STARTS = 'restart 1; check 1.state is down; tick 1; check 1.state is follower';
+  const [BEFORE, STOPPED] = [`compact 1; ${FAULT}; crash 1`, `compact 1; crash 1; ${FAULT}`];
+
+  /** It answers a start that has an error with `failed`. */
+  function behind(more: readonly string[], failed: object = {}, protocol = 5): ScenarioOptions {
+    const create = () => {
+      const answer = answerer();
+      return (call: Call) => {
+        const usual = answer(call) as HelloAnswer;
+        if (call.call === 'hello')
+          return { ...usual, protocol, can: [...usual.can, 'snapshot-errors', ...more] };
+        return call.call === 'start' && call.failing ? { ...usual, ...failed } : usual;
+      };
+    };
+    return { adapter: new Adapter(() => connectionTo(create)) };
+  }
+
+  test.each([BEFORE, STOPPED])('fires once after `%s`', (lines) => {
+    const raised = [{ access: 'load' }];
+    const stops = [{ stopped: 'no snapshot' }, { stopped: 'no snapshot', raised }];
+    for (const options of [{}, ...stops.map((failed) => behind(['start-errors'], failed))])
+      expect(run('0.9', `${lines}; ${STARTS}`, options)).toMatchObject({
+        verdict: 'passed',
+        notes: [],
+      });
+    expect(run('0.8', `${lines}; ${STARTS}`).verdict).toBe('failed');
+    const notes = (failed: object) =>
+      run('0.9', `${lines}; restart 1`, behind(['start-errors'], failed)).notes;
+    expect([notes({ raised }), notes({})]).toEqual([[], [expect.stringContaining('never took')]]);
+  });
+
+  test('reaches a node that joins later', () => {
+    const lines =
+      'disk all fails next read; add 3; check 3.state is down; eventually 3 has applied a';
+    expect(run('0.9', lines)).toMatchObject({ verdict: 'passed', notes: [] });
+  });
+
+  test('is not passed over by an adapter without `start-errors`', () => {
+    expect(run('0.9', STOPPED, behind([])).verdict).toBe('skipped');
+    expect(run('0.9', `${BEFORE}; restart 1`, behind([])).doubts).toMatchObject([
+      { kind: 'unknown-outcome', statement: FAULT },
+    ]);
+  });
+
+  test('needs protocol 5', () => {
+    expect(() => behind(['start-errors'], {}, 4)).toThrow('"protocol": 5');
+  });
+});
