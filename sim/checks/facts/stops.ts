@@ -26,7 +26,7 @@ export function whyMayStop(
   const reached = open.filter(
     ({ holder, index }) => holder === id || (holder === offered?.by && index <= offered.index),
   );
-  const known = offered === undefined || isOutgoing(server) ? open : reached;
+  const known = offered === undefined ? open : reached;
   if (includesIt(committed)) return known.some(removesIt) ? 'removed' : undefined;
   if (reached.some((one) => includesIt(one) && mayCommit(world, one))) return undefined;
   if (removesIt(committed)) return 'removed';
@@ -40,12 +40,6 @@ export function isBeingRemoved(world: World, { id }: Server): boolean {
     hasLeft(world, configuration, id),
   );
   return !hasGone && willGo.includes(true);
-}
-
-/** Whether a joint configuration has announced the node's removal. */
-function isOutgoing({ id, configurations }: Server): boolean {
-  const newest = configurations.at(-1)?.configuration;
-  return newest?.outgoing.includes(id) === true && !isMember({ ...newest, outgoing: [] }, id);
 }
 
 /** Whether an entry can still follow the committed ones. */
