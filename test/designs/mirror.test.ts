@@ -64,3 +64,14 @@ describe('a snapshot', () => {
     expect(await endWith(writes(2))).toBe('covered-entry-replaced');
   });
 });
+
+test('a key that the check has no model of hides no stale read of another key', async () => {
+  const readsAtOnce = changing((output, call) => {
+    if (call.call === 'read') output.reads = [{ request: call.request, index: 1 }];
+  });
+  const lines =
+    'fail on outcome; no convergence; cluster of 3 with checkQuorum off; elect 0; client 3 writes y = 1; client 3 appends 2 to y; tick 20; ' +
+    'cut 0 <-> {1 2}; tick 5 timeouts; client 1 writes x = 1 to 1; tick until client 1 is answered; client 2 reads x from 0; tick 5';
+  expect(await endOf({ library: () => libraryWith([]), lines })).toBe('passed');
+  expect(await endOf({ library: () => libraryWith([readsAtOnce]), lines })).toBe('stale-read');
+});

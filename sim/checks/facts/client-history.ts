@@ -214,6 +214,21 @@ function mixedKey(operations: readonly HistoryOperation[]): string | null | unde
   })?.key;
 }
 
+/** Keys are independent, so one without a model leaves the others checked. */
+function withoutMixedKeys(
+  world: World,
+  all: readonly HistoryOperation[],
+): readonly HistoryOperation[] {
+  let rest = all;
+  for (let mixed = mixedKey(rest); typeof mixed === 'string'; mixed = mixedKey(rest)) {
+    const why = `${mixed} is used both as a list and for other values`;
+    world.note('linearizability is not checked for some keys', why);
+    world.noteGap(checkGap('linearizability', 'no-model', why));
+    rest = rest.filter(({ key }) => key !== mixed);
+  }
+  return rest;
+}
+
 /** Checks, at the end of a test, that some order of all requests explains every response. */
 export function checkClientHistory(world: World): void {
   if (!world.checker.checks('linearizability') || world.halted) return;
@@ -222,16 +237,10 @@ export function checkClientHistory(world: World): void {
     return;
   }
   const asked = askedOf(world);
-  const operations = asked.map(({ operation }) => operation);
-  const mixed = mixedKey(operations);
-  if (typeof mixed === 'string') {
-    world.suspend(
-      'linearizability',
-      `${mixed} is used both as a list and for other values`,
-      'no-model',
-    );
-    return;
-  }
+  const operations = withoutMixedKeys(
+    world,
+    asked.map(({ operation }) => operation),
+  );
   const result = checkHistory(operations, STEPS_MAX);
   if (result.verdict === 'unknown') {
     world.notes.push(`linearizability is not checked: it would take more than ${STEPS_MAX} steps`);
