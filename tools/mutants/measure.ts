@@ -12,7 +12,7 @@ import { type FuzzSession, simulatedJudge } from './simulated.ts';
 
 /** What decides a simulated run, besides the adapter and its list. */
 const SOURCES = [
-  '{core,client,linearizability,sim,dsl,fuzz,protocol,system}/**/*.ts',
+  '{core,sim,dsl,fuzz,apps/system}/**/*.ts',
   '{scenarios,adapters/*/findings}/**/*.raft',
   'adapters/go/**/*.go',
 ];
