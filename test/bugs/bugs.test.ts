@@ -17,6 +17,8 @@ const toPlant = sampleOf(bugIds, 3);
 describe.each(bugIds)('%s', (id) => {
   const bug = loadBug(join(BUGS, id));
   const text = scenarioOf(id);
+  const scenario = `fixtures/bugs/${id}/scenario.raft`;
+  const again = `to replay it: npm run test:long -- test/bugs/bugs.test.ts -t '${id} is'`;
 
   it('has a valid description, and edits that fit the sources', () => {
     expect(plantedSources(bug, findSourceRoot()).size).toBeGreaterThan(1);
@@ -30,13 +32,15 @@ describe.each(bugIds)('%s', (id) => {
     it('is found by its scenario, and described truly', async () => {
       const planted = await plantBug(bug);
       const result = runText(planted, text, { lenient: true });
-      expect([result.verdict, result.failure?.message]).toEqual(['passed', undefined]);
+      const lost = `lost ${id}: with the bug, ${scenario} must violate ${bug.property}\n${again}\n`;
+      expect([result.verdict, result.failure?.message], lost).toEqual(['passed', undefined]);
       expect(falseSentences(planted, cleanTwin(text))).toEqual([]);
     });
 
   if (toPlant.includes(id))
     it('is not found in the clean core', () => {
       const result = runText(clean, cleanTwin(text));
-      expect([result.verdict, result.failure?.message]).toEqual(['passed', undefined]);
+      const lost = `lost ${id}: without the bug, ${scenario} must violate nothing\n${again}\n`;
+      expect([result.verdict, result.failure?.message], lost).toEqual(['passed', undefined]);
     });
 });
