@@ -50,7 +50,7 @@ const switches = new Switches(
 );
 let sessions = 0;
 try {
-  const filler = { version: 1, area: '', summary: '', source: '', set: '' } as const;
+  const filler = { version: 1, area: '', summary: '', source: '', set: '', path: '' } as const;
   const errors = copy.plant(
     all.map((change) => ({ ...filler, ...change, edits: [...change.edits] })),
   );

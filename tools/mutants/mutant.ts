@@ -31,6 +31,18 @@ const EditSchema = Type.Object(
   { additionalProperties: false },
 );
 
+const CatchSchema = Type.Object(
+  {
+    /** A path from the root of the repository. */
+    scenario: text,
+    /** The name of the test, if the file has several. */
+    test: Type.Optional(text),
+    /** See `caughtRule`. */
+    rule: text,
+  },
+  { additionalProperties: false },
+);
+
 const MutantSchema = Type.Object(
   {
     version: Type.Literal(1),
@@ -39,12 +51,20 @@ const MutantSchema = Type.Object(
     summary: text,
     source: text,
     edits: Type.Array(EditSchema, { minItems: 1 }),
+    caught: Type.Optional(CatchSchema),
+    /** Instead of `caught`: why no release has caught it. */
+    neverCaught: Type.Optional(text),
   },
   { additionalProperties: false },
 );
 
 export type Edit = Static<typeof EditSchema>;
-export type Mutant = Static<typeof MutantSchema> & { readonly id: string; readonly set: string };
+export type Catch = Static<typeof CatchSchema>;
+export type Mutant = Static<typeof MutantSchema> & {
+  readonly id: string;
+  readonly set: string;
+  readonly path: string;
+};
 
 /** The files of a set, in the order of their names. Errors: throws what the system says. */
 export function mutantFiles(folder: string): string[] {
@@ -69,10 +89,12 @@ export function loadMutant(path: string): Mutant {
   );
   if (!value.edits.some(({ replace }) => /\bBUG\b|\bWRONG\(/.test(replace)))
     problems.push('no edit uses BUG or WRONG(…), so nothing would switch the bug on');
+  if (value.caught !== undefined && value.neverCaught !== undefined)
+    problems.push('it has "caught", so remove "neverCaught"');
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id))
     problems.push('its file must be named in lower-case words joined by -');
   if (problems.length > 0) throw new BugError(id, problems);
-  return { ...value, id, set: basename(resolve(path, '..')) };
+  return { ...value, id, path, set: basename(resolve(path, '..')) };
 }
 
 function shapeProblems(value: unknown): string[] {

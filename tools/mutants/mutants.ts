@@ -1,23 +1,21 @@
 // `npm run mutants`: plants bugs in real libraries, and reports which tests find them.
 
-import { copyFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { Option } from '@commander-js/extra-typings';
 import { newProgram, nonEmpty, runProgram, wholeNumber } from '../../apps/cli/commander.ts';
 import { readFuzzOptions } from '../../apps/cli/fuzz/options.ts';
 import { EXIT, type ExitStatus, systemReason, UsageError } from '../../apps/system/exit.ts';
-import { makeFolder } from '../../apps/system/files/make-folder.ts';
 import type { Host } from '../../apps/system/host.ts';
 import { packageRoot } from '../../apps/system/version.ts';
-import { quoted } from '../../sim/view/index.ts';
 import { BugError, bugIds, nearestBug } from '../planting/index.ts';
 import { LibraryCopy } from './copy.ts';
 import { JUDGE_NAMES } from './hunt.ts';
+import { keepAdapter } from './keep.ts';
 import { LIBRARIES } from './libraries.ts';
 import { measure } from './measure.ts';
 import { LIBRARY_NAMES, loadMutant, type Mutant, mutantFiles } from './mutant.ts';
+import { replay } from './replay.ts';
 import { Report } from './report.ts';
-import { Switches } from './switches.ts';
 
 const SETS = 'fixtures/mutants';
 
@@ -26,12 +24,13 @@ Needs Go. Results are kept in .whitewater/mutants/results, so an interrupted
 command resumes. tools/mutants/README.md explains how to add a bug.
 
 Examples:
+  npm run mutants -- --replay
   npm run mutants -- --library etcd --judge suite runs
   npm run mutants -- --only etcd-commit-old-term --runs 100
   npm run mutants -- --bugs my-bugs --check
 
-Exit status: 0 Whitewater found every bug, 1 it missed some, 2 an invalid
-command or a bug that does not apply or compile, 130 interrupted.`;
+Exit status: 0 Whitewater found every bug, 1 it missed some or lost a catch, 2 an
+invalid command or a bug that does not apply or compile, 130 interrupted.`;
 
 function programFor(host: Host) {
   const judges =
@@ -51,6 +50,16 @@ function programFor(host: Host) {
     .option('-n, --runs <count>', 'number of random runs', wholeNumber(1, 1_000_000), 1_000)
     .option('-s, --seed <seed>', 'the seed of the random runs', '1')
     .option('--check', 'only check that the bugs apply and compile')
+    .addOption(
+      new Option('--replay', 'only run the scenario that each bug has recorded').conflicts([
+        'judge',
+        'any',
+        'runs',
+        'seed',
+        'check',
+        'json',
+      ]),
+    )
     .option('--keep <folder>', 'also save the adapter there, to study a bug', nonEmpty)
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', HELP);
@@ -98,7 +107,14 @@ async function plantAndHunt(options: Options, host: Host): Promise<ExitStatus> {
       // Those that are not chosen are planted too, so that one survey serves every choice.
       copy.plant(own).forEach(refuse);
       const chosen = copy.planted.filter(isChosen);
-      if (options.keep !== undefined) keep(copy, chosen, resolve(host.folder, options.keep), host);
+      if (options.keep !== undefined) {
+        const adapterWith = keepAdapter(copy, resolve(host.folder, options.keep));
+        for (const { id } of chosen) host.err.write(`${id}: ${adapterWith(id)}\n`);
+      }
+      if (options.replay) {
+        if (!(await replay(copy, chosen, root, host))) statuses.push(EXIT.failed);
+        continue;
+      }
       for (const judge of judges) {
         const skipsFound = options.any === true && judge === 'runs';
         const hunted = chosen.filter((mutant) => !skipsFound || !report.isFound(mutant));
@@ -114,24 +130,6 @@ async function plantAndHunt(options: Options, host: Host): Promise<ExitStatus> {
     }
   }
   return Math.max(...statuses) as ExitStatus;
-}
-
-/** Saves the adapter, and for each bug a file of switches in which only that bug is on. */
-function keep(copy: LibraryCopy, mutants: readonly Mutant[], folder: string, host: Host): void {
-  const program = join(folder, copy.library.name);
-  const built = copy.buildAdapter('planted');
-  try {
-    makeFolder(folder);
-    copyFileSync(built, program);
-  } catch (error) {
-    throw new UsageError(`cannot write ${program}: ${systemReason(error, 'write')}`);
-  }
-  const ids = copy.planted.map(({ id }) => id);
-  for (const { id } of mutants) {
-    const switches = new Switches(join(folder, `${id}.switches`), ids);
-    switches.set(id);
-    host.err.write(`${id}: --adapter ${quoted(switches.commandFor(program))}\n`);
-  }
 }
 
 /** Errors: a `UsageError` for a set, a folder or a bug that does not exist. */

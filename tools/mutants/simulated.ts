@@ -51,15 +51,10 @@ export async function simulatedJudge(
   const names = [...trials.keys()];
   const uncompared = new Set(names.filter((_, offset) => offset % COMPARED_EVERY === 0));
 
-  const resultOf = async (trial: string, modules: Modules): Promise<TestResult> => {
+  const resultOf = (trial: string, modules: Modules): Promise<TestResult> => {
     const run = trials.get(trial)?.start(modules);
     if (run === undefined) throw new Error(`there is no trial ${trial}`);
-    const result = await runToEnd(run, signal, {});
-    // Ctrl-C also ends the adapter, which is no finding. One turn may end before signals are read.
-    await breathe();
-    await breathe();
-    signal.throwIfAborted();
-    return result;
+    return finish(run, signal);
   };
   return {
     trials: names,
@@ -84,6 +79,16 @@ export async function simulatedJudge(
       unchanged.raft?.end();
     },
   };
+}
+
+/** Runs a test to its end. Errors: throws if it is interrupted. */
+export async function finish(run: RunningTest, signal: AbortSignal): Promise<TestResult> {
+  const result = await runToEnd(run, signal, {});
+  // Ctrl-C also ends the adapter, which is no finding. One turn may end before signals are read.
+  await breathe();
+  await breathe();
+  signal.throwIfAborted();
+  return result;
 }
 
 function suiteTrials({ parseFile }: Modules, root: string): Trials {
