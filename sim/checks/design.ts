@@ -5,11 +5,13 @@ import type { ConfigurationAt, LogIndex, Options } from '../../core/index.ts';
 import { designOf } from '../common/design.ts';
 import { lackOf, type Requirement } from '../common/gaps.ts';
 import type { Implementation } from '../common/implementation.ts';
+import { quorumOf } from '../common/majority.ts';
 import { isReported } from '../common/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { WorldView } from '../listener.ts';
 import type { Server } from '../server/server.ts';
 import { provenCommit } from './facts/disks.ts';
+import type { CheckedWorld } from './facts/ledger.ts';
 
 /** Designs that some rules are about, and why such a rule is off on any other. */
 export const DESIGNS = {
@@ -80,16 +82,31 @@ export function mayLinger(world: WorldView): boolean {
 
 /**
  * Where storage blocks, a leader can commit a configuration and begin the write that follows from that
- * before its status shows the commit. Then the disks decide (5.4.2). Returns an index from that of the
- * configuration to `upTo` that they prove to be committed, or 0.
+ * before its status shows the commit. Then the disks and the acknowledgements decide (5.4.2). Returns an
+ * index from that of the configuration to `upTo` that they prove to be committed, or 0.
  */
 export function blockedCommit(
-  world: WorldView,
+  world: CheckedWorld,
   leader: NodeView,
   from: ConfigurationAt,
   upTo: LogIndex,
 ): LogIndex {
-  return blocksOnWrites(world) ? provenCommit(world.nodes, leader, from, upTo) : 0;
+  const index = blocksOnWrites(world) ? provenCommit(world.nodes, leader, from, upTo) : 0;
+  return index > 0 && mayBeAcknowledged(world, leader, from, index) ? index : 0;
+}
+
+/** False if messages show that no quorum has acknowledged an index to a leader in its term. */
+export function mayBeAcknowledged(
+  { raft, evidence }: CheckedWorld,
+  { id, currentTerm }: NodeView,
+  { configuration }: ConfigurationAt,
+  index: LogIndex,
+): boolean {
+  if (evidence === undefined || !isReported(raft.about, 'messages')) return true;
+  return quorumOf(raft.about)(
+    configuration,
+    (peer) => peer === id || evidence.acknowledgedIn(id, currentTerm, peer) >= index,
+  );
 }
 
 /** How long one lost message may keep a node from sending that peer the next, in ticks. */

@@ -9,11 +9,11 @@ import type {
   NodeId,
 } from '../../../core/index.ts';
 import { designOf } from '../../common/design.ts';
-import { haveSameMembers, isJoint } from '../../common/majority.ts';
+import { haveSameMembers, isJoint, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';
-import { blockedCommit } from '../design.ts';
+import { blockedCommit, mayBeAcknowledged } from '../design.ts';
 import type { SafetyChecker } from './checker.ts';
 import type { Ledger } from './ledger.ts';
 
@@ -23,8 +23,12 @@ export interface AppendedChange {
   readonly before: ConfigurationAt;
   /** The index of the change before this one; 0 if that is applied. */
   readonly earlierIndex: LogIndex;
-  /** How much the leader may know to be committed. */
+  /** How much is known to be committed. */
   readonly commitIndex: LogIndex;
+  /** The same with what the leader may have committed, but shows only after its write. */
+  readonly hiddenCommit: LogIndex;
+  /** Whether it has the same members as the configuration before it. */
+  readonly isRepeat: boolean;
 }
 
 const REQUESTS_KEPT = 16;
@@ -33,8 +37,24 @@ const REQUESTS_KEPT = 16;
 export function noteRequest(ledger: Ledger, node: NodeView, change: MemberChange): void {
   const { voters } = membersAfter(node.configuration, change);
   // Operators ask again and again, which must not push out a request that still waits in the library.
-  const others = ledger.askedVoters.filter((asked) => countChanged(asked, voters) > 0);
+  const ended = isSettledLeader(ledger, node) ? [voters, node.configuration.voters] : [voters];
+  const others = ledger.askedVoters.filter((asked) =>
+    ended.every((one) => countChanged(asked, one) > 0),
+  );
   ledger.askedVoters = [...others.slice(1 - REQUESTS_KEPT), voters];
+}
+
+/** Whether a leader has finished all changes, so that the requests for its voters are fulfilled. */
+export function isSettledLeader(ledger: Ledger, node: NodeView): boolean {
+  const { id, role, configuration, configurationIndex, lastApplied } = node;
+  return (
+    role.kind === 'leader' &&
+    mayVote(configuration, id) &&
+    !isJoint(configuration) &&
+    lastApplied >= configurationIndex &&
+    configurationIndex >= ledger.committedConfiguration.index &&
+    ledger.world.nodes[id].disk.pending.length === 0
+  );
 }
 
 /** Begins the list with the configuration of the snapshot or of the cluster's start. */
@@ -91,32 +111,49 @@ export function noteConfiguration(
   if (configuration !== null) configurations.push({ index, configuration });
   if (!isNew || node.role.kind !== 'leader' || index <= checker.givenIndex) return;
   const unapplied = configuration === null ? changesUpTo(node, before, index) : undefined;
-  const isChange = configuration
-    ? !haveSameMembers(before.configuration, configuration) || isOwnOpenChange(node, before)
-    : unapplied?.pop() === index;
-  if (!isChange) return;
+  const isRepeat = configuration
+    ? haveSameMembers(before.configuration, configuration)
+    : unapplied?.at(-1) !== index;
   // The call that appended the entry may also have committed others, which is checked later.
-  const commitIndex = Math.max(
-    checker.committedIndex,
-    checker.givenIndex,
-    node.commitIndex,
-    node.waitingCommit ?? 0,
+  const commitIndex = Math.max(checker.committedIndex, checker.givenIndex, node.commitIndex);
+  const hiddenCommit = Math.max(
+    commitIndex,
+    waitingCommitOf(checker, server, node, index),
     isJoint(before.configuration) ? blockedCommit(checker.world, node, before, index - 1) : 0,
   );
-  const earlierIndex = unapplied ? (unapplied.at(-1) ?? 0) : before.index;
-  if (earlierIndex <= commitIndex && configuration !== null)
+  const earlierIndex = unapplied ? (unapplied.findLast((one) => one < index) ?? 0) : before.index;
+  if (earlierIndex <= hiddenCommit && configuration !== null && !isRepeat)
     checker.rules.configurationFollows(server, node, before, { index, configuration });
-  checker.rules.changeAppended(server, node, { entry, before, earlierIndex, commitIndex });
+  checker.rules.changeAppended(server, node, {
+    entry,
+    before,
+    earlierIndex,
+    commitIndex,
+    hiddenCommit,
+    isRepeat,
+  });
+}
+
+/** The commit before entry `next` that a leader reports for the end of its write, if it is acknowledged. Otherwise 0. */
+function waitingCommitOf(
+  { world }: Ledger,
+  { configurations }: Server,
+  node: NodeView,
+  next: LogIndex,
+): LogIndex {
+  const index = Math.min(node.waitingCommit ?? 0, next - 1);
+  if (index <= node.commitIndex) return 0;
+  const earlier = configurations.filter((one) => one.index < next).slice(-2);
+  // The old voters may commit a change of one voter (thesis 4.1).
+  const isSingle =
+    earlier.at(-1)?.index === index && !earlier.some((one) => isJoint(one.configuration));
+  const counting = isSingle ? earlier : earlier.slice(-1);
+  return counting.some((one) => mayBeAcknowledged(world, node, one, index)) ? index : 0;
 }
 
 /** Some new leaders append the configuration again, in place of a no-op. That changes no quorum. */
 function repeats(before: ConfigurationAt, next: ConfigurationAt): boolean {
   return haveSameMembers(before.configuration, next.configuration);
-}
-
-/** Only a new leader has a reason to repeat a configuration that is not committed. */
-function isOwnOpenChange(node: NodeView, { index }: ConfigurationAt): boolean {
-  return index > node.commitIndex && node.log.entryAt(index)?.term === node.currentTerm;
 }
 
 /** The entries after an applied configuration that change it, or may, because they do not name their members. */

@@ -1,23 +1,35 @@
 // Which nodes have answered each leader, and since when it has checked its quorum (thesis 6.2).
 
 import type { Configuration, CoreEvent, NodeId, Term } from '../../../core/index.ts';
-import { quorumOf } from '../../common/majority.ts';
+import { haveSameMembers, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
-import { waitsForDisk } from '../design.ts';
+import { blocksOnWrites } from '../design.ts';
 import type { RuleBook } from '../rule-book.ts';
 
-/** What a leader's quorum check depends on. Any change gives the leader its full time again. */
+/** The time in which a leader has checked its quorum with one timeout. */
 export interface Leadership {
   readonly term: Term;
   readonly configuration: Configuration;
   readonly timeout: number;
   /** Its own clock when this began. */
   readonly since: number;
+  /** Its own clock at its last new configuration, and at the last transfer that may have reset its check. */
+  readonly configuredAt: number;
+  readonly transferAt: number;
+  /** When it was blocked since it last had a quorum, oldest first. */
+  readonly waits: readonly { readonly from: number; readonly to: number }[];
   /** Its own clock when it may first have been without a quorum for too long. */
   readonly dueAt: number;
+}
+
+/** A leader's own clock at the end of the last tick in which something was so. */
+interface Seen {
+  leads: number;
+  hasIdleDisk: number;
+  isBlocked: number;
 }
 
 export class Leaderships {
@@ -26,13 +38,20 @@ export class Leaderships {
   private leaderships: (Leadership | undefined)[] = [];
   /** By leader and node: the leader's own clock when that node last answered it. */
   private answeredAt: number[][] = [];
+  /** The same, without the answers that arrived while it was blocked. Only where writes block. */
+  private takenAt: number[][] = [];
+  /** By leader: its own clock when it last got a response of a later term, or waited to read that. */
+  private outdatedAt: number[] = [];
+  private seen: (Seen | undefined)[] = [];
+  private readonly blocks: boolean;
 
   constructor(world: World, rules: RuleBook) {
     this.world = world;
     this.rules = rules;
+    this.blocks = blocksOnWrites(world);
   }
 
-  /** Undefined unless the node leads with check-quorum, and waits for no write. */
+  /** Undefined unless the node leads with check-quorum. */
   of(id: NodeId): Leadership | undefined {
     return this.leaderships[id];
   }
@@ -48,14 +67,40 @@ export class Leaderships {
     return (id) => id === leader || answeredAt[id] > after;
   }
 
-  answered({ id, ownTicks }: Server, core: NodeView, by: NodeId, term: Term): void {
-    if (term === core.currentTerm) (this.answeredAt[id] ??= [])[by] = ownTicks;
+  /** `heardBy`, without the answers that a leader which was blocked until now may not have read. */
+  readBy(leader: NodeId, after: number): (id: NodeId) => boolean {
+    const seen = this.seen[leader];
+    if (seen === undefined || seen.isBlocked < seen.leads) return this.heardBy(leader, after);
+    const takenAt = this.takenAt.at(leader) ?? [];
+    return (id) => id === leader || takenAt[id] > after;
+  }
+
+  /** Whether a leader has been writing for half an election timeout. */
+  hasStalledDisk({ id, disk, ownTicks, options }: Server): boolean {
+    const ticks = ownTicks - (this.seen[id]?.hasIdleDisk ?? 0);
+    return disk.pending.length > 0 && 2 * ticks >= options.electionTimeoutTicksMin;
+  }
+
+  /** Whether a leader has learnt of a later term within an election timeout. */
+  isOutdated({ id, ownTicks, options }: Server): boolean {
+    return ownTicks - this.outdatedAt[id] <= options.electionTimeoutTicksMin;
+  }
+
+  answered(server: Server, core: NodeView, by: NodeId, term: Term): void {
+    const { id, ownTicks } = server;
+    if (term > core.currentTerm) this.outdatedAt[id] = ownTicks;
+    if (term !== core.currentTerm) return;
+    (this.answeredAt[id] ??= [])[by] = ownTicks;
+    if (this.blocks && !isBlocked(server, core)) (this.takenAt[id] ??= [])[by] = ownTicks;
   }
 
   /** The quorum check may share its timer with a transfer. */
-  coreEvent({ id }: Server, { kind }: CoreEvent): void {
-    if (kind === 'transfer-started' && !this.world.raft.about.can.has('steady-quorum-checks'))
-      this.restart(id);
+  coreEvent({ id, ownTicks }: Server, { kind }: CoreEvent): void {
+    if (kind !== 'transfer-started' || this.world.raft.about.can.has('steady-quorum-checks'))
+      return;
+    const known = this.leaderships[id];
+    // The timer may start again only with the next tick.
+    if (known !== undefined) this.leaderships[id] = { ...known, transferAt: ownTicks + 1 };
   }
 
   changed(server: Server, core: NodeView, before: Before): void {
@@ -67,48 +112,82 @@ export class Leaderships {
   tickEnded(): void {
     for (const server of this.world.nodes) {
       const { core, id } = server;
+      if (core?.role.kind === 'leader') this.noteDisk(server, core);
       if (core?.role.kind === 'leader' && core.options.checkQuorum && server.isLive)
         this.look(server, core);
       else this.leaderships[id] = undefined;
     }
   }
 
+  private noteDisk(server: Server, core: NodeView): void {
+    const { id, ownTicks, disk } = server;
+    const seen = (this.seen[id] ??= { leads: 0, hasIdleDisk: 0, isBlocked: -1 });
+    const { leads: from } = seen;
+    const wasBlocked = seen.isBlocked === from;
+    seen.leads = ownTicks;
+    if (disk.pending.length === 0) seen.hasIdleDisk = ownTicks;
+    else if (this.isOutdated(server)) this.outdatedAt[id] = ownTicks;
+    if (this.blocks && isBlocked(server, core)) seen.isBlocked = ownTicks;
+    else if (!wasBlocked) return;
+    const known = this.leaderships[id];
+    if (known === undefined) return;
+    const last = known.waits.at(-1);
+    const waits =
+      last?.to === from
+        ? [...known.waits.slice(0, -1), { from: last.from, to: ownTicks }]
+        : [...known.waits, { from, to: ownTicks }];
+    this.leaderships[id] = { ...known, waits };
+  }
+
   private look(server: Server, { configuration, currentTerm: term, options }: NodeView): void {
-    const { id, ownTicks } = server;
+    const { id, ownTicks: now } = server;
     const timeout = options.electionTimeoutTicksMin;
     const known = this.leaderships[id];
-    const isSame =
-      known?.term === term && known.configuration === configuration && known.timeout === timeout;
-    if (isSame && ownTicks >= known.dueAt) {
-      // A quorum that answered within one timeout is good for another.
-      if (quorumOf(this.world.raft.about)(configuration, this.heardBy(id, ownTicks - timeout)))
-        this.leaderships[id] = {
-          term,
-          configuration,
-          timeout,
-          since: known.since,
-          dueAt: ownTicks + timeout,
-        };
-      else this.rules.quorumSilent(server, known, this);
-    }
-    // While it writes, an implementation may not say that it stepped down.
-    if (waitsForDisk(this.world, server)) this.restart(id);
-    else if (!isSame)
+    if (known?.term !== term || known.timeout !== timeout) {
       this.leaderships[id] = {
         term,
         configuration,
         timeout,
-        since: ownTicks,
-        dueAt: ownTicks + 2 * timeout,
+        since: now,
+        configuredAt: now,
+        transferAt: now,
+        waits: [],
+        dueAt: now + 2 * timeout,
       };
+    } else if (known.configuration !== configuration) {
+      const isNew = !haveSameMembers(known.configuration, configuration);
+      this.leaderships[id] = {
+        ...known,
+        configuration,
+        configuredAt: isNew ? now : known.configuredAt,
+      };
+    } else if (now < known.dueAt) return;
+    else if (quorumOf(this.world.raft.about)(configuration, this.heardBy(id, now - timeout))) {
+      // A quorum that answered within one timeout is good for another.
+      const waits = known.waits.filter(({ to }) => to > now - timeout);
+      this.leaderships[id] = { ...known, waits, dueAt: now + timeout };
+    } else this.rules.quorumSilent(server, known, this);
   }
 
   copy(world: World, rules: RuleBook): Leaderships {
     const copy = new Leaderships(world, rules);
     copy.leaderships = this.leaderships.slice();
     copy.answeredAt = this.answeredAt.map((answered) => answered.slice());
+    copy.takenAt = this.takenAt.map((taken) => taken.slice());
+    copy.outdatedAt = this.outdatedAt.slice();
+    copy.seen = this.seen.map((seen) => seen && { ...seen });
     return copy;
   }
+}
+
+/** Whether a library that blocks waits for its disk, or may wait for its state machine. */
+function isBlocked(
+  { disk, applier, hasOpaqueDisk }: Server,
+  { lastApplied, log }: NodeView,
+): boolean {
+  return (
+    disk.pending.length > 0 || (applier.isSlow && (hasOpaqueDisk || lastApplied < log.lastIndex))
+  );
 }
 
 /** Whether there has been no fault since a tick. Links may differ in their latency. */

@@ -13,7 +13,16 @@ import type { RuleBook } from '../rule-book.ts';
 interface Former {
   readonly configuration: Configuration;
   readonly until: number;
+  /** The index of the configuration that replaced them. */
+  readonly nextIndex: LogIndex;
 }
+
+/** A quorum of former members has confirmed the reads that began before a message. */
+interface FormerQuorum extends Former {
+  readonly confirmed: MessageId;
+}
+
+const FORMER_QUORUMS_KEPT = 8;
 
 /** When a read was first sent. */
 export interface ReadStart {
@@ -32,6 +41,8 @@ export class Reads {
   private former: (readonly Former[] | undefined)[] = [];
   /** By node that forwards reads: a leader has confirmed those that began before this message. */
   private vouched: (MessageId | undefined)[] = [];
+  /** The same by former members of that leader. Never changed. */
+  private vouchedFormerly: (readonly FormerQuorum[] | undefined)[] = [];
 
   /** By client: its newest read. One that repeats a read may get the answer to its first attempt. */
   private starts = new Map<number, ReadStart>();
@@ -62,7 +73,10 @@ export class Reads {
 
   changed({ id }: Server, node: NodeView, { configuration }: Before): void {
     if (node.configuration === configuration) return;
-    this.former[id] = [...this.recent(id), { configuration, until: this.world.now }];
+    this.former[id] = [
+      ...this.recent(id),
+      { configuration, until: this.world.now, nextIndex: node.configurationIndex },
+    ];
   }
 
   sent(packet: Packet): void {
@@ -81,6 +95,10 @@ export class Reads {
     const confirmed = isOwn ? Infinity : Math.max(this.confirmedBy(core), relayed);
     const known = this.vouched[packet.to] ?? 0;
     this.vouched[packet.to] = Math.max(known, Math.min(confirmed, lastMessageId));
+    const others = this.formerQuorumsOf(core).filter((one) => one.confirmed > confirmed);
+    if (others.length === 0) return;
+    const kept = this.vouchedFormerly[packet.to]?.slice(-FORMER_QUORUMS_KEPT) ?? [];
+    this.vouchedFormerly[packet.to] = [...kept, ...others];
   }
 
   readAllowed(server: Server, read: PendingRead): void {
@@ -102,21 +120,38 @@ export class Reads {
     return Math.max(this.confirmedBy(node), this.vouched[node.id] ?? 0) > messageId;
   }
 
-  /** The configuration of a node, and those that it has just had. */
-  configurationsOf({ id, configuration }: NodeView): readonly Configuration[] {
-    return [configuration, ...this.recent(id).map((former) => former.configuration)];
+  /** The same by members that have just been replaced, but still counted when the read began. */
+  wasConfirmed(node: NodeView, start: ReadStart): boolean {
+    return this.formerQuorumsOf(node).some(
+      (one) => one.confirmed > start.messageId && countsFor(one, start),
+    );
   }
 
-  /** The newest message of a node that a quorum has answered, by any members that it has just had. */
-  private confirmedBy(node: NodeView): MessageId {
+  /** The configuration of a node, and those that it has just had. With `start`, only those that count for that read. */
+  configurationsOf({ id, configuration }: NodeView, start?: ReadStart): readonly Configuration[] {
+    const former = this.recent(id).filter((one) => start === undefined || countsFor(one, start));
+    return [configuration, ...former.map((one) => one.configuration)];
+  }
+
+  private formerQuorumsOf(node: NodeView): readonly FormerQuorum[] {
+    const own = this.recent(node.id).map((former) => ({
+      ...former,
+      confirmed: Math.min(this.confirmedBy(node, former), this.world.lastMessageId + 1),
+    }));
+    return [...own, ...(this.vouchedFormerly[node.id] ?? [])];
+  }
+
+  /** The newest message of a node that a quorum has answered. */
+  private confirmedBy(node: NodeView, { configuration }: Former | NodeView = node): MessageId {
     const { id } = node;
     const { evidence, nodes, raft } = this.world;
+    if (configuration.voters.length === 0) return 0;
     const isQuorum = quorumOf(raft.about);
     const ids = nodes.map((peer) => (peer.id === id ? Infinity : evidence.confirmed(id, peer.id)));
-    const all = this.configurationsOf(node);
-    const isConfirmed = (least: MessageId): boolean =>
-      all.some((one) => one.voters.length > 0 && isQuorum(one, (peer) => ids[peer] >= least));
-    return Math.max(0, ...ids.filter(isConfirmed));
+    return Math.max(
+      0,
+      ...ids.filter((least) => isQuorum(configuration, (peer) => ids[peer] >= least)),
+    );
   }
 
   private recent(id: NodeId): readonly Former[] {
@@ -129,8 +164,13 @@ export class Reads {
     const copy = new Reads(world, rules);
     copy.former = this.former.slice();
     copy.vouched = this.vouched.slice();
+    copy.vouchedFormerly = this.vouchedFormerly.slice();
     copy.starts = new Map(this.starts);
     copy.answeredIndex = this.answeredIndex;
     return copy;
   }
+}
+
+function countsFor({ until, nextIndex }: Former, { tick, committedIndex }: ReadStart): boolean {
+  return until >= tick || nextIndex > committedIndex;
 }

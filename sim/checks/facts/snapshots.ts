@@ -78,14 +78,18 @@ export class Snapshots {
     const limit = snapshotEvery + snapshotKeep;
     const stored = newestBase(disk);
     const length = lastApplied - Math.min(log.baseIndex, stored.index);
-    if (length <= limit || disk.isSpoilt || !knowsMembers(server, lastApplied)) {
+    if (length <= limit || disk.isSpoilt) {
       this.excess[id] = undefined;
       return;
     }
     const excess = this.excess[id];
     if (excess?.limit !== limit) this.excess[id] = { from: lastApplied, limit };
-    else if (lastApplied - excess.from >= snapshotEvery)
-      this.rules.logStaysLong(server, node, limit);
+    else if (lastApplied - excess.from < snapshotEvery) return;
+    else if (knowsMembers(server, excess.from)) this.rules.logStaysLong(server, node, limit);
+    else {
+      this.rules.waive('log-grows/unknown-configuration');
+      this.excess[id] = { from: lastApplied, limit };
+    }
   }
 
   copy(world: World, rules: RuleBook): Snapshots {

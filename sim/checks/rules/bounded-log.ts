@@ -12,6 +12,12 @@ export const logGrows = rule({
   says: 'With a snapshot policy and an intact disk, the log in memory stays bounded.',
   source: 'paper 7',
   reports: ['status', 'writes'],
+  exemptions: {
+    'unknown-configuration': {
+      when: 'a node that has joined has applied no configuration yet, so it can take no snapshot',
+      still: 'it compacts once it has applied one',
+    },
+  },
   on: {
     logStaysLong(check, server, node, limit) {
       const { baseIndex } = node.log;

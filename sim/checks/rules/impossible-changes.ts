@@ -4,7 +4,9 @@
 import type { Configuration, CoreEvent, LogIndex } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { isJoint } from '../../common/majority.ts';
+import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';
+import { isSettledLeader } from '../facts/configurations.ts';
 import { type Breach, rule } from '../rule.ts';
 
 export const noVotersLeft = rule({
@@ -17,12 +19,10 @@ export const noVotersLeft = rule({
   reports: ['status', 'writes'],
   // No node can be elected again.
   level: 'harm',
-  waivers: ['recovery'],
   on: {
     coreEvent(check, server, event) {
       const step = stepOf(server, event);
       if (step === undefined || !leavesNoVoter(server, step)) return;
-      if (check.world.generation > 0) return check.waive('recovery');
       const facts = [step.old.voters.length === 1 ? 'last-voter' : 'several-voters'];
       check.fail(server.id, {
         ...change(step.index, stepText(server, step), 'a change that leaves no voter is rejected'),
@@ -40,19 +40,31 @@ export const jointLeftUnasked = rule({
   says: 'An explicit joint configuration lasts until an operator leaves it.',
   source: 'thesis 4.3',
   reports: ['status', 'writes'],
-  waivers: ['recovery'],
-  state: () => ({ wasAsked: false }),
+  exemptions: {
+    recovery: {
+      when: 'a node receives the configuration that a recovery has written',
+      still: 'no leader leaves a joint configuration unasked',
+    },
+  },
+  // The joint configurations up to `askedUpTo` may be left. `isOpen`: a request may still be on its way.
+  state: () => ({ askedUpTo: 0, isOpen: false }),
   on: {
-    requested({ state }, _server, _node, packet) {
+    requested({ state, ledger }, _server, node, packet) {
       if (packet.kind !== 'client-request' || packet.ask.kind !== 'change') return;
       const { change } = packet.ask;
-      state.wasAsked ||= change.kind === 'set' && change.joint === 'leave';
+      if (change.kind === 'set' && change.joint === 'leave') {
+        state.askedUpTo = Infinity;
+        state.isOpen = true;
+      } else if (!state.isOpen && isSettledLeader(ledger, node))
+        state.askedUpTo = Math.min(state.askedUpTo, node.configurationIndex);
     },
     coreEvent(check, server, event) {
       const step = stepOf(server, event);
-      if (step?.old.staysJoint !== true || isJoint(step.next) || check.state.wasAsked) return;
-      if (leavesNoVoter(server, step)) return;
-      if (check.world.generation > 0) return check.waive('recovery');
+      if (step?.old.staysJoint !== true || isJoint(step.next)) return;
+      const leads = server.state === 'leader';
+      if (leads) check.state.isOpen = false;
+      if (step.oldIndex <= check.state.askedUpTo || leavesNoVoter(server, step)) return;
+      if (check.world.generation > 0 && !leads) return check.waive('recovery');
       check.fail(
         server.id,
         change(
@@ -74,12 +86,24 @@ export const nothingToLeave = rule({
   source: 'thesis 4.3',
   reports: ['status', 'writes'],
   needs: ['explicit-joint'],
+  exemptions: {
+    'not-applied': {
+      when: 'the leader has yet to apply an earlier change',
+      still: 'that change leads to a joint configuration, if its members are known',
+    },
+  },
   on: {
     leaveAppended(check, { id, name, configurations }, { log }, index) {
       const before = configurations.at(-1);
       if (before === undefined || isJoint(before.configuration)) return;
       const unknown = log.entriesFrom(Math.max(before.index, log.baseIndex) + 1);
-      if (unknown.some((entry) => entry.kind === 'configuration' && entry.index < index)) return;
+      const last = unknown.findLast(
+        (entry) => entry.kind === 'configuration' && entry.index < index,
+      );
+      if (last !== undefined) {
+        const members = writtenMembersOf(last);
+        if (members === undefined || isJoint(members)) return check.waive('not-applied');
+      }
       const message = `${name} appends entry ${index} to leave a joint configuration, but its configuration is ${configurationText(before.configuration)}`;
       check.fail(
         id,
@@ -91,6 +115,7 @@ export const nothingToLeave = rule({
 
 interface Step {
   readonly index: LogIndex;
+  readonly oldIndex: LogIndex;
   readonly old: Configuration;
   readonly next: Configuration;
 }
@@ -98,9 +123,10 @@ interface Step {
 function stepOf({ configurations }: Server, event: CoreEvent): Step | undefined {
   if (event.kind !== 'configuration-adopted') return undefined;
   const { index, configuration: next } = event;
-  const old = configurations.findLast((known) => known.index < index)?.configuration;
+  const old = configurations.findLast((known) => known.index < index);
   // A node that joins without members may know only a part of them at first.
-  return old === undefined || old.voters.length === 0 ? undefined : { index, old, next };
+  if (old === undefined || old.configuration.voters.length === 0) return undefined;
+  return { index, oldIndex: old.index, old: old.configuration, next };
 }
 
 function leavesNoVoter({ state }: Server, { next }: Step): boolean {

@@ -1,4 +1,5 @@
-import type { Configuration, ConfigurationAt } from '../../../core/index.ts';
+import { membersAfter } from '../../../core/client/index.ts';
+import type { Configuration, ConfigurationAt, NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { areSameNodes, isJoint } from '../../common/majority.ts';
@@ -16,14 +17,23 @@ export const jointStepMissing = rule({
   says: 'A change of several voters, or any change of voters with `jointConsensus`, uses a joint configuration.',
   source: 'paper 6, thesis 4.3',
   reports: ['status', 'writes'],
+  exemptions: {
+    bootstrap: {
+      when: 'the first members begin with these entries, which no leader has appended',
+      still: 'they name only the first voters',
+    },
+  },
   on: {
     configurationFollows(check, server, node, { configuration: old }, next) {
-      if (isJoint(old) || isBootstrap(check.ledger, node, next)) return;
+      if (isJoint(old)) return;
       const { configuration } = next;
-      const step = { server, node, old, next };
+      const report = (expected: string, weaker?: Pick<Breach, 'evidence'>): void =>
+        isBootstrap(check.ledger, node, next)
+          ? check.waive('bootstrap')
+          : reportStep(check, { server, node, old, next }, expected, weaker);
       if (isJoint(configuration)) {
         if (countChanged(old.voters, configuration.outgoing) > 0)
-          reportStep(check, step, `a joint configuration out of ${configurationText(old)}`);
+          report(`a joint configuration out of ${configurationText(old)}`);
         return;
       }
       const { options, fixed } = check.world.raft.about;
@@ -33,9 +43,8 @@ export const jointStepMissing = rule({
       const changed = countChanged(old.voters, configuration.voters);
       const expected = `a joint configuration of ${configurationText(old)} and the new voters`;
       // A change of one voter is safe without it.
-      if (changed > 1) reportStep(check, step, expected);
-      else if (changed > 0 && needsJoint)
-        reportStep(check, step, expected, { evidence: 'convention' });
+      if (changed > 1) report(expected);
+      else if (changed > 0 && needsJoint) report(expected, { evidence: 'convention' });
     },
   },
 });
@@ -48,29 +57,73 @@ export const jointLeftWrongly = rule({
   says: 'C-old,new leads to C-new, unless an operator asks for C-old or another joint configuration.',
   source: 'paper 6, thesis 4.3',
   reports: ['status', 'writes'],
+  exemptions: {
+    'late-learners': {
+      when: 'the library decides on its learners only when it leaves the joint configuration',
+      still: 'only old voters and nodes that an operator has named begin or cease to be learners',
+    },
+  },
+  // The learners that operators have asked for, and those that they have asked to go.
+  state: () => ({ added: [] as readonly NodeId[], removed: [] as readonly NodeId[] }),
   on: {
+    requested({ state }, _server, { configuration }, request) {
+      if (request.kind !== 'client-request' || request.ask.kind !== 'change') return;
+      const { change } = request.ask;
+      const { voters, learners = [] } = membersAfter(configuration, change);
+      const removed =
+        change.kind === 'remove' ? [change.node] : without(configuration.learners, learners);
+      // A new voter may first become a learner.
+      state.added = [
+        ...new Set([...state.added, ...learners, ...without(voters, configuration.voters)]),
+      ];
+      state.removed = [...new Set([...state.removed, ...removed])];
+    },
     configurationFollows(check, server, node, { configuration: old }, next) {
+      if (!isJoint(old)) return;
       const { configuration } = next;
-      // Some libraries decide only now which of the old voters stay as learners.
-      if (
-        !isJoint(old) ||
-        (!isJoint(configuration) && areSameNodes(old.voters, configuration.voters))
-      )
+      const report = (weaker?: Pick<Breach, 'evidence'>): void =>
+        reportStep(
+          check,
+          { server, node, old, next },
+          configurationText({ ...old, outgoing: [] }),
+          weaker,
+        );
+      if (isJoint(configuration) || !areSameNodes(old.voters, configuration.voters)) {
+        if (!isAskedTurn(check.ledger, old, configuration)) report();
         return;
-      if (isAskedTurn(check.ledger, old, configuration)) return;
-      reportStep(check, { server, node, old, next }, configurationText({ ...old, outgoing: [] }));
+      }
+      if (countChanged(old.learners, configuration.learners) === 0) return;
+      const unasked = [
+        ...without(configuration.learners, [...old.learners, ...check.state.added]),
+        ...without(old.learners, [
+          ...configuration.learners,
+          ...old.voters,
+          ...check.state.removed,
+        ]),
+      ];
+      if (unasked.every((id) => old.outgoing.includes(id))) check.waive('late-learners');
+      else report({ evidence: 'convention' });
     },
   },
 });
 
+function without(ids: readonly NodeId[], others: readonly NodeId[]): NodeId[] {
+  return ids.filter((id) => !others.includes(id));
+}
+
 /** Whether no leader has appended an entry, because the first members began with it. */
 function isBootstrap(
-  { leaders }: Ledger,
+  { leaders, configurations }: Ledger,
   { log, role }: NodeView,
-  { index }: ConfigurationAt,
+  { index, configuration }: ConfigurationAt,
 ): boolean {
   const term = log.termAt(index) ?? Infinity;
-  return role.kind !== 'leader' && [...leaders.keys()].every((led) => led > term);
+  const strangers = without(configuration.voters, configurations[0].configuration.voters);
+  return (
+    role.kind !== 'leader' &&
+    strangers.length === 0 &&
+    [...leaders.keys()].every((led) => led > term)
+  );
 }
 
 /** All quorums of a joint configuration overlap those of either half. But a turn abandons the change. */

@@ -3,7 +3,7 @@
 
 import { endpointNames } from '../../common/endpoint.ts';
 import { mayVote, quorumOf } from '../../common/majority.ts';
-import { waitsForDisk } from '../design.ts';
+import type { Leadership } from '../facts/leaderships.ts';
 import { rule } from '../rule.ts';
 
 const CODE = 'leads-without-quorum';
@@ -18,19 +18,42 @@ export const leadsWithoutQuorum = rule({
   reports: ['status', 'messages'],
   level: 'expectation',
   needs: ['check-quorum'],
-  waivers: ['during-write'],
+  exemptions: {
+    'new-configuration': {
+      when: 'the leader has got other members, which may restart its quorum check',
+      still: 'it steps down two election timeouts after that',
+    },
+    'not-promised': {
+      when: 'without `steady-quorum-checks`, a transfer may restart the quorum check',
+      still: 'it steps down two election timeouts after that transfer began',
+    },
+    'by-adapter': {
+      when: 'the adapter declares a longer bound',
+      still: 'it steps down within that bound',
+    },
+    'during-write': {
+      when: 'the library was blocked by a write, or by a state machine that the test holds up',
+      still: 'all other ticks count',
+    },
+  },
   on: {
-    quorumSilent(check, server, { term, configuration, timeout, since }, leaderships) {
+    quorumSilent(check, server, leadership, leaderships) {
       const { world } = check;
       const { id, name, ownTicks } = server;
-      const isQuorum = quorumOf(world.raft.about);
-      if (isQuorum(configuration, leaderships.heardBy(id, ownTicks - 2 * timeout))) return;
-      if (waitsForDisk(world, server)) return check.waive('during-write');
+      const { term, configuration, timeout, configuredAt, transferAt } = leadership;
+      const hadQuorum = (after: number): boolean =>
+        quorumOf(world.raft.about)(configuration, leaderships.heardBy(id, after));
+      const hasTime = (after: number): boolean =>
+        Math.max(configuredAt, transferAt) > after || hadQuorum(after);
+      const usual = ownTicks - 2 * timeout;
+      if (hadQuorum(usual)) return;
+      if (configuredAt > usual) return check.waive('new-configuration');
+      if (transferAt > usual) return check.waive('not-promised');
       const bound = world.raft.about.waivers?.find((one) => one.rule === CODE)?.timeouts;
       const span = (bound ?? 2) * timeout;
+      if (hasTime(ownTicks - span)) return check.waive('by-adapter');
+      if (hasTime(beforeWaits(leadership, ownTicks - span))) return check.waive('during-write');
       const isRecent = leaderships.heardBy(id, ownTicks - span);
-      if (bound !== undefined && (ownTicks - since < span || isQuorum(configuration, isRecent)))
-        return world.checks.rules.noteWaiver(CODE, 'by-adapter');
       leaderships.restart(id);
       const others = [...world.nodes.keys()].filter((other) => other !== id && isRecent(other));
       const answers = others.some((other) => !mayVote(configuration, other))
@@ -49,3 +72,11 @@ export const leadsWithoutQuorum = rule({
     },
   },
 });
+
+/** Moves a tick back by the time for which the leader has been blocked since. */
+function beforeWaits({ waits }: Leadership, tick: number): number {
+  return waits.reduceRight(
+    (start, { from, to }) => (to > start ? start - (to - from) : start),
+    tick,
+  );
+}

@@ -1,4 +1,4 @@
-import type { ConfigurationAt, Entry } from '../../../core/index.ts';
+import type { ConfigurationAt, Entry, LogIndex } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { isJoint, isSoleVoter } from '../../common/majority.ts';
@@ -8,6 +8,11 @@ import { countChanged } from '../facts/configurations.ts';
 import { provenCommit } from '../facts/disks.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
+const HIDDEN_COMMIT = {
+  when: 'the leader shows that commit only after the write of the new configuration',
+  still: 'the acknowledgements of a quorum have reached it',
+};
+
 export const earlierChangeOpen = rule({
   property: 'one-change-at-a-time',
   code: 'earlier-change-open',
@@ -16,9 +21,19 @@ export const earlierChangeOpen = rule({
   says: 'A leader appends a membership change only once the previous change is committed.',
   source: 'thesis 4.1',
   reports: ['status', 'writes'],
+  exemptions: {
+    'hidden-commit': HIDDEN_COMMIT,
+    'repeated-configuration': {
+      when: 'a new leader appends its configuration again, in place of a no-op',
+      still: 'the members are the same, and it is the first configuration of that term',
+    },
+  },
   on: {
-    changeAppended(check, server, node, { entry, before, earlierIndex, commitIndex }) {
+    changeAppended(check, server, node, change) {
+      const { entry, before, earlierIndex, commitIndex, hiddenCommit, isRepeat } = change;
       if (earlierIndex <= commitIndex) return;
+      if (earlierIndex <= hiddenCommit) return check.waive('hidden-commit');
+      if (isRepeat && isFirstOfTerm(node, entry)) return check.waive('repeated-configuration');
       const { index, configuration } = entry;
       const earlier = configuration === null ? 'another' : configurationText(before.configuration);
       check.fail(server.id, {
@@ -40,19 +55,28 @@ export const noCommitInTerm = rule({
   says: 'A leader with other voters commits an entry of its term before a single-server change that takes effect on append.',
   source: 'thesis 4.1, as corrected',
   reports: ['status', 'writes'],
+  exemptions: {
+    'hidden-commit': HIDDEN_COMMIT,
+  },
   on: {
-    changeAppended(check, server, node, { entry, before, earlierIndex, commitIndex }) {
+    changeAppended(
+      check,
+      server,
+      node,
+      { entry, before, earlierIndex, commitIndex, hiddenCommit },
+    ) {
       const { index, term, configuration } = entry;
       const { configuration: old } = before;
-      if (earlierIndex > commitIndex || configuration === null) return;
+      if (earlierIndex > hiddenCommit || configuration === null) return;
       const isSingle =
         !isJoint(old) &&
         !isJoint(configuration) &&
         countChanged(old.voters, configuration.voters) === 1;
-      const committedTerm =
-        check.ledger.committed.at(commitIndex)?.term ?? node.log.termAt(commitIndex) ?? 0;
+      const isOwn = (at: LogIndex): boolean =>
+        (check.ledger.committed.at(at)?.term ?? node.log.termAt(at) ?? 0) >= term;
       // An earlier leader's change of another voter may still win, unless it needs the vote of a sole voter.
-      if (!isSingle || committedTerm >= term || isSoleVoter(old, server.id)) return;
+      if (!isSingle || isOwn(commitIndex) || isSoleVoter(old, server.id)) return;
+      if (isOwn(hiddenCommit)) return check.waive('hidden-commit');
       check.fail(server.id, {
         ...evidenceOf(check, node, before, entry),
         about: { index, term },
@@ -63,6 +87,12 @@ export const noCommitInTerm = rule({
     },
   },
 });
+
+function isFirstOfTerm({ log }: NodeView, { index, term }: Entry): boolean {
+  for (let at = index - 1; log.entryAt(at)?.term === term; at--)
+    if (log.entryAt(at)?.kind === 'configuration') return false;
+  return true;
+}
 
 /** If the disks prove the commit, only the leader's status lacks it. */
 function evidenceOf(

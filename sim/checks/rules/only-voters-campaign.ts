@@ -1,3 +1,4 @@
+import type { ConfigurationAt } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { isMember, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
@@ -5,19 +6,33 @@ import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import { type Check, rule } from '../rule.ts';
 
+/** By node of a library: the tick in which it last finished waiting for a write. */
+interface Writes {
+  readonly endedAt: number[];
+}
+
+const EXEMPTIONS = {
+  'during-write': {
+    when: 'a write that has just ended hid whether the campaign began before the node lost its vote',
+    still: 'the node was a voter until this call',
+  },
+};
+
 export const learnerCampaigns = rule({
   property: 'only-voters-campaign',
   code: 'learner-campaigns',
   headline: 'Learner campaigns',
   evidence: 'convention',
   guardsSafety: true,
-  says: 'A learner does not campaign once its demotion is committed.',
+  says: 'A learner does not campaign once it knows that its demotion is committed.',
   source: 'thesis 4.2.1',
   reports: ['status', 'writes'],
-  waivers: ['during-write'],
+  exemptions: EXEMPTIONS,
+  state: (): Writes => ({ endedAt: [] }),
   on: {
+    written,
     campaigning(check, server, node, before) {
-      if (isInNewest(server)) checkVoter(check, server, node, before);
+      if (isInNewest(server, node)) checkVoter(check, server, node, before);
     },
   },
 });
@@ -27,36 +42,51 @@ export const nonMemberCampaigns = rule({
   code: 'non-member-campaigns',
   headline: 'Non-member campaigns',
   evidence: 'convention',
-  says: 'A node outside its own configuration does not campaign once its removal is committed.',
+  says: 'A node outside its own configuration does not campaign once it knows that its removal is committed.',
   source: 'thesis 4.2.2',
   reports: ['status', 'writes'],
-  waivers: ['during-write'],
+  exemptions: EXEMPTIONS,
+  state: (): Writes => ({ endedAt: [] }),
   on: {
+    written,
     campaigning(check, server, node, before) {
-      if (!isInNewest(server)) checkVoter(check, server, node, before);
+      if (!isInNewest(server, node)) checkVoter(check, server, node, before);
     },
   },
 });
 
-function isInNewest({ id, configurations }: Server): boolean {
-  const newest = configurations.at(-1);
-  return newest !== undefined && isMember(newest.configuration, id);
+function written({ state, world }: Check<Writes>, { id }: Server): void {
+  if (world.raft.library !== undefined) state.endedAt[id] = world.now;
+}
+
+/** A configuration that takes effect when it is applied enters the server's list only after this event. */
+function configurationsOf({ configurations }: Server, node: NodeView): readonly ConfigurationAt[] {
+  const last = configurations.at(-1)?.index ?? Infinity;
+  return [
+    ...configurations.slice(-2),
+    ...node.configurations.filter(({ index }) => index > last && index <= node.commitIndex),
+  ];
+}
+
+function isInNewest(server: Server, node: NodeView): boolean {
+  const newest = configurationsOf(server, node).at(-1);
+  return newest !== undefined && isMember(newest.configuration, server.id);
 }
 
 function checkVoter(
-  check: Check<unknown, 'during-write'>,
+  check: Check<Writes, 'during-write'>,
   server: Server,
   node: NodeView,
   before: Before,
 ): void {
   const { id, name } = server;
-  const [newest, previous] = [-1, -2].map((offset) => server.configurations.at(offset));
+  const configurations = configurationsOf(server, node);
+  const [newest, previous] = [-1, -2].map((offset) => configurations.at(offset));
   if (newest === undefined || mayVote(newest.configuration, id)) return;
   // Until its removal is committed, a node may have to finish the change itself.
   const isOpen = newest.index > node.commitIndex;
   if (isOpen && previous !== undefined && mayVote(previous.configuration, id)) return;
-  // A library that has waited for its disk may have begun before it lost its vote in the same call.
-  if (node.isMirror === true && mayVote(before.configuration, id))
+  if (check.state.endedAt[id] === check.world.now && mayVote(before.configuration, id))
     return check.waive('during-write');
   const { kind } = node.role;
   const isOrdered =

@@ -14,6 +14,13 @@ interface Mark {
   readonly lastIndex: LogIndex;
 }
 
+interface Rounds {
+  /** By leader, oldest first. A learner needs the first to be promoted. */
+  readonly marks: Mark[][];
+  /** By leader: its election timeout, and until when a round may count that was measured against another. */
+  readonly timeouts: ({ readonly ticks: number; readonly mixedUntil: number } | undefined)[];
+}
+
 export const promotedTooEarly = rule({
   property: 'learner-catch-up',
   code: 'promoted-too-early',
@@ -21,12 +28,20 @@ export const promotedTooEarly = rule({
   evidence: 'convention',
   says: 'A learner is promoted only if it has what its leader had two election timeouts before.',
   source: 'thesis 4.2.1',
-  // By leader, oldest first. A learner needs the first to be promoted.
-  state: () => ({ marks: [] as Mark[][] }),
+  exemptions: {
+    'changed-timeout': {
+      when: 'the test has changed the leader’s election timeout within the last two timeouts',
+      still: 'the learner has the entry that made it a learner',
+    },
+  },
+  state: (): Rounds => ({ marks: [], timeouts: [] }),
   on: {
     leaderAppended(check, server, node, before, changedFrom) {
       const { id, ownTicks: tick } = server;
-      if (before.role !== 'leader') check.state.marks[id] = [{ tick, lastIndex: before.lastIndex }];
+      if (before.role !== 'leader') {
+        check.state.marks[id] = [{ tick, lastIndex: before.lastIndex }];
+        check.state.timeouts[id] = { ticks: node.options.electionTimeoutTicksMin, mixedUntil: -1 };
+      }
       if (changedFrom === 0 || before.configuration.learners.length === 0) return;
       const marks = (check.state.marks[id] ??= [{ tick, lastIndex: 0 }]);
       marks.push({ tick, lastIndex: node.log.lastIndex });
@@ -42,22 +57,27 @@ export const promotedTooEarly = rule({
           });
       }
     },
-    // Earlier rounds were measured against another timeout.
-    optionsChanged({ state }, { id }) {
-      state.marks[id] = [{ tick: 0, lastIndex: 0 }];
+    optionsChanged({ state }, { id, ownTicks, options: { electionTimeoutTicksMin: ticks } }) {
+      const old = state.timeouts[id];
+      if (old === undefined || old.ticks === ticks) return;
+      const mixedUntil = Math.max(old.mixedUntil, ownTicks + 2 * Math.max(old.ticks, ticks));
+      state.timeouts[id] = { ticks, mixedUntil };
     },
   },
 });
 
 function checkLearner(
-  check: Check,
+  check: Check<Rounds, 'changed-timeout'>,
   server: Server,
   leader: NodeView,
   { learner, index, lastIndex }: Record<'learner' | 'index' | 'lastIndex', number>,
 ): void {
-  const needed = Math.max(lastIndex, learnerSince(server, learner));
+  const since = learnerSince(server, learner);
+  const needed = Math.max(lastIndex, since);
   const has = check.world.evidence.acknowledged(leader, learner);
   if (has >= needed) return;
+  if (has >= since && server.ownTicks <= (check.state.timeouts[server.id]?.mixedUntil ?? -1))
+    return check.waive('changed-timeout');
   const name = endpointName(learner);
   check.fail(server.id, {
     about: { nodes: [learner], index },

@@ -10,6 +10,16 @@ export const readBeforeCommitInTerm = rule({
   says: 'A read on a new leader sees all of its entries of earlier terms.',
   source: 'paper 8',
   needs: ['reads'],
+  exemptions: {
+    'earlier-read': {
+      when: 'the read began before the election, so an earlier leader may have given it its index',
+      still: 'it sees all that was committed when it began',
+    },
+    'sole-voter': {
+      when: 'the leader is the only voter, and may have stored its commit index',
+      still: 'the read sees all that was committed when it began',
+    },
+  },
   on: {
     readAllowed(
       check,
@@ -18,14 +28,15 @@ export const readBeforeCommitInTerm = rule({
       read,
       start,
     ) {
-      // A read that began earlier may have got its index from an earlier leader.
-      if (role.kind !== 'leader' || start.tick <= roleSince) return;
+      if (role.kind !== 'leader') return;
       const index = read.readIndex + 1;
       const term = log.termAt(index) ?? check.ledger.commitOf(index)?.term;
       if (term === undefined || term >= currentTerm) return;
-      // A sole voter knows that, if it stores its commit index before it answers.
       const isAlone = isSoleVoter(configuration, id);
-      if (isAlone && index > start.committedIndex) return;
+      if (index > start.committedIndex) {
+        if (start.tick <= roleSince) return check.waive('earlier-read');
+        if (isAlone) return check.waive('sole-voter');
+      }
       const isByLease = read.manner === 'lease' && options.leaseReads;
       check.fail(id, {
         facts: [...(isByLease ? ['by-lease'] : []), ...(isAlone ? ['sole-voter'] : [])],

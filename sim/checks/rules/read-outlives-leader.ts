@@ -7,6 +7,8 @@ interface Dropped {
   /** What the library calls it. */
   readonly name: string;
   readonly request: RequestId;
+  /** When it began. */
+  readonly tick: number;
   /** The newest entry whose result a client had when the read began. */
   readonly answeredIndex: LogIndex;
 }
@@ -22,22 +24,28 @@ export const readOutlivesLeader = rule({
   says: 'A read confirmed after a leader change sees all writes acknowledged before it began.',
   source: 'thesis 6.4',
   needs: ['adapter', 'reads'],
-  waivers: ['recovery'],
+  exemptions: {
+    'broken-lease': {
+      when: 'the library reads under leases, and the test broke their assumptions',
+      still: 'reads that begin after those leases have ended are checked',
+    },
+  },
   state: () => ({ dropped: [] as readonly Dropped[] }),
   on: {
-    readDropped({ state, world }, { options }, name, request) {
+    readDropped({ state, world }, _server, name, request) {
       const start = world.checks.reads.startOf(request);
-      if (options.leaseReads || start === undefined) return;
+      if (start === undefined) return;
       state.dropped = [
         ...state.dropped.slice(1 - DROPPED_MAX),
-        { name, request, answeredIndex: start.answeredIndex },
+        { name, request, tick: start.tick, answeredIndex: start.answeredIndex },
       ];
     },
     // Another host would still wait for this read, and answer it from `index` on.
     readConfirmedLate(check, server, name, index) {
       const read = check.state.dropped.find((each) => each.name === name);
       if (read === undefined || index >= read.answeredIndex) return;
-      if (check.world.generation > 0) return check.waive('recovery');
+      if (server.options.leaseReads && check.world.checks.leases.doubtUntil >= read.tick)
+        return check.waive('broken-lease');
       check.fail(server.id, {
         about: { requests: [read.request], index: read.answeredIndex },
         message: `${server.name} confirms the read ${requestName(read.request)} after a change of leader, without entry ${read.answeredIndex}, which was answered before the read began`,

@@ -16,6 +16,13 @@ export const readWithoutQuorum = rule({
   says: 'Without a lease, a read waits until a quorum answers messages sent after the read began.',
   source: 'thesis 6.4',
   needs: ['reads'],
+  exemptions: {
+    'former-configuration': {
+      when: 'a quorum of the leader’s previous configuration has answered',
+      still:
+        'that configuration was in effect, or its successor not committed, when the read began',
+    },
+  },
   on: {
     readAllowed(check, server, node, read, start) {
       const { world } = check;
@@ -25,6 +32,7 @@ export const readWithoutQuorum = rule({
         world.checks.reads.isConfirmed(node, start)
       )
         return;
+      if (world.checks.reads.wasConfirmed(node, start)) return check.waive('former-configuration');
       const { request } = read.packet;
       const answered = [...world.nodes.keys()].filter(
         (peer) => peer !== id && world.evidence.confirmed(id, peer) > start.messageId,
@@ -55,7 +63,8 @@ function whyAllowed(
     peer === id || evidence.hasAnswered(leader, peer, start.answers);
   const isQuorum = (one: Configuration): boolean =>
     one.voters.length > 0 && quorumOf(raft.about)(one, isLate);
-  if (checks.reads.configurationsOf(leader).some(isQuorum)) return 'earlier-requests-answered';
+  if (checks.reads.configurationsOf(leader, start).some(isQuorum))
+    return 'earlier-requests-answered';
   const hasOthers = [...nodes.keys()].some((peer) => !mayVote(configuration, peer) && isLate(peer));
   return hasOthers ? 'non-voter-answered' : 'too-few-answers';
 }

@@ -10,58 +10,108 @@ import { type Check, rule } from '../rule.ts';
 /** How long a removed leader that steps down later may take, in its longest election timeouts. */
 const LINGERING_TIMEOUTS = 4;
 
+/** So many writes may hold it up. Without a limit, steady load would excuse it for ever. */
+const WRITES_MAX = 32;
+
+/** The time since a leader has committed its removal, by its own clock. */
+interface Lingering {
+  readonly since: number;
+  readonly seenAt: number;
+  /** The ticks in which no write held it up, and how many writes it has finished. */
+  readonly freeTicks: number;
+  readonly writes: number;
+}
+
+type RemovalCheck = Check<
+  { lingering: Map<NodeId, Lingering> },
+  'left-to-host' | 'leads-as-learner' | 'steps-down-later' | 'during-write' | 'not-applied'
+>;
+
 export const removedLeaderLeads = rule({
   property: 'only-voters-campaign',
   code: 'removed-leader-leads',
   headline: 'Leader keeps leading after it loses its vote',
   evidence: 'convention',
-  says: 'A leader steps down when it commits its own removal, or soon after with `steps-down-later`.',
+  says: 'A leader steps down when it commits a configuration in which it has no vote.',
   source: 'thesis 4.2.2',
   reports: ['status', 'writes'],
-  waivers: ['left-to-host', 'during-write'],
-  // By leader that has committed its removal: since when, by its own clock, it could step down.
-  state: () => ({ since: new Map<NodeId, number>() }),
+  exemptions: {
+    'left-to-host': {
+      when: 'the adapter declares `keeps-leading`',
+      still: 'the leader counts in no quorum',
+    },
+    'leads-as-learner': {
+      when: 'the adapter declares `steps-down-later`, and the leader is a learner',
+      still: 'it counts in no quorum, and steps down once it is removed',
+    },
+    'steps-down-later': {
+      when: 'the adapter declares `steps-down-later`',
+      still: 'it steps down within four of its longest election timeouts, plus `rpcTimeout`',
+    },
+    'during-write': {
+      when: 'a write holds the leader up, or hides that it has stepped down',
+      still: 'the time between its writes counts, and all time after 32 writes',
+    },
+    'not-applied': {
+      when: 'the library blocks on writes, and has yet to apply the removal',
+      still: 'it steps down within an election timeout, unless the test holds up its state machine',
+    },
+  },
+  state: () => ({ lingering: new Map<NodeId, Lingering>() }),
   on: {
     becameLeader({ state }, { id }) {
-      state.since.delete(id);
+      state.lingering.delete(id);
     },
-    // The write may have kept it from stepping down.
-    written({ state }, { id }) {
-      state.since.delete(id);
+    written({ state }, { id, ownTicks }) {
+      const known = state.lingering.get(id);
+      if (known !== undefined && known.writes < WRITES_MAX)
+        state.lingering.set(id, { ...known, seenAt: ownTicks, writes: known.writes + 1 });
     },
     leaderCommitted(check, server, node) {
       const newest = server.configurations.at(-1);
       if (newest === undefined || newest.index > node.commitIndex) return;
       if (!mayVote(newest.configuration, server.id)) checkRemoved(check, server, node, newest);
+      else if (check.state.lingering.size > 0) check.state.lingering.delete(server.id);
     },
   },
 });
 
 /** Until it steps down, a removed leader is safe, because it is in no quorum. */
 function checkRemoved(
-  check: Check<{ since: Map<NodeId, number> }, 'left-to-host' | 'during-write'>,
-  { id, name, ownTicks, disk }: Server,
+  check: RemovalCheck,
+  { id, name, ownTicks, disk, applier }: Server,
   node: NodeView,
   { index, configuration }: ConfigurationAt,
 ): void {
   const { world, state } = check;
   const { removedLeader, rpcTimeout } = designOf(world.raft.about);
   if (removedLeader === 'keeps-leading') return check.waive('left-to-host');
-  // In this design, a leader that became a learner is still a member, and was not removed.
-  if (removedLeader === 'steps-down-later' && isMember(configuration, id)) return;
-  // A write that blocks may come between the commit and that entry, or hide the step-down until it ends.
-  const isWriting = disk.pending.length > 0;
-  if ((isWriting || node.lastApplied < index) && blocksOnWrites(world))
-    return check.waive('during-write');
-  let when = 'when';
-  if (removedLeader === 'steps-down-later') {
-    const since = state.since.get(id) ?? ownTicks;
-    state.since.set(id, since);
-    const most = (LINGERING_TIMEOUTS + rpcTimeout) * node.options.electionTimeoutTicksMax;
-    if (ownTicks - since <= most) return;
-    if (isWriting) return check.waive('during-write');
-    when = `within ${most} ticks after`;
+  const isLater = removedLeader === 'steps-down-later';
+  if (isLater && isMember(configuration, id)) {
+    state.lingering.delete(id);
+    return check.waive('leads-as-learner');
   }
+  const known = state.lingering.get(id) ?? {
+    since: ownTicks,
+    seenAt: ownTicks,
+    freeTicks: 0,
+    writes: 0,
+  };
+  const isWriting = disk.pending.length > 0 && known.writes < WRITES_MAX;
+  const isUnapplied = node.lastApplied < index && blocksOnWrites(world);
+  if (isUnapplied && applier.isSlow) {
+    state.lingering.delete(id);
+    return check.waive('not-applied');
+  }
+  const freeTicks = known.freeTicks + (isWriting ? 0 : ownTicks - known.seenAt);
+  state.lingering.set(id, { ...known, seenAt: ownTicks, freeTicks });
+  const timeout = node.options.electionTimeoutTicksMax;
+  const most = (LINGERING_TIMEOUTS + rpcTimeout) * timeout;
+  if (isLater && ownTicks - known.since <= most) return check.waive('steps-down-later');
+  if (isLater ? freeTicks <= most : isWriting && blocksOnWrites(world))
+    return check.waive('during-write');
+  if (isUnapplied && freeTicks <= timeout) return check.waive('not-applied');
+  const when = isLater ? `within ${most} ticks after` : 'when';
   check.fail(id, {
     about: { index, term: node.currentTerm },
     message: `${name} still leads term ${node.currentTerm}, although it committed the configuration ${configurationText(configuration)}, in which it is not a voter`,

@@ -1,3 +1,4 @@
+import type { LogIndex } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { haveSameMembers } from '../../common/majority.ts';
 import { isCommittedSnapshot } from '../facts/logs.ts';
@@ -11,20 +12,28 @@ export const snapshotHasOtherMembers = rule({
   says: 'A snapshot has the configuration of its last index.',
   source: 'paper 7',
   reports: ['status', 'writes'],
-  waivers: ['unknown-configuration'],
+  exemptions: {
+    'unknown-configuration': {
+      when: 'a node that joined with an empty disk may never learn the first configuration',
+      still: 'the snapshot comes from such a node, has no voters, and covers no configuration',
+    },
+  },
+  // Where the snapshots of such nodes end. They may send them to others.
+  state: () => ({ ofJoiners: [] as readonly LogIndex[] }),
   on: {
-    holdsSnapshot(check, { id, name }, snapshot) {
+    holdsSnapshot(check, { id, name, initialConfiguration }, snapshot) {
       const { index, configuration, configurationIndex } = snapshot;
       const known = check.ledger.configurationAt(index);
       if (known === undefined || !isCommittedSnapshot(check.ledger, snapshot)) return;
       if (known.index === configurationIndex && haveSameMembers(known.configuration, configuration))
         return;
       const isEmpty = configuration.voters.length === 0;
-      const hasJoiners = check.world.nodes.some(
-        (node) => node.initialConfiguration.voters.length === 0,
-      );
       // Any later configuration is an entry that the snapshot covers.
-      if (isEmpty && known.index === 0 && hasJoiners) return check.waive('unknown-configuration');
+      if (isEmpty && known.index === 0) {
+        const { state } = check;
+        if (initialConfiguration.voters.length === 0) state.ofJoiners = [...state.ofJoiners, index];
+        if (state.ofJoiners.includes(index)) return check.waive('unknown-configuration');
+      }
       const expected = `the configuration ${configurationText(known.configuration)} of entry ${known.index}`;
       const observed = isEmpty
         ? 'no voters'

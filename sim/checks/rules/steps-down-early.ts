@@ -1,10 +1,12 @@
+import type { LogIndex, NodeId, StepDownReason, Term } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { blockedCommit, rpcTicksOf } from '../design.ts';
-import { isUndisturbedSince, type Leaderships } from '../facts/leaderships.ts';
+import { isUndisturbedSince } from '../facts/leaderships.ts';
+import { DISK_EXEMPTIONS, noteError, useError } from '../facts/step-downs.ts';
 import { rule } from '../rule.ts';
 
 export const stepsDownEarly = rule({
@@ -12,26 +14,74 @@ export const stepsDownEarly = rule({
   code: 'steps-down-early',
   headline: 'Leader steps down before its removal is committed',
   evidence: 'convention',
-  says: 'A leader does not step down for its removal until the removal is committed.',
+  says: 'A leader that is being removed leads until that is committed, unless it loses its quorum or is told to step down.',
   source: 'thesis 4.2.2',
-  waivers: ['storage-error', 'not-promised'],
+  exemptions: {
+    'hidden-commit': {
+      when: 'a blocking write hides the commit of the removal',
+      still: 'a quorum has stored and acknowledged it, with an entry of the leader’s term',
+    },
+    shutdown: {
+      when: 'the leader is shutting down',
+      still: 'the shutdown of another node is no reason',
+    },
+    'not-promised': {
+      when: 'a quorum check may be short, without `steady-quorum-checks` or after a new configuration',
+      still: 'no quorum has answered a library for half an election timeout',
+    },
+    'during-write': {
+      when: 'the leader was blocked until now, so its quorum check may have missed answers',
+      still: 'the other answers of the last half election timeout are no quorum',
+    },
+    'late-answers': {
+      when: 'a library with `rpcTimeout` may have ignored answers after a fault',
+      still: 'the answers that came in turn within half an election timeout are no quorum',
+    },
+    ...DISK_EXEMPTIONS,
+  },
+  state: () => ({
+    errors: [] as number[],
+    /** By node: the term in which it was told to step down. */
+    toldIn: [] as (Term | undefined)[],
+    /** Whether the leader that steps down in this call has just had a quorum of answers in turn. */
+    hadQuorum: false,
+  }),
   on: {
+    faulted({ state, world }, endpoint, fault) {
+      noteError(state.errors, endpoint, fault);
+      if (fault.kind === 'step-down')
+        state.toldIn[endpoint] = world.nodes[endpoint].core?.currentTerm;
+    },
+    steppedDown({ state }, server, { configuration }, contacts) {
+      const after = Math.max(0, halfTimeoutAgo(server));
+      state.hadQuorum = hasMajority(
+        configuration,
+        (id) => id === server.id || (contacts.of(id)?.answeredAt ?? -1) > after,
+      );
+    },
     leadershipEnded(check, server, node, leaderships) {
-      const { world } = check;
+      const { world, state } = check;
       const { id, name, disk, configurations } = server;
       const newest = configurations.at(-1);
       if (newest === undefined || newest.configuration.voters.includes(id)) return;
+      // A removed leader that steps down later may have begun another change.
+      const isRemovedAt = (commit: LogIndex): boolean => {
+        const committed = configurations.findLast(({ index }) => index <= commit);
+        return committed !== undefined && !mayVote(committed.configuration, id);
+      };
+      if (isRemovedAt(node.commitIndex) || state.toldIn[id] === node.currentTerm) return;
+      const reason = reasonOf(world, node);
+      const quorum = quorumCheckOf(world, server, node, { reason, hadQuorum: state.hadQuorum });
+      if (quorum === 'lost') return;
       const isWriting = world.out.write.needed || disk.pending.length > 0;
       const blocked = isWriting ? blockedCommit(world, node, newest, node.log.lastIndex) : 0;
-      // A removed leader that steps down later may have begun another change.
-      const known = Math.max(node.commitIndex, blocked);
-      const committed = configurations.findLast(({ index }) => index <= known);
-      if (committed !== undefined && !mayVote(committed.configuration, id)) return;
-      if (server.shutdown !== null) return;
-      if (server.hasStorageError) return check.waive('storage-error');
-      const reason = otherReason(world, server, node, leaderships);
-      if (reason === 'unsteady-check') check.waive('not-promised');
-      if (reason !== 'none') return;
+      if (blocked > 0 && isRemovedAt(blocked)) return check.waive('hidden-commit');
+      if (server.shutdown !== null) return check.waive('shutdown');
+      const watchesDisk = node.options.checkQuorum && world.raft.about.can.has('stalled-disks');
+      const mayBeDisk = reason === 'stalled-disk' || (reason === 'unknown' && watchesDisk);
+      if (mayBeDisk && leaderships.hasStalledDisk(server)) return check.waive('stalled-disk');
+      if (quorum !== undefined) return check.waive(quorum);
+      if (useError(state.errors, server)) return check.waive('storage-error');
       check.fail(id, {
         message: `${name} steps down in term ${node.currentTerm} before its removal is committed`,
         expected: 'it leads until it has committed a configuration in which it has no vote',
@@ -41,51 +91,39 @@ export const stepsDownEarly = rule({
   },
 });
 
-/** If a leader gives a reason, only that counts. `unsteady-check`: only a short quorum check would explain it. */
-function otherReason(
+/** If a leader gives a reason, only that counts. */
+function reasonOf({ out }: World, node: NodeView): StepDownReason | undefined {
+  const given = [...out.events].find((event) => event.kind === 'stepped-down')?.reason;
+  // A library that has waited for its disk may show only the campaign that followed.
+  return given ?? (node.isMirror === true ? 'unknown' : undefined);
+}
+
+/** Why a leader's quorum check may have failed; undefined if it cannot have. */
+function quorumCheckOf(
   world: World,
   server: Server,
-  node: NodeView,
-  leaderships: Leaderships,
-): 'some' | 'none' | 'unsteady-check' {
-  const { id, disk, ownTicks } = server;
-  const { configuration, options } = node;
-  const { can } = world.raft.about;
-  const given = [...world.out.events].find((event) => event.kind === 'stepped-down')?.reason;
-  // A library that has waited for its disk may show only the campaign that followed.
-  const reason = given ?? (node.isMirror === true ? 'unknown' : undefined);
-  if (reason === 'requested') return world.lastFaultAt === world.now ? 'some' : 'none';
-  if (reason === 'stalled-disk') return disk.pending.length > 0 ? 'some' : 'none';
-  if ((reason !== 'lost-quorum' && reason !== 'unknown') || !options.checkQuorum) return 'none';
-  if (reason === 'unknown' && can.has('stalled-disks') && mayHaveStalled(world, server))
-    return 'some';
-  if (reason === 'unknown' && !mayLackQuorum(world, server, node, leaderships)) return 'none';
+  { configuration, options }: NodeView,
+  { reason, hadQuorum }: { reason: StepDownReason | undefined; hadQuorum: boolean },
+): 'lost' | 'not-promised' | 'during-write' | 'late-answers' | undefined {
+  if ((reason !== 'lost-quorum' && reason !== 'unknown') || !options.checkQuorum) return undefined;
+  const { id, ownTicks } = server;
+  const { leaderships } = world.checks;
+  const timeout = options.electionTimeoutTicksMin;
+  const lacks = (heard: (id: NodeId) => boolean): boolean => !hasMajority(configuration, heard);
+  if (lacks(leaderships.heardBy(id, ownTicks - timeout))) return 'lost';
   const known = leaderships.of(id);
-  if (known?.configuration !== configuration) return 'some';
-  const from = Math.max(known.since, ownTicks - options.electionTimeoutTicksMin);
-  if (!hasMajority(configuration, leaderships.heardBy(id, from))) return 'some';
-  return can.has('steady-quorum-checks') ? 'none' : 'unsteady-check';
+  const mayBeShort =
+    !world.raft.about.can.has('steady-quorum-checks') ||
+    known?.configuration !== configuration ||
+    lacks(leaderships.heardBy(id, known.configuredAt));
+  const recently = halfTimeoutAgo(server);
+  if (reason === 'lost-quorum' || lacks(leaderships.heardBy(id, recently)))
+    return mayBeShort ? 'not-promised' : undefined;
+  if (lacks(leaderships.readBy(id, recently))) return 'during-write';
+  const mayIgnore = mayBeShort && !hadQuorum && rpcTicksOf(world, options) > 0;
+  return mayIgnore && !isUndisturbedSince(world, world.now - timeout) ? 'late-answers' : undefined;
 }
 
-/** Whether a leader may have missed answers, even by a short lease. */
-function mayLackQuorum(
-  world: World,
-  { id, ownTicks, options }: Server,
-  { configuration }: NodeView,
-  leaderships: Leaderships,
-): boolean {
-  const timeout = options.electionTimeoutTicksMin;
-  // It has just waited for its disk, so it may have decided earlier.
-  if (leaderships.of(id) === undefined) return true;
-  const mayIgnoreLate = rpcTicksOf(world, options) > 0;
-  if (mayIgnoreLate && !isUndisturbedSince(world, world.now - timeout)) return true;
-  return !hasMajority(configuration, leaderships.heardBy(id, ownTicks - (timeout >> 1)));
-}
-
-/** Whether a node's disk may have held up a write for an election timeout. */
-function mayHaveStalled(world: World, { disk, options }: Server): boolean {
-  const timeout = options.electionTimeoutTicksMin;
-  const isSlow = 2 * (disk.latency ?? world.settings.diskLatency).max >= timeout;
-  const mayHaveBeenSlow = world.lastFaultAt > 0 && world.lastFaultAt > world.now - 2 * timeout;
-  return disk.pending.length > 0 && (disk.fullSince >= 0 || isSlow || mayHaveBeenSlow);
+function halfTimeoutAgo({ ownTicks, options }: Server): number {
+  return ownTicks - (options.electionTimeoutTicksMin >> 1);
 }

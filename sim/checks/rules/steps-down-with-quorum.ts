@@ -1,6 +1,9 @@
 import type { NodeId } from '../../../core/index.ts';
-import { hasMajority } from '../../common/majority.ts';
+import { hasMajority, isJoint, mayVote } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { World } from '../../world.ts';
 import { reasonToMakeWay } from '../facts/contacts.ts';
+import { DISK_EXEMPTIONS, noteError, useError } from '../facts/step-downs.ts';
 import { rule } from '../rule.ts';
 
 export const stepsDownWithQuorum = rule({
@@ -8,26 +11,42 @@ export const stepsDownWithQuorum = rule({
   code: 'steps-down-with-quorum',
   headline: 'Leader steps down although it has a quorum',
   evidence: 'convention',
-  says: 'A leader that hears a quorum steps down only for a removal, a transfer, a shutdown or a stalled disk.',
+  says: 'A leader that hears a quorum steps down only for a removal, a transfer or its shutdown.',
   source: 'thesis 6.2',
-  waivers: ['storage-error'],
+  exemptions: {
+    'later-term': {
+      when: 'a response has shown the leader a later term, which it need not enter',
+      still: 'that was within an election timeout, apart from its writes',
+    },
+    'new-configuration': {
+      when: 'the leader’s configuration has changed within an election timeout',
+      still: 'its quorum needs a new voter, or is no quorum of an earlier configuration',
+    },
+    ...DISK_EXEMPTIONS,
+  },
+  state: () => ({ errors: [] as number[] }),
   on: {
+    faulted: ({ state }, endpoint, fault) => noteError(state.errors, endpoint, fault),
     steppedDown(check, server, node, contacts) {
       const { world } = check;
       const { id, name, ownTicks } = server;
       const { leader, term, isOutdated, configuredAt } = contacts;
-      if (id !== leader || node.currentTerm !== term || isOutdated) return;
+      if (id !== leader || node.currentTerm !== term) return;
       const span = node.options.electionTimeoutTicksMin;
-      // With a new configuration, other nodes count than at the leader's last check.
-      if (ownTicks - configuredAt < span) return;
       const hasAnswered = (voter: NodeId): boolean => {
         const at = contacts.of(voter)?.answeredAt ?? -1;
         return voter === id || (at >= 0 && ownTicks - at < span);
       };
       if (!hasMajority(node.configuration, hasAnswered)) return;
       const reason = reasonToMakeWay(world, server, node);
-      if (reason === 'storage-error') check.waive(reason);
-      if (reason !== undefined) return;
+      if (reason === 'removed' || reason === 'transfer' || reason === 'shutdown') return;
+      const { leaderships } = world.checks;
+      if (isOutdated && leaderships.isOutdated(server)) return check.waive('later-term');
+      if (ownTicks - configuredAt < span && !hasLastingQuorum(world, node, hasAnswered))
+        return check.waive('new-configuration');
+      if (reason !== undefined && leaderships.hasStalledDisk(server))
+        return check.waive('stalled-disk');
+      if (useError(check.state.errors, server)) return check.waive('storage-error');
       check.fail(id, {
         facts: contacts.factsOf(
           server,
@@ -41,3 +60,18 @@ export const stepsDownWithQuorum = rule({
     },
   },
 });
+
+/** Whether a leader has a quorum by each of its last configurations, of nodes that vote in all of them. */
+function hasLastingQuorum(
+  { checks }: World,
+  node: NodeView,
+  hasAnswered: (id: NodeId) => boolean,
+): boolean {
+  const earlier = node.configurations.slice(0, -1).map(({ configuration }) => configuration);
+  const last = earlier.findLastIndex((one) => !isJoint(one));
+  const all = [...earlier.slice(Math.max(last, 0)), ...checks.reads.configurationsOf(node)].filter(
+    ({ voters }) => voters.length > 0,
+  );
+  const counts = (id: NodeId): boolean => hasAnswered(id) && all.every((one) => mayVote(one, id));
+  return all.every((one) => hasMajority(one, counts));
+}

@@ -1,18 +1,23 @@
 import type { LogIndex, NodeId, Term, TimeoutNow } from '../../../core/index.ts';
-import { isJoint, isMember, mayVote } from '../../common/majority.ts';
-import { insideOf, type NodeView } from '../../common/node-view.ts';
-import { isRunning, type RunningServer, type Server } from '../../server/server.ts';
+import { hasMajority, mayVote } from '../../common/majority.ts';
+import { isRunning, type Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
-import { blocksOnWrites, hasUnknownChange, rpcTicksOf } from '../design.ts';
+import { rpcTicksOf } from '../design.ts';
 import { isUndisturbedSince } from '../facts/leaderships.ts';
+import { isUnopposed, isUpToDate, type Obstacles, obstaclesOf } from '../facts/transfers.ts';
 import { type Check, rule } from '../rule.ts';
 
-/** A transfer that must succeed if nothing fails. */
+type Waiver =
+  'open-change' | 'other-transfer' | 'appended' | 'slow-messages' | 'backlog' | 'other-candidate';
+
 interface Transfer {
   readonly target: NodeId;
   /** The term of the old leader, and the world tick in which the transfer began. */
   readonly term: Term;
   readonly startedAt: number;
+  readonly obstacles: Obstacles;
+  /** Another transfer may have ended or overtaken it. */
+  readonly isContested: boolean;
   /**
    * Set if the transfer is checked only from its TimeoutNow on: the end of the leader's log then. The
    * leader may abort such a transfer and append more, so that the target loses.
@@ -27,6 +32,8 @@ interface Transfers {
   readonly open: (Transfer | undefined)[];
   /** The latest TimeoutNow that was the first in its term. */
   order: TimeoutNow | null;
+  /** By node: the tick in which it was last sent one. */
+  readonly orderedAt: (number | undefined)[];
   /** The tick in which a leader last gave up a transfer. */
   abortedAt: number;
 }
@@ -39,13 +46,38 @@ export const transferFails = rule({
   says: 'Without faults, a transfer to an up-to-date voter succeeds.',
   source: 'thesis 3.10',
   level: 'expectation',
-  state: (): Transfers => ({ open: [], order: null, abortedAt: -Infinity }),
+  exemptions: {
+    'open-change': {
+      when: 'a membership change is in progress, or has taken the leader’s vote',
+      still: 'the leader gives the transfer up, and serves writes again',
+    },
+    'other-transfer': {
+      when: 'another transfer was asked for, ordered or given up at the same time',
+      still: 'a TimeoutNow to a follower leads to a campaign',
+    },
+    appended: {
+      when: 'the leader has given up a transfer that was held up, and appended an entry after the TimeoutNow',
+      still: 'a transfer that nothing holds up succeeds',
+    },
+    'slow-messages': {
+      when: 'messages and writes are too slow for the election timeout',
+      still: 'a TimeoutNow to a follower leads to a campaign',
+    },
+    backlog: {
+      when: 'a write that began on a slow disk holds up the leader, the target or its quorum',
+      still: 'a TimeoutNow to a follower leads to a campaign once that write ends',
+    },
+    'other-candidate': {
+      when: 'a node that did not follow the leader campaigns, has a later term, or is needed for the election',
+      still: 'a target that follows the leader campaigns',
+    },
+  },
+  state: (): Transfers => ({ open: [], order: null, orderedAt: [], abortedAt: -Infinity }),
   on: {
     // Even a request that a library rejects may end the transfer before it, which it does not report.
     requested({ world, state }, { id }, _node, request) {
       const isTransfer = request.kind === 'client-request' && request.ask.kind === 'transfer';
-      if (isTransfer && world.raft.about.unreported.has('transfer-aborted'))
-        state.open[id] = undefined;
+      if (isTransfer && world.raft.about.unreported.has('transfer-aborted')) contest(state, id);
     },
     coreEvent({ world, state }, { id, core }, event) {
       if (event.kind === 'transfer-aborted') state.abortedAt = world.now;
@@ -54,21 +86,40 @@ export const transferFails = rule({
       const { currentTerm: term } = core;
       // The TimeoutNow may have left in the same call.
       const isOrdered = state.open[id]?.target === target;
-      if (mustSucceed(world, core, target) && !hasRival(world, state, term, target))
-        state.open[id] = { target, term, startedAt: world.now };
-      else if (!isOrdered) state.open[id] = undefined;
+      const transfer =
+        mayVote(core.configuration, target) && isUpToDate(world, core, target)
+          ? {
+              target,
+              term,
+              startedAt: world.now,
+              obstacles: obstaclesOf(world, core, false),
+              isContested: hasRival(world, state, term, target),
+            }
+          : undefined;
+      if (!isOrdered || mustSucceed(transfer)) state.open[id] = transfer;
     },
     // However long a target took to catch up, it must win once it gets the TimeoutNow.
     handedOver({ world, state }, order) {
       const { from, to: target, term } = order;
-      if (hasRival(world, state, term, target)) state.open[from] = undefined;
+      state.orderedAt[target] = world.now;
+      if (hasRival(world, state, term, target)) contest(state, from);
       if (term <= (state.order?.term ?? 0)) return;
       state.order = order;
       const { core } = world.nodes[from];
-      if (core === null || !isUnopposed(world, core, target)) return;
+      if (core === null || !mayVote(core.configuration, target) || mustSucceed(state.open[from]))
+        return;
       const { lastIndex, lastTerm } = core.log;
       const isEarly = world.node(target).core?.log.termAt(lastIndex) !== lastTerm;
-      state.open[from] ??= { target, term, startedAt: world.now, lastIndex, isEarly };
+      const obstacles = obstaclesOf(world, core, true);
+      state.open[from] = {
+        target,
+        term,
+        startedAt: world.now,
+        obstacles,
+        isContested: false,
+        lastIndex,
+        isEarly,
+      };
     },
     tickEnded(check) {
       const { open } = check.state;
@@ -79,6 +130,14 @@ export const transferFails = rule({
     },
   },
 });
+
+function contest({ open }: Transfers, leader: NodeId): void {
+  open[leader] &&= { ...open[leader], isContested: true };
+}
+
+function mustSucceed(transfer: Transfer | undefined): boolean {
+  return transfer?.isContested === false && isUnopposed(transfer.obstacles);
+}
 
 /** Whether another node than `target` got a TimeoutNow in a term, or an old one may arrive. */
 function hasRival(
@@ -91,21 +150,26 @@ function hasRival(
 }
 
 /** The old leader ends a transfer after the shortest election timeout. */
-function checkTransfer(check: Check<Transfers>, server: Server, transfer: Transfer): void {
-  const { target, term, startedAt, lastIndex, isEarly } = transfer;
+function checkTransfer(check: Check<Transfers, Waiver>, server: Server, transfer: Transfer): void {
+  const { target, term, startedAt, obstacles, lastIndex, isEarly } = transfer;
   const { world, ledger, state } = check;
   const { core, name } = world.node(target);
   // The target may already have transferred leadership to another node in the same tick.
   const hasLed = core !== null && ledger.hasLed(target, term, core.currentTerm);
   const { electionTimeoutTicksMin: shortest, electionTimeoutTicksMax: longest } = server.options;
-  const span = lastIndex === undefined ? shortest : 2 * shortest;
+  const delay = waitsForWrite(server, transfer) ? obstacles.ticks : 0;
+  const usual = lastIndex === undefined ? shortest : 2 * shortest;
+  const span = usual + delay;
   if (!hasLed && world.now - startedAt <= span) return;
   state.open[server.id] = undefined;
   // Messages lost shortly before the transfer may be missing at the target.
   const since = startedAt - longest - rpcTicksOf(world, server.options);
-  if (hasLed || !isUndisturbedSince(world, since)) return;
+  const isInTime = hasLed && world.now - startedAt <= usual + 1;
+  if (isInTime || !isUndisturbedSince(world, since)) return;
+  if (hasLed) return check.waive(obstacles.isSlow ? 'slow-messages' : 'backlog');
   if (isEarly === true && core?.currentTerm === term) return;
-  if (lastIndex !== undefined && mayHaveAppended(world, lastIndex + 1, term)) return;
+  const waiver = waiverOf(check, server, transfer);
+  if (waiver !== undefined) return check.waive(waiver);
   check.fail(target, {
     facts: [state.order?.term === term ? 'target-was-ordered' : 'no-order'],
     message: `${server.name}, leader of term ${term}, transfers leadership to ${name} in tick ${startedAt}, nothing fails, but ${name} is not elected within ${span} ticks`,
@@ -114,69 +178,46 @@ function checkTransfer(check: Check<Transfers>, server: Server, transfer: Transf
   });
 }
 
-/**
- * Whether a transfer that begins now must succeed if nothing fails: the target was sent the whole
- * log, will not refuse a part of it, and there is time for all messages.
- */
-function mustSucceed(world: World, leader: NodeView, target: NodeId): boolean {
-  const { id, log, options } = leader;
-  const { network, settings, nodes } = world;
-  const { min, max } = network.latencyOf(id, target);
-  return (
-    hasSentAll(world, leader, target) &&
-    (min === max || nodes[target].core?.log.lastIndex === log.lastIndex) &&
-    5 * network.latencyMax + 3 * settings.diskLatency.max < options.electionTimeoutTicksMin &&
-    isUnopposed(world, leader, target)
+/** Why a correct implementation may have failed, too. */
+function waiverOf(
+  { world, state }: Check<Transfers>,
+  leader: Server,
+  transfer: Transfer,
+): Waiver | undefined {
+  const { target, term, startedAt, obstacles, isContested, lastIndex } = transfer;
+  const { hasOpenChange, isSlow, strays, writers } = obstacles;
+  if (hasOpenChange) return 'open-change';
+  const hasAppended = lastIndex !== undefined && mayHaveAppended(world, lastIndex + 1, term);
+  const { min, max } = world.network.latencyOf(leader.id, target);
+  // A target may ignore a TimeoutNow that an entry has overtaken.
+  if (hasAppended && min < max) return 'appended';
+  if (strays.includes(target)) return 'other-candidate';
+  const hasCampaigned = (id: NodeId): boolean =>
+    (world.nodes[id].campaigned?.tick ?? -1) >= startedAt;
+  const hasMovedOn = (id: NodeId): boolean => (world.nodes[id].core?.currentTerm ?? 0) > term;
+  const hasBegun = hasCampaigned(target) || hasMovedOn(target) || hasMovedOn(leader.id);
+  const isOrdered = (state.orderedAt[target] ?? -1) >= startedAt;
+  if (isOrdered && !hasBegun) return undefined;
+  if (hasAppended) return 'appended';
+  if (isContested) return 'other-transfer';
+  if (isSlow) return 'slow-messages';
+  if (waitsForWrite(leader, transfer)) return 'backlog';
+  const disturbs = (id: NodeId): boolean =>
+    hasCampaigned(id) || (strays.includes(id) && hasMovedOn(id));
+  const isOver = hasBegun || leader.state !== 'leader';
+  return isOver && (!hasReadyQuorum(obstacles) || [...strays, ...writers].some(disturbs))
+    ? 'other-candidate'
+    : undefined;
+}
+
+function waitsForWrite(leader: Server, { target, obstacles }: Transfer): boolean {
+  return obstacles.writers.some(
+    (id) => id === leader.id || id === target || !hasReadyQuorum(obstacles),
   );
 }
 
-function hasSentAll({ evidence, nodes }: World, leader: NodeView, target: NodeId): boolean {
-  const { id, log } = leader;
-  const role = insideOf(leader)?.role;
-  if (role?.kind === 'leader') {
-    return role.peers[target]?.flow === 'replicate' && role.nextIndex[target] === log.lastIndex + 1;
-  }
-  // During a write, a leader may have entries that it has not shown yet.
-  if (leader.role.kind !== 'leader' || nodes[id].disk.pending.length > 0) return false;
-  const acknowledged = evidence.acknowledged(leader, target);
-  const isSent = acknowledged > 0 && leader.role.nextIndex[target] === log.lastIndex + 1;
-  return isSent || acknowledged === log.lastIndex;
-}
-
-/**
- * Whether a target with the whole log must win if nothing fails: all nodes follow the leader, both
- * can vote, no membership change is in progress, and an election takes less than any timeout.
- */
-function isUnopposed(world: World, leader: NodeView, target: NodeId): boolean {
-  const { id, configuration, configurationIndex, currentTerm, options } = leader;
-  const { network, settings } = world;
-  // An implementation that waits for its disk may have to finish another write first, and may
-  // write its term and its vote one after the other.
-  const writes = blocksOnWrites(world) ? 8 : 2;
-  const needed =
-    2 * network.latencyMax + Math.max(options.heartbeatTicks, writes * settings.diskLatency.max);
-  // Any other node could campaign at any time.
-  const follows = ({ core }: RunningServer): boolean =>
-    core.role.kind === 'follower' &&
-    core.leaderId === id &&
-    core.currentTerm === currentTerm &&
-    isMember(configuration, core.id);
-  const isReady = (server: RunningServer): boolean =>
-    (server.id === id || follows(server)) &&
-    needed + backlogOf(world, server) < server.options.electionTimeoutTicksMin &&
-    !hasUnknownChange(world, server);
-  return (
-    !isJoint(configuration) &&
-    configurationIndex <= leader.commitIndex &&
-    mayVote(configuration, id) &&
-    mayVote(configuration, target) &&
-    world.nodes.filter(isRunning).every(isReady)
-  );
-}
-
-/** The ticks that a write still takes beyond the usual latency, because it began while the disk was slow. */
-function backlogOf({ now, settings }: World, { disk }: Server): number {
-  return Math.max(0, (disk.pending.at(-1)?.due ?? 0) - now - settings.diskLatency.max);
+function hasReadyQuorum({ configuration, strays, writers }: Obstacles): boolean {
+  return hasMajority(configuration, (id) => !strays.includes(id) && !writers.includes(id));
 }
 
 /** Whether some node has an entry of a term at an index, or may have had one before it compacted. */

@@ -1,0 +1,237 @@
+// Leaders that step down too early, or too late.
+
+import type { Edit } from '../../../designs/planted.ts';
+import type { ExemptionCases, SomeCases } from '../trial.ts';
+import {
+  before,
+  can,
+  LED,
+  onCall,
+  pair,
+  PROTOCOL_4,
+  resignsIf,
+  SHOWS_COMMITS_LATE,
+  TRY,
+} from './parts.ts';
+
+/** With protocol 4, these would only warn. */
+const CONVENTIONS = { failOn: 'convention' } as const;
+const WRITE = `${TRY} client 1 sends a to 0 without redirects`;
+/** n0 cannot commit its removal, although all answer its heartbeats. */
+const REMOVING = `${LED}; disk {1 2} slow 200; ${TRY} remove 0; tick 3`;
+const RESIGNS_AT_REMOVAL = resignsIf('!isVoter(node.members, node.id)');
+const NEVER_CHECKS: Edit = ['leader.ts', '!isCommitQuorum(node, leader, isHeard)', 'false'];
+
+/** A leader needs a quorum within so many election timeouts. */
+const checksWithin = (timeouts: number): Edit => [
+  'leader.ts',
+  'since = now - ',
+  `since = now - ${timeouts} * `,
+];
+
+/** A leader reads its quorum check before the messages that arrived during its write. */
+const CHECKS_FIRST: Edit = [
+  'server.ts',
+  'this.queue.push(input);',
+  "if (input.call === 'tick') this.queue.unshift(input); else this.queue.push(input);",
+];
+
+const STORES_TERM_AS_IT_LEAVES: Edit = [
+  'leader.ts',
+  "delay) return;\n  node.become({ kind: 'follower' });",
+  "delay) return; node.become({ kind: 'follower' }); node.save({});",
+];
+
+const SHUTS_DOWN: Edit[] = [
+  PROTOCOL_4,
+  can('shutdown'),
+  onCall(
+    "if (input.call === 'shutdown') { node.become({ kind: 'follower' }); node.endsAt = node.now + 4; } if (node.now >= node.endsAt) node.outbox.open.shutDown = { open: 0 };",
+  ),
+];
+
+/** A leader steps down for a response of a later term, and stays in its own. */
+const KEEPS_TERM: Edit = before(
+  'inputs.ts',
+  'if (message.term > node.term &&',
+  "if (message.term > node.term && message.kind === 'append-response') return node.become({ kind: 'follower' });",
+);
+const OUTDATED =
+  'cluster of 3 with preVote off; no convergence; elect 0; tick 25; drop all vote-request; campaign 2; tick 6; isolate 2; tick 30';
+
+function stalledDisk(given: string): ExemptionCases {
+  const watchesDisk = [
+    can('stalled-disks'),
+    onCall('if (!node.outbox.isWriting) node.idleAt = node.now;'),
+    resignsIf('now - node.idleAt > options.electionTimeoutTicksMin'),
+  ];
+  return pair(
+    { design: 'paper', edits: watchesDisk, lines: `${given}; disk 0 slow 20; ${WRITE}; tick 15` },
+    {
+      mistake: 'takes every write for a stalled disk',
+      edits: [resignsIf('node.outbox.isWriting')],
+    },
+  );
+}
+
+/** A leader reads its disk in each tick, and steps down if that fails. */
+function storageError(given: string): ExemptionCases {
+  const meetsError = [
+    can('read-errors'),
+    onCall("if (input.call === 'failStorage') node.errors = 1;"),
+    resignsIf('node.errors-- > 0'),
+  ];
+  return pair(
+    {
+      design: 'paper',
+      edits: meetsError,
+      lines: `${given}; disk 0 fails next read; tick 2; elect 0; tick 30`,
+    },
+    {
+      mistake: 'steps down again for the same error',
+      edits: [resignsIf('node.term > 1 && now > leader.membersAt + 20')],
+    },
+  );
+}
+
+export const STEP_DOWNS = {
+  'steps-down-early/hidden-commit': pair(
+    {
+      design: 'blocking',
+      edits: [SHOWS_COMMITS_LATE, STORES_TERM_AS_IT_LEAVES],
+      lines: `cluster of 3 with checkQuorum off; elect 0; tick 12; hold append-response; ${TRY} remove 0; tick 6; release; tick 9`,
+    },
+    {
+      mistake: 'leaves after a while, without acknowledgements',
+      edits: [['leader.ts', 'configuration.index > node.commit', 'now < leader.membersAt + 3']],
+    },
+  ),
+  'steps-down-early/shutdown': pair(
+    {
+      design: 'paper',
+      edits: SHUTS_DOWN,
+      options: CONVENTIONS,
+      lines: `${REMOVING}; shut down 0 cleanly; tick 3`,
+    },
+    {
+      mistake: 'leaves early while another node shuts down',
+      edits: [RESIGNS_AT_REMOVAL],
+      lines: `${LED}; shut down 2 cleanly; remove 0; tick 3`,
+    },
+  ),
+  'steps-down-early/not-promised': pair(
+    { design: 'paper', edits: [checksWithin(0.6)], lines: `${REMOVING}; isolate 0; tick 12` },
+    { mistake: 'leaves although a quorum has just answered', edits: [RESIGNS_AT_REMOVAL] },
+  ),
+  'steps-down-early/during-write': pair(
+    {
+      design: 'blocking',
+      edits: [CHECKS_FIRST],
+      lines: `${LED}; hold append-response; ${TRY} remove 0; tick 2; disk 0 slow 12; ${WRITE}; tick 10; release; tick 6`,
+    },
+    {
+      mistake: 'leaves as soon as it has stored its removal',
+      edits: [RESIGNS_AT_REMOVAL],
+      lines: `${LED}; disk 0 slow 1; remove 0; tick 6`,
+    },
+  ),
+  'steps-down-early/late-answers': pair(
+    {
+      design: 'rpc',
+      edits: [['replication.ts', 'RPC_TIMEOUT * node', '0.4 * node']],
+      lines: `${LED}; hold append-response; ${TRY} remove 0; tick 9; deliver next append-response from 1; deliver next append-response from 2; tick 9`,
+    },
+    {
+      mistake: 'leaves early after a fault that delays no answer',
+      edits: [RESIGNS_AT_REMOVAL],
+      lines: `${LED}; disk 1 slow 1; remove 0; tick 6`,
+    },
+  ),
+  'steps-down-early/stalled-disk': stalledDisk(REMOVING),
+  'steps-down-early/storage-error': storageError(
+    `${LED}; drop all append-request with entries; ${TRY} remove 0; tick 3`,
+  ),
+  'steps-down-with-quorum/stalled-disk': stalledDisk(LED),
+  'steps-down-with-quorum/storage-error': storageError(LED),
+  'steps-down-with-quorum/later-term': pair(
+    { design: 'paper', edits: [KEEPS_TERM], lines: OUTDATED },
+    {
+      mistake: 'ignores that response, and steps down much later',
+      edits: [
+        [
+          'inputs.ts',
+          "return node.become({ kind: 'follower' });",
+          'return void (node.rejectedAt = node.now);',
+        ],
+        resignsIf('now > node.rejectedAt + 20'),
+      ],
+    },
+  ),
+  'steps-down-with-quorum/new-configuration': pair(
+    // Until a change is committed, the old voters must answer, too.
+    {
+      design: 'paper',
+      edits: [
+        resignsIf(
+          '!hasMajority(node.log.configurationAt(node.commit).members, (id) => id === node.id || leader.peers.get(id)?.heardAt > now - 10)',
+        ),
+      ],
+      lines: `cluster of 4; no convergence; elect 0; tick 12; crash 2 3; disk 1 slow 30; tick 5; ${TRY} remove 3; tick 9`,
+    },
+    {
+      mistake: 'steps down after every change',
+      edits: [resignsIf('node.configuration.index > 0')],
+      lines: 'cluster of 4; elect 0; tick 12; remove 3; tick 9',
+    },
+  ),
+  'leads-without-quorum/new-configuration': pair(
+    {
+      design: 'paper',
+      edits: [checksWithin(1.8)],
+      lines: `${LED}; isolate 0; tick 12; ${TRY} remove 2 through 0; tick 40`,
+    },
+    {
+      mistake: 'checks no quorum during a change',
+      edits: [['leader.ts', 'leader.membersAt >= since', 'node.configuration.index > node.commit']],
+    },
+  ),
+  'leads-without-quorum/not-promised': pair(
+    {
+      design: 'paper',
+      edits: [
+        checksWithin(1.8),
+        before('requests.ts', 'leader.transfer = {', 'leader.membersAt = node.now;'),
+      ],
+      lines: `${LED}; pause 1; pause 2; tick 12; ${TRY} transfer leadership to 1; tick 40`,
+    },
+    {
+      mistake: 'checks no quorum after a transfer',
+      edits: [['requests.ts', 'membersAt = node.now', 'membersAt = Infinity']],
+    },
+  ),
+  'leads-without-quorum/by-adapter': pair(
+    {
+      design: 'paper',
+      options: CONVENTIONS,
+      edits: [
+        checksWithin(3),
+        PROTOCOL_4,
+        before(
+          'switches.ts',
+          "name: 'design'",
+          "bounds: [{ rule: 'leads-without-quorum', timeouts: 4, reason: 'It checks seldom.' }],",
+        ),
+      ],
+      lines: `${LED}; isolate 0; tick 50`,
+    },
+    { mistake: 'leads beyond its own bound', edits: [NEVER_CHECKS] },
+  ),
+  'leads-without-quorum/during-write': pair(
+    { design: 'blocking', lines: `${LED}; isolate 0; disk 0 slow 30; ${WRITE}; tick 50` },
+    {
+      mistake: 'restarts its quorum check with each write',
+      edits: [before('requests.ts', 'node.appendNew({ data:', 'role.membersAt = node.now;')],
+      lines: `${LED}; isolate 0; disk 0 slow 2; set client.timeout to 7; repeat 8 times; ${WRITE}; tick 8; end`,
+    },
+  ),
+} satisfies SomeCases;
