@@ -40,9 +40,12 @@ export const stepsDownWithQuorum = rule({
       if (!hasMajority(node.configuration, hasAnswered)) return;
       const reason = reasonToMakeWay(world, server, node);
       if (reason === 'removed' || reason === 'transfer' || reason === 'shutdown') return;
+      const isNew = ownTicks - configuredAt < span;
+      // `steps-down-early` judges a leader that has just begun its removal.
+      if (isNew && !node.configuration.voters.includes(id)) return;
       const { leaderships } = world.checks;
       if (isOutdated && leaderships.isOutdated(server)) return check.waive('later-term');
-      if (ownTicks - configuredAt < span && !hasLastingQuorum(world, node, hasAnswered))
+      if (isNew && !hasLastingQuorum(world, node, hasAnswered))
         return check.waive('new-configuration');
       if (reason !== undefined && leaderships.hasStalledDisk(server))
         return check.waive('stalled-disk');
