@@ -3,6 +3,7 @@ import { eachMember, refusal } from '../run/members.ts';
 import { node, statement } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { snapshotEffect } from '../warnings/effects/on-storage.ts';
+import { nodesOf } from '../run/scope.ts';
 
 export const snapshot = statement({
   family: 'snapshots',
@@ -18,7 +19,7 @@ export const snapshot = statement({
     }),
   },
   needs: () => ['snapshots'],
-  effect: ({ node }, run) => snapshotEffect(node, run),
+  effect: ({ node }, run) => nodesOf(node, run).map((id) => snapshotEffect(id, run)),
   act: ({ node }, run) =>
     eachMember(node, run, (id) => {
       if (faults.snapshot(run.world, id)) return undefined;

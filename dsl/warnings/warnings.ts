@@ -140,7 +140,10 @@ export class Warnings {
       notes.push(...faults.caveats().filter(({ place }) => !isKept(place, test)));
     const caveats = notes
       .slice(0, WARNINGS_MAX)
-      .map(({ place, remark }) => warningAt(place, remark, test));
+      .map(({ place, remark }) => warningAt(place, remark, test))
+      .filter(
+        ({ span, message }) => !listed.some((one) => one.span === span && one.message === message),
+      );
     if (faults === null || verdict !== 'passed') return caveats;
     const known = new Set([...listed, ...caveats].map(({ span }) => span));
     return [...caveats, ...this.warningsOf(faults.idle()).filter(({ span }) => !known.has(span))];

@@ -1,10 +1,14 @@
 // A fault does what it says, or the test says that it did not.
 
 import { describe, expect, test } from 'vitest';
+import { Output } from '../../core/index.ts';
+import { TestRun } from '../../dsl/index.ts';
 import { statement } from '../../dsl/syntax/index.ts';
 import { runScenario, type ScenarioOptions } from '../../index.ts';
+import { faults } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
+import { parse } from './helpers.ts';
 
 const LED = 'cluster of 3; elect 0; client a; tick until all has applied a';
 const WRITE = 'client b; tick 9';
@@ -163,4 +167,31 @@ describe('a storage error at a start', () => {
   test('needs protocol 5', () => {
     expect(() => behind(['start-errors'], {}, 4)).toThrow('"protocol": 5');
   });
+});
+
+test.each([
+  ['compact 0', null, 'dropped no entry'],
+  ['compact 0', 1, 'up to entry 1 instead of 2'],
+  ['compact 0 to 1', 2, 'up to entry 2 instead of 1'],
+  ['compact 0', 3, 'kept entry 2 until a later snapshot'],
+  ['snapshot 0', null, 'stored no snapshot'],
+  ['snapshot 0', 3, 'ended at entry 3 instead of 2'],
+])('`%s` says so if the node ignores it, and then compacts up to %s', (line, upTo, note) => {
+  const lines = `edition 0.9; ${LED}; ${line}; ${WRITE}; tick 1`.replaceAll('; ', '\n');
+  const running = new TestRun(parse(lines).tests[0]);
+  const { world } = running.scope;
+  const { raft } = world;
+  const takeSnapshot: typeof raft.takeSnapshot = (node, data) =>
+    raft.takeSnapshot(raft.copyNode(node), data, new Output());
+  Object.assign(world, { raft: { ...raft, takeSnapshot } });
+  const server = world.node(0);
+  while (!running.advance(1)) {
+    const { log, lastApplied } = server.core!;
+    if (upTo === null || log.lastIndex < 3 || lastApplied < upTo || world.raft === raft) continue;
+    Object.assign(world, { raft });
+    faults.compact(world, 0, upTo);
+    server.toldToDrop = 0;
+  }
+  const { notes, doubts } = running.result();
+  expect([notes, doubts?.length]).toEqual([[expect.stringContaining(note)], 1]);
 });

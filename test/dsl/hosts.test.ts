@@ -313,7 +313,7 @@ test('a finding names the kind of host that its run had, and a test that passes 
   expect(notes.join()).toMatchInlineSnapshot(
     `"this run has these settings and host behaviours: a state machine lags behind its commit index; state machines are durable"`,
   );
-  expect(run(text).notes).toEqual([]);
+  expect(run(text).notes.join()).not.toContain('host behaviours');
 });
 
 test('`cancel change` says why there is no such statement', () => {

@@ -138,7 +138,7 @@ describe('a doubt', () => {
     ),
   )('of kind %s is found by reruns: %s', (kind, text) => {
     const [statement, lines] = marked(text);
-    expect(run(lines).notes).toEqual([]);
+    expect(run(lines).doubts).toBeUndefined();
     expect(run(lines, { strict: true })).toMatchObject({
       failure: { statement },
       doubts: [{ kind }],

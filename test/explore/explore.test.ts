@@ -44,6 +44,13 @@ describe('a search', () => {
     expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted', abandoned: 0 });
   });
 
+  it('counts the same in both ways if partitions cover the node that joins', () => {
+    const [core, worlds] = bothWays(
+      'edition 0.9; cluster of 2; campaign 0; settle; isolate 1; explore 1 change, 2 partitions',
+    );
+    expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted' });
+  });
+
   if (IS_LONG)
     it('counts the same if it has to forget its calls', () => {
       const text = `${PLAIN}; explore 2 terms, partitions`;

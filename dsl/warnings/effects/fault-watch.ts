@@ -94,7 +94,10 @@ export class FaultWatch {
       const answer = probe.on[kind]?.(this.world, sign) ?? false;
       if (answer === false) continue;
       this.close(watch);
-      if (probe.otherwise) this.effective.add(place.statement);
+      if (probe.otherwise) {
+        if (answer === true) this.effective.add(place.statement);
+        else this.missed.set(place.statement, { place, remark: answer });
+      }
       if (answer !== true && !this.remarks.has(place.statement))
         this.remarks.set(place.statement, { place, remark: answer });
     }

@@ -1,13 +1,7 @@
 // The effects of storage errors and of compactions.
 
 import type { NodeId } from '../../../core/index.ts';
-import {
-  designOf,
-  faults,
-  type Server,
-  type StorageAccess,
-  type World,
-} from '../../../sim/index.ts';
+import { faults, type Server, type StorageAccess, type World } from '../../../sim/index.ts';
 import { namesAll, type Scope } from '../../run/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import type { Remark } from '../warning.ts';
@@ -96,11 +90,30 @@ function raising(
 const failures = ({ disk: { errors } }: Server): number => errors.raised.save + errors.raised.write;
 const baseOf = ({ core, disk }: Server): number => core?.log.baseIndex ?? disk.base.index;
 
-export function snapshotEffect(nodes: Operand, scope: Scope): readonly Probe[] {
-  // Only a library that decides about its snapshots can decline one.
-  if (designOf(scope.world.raft.about).snapshots !== 'library') return [];
-  const count = (server: Server): number => (server.core?.snapshot?.index ?? 0) + failures(server);
-  return [growth([nodes], scope, count, neverTookEffect('the library stored no new snapshot'))];
+const snapshotOf = ({ core, disk }: Server): number => (core ?? disk).snapshot?.index ?? 0;
+
+function notObeyed(instead: string): Remark {
+  return {
+    kind: 'no-effect',
+    message: `was not obeyed: ${instead}`,
+    hint: 'write `needs exact-snapshots` above the test if it depends on that, or add `# keep: REASON`',
+  };
+}
+
+/** A node is told to take a snapshot. A library may decline, or wait for further entries. */
+export function snapshotEffect(id: NodeId, { world }: Scope): Probe {
+  const server = world.node(id);
+  const { name } = server;
+  const [failed, applied] = [failures(server), server.core?.lastApplied ?? 0];
+  const state = (later: World): boolean | Remark => {
+    const index = snapshotOf(later.node(id));
+    if (index <= applied) return index === applied || failures(later.node(id)) > failed;
+    return notObeyed(`the next snapshot of ${name} ended at entry ${index} instead of ${applied}`);
+  };
+  return {
+    on: { state },
+    otherwise: () => notObeyed(`${name} stored no snapshot of entry ${applied}`),
+  };
 }
 
 /** A node is told to drop its log up to an entry. A library may drop less or more. */
@@ -112,11 +125,8 @@ export function compactionEffect(id: NodeId, upTo: number, { world }: Scope): Pr
     failures(server),
     server.core?.lastApplied ?? 0,
   ];
-  const inexact = (base: number): Remark => ({
-    kind: 'no-effect',
-    message: `was not obeyed: ${name} dropped its log up to entry ${base} instead of ${upTo}`,
-    hint: 'write `needs exact-snapshots` above the test if it depends on that, or add `# keep: REASON`',
-  });
+  const inexact = (base: number): Remark =>
+    notObeyed(`${name} dropped its log up to entry ${base} instead of ${upTo}`);
   if (upTo <= before) {
     const reason = `${name} had no entry to drop, with \`snapshot.keep\` at ${world.settings.snapshotKeep}`;
     return { on: {}, lasts: () => false, otherwise: () => neverTookEffect(reason) };
@@ -124,13 +134,14 @@ export function compactionEffect(id: NodeId, upTo: number, { world }: Scope): Pr
   const state = (later: World): boolean | Remark => {
     const node = later.node(id);
     const base = baseOf(node);
-    const isExcess = base > upTo && base <= applied && node.toldToDrop === upTo;
-    return isExcess ? inexact(base) : base >= upTo || failures(node) > failed;
+    if (base < upTo) return failures(node) > failed;
+    if (snapshotOf(node) > applied)
+      return notObeyed(`${name} kept entry ${upTo} until a later snapshot, at tick ${later.now}`);
+    return base === upTo || node.toldToDrop > upTo || inexact(base);
   };
   const otherwise = (later: World): Remark => {
     const base = baseOf(later.node(id));
-    if (base > before) return inexact(base);
-    return { ...neverTookEffect(`${name} dropped no entry`), hint: inexact(base).hint };
+    return base > before ? inexact(base) : notObeyed(`${name} dropped no entry`);
   };
   return { on: { state }, otherwise };
 }
