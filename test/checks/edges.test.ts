@@ -30,7 +30,7 @@ describe('a follower that votes while it gets AppendEntries', () => {
     ['accepts them', false, {}, 'follower-heeds-candidate'],
     ['rejects them', true, {}, 'follower-heeds-candidate'],
     ['accepts them as RPCs', false, withRpcs, 'follower-heeds-candidate'],
-    ['rejects them as RPCs', true, withRpcs, 'passed'],
+    ['rejects them as RPCs', true, withRpcs, 'follower-heeds-candidate'],
   ])('and %s', (_, rejects, declares, expected) => {
     expect(outcome({ ...heeds(rejects), declares })).toBe(expected);
   });

@@ -132,7 +132,7 @@ export const VIOLATIONS: readonly Claim[] = [
           .some(({ tick }) => [ago, ago + 1].includes(w.now - tick))),
   ],
   [
-    'it accepted a request of its leader # of its ticks earlier',
+    'it got a request of its leader # of its ticks earlier',
     (w, [ago], _, [id]) =>
       hasOwnTime(w, id) ||
       w
