@@ -45,7 +45,7 @@ const READ_TRIPS = 24;
 
 const CURED = 'with one more write, the cluster recovers';
 const RETIMED =
-  'the timing of this test does not explain the stall: this report shows a copy of the cluster with fast messages and writes, which stalls too';
+  'the timing of this test does not explain the stall: this report shows a copy of the cluster with a better timing, such as fast messages and writes, which stalls too';
 const NO_OP_ASSUMED =
   'this assumes that a new leader appends an empty entry; if the library does not, declare `fixed.noOp: false` in `hello`';
 

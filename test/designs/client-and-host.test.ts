@@ -3,7 +3,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseFile, type RunOptions, runTest, type TestResult } from '../../dsl/index.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
-import type { HelloAnswer } from '../../sim/protocol/messages.ts';
 import { createAdapter, type Switch } from '../../tools/designs/raft/index.ts';
 import { runCase } from '../checks/case.ts';
 import { CASES } from '../checks/cases/index.ts';
