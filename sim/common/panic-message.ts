@@ -11,7 +11,9 @@ const OF_LANGUAGE =
 /** What comes before and after the author's own words. */
 const KIND =
   /^(?:assertion (?:`.*?` )?failed|runtime error|[\w.$]*(?:Error|Exception)\b(?: \[\w+\])?):?/;
-const PLACE = / at \S+:N$/;
+const PLACE = / at (?:\S+:N|\/\S*)$/;
+/** A field or a call, as a macro quotes it. */
+const CODE = /\b(?:self|this)\.\w+|\w+\(\)/g;
 
 const VALUE = '…';
 /** Each finds an innermost value. A bracket at the start is a logger's tag, and a quoted sentence is an error. */
@@ -59,6 +61,10 @@ export function haveOneTemplate(one: string, other: string): boolean {
 /** For two panics of one line, where any word can be a value. But such a line can also pass on different errors. */
 export function shareHalfTheirWords(one: string, other: string): boolean {
   if (KIND.exec(one)?.[0] !== KIND.exec(other)?.[0]) return false;
+  const [code, otherCode] = [one, other].map(
+    (fact): string[] => templateOf(fact).match(CODE) ?? [],
+  );
+  if (code.some((name, at) => name !== (otherCode.at(at) ?? name))) return false;
   const [ours, theirs] = [one, other].map(ownWordsOf);
   return ours.filter((word) => !theirs.includes(word)).length <= Math.max(1, ours.length / 2);
 }
@@ -75,7 +81,7 @@ function ownWordsOf(fact: string): string[] {
   return templateOf(fact).replace(KIND, '').match(/\S+/g) ?? [];
 }
 
-/** A blank at the cut was trimmed. */
+/** Whether more than its place is cut off. A blank at the cut was trimmed. */
 function isCut(fact: string): boolean {
-  return fact.length >= FACT_MAX - 1;
+  return fact.length >= FACT_MAX - 1 && !PLACE.test(fact);
 }

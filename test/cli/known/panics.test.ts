@@ -49,6 +49,7 @@ test.each([
 test.each([
   ['no entry -1 at raft.c:7', 'no entry 12 at log.c:9'],
   ['lost Some(LogId { term: 1, index: 2 })', 'lost None'],
+  ['invalid state', `invalid state at ${'/registry'.repeat(30)}/mod.rs:7`],
   ['bad voters [a b c], joint: true', 'bad voters [], joint: false'],
   [
     'IllegalStateException: role=LEADER of OptionalInt[1]',
@@ -83,6 +84,13 @@ test('one error can surface in two functions, and one line can pass on two error
   const listed = panic('log not found', { line: 7 });
   expect(matchesFinding(listed, panic('log not found', { site: 'give', line: 9 }))).toBe(true);
   expect(matchesFinding(listed, panic('disk is full', { line: 7 }))).toBe(false);
+});
+
+test('a line that validates several conditions has a bug for each', () => {
+  const [listed, same, other] = ['commit()(red)', 'commit()(blue)', 'last()(red)'].map((right) =>
+    panic(`invalid state: expect: self.purged()(None) <= self.${right}`, { line: 7 }),
+  );
+  expect([same, other].map((one) => matchesFinding(listed, one))).toEqual([true, false]);
 });
 
 describe.each([1, 2, 3])('a list of version %i', (version) => {
