@@ -101,20 +101,23 @@ describe('the same bug', () => {
     expect([statements, failure?.finding?.site]).toEqual([2, 'campaign']);
   });
 
-  it('is not a panic with the same words in another function', () => {
-    const ticked = new Set<number>();
-    const raft = stillAdapter((call) => {
-      if (call.call === 'tick') for (const node of call.nodes) ticked.add(node);
-      if (call.call !== 'campaign') return undefined;
-      const frames = [
-        { function: ticked.has(call.node) ? 'late' : 'early', file: 'a.go', line: 1 },
-      ];
-      return { panic: 'no', stacks: [{ at: 'panic', frames }] };
-    });
-    const { text, failure } = shrunk('cluster of 3\ntick 50\ncampaign 0\n', { raft });
-    expect(failure?.finding?.site).toBe('late');
-    expect(text).toMatch(/^tick\ncampaign 0$/m);
-  });
+  it.each([{ function: 'early' }, { line: 2 }])(
+    'is not a panic with the same words at %j',
+    (early) => {
+      const ticked = new Set<number>();
+      const raft = stillAdapter((call) => {
+        if (call.call === 'tick') for (const node of call.nodes) ticked.add(node);
+        if (call.call !== 'campaign') return undefined;
+        const frames = [
+          { function: 'late', file: 'a.go', line: 1, ...(!ticked.has(call.node) && early) },
+        ];
+        return { panic: 'no', stacks: [{ at: 'panic', frames }] };
+      });
+      const { text, failure } = shrunk('cluster of 3\ntick 50\ncampaign 0\n', { raft });
+      expect(failure?.finding?.site).toBe('late');
+      expect(text).toMatch(/^tick\ncampaign 0$/m);
+    },
+  );
 });
 
 describe('luck', () => {

@@ -14,6 +14,13 @@ import { folderWith, whitewater } from '../surroundings.ts';
 
 const CRASH = { property: 'assertion', rule: 'crash' };
 
+type Panic = readonly [said: string, line: number];
+
+function answerOf([said, line]: Panic) {
+  const frames = [{ function: 'take', file: 'a.go', line }];
+  return { panic: said, stacks: [{ at: 'panic', frames }] };
+}
+
 function panic(said: string, place: Pick<Finding, 'site' | 'line'> = {}): Finding {
   return { ...CRASH, facts: crashFacts(said), after: [], site: 'take', ...place };
 }
@@ -93,17 +100,25 @@ test('a line that validates several conditions has a bug for each', () => {
   expect([same, other].map((one) => matchesFinding(listed, one))).toEqual([true, false]);
 });
 
+test('a fuzz session has a bug for each assertion of a function', async () => {
+  withoutThreads();
+  let runs = 0;
+  const spy = vi
+    .spyOn(ADAPTERS, 'open')
+    .mockImplementation(async () =>
+      stillAdapter(({ call }) =>
+        call === 'start' ? answerOf(['no', 7 + (runs++ % 2)]) : undefined,
+      ),
+    );
+  onTestFinished(() => spy.mockRestore());
+  const line = 'fuzz -n 4 -j 1 -p crash --no-shrink --no-cause --adapter still --json';
+  const summary = objectsOf(await whitewater(folderWith({}), line.split(' '))).at(-1);
+  expect(summary).toMatchObject({ failed: 4, bugs: 2 });
+});
+
 describe.each([1, 2, 3])('a list of version %i', (version) => {
   const LISTED = 'lost entry for otter';
   const FUZZ = 'fuzz -n 2 -j 1 --nodes 3 --ticks 5 -p crash --no-shrink';
-  type Panic = readonly [said: string, line: number];
-
-  function answerOf([said, line]: Panic) {
-    return {
-      panic: said,
-      stacks: [{ at: 'panic', frames: [{ function: 'take', file: 'a.go', line }] }],
-    };
-  }
 
   /** The listed scenario ends in `own`, and any other run in `other`. */
   async function typed(line: string, other: Panic, own: Panic = [LISTED, 7]) {
