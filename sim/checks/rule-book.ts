@@ -78,7 +78,7 @@ class Book {
 
   /** `Check.waive`, for the facts, the mirror and the final check. Does nothing if the rule is off. */
   waive(id: ExemptionId): void {
-    const [code, waiver] = String(id).split('/');
+    const [code, waiver] = id.split('/');
     this.checks.find((check) => check?.rule.code === code)?.waive(waiver);
   }
 

@@ -12,7 +12,7 @@ import type { World } from '../world.ts';
 import type { Need } from './design.ts';
 import type { RuleEvents } from './events.ts';
 import type { Ledger } from './facts/ledger.ts';
-import type { Exemption, WaiverName } from './waivers.ts';
+import type { Exemption } from './waivers.ts';
 import type { Report } from '../common/model.ts';
 
 /** What a rule says when it is broken. */
@@ -26,7 +26,7 @@ export interface Check<State = unknown, Waiver extends string = never> {
   readonly state: State;
   /** The rule is broken at a node, or at `WORLD`. */
   fail(node: NodeId, breach: Breach): void;
-  /** The rule would fail here, but one of its exemptions applies. Reports count each use. */
+  /** The rule would fail here, but one of its exemptions applies. Reports count the run. */
   waive(waiver: Waiver): void;
 }
 
@@ -38,12 +38,7 @@ export type Handlers<State, Waiver extends string> = {
   ) => void;
 };
 
-interface Declaration<
-  Code extends string,
-  State,
-  Waiver extends string,
-  Old extends string = never,
-> {
+interface Declaration<Code extends string, State, Waiver extends string> {
   readonly property: PropertyId;
   /** Known findings match it, so it never changes. */
   readonly code: Code;
@@ -66,8 +61,6 @@ interface Declaration<
   readonly reports?: readonly Report[];
   /** By the name that is passed to `waive`. Each needs its two cases in `test/checks/exemptions/`. */
   readonly exemptions?: Readonly<Record<Waiver, Exemption>>;
-  /** Waivers that are not declared as exemptions yet. */
-  readonly waivers?: readonly Old[];
   /** The parts of a run in which it is checked, if these can be left out as a whole. */
   readonly parts?: readonly GapPart[];
   /**
@@ -75,11 +68,11 @@ interface Declaration<
    * it are shared between copies, so replace them instead of changing them.
    */
   readonly state?: () => State;
-  readonly on: Handlers<NoInfer<State>, NoInfer<Waiver | Old>>;
+  readonly on: Handlers<NoInfer<State>, NoInfer<Waiver>>;
 }
 
 export interface Rule<Code extends string = string, Waiver extends string = never> extends Omit<
-  Declaration<Code, object, Waiver, WaiverName>,
+  Declaration<Code, object, Waiver>,
   'on' | 'exemptions'
 > {
   readonly exemptions: Readonly<Record<Waiver, Exemption>>;
@@ -95,8 +88,7 @@ export function rule<
   const Code extends string,
   State extends object = object,
   const Waiver extends string = never,
-  const Old extends WaiverName = never,
->(declaration: Declaration<Code, State, Waiver, Old>): Rule<Code, NoInfer<Waiver>> {
+>(declaration: Declaration<Code, State, Waiver>): Rule<Code, NoInfer<Waiver>> {
   const { exemptions = {} as Record<Waiver, Exemption> } = declaration;
   return { ...declaration, exemptions, place: declared++ };
 }

@@ -102,9 +102,9 @@ test('fields that the protocol does not have, or that are missing', () => {
     `"the adapter’s answer to \`hello\` lacks the field \`version\`"`,
   );
   expect(
-    answer('{"protocol":5,"name":"x","version":"1","can":[],"options":[]}').message,
+    answer('{"protocol":6,"name":"x","version":"1","can":[],"options":[]}').message,
   ).toMatchInlineSnapshot(
-    `"the adapter speaks version 5 of the protocol, but Whitewater knows only versions up to 4: update Whitewater"`,
+    `"the adapter speaks version 6 of the protocol, but Whitewater knows only versions up to 5: update Whitewater"`,
   );
   expect(
     answer('{"protocol":1,"name":"x","version":"1","can":[],"options":["preVotes"]}').message,

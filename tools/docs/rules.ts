@@ -2,6 +2,7 @@
 
 import {
   EXCUSES,
+  EXEMPTIONS,
   levelOf,
   needsOf,
   OMISSIONS,
@@ -9,7 +10,6 @@ import {
   REPORTS,
   reportsOf,
   RULES,
-  WAIVERS,
 } from '../../sim/index.ts';
 import { type Cells, code, codes, table } from './table.ts';
 
@@ -28,16 +28,7 @@ export const RULE_TABLES: Readonly<Record<string, () => string>> = {
         ...RULES.filter(({ property }) => property === id).map((rule) => ruleCells(rule, level)),
       ]),
     ),
-  waivers: () =>
-    reasons(
-      'waiver',
-      // Those that are also reasons for not checking have their row there.
-      Object.entries(WAIVERS).filter(
-        ([name]) =>
-          !(name in EXCUSES || name in OMISSIONS) &&
-          RULES.some(({ waivers = [] }) => waivers.some((one) => one === name)),
-      ),
-    ),
+  waivers: () => table(['waiver', 'rules', 'applies when', 'still checked'], exemptionRows()),
   excuses: () => reasons('reason', Object.entries(EXCUSES)),
   omissions: () => reasons('reason', Object.entries(OMISSIONS)),
 };
@@ -50,8 +41,24 @@ function ruleCells(rule: Rule, levelOfProperty: string): Cells {
     evidenceText(rule),
     rule.source.replace(/^paper /, ''),
     [...reportText(rule), ...needsOf(rule)].join(', '),
-    codes(rule.waivers ?? []),
+    codes(Object.keys(rule.exemptions)),
   ];
+}
+
+/** Rules that declare the same exemption share a row. */
+function exemptionRows(): Cells[] {
+  const all = [...EXEMPTIONS].map(([id, { when, still }]) => {
+    const [rule, name] = id.split('/');
+    return { rule, name, when, still, key: [name, when, still].join() };
+  });
+  return [...new Map(all.map((one) => [one.key, one])).values()].map(
+    ({ name, when, still, key }) => [
+      code(name),
+      codes(all.filter((one) => one.key === key).map(({ rule }) => rule)),
+      when,
+      still,
+    ],
+  );
 }
 
 function evidenceText({ evidence, guardsSafety = false }: Rule): string {
