@@ -220,7 +220,7 @@ export class Receivers {
 }
 
 /** Whether the present call acknowledges the log up to `index` or beyond. */
-export function acknowledges({ out }: World, index: LogIndex): boolean {
+function acknowledges({ out }: World, index: LogIndex): boolean {
   return (
     hasAcknowledgement(out.messagesAfterWrite, index) || hasAcknowledgement(out.messages, index)
   );
