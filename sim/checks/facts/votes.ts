@@ -11,7 +11,6 @@ import {
 } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
-import { isReported } from '../../common/model.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
@@ -69,10 +68,9 @@ export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteR
   }
 }
 
-/** Whether a candidate's vote for itself has never reached its disk, as far as that can be seen. */
-function lacksOwnVote({ world, durable }: Ledger, server: Server, term: Term): boolean {
-  if (!isReported(world.raft.about, 'writes')) return server.hasStorageError;
-  return durable[server.id].ownVoteTerm !== term && server.core?.votedFor !== server.id;
+/** Whether a storage error may have kept a candidate from voting for itself. */
+function lacksOwnVote({ durable }: Ledger, server: Server, term: Term): boolean {
+  return server.hasStorageError && durable[server.id].ownVoteTerm !== term;
 }
 
 /** A write became durable. */

@@ -12,7 +12,7 @@ export const twoVotes = rule({
   reports: ['status', 'messages'],
   exemptions: {
     'own-vote-not-stored': {
-      when: 'a candidate has not stored its own vote, as after a storage error, and votes for another',
+      when: 'a candidate with a storage error has not stored its own vote, and votes for another',
       still: 'it does not lead by its own vote in that term',
     },
   },

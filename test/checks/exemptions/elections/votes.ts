@@ -3,18 +3,19 @@
 import type { Edit } from '../../../designs/planted.ts';
 import { ELECT, PLAIN } from '../../bugs.ts';
 import type { SomeCases } from '../trial.ts';
-import { before, beside, eachTick } from './edits.ts';
+import { before, beside, eachCall, eachTick } from './edits.ts';
 
 const IS_GRANTED = 'if (!isStale && isFree && isUpToDate) {';
 const beforeGrant = (code: string): Edit => before('election.ts', IS_GRANTED, code);
 
-/** A candidate votes for itself only once that makes it win. */
-const VOTES_LAST: readonly Edit[] = [
-  ['election.ts', 'if (isSeparate) node.save({ vote: node.id });', ''],
+/** A candidate that cannot store its own vote goes on without it. */
+const OWN_VOTE_FAILS: readonly Edit[] = [
+  ['switches.ts', "['changes',", "['write-errors', 'changes',"],
+  eachCall("node.fails ||= input.call === 'failStorage';"),
   before(
     'election.ts',
-    "if (node.on.has('resumes'))",
-    'if (node.hard.vote !== NOBODY) return; node.save({ vote: node.id });',
+    'if (isSeparate) node.save',
+    'if (node.fails) { node.fails = false; node.role.votes.clear(); } else',
   ),
 ];
 
@@ -93,14 +94,12 @@ export const VOTES = {
   'two-votes/own-vote-not-stored': beside(
     {
       design: 'separate-vote',
-      edits: VOTES_LAST,
-      lines: `${PLAIN}; crash 2; drop all vote-response to 1; campaign 0; campaign 1; settle`,
+      edits: OWN_VOTE_FAILS,
+      lines: `${PLAIN}; disk 0 fails next write; drop all vote-response to 1; campaign 0; campaign 1; settle`,
     },
     {
       mistake: 'counts its own vote after it has voted for another',
-      edits: [
-        ['election.ts', 'if (node.hard.vote !== NOBODY) return; node.save({ vote: node.id });', ''],
-      ],
+      edits: [['election.ts', 'node.role.votes.clear();', '']],
     },
   ),
   'vote-cleared/unsent-vote': unsentVote(-1),
