@@ -1,0 +1,26 @@
+// A near bug is one mistake in a correct Raft, in or next to the state that an exemption permits.
+
+import type { ExemptionId } from '../../../sim/index.ts';
+import { before } from '../exemptions/logs/common.ts';
+import type { Trial } from '../exemptions/trial.ts';
+
+/** A file of tools/designs/raft, and the text in front of which code goes. */
+type Place = readonly [file: string, text: string];
+
+export interface NearBug {
+  readonly mistake: string;
+  /** The correct Raft, and the scenario of both. */
+  readonly twin: Extract<Trial, { design: string }>;
+  /** The mistake is `if (when) { does }` at this place. */
+  readonly at: Place;
+  readonly when: string;
+  readonly does: string;
+}
+
+export type NearBugs = Partial<Record<ExemptionId, NearBug>>;
+
+export const EACH_MESSAGE: Place = ['inputs.ts', "if ('forced' in message"];
+
+export function withMistake({ twin, at, when, does }: NearBug): Trial {
+  return { ...twin, edits: [...(twin.edits ?? []), before(...at, `if (${when}) { ${does} }`)] };
+}
