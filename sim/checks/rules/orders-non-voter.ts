@@ -4,7 +4,21 @@ import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
+import { rpcTicksOf } from '../design.ts';
 import { rule } from '../rule.ts';
+
+/** A leader gives a transfer up after about one election timeout (thesis 3.10). It gets two of its longest. */
+const TRANSFER_TIMEOUTS = 2;
+
+/** A request for a transfer to a node that could be elected then. */
+interface Asked {
+  readonly through: NodeId;
+  readonly term: Term;
+  readonly tick: number;
+  /** For how many ticks the transfer has lasted, without those in which a write or a fault held the leader up. */
+  readonly freeTicks: number;
+}
 
 export const ordersNonVoter = rule({
   property: 'only-voters-campaign',
@@ -17,20 +31,32 @@ export const ordersNonVoter = rule({
   exemptions: {
     'former-voter': {
       when: 'the target has lost its vote during the transfer',
-      still: 'it could be elected when an operator asked for that transfer, in the same term',
+      still:
+        'it could be elected when that transfer was asked for, in this term and about two election timeouts ago at most',
     },
   },
   // By target: the last request for a transfer at which it could be elected.
-  state: () => ({ asked: [] as ({ readonly term: Term; readonly tick: number } | undefined)[] }),
+  state: () => ({ asked: [] as (Asked | undefined)[] }),
   on: {
     requested({ state, world }, server, node, request) {
       if (request.kind !== 'client-request' || request.ask.kind !== 'transfer') return;
       const { target } = request.ask;
       const age = world.now - (state.asked[target]?.tick ?? world.now);
       if (canBeElected(server, node, target))
-        state.asked[target] = { term: node.currentTerm, tick: world.now };
+        state.asked[target] = {
+          through: server.id,
+          term: node.currentTerm,
+          tick: world.now,
+          freeTicks: 0,
+        };
       else if (age > node.options.electionTimeoutTicksMax && server.disk.pending.length === 0)
         state.asked[target] = undefined;
+    },
+    tickEnded({ state: { asked }, world }) {
+      for (let target = 0; target < asked.length; target++) {
+        const request = asked[target];
+        if (request !== undefined) asked[target] = afterTick(world, request, target);
+      }
     },
     handedOver(check, { from, to, term }) {
       const server = check.world.nodes[from];
@@ -47,6 +73,21 @@ export const ordersNonVoter = rule({
     },
   },
 });
+
+/** Undefined once the transfer must be over. */
+function afterTick(world: World, asked: Asked, target: NodeId): Asked | undefined {
+  const leader = world.nodes.find(
+    ({ core }) => core?.role.kind === 'leader' && core.currentTerm === asked.term,
+  );
+  if (!leader?.core) return asked;
+  if (leader.disk.pending.length > 0 || !leader.isHealthySince(world.now - 1)) return asked;
+  const { core } = leader;
+  // A forwarded request may still be on its way.
+  if (leader.id !== asked.through && canBeElected(leader, core, target)) return asked;
+  const most =
+    TRANSFER_TIMEOUTS * core.options.electionTimeoutTicksMax + rpcTicksOf(world, core.options);
+  return asked.freeTicks < most ? { ...asked, freeTicks: asked.freeTicks + 1 } : undefined;
+}
 
 /** A node may campaign until the loss of its vote is committed (thesis 4.2.2). */
 function canBeElected({ configurations }: Server, node: NodeView, target: NodeId): boolean {
