@@ -15,6 +15,7 @@ const lostWrite = (client: number): string =>
 export const LOGS: NearBugs = {
   'no-quorum/half-quorum': {
     mistake: 'commits a fourth voter by half, while the other half is a majority of the old three',
+    failsBy: 'quorums-do-not-meet',
     twin: {
       design: 'half-commits+never-joint',
       lines: `${led(3)}; cut 0 -> {1 2}; ${TRY} add 3; tick 12`,

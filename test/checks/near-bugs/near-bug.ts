@@ -2,13 +2,12 @@
 
 import type { ExemptionId } from '../../../sim/index.ts';
 import { before } from '../exemptions/logs/common.ts';
-import type { Trial } from '../exemptions/trial.ts';
+import type { FaultyTrial, Trial } from '../exemptions/trial.ts';
 
 /** A file of tools/designs/raft, and the text in front of which code goes. */
 type Place = readonly [file: string, text: string];
 
-export interface NearBug {
-  readonly mistake: string;
+export interface NearBug extends Pick<FaultyTrial, 'mistake' | 'failsBy'> {
   /** The correct Raft, and the scenario of both. */
   readonly twin: Extract<Trial, { design: string }>;
   /** The mistake is `if (when) { does }` at this place. */

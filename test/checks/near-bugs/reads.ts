@@ -29,6 +29,7 @@ export const READS: NearBugs = {
   },
   'read-before-commit-in-term/earlier-read': {
     mistake: 'does not wait for its no-op with the reads that it queued as a candidate',
+    failsBy: 'read-outlives-leader',
     // n2 answers heartbeats, but cannot store the no-op.
     twin: {
       design: 'paper',
