@@ -1,18 +1,16 @@
 // `npm run mutants -- --replay`: runs the recorded scenario of each bug, with the bug and without it.
 
-import { existsSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { engineOf, loadModules, type Modules } from '../../apps/system/engine-loader.ts';
-import { portFor } from '../../apps/system/files/port.ts';
+import { existsSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { loadModules, type Modules } from '../../apps/system/engine-loader.ts';
 import type { Host } from '../../apps/system/host.ts';
-import { matchOf } from '../../apps/system/known/match.ts';
 import type { TestCase } from '../../dsl/index.ts';
 import { printable, quoted } from '../../sim/view/index.ts';
 import { lossOf, type Outcome } from './catches.ts';
 import type { LibraryCopy } from './copy.ts';
 import { keepAdapter } from './keep.ts';
 import type { Catch, Mutant } from './mutant.ts';
-import { finish } from './simulated.ts';
+import { outcomeOf, readScenario } from './scenario.ts';
 import { Switches } from './switches.ts';
 
 /** For the adapter that shows a lost catch. */
@@ -31,12 +29,9 @@ export async function replay(
   const { known } = copy.library;
   // Whether the listed bugs still exist is for `npm run implementations` to check.
   const modules = await loadModules({ adapter, known, verifiesLater: true }, root);
-  const run = async (test: TestCase, bug?: string): Promise<Outcome> => {
+  const run = (test: TestCase, bug?: string): Promise<Outcome> => {
     switches.set(bug);
-    const running = engineOf(modules).start(test, { seed: '1', trace: false });
-    const result = await finish(running, host.interrupted);
-    const { isAccepted } = matchOf(modules.patterns ?? [], result, join(root, test.file));
-    return { ...result, isAccepted };
+    return outcomeOf(test, modules, root, host.interrupted);
   };
   let adapterWith: ReturnType<typeof keepAdapter> | undefined;
 
@@ -81,12 +76,11 @@ export async function replay(
 /** The test that a catch names, or why there is none. */
 export function testOf(
   { scenario, test }: Catch,
-  { parseFile }: Pick<Modules, 'parseFile'>,
+  language: Pick<Modules, 'parseFile'>,
   root: string,
 ): TestCase | string {
-  const path = join(root, scenario);
-  if (!existsSync(path)) return `there is no file ${scenario}`;
-  const parsed = parseFile(scenario, readFileSync(path, 'utf8'), portFor({ path }, root));
+  if (!existsSync(resolve(root, scenario))) return `there is no file ${scenario}`;
+  const parsed = readScenario(scenario, language, root);
   const tests = parsed.tests.filter(({ name }) => name === (test ?? name));
   if (tests.length === 1) return tests[0];
   const reasons = parsed.diagnostics.map(({ message }) => `; ${message}`).join('');

@@ -1,6 +1,5 @@
 // Whitewater as a judge: the suite, or the runs of a fuzz session, with the library's known findings.
 
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { brokenBy, signatureOf } from '../../apps/system/failures/signature.ts';
@@ -9,14 +8,12 @@ import type { TestResult } from '../../dsl/index.ts';
 import { findingName, NEWEST_EDITION } from '../../sim/index.ts';
 import { engineOf, loadModules, type Modules } from '../../apps/system/engine-loader.ts';
 import type { RunningTest } from '../../apps/system/engine-loader.ts';
-import { runToEnd } from '../../apps/system/execute.ts';
 import { UsageError } from '../../apps/system/exit.ts';
-import { portFor } from '../../apps/system/files/port.ts';
-import { breathe } from '../../apps/system/host.ts';
 import { isSpecific, matchOf } from '../../apps/system/known/match.ts';
 import { quoted } from '../../sim/view/index.ts';
 import type { LibraryCopy } from './copy.ts';
 import type { Failure, Judge } from './hunt.ts';
+import { finish, readScenario } from './scenario.ts';
 import { Switches } from './switches.ts';
 
 /** One trial in so many is also made with the published library, to see that a bug that is off is off. */
@@ -81,21 +78,11 @@ export async function simulatedJudge(
   };
 }
 
-/** Runs a test to its end. Errors: throws if it is interrupted. */
-export async function finish(run: RunningTest, signal: AbortSignal): Promise<TestResult> {
-  const result = await runToEnd(run, signal, {});
-  // Ctrl-C also ends the adapter, which is no finding. One turn may end before signals are read.
-  await breathe();
-  await breathe();
-  signal.throwIfAborted();
-  return result;
-}
-
-function suiteTrials({ parseFile }: Modules, root: string): Trials {
+function suiteTrials(language: Modules, root: string): Trials {
   const trials: Trials = new Map();
   for (const file of globSync('scenarios/*/**/*.raft', { cwd: root }).sort()) {
     const path = join(root, file);
-    const { tests } = parseFile(file, readFileSync(path, 'utf8'), portFor({ path }, root));
+    const { tests } = readScenario(file, language, root);
     for (const test of tests.filter(isInSuite)) {
       // The tests of a `for` line have the same line, and their values at the end of their names.
       const values = / \[.*\]$/.exec(test.name)?.[0] ?? '';

@@ -34,6 +34,8 @@ const Entry = Type.Object(
     profile: Type.Optional(Text),
     title: Text,
     upstream: Text,
+    /** The rule by which its scenario fails. See `caughtRule`. */
+    rule: Type.Optional(Text),
     /** Failures that were traced to this bug, besides those of its scenario. See `symptomOf`. */
     symptoms: Type.Optional(Type.Array(Text)),
   },

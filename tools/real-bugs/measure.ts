@@ -3,13 +3,13 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { UsageError } from '../../apps/system/exit.ts';
 import type { Host } from '../../apps/system/host.ts';
-import { buildAdapter } from './build.ts';
+import { buildAdapter, OUTPUTS } from './build.ts';
 import { knownFindingsFor } from './known.ts';
 import type { Bug } from './list.ts';
 import { editsFor } from './ports.ts';
-import { type Failure, type OnOther, search, symptomOf, type Trial } from './search.ts';
+import { symptomsOf } from './scenario.ts';
+import { type Failure, type OnOther, search, type Trial } from './search.ts';
 import { type Search, Version } from './version.ts';
 
 export interface Measurement {
@@ -31,7 +31,8 @@ export async function measure(
   const [{ library, before, planted, fix, waive = [], profile = 'everything' }] = bugs;
   const after = (planted ?? fix) ? before : bugs[0].after;
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-real-bugs-'));
-  const known = join(folder, 'known.json');
+  // It stays, because the command that shows a lost catch needs it.
+  const known = `${OUTPUTS}/${bugs[0].id}.known.json`;
   const surroundings = { root, known, waive, profile, folder, signal: host.interrupted };
   // Both versions get the same adapter, so that a seed draws the same faults for both.
   const edits = editsFor(library, before);
@@ -47,7 +48,7 @@ export async function measure(
     const old = await open(before, planted, 'the planted bug');
     const fixed = after === undefined ? undefined : await open(after, fix, 'the fix');
     const listed = bugs.flatMap(({ symptoms = [] }) => symptoms);
-    writeFileSync(known, knownFindingsFor(bugs[0], root, listed));
+    writeFileSync(join(root, known), knownFindingsFor(bugs[0], root, listed));
     const symptoms = new Map<string, string[]>();
     for (const bug of bugs) symptoms.set(bug.id, await symptomsOf(bug, old, fixed));
     const catches = [];
@@ -62,16 +63,4 @@ export async function measure(
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-}
-
-/** How the scenario of a bug fails. Errors: a `UsageError` unless each of its tests fails before the fix and passes after it. */
-async function symptomsOf(bug: Bug, old: Version, fixed: Version | undefined): Promise<string[]> {
-  const hint = `correct ${bug.scenario}, or the versions in the list`;
-  const { failures, tests } = await old.run(bug.scenario);
-  const shown = failures.flatMap((failure) => symptomOf(failure) ?? []);
-  if (tests === 0 || shown.length < tests)
-    throw new UsageError(`the scenario of ${bug.id} does not show a bug in ${old.name}`, hint);
-  if (fixed !== undefined && (await fixed.run(bug.scenario)).passed < tests)
-    throw new UsageError(`the scenario of ${bug.id} does not pass on ${fixed.name}`, hint);
-  return [...shown, ...(bug.symptoms ?? [])];
 }

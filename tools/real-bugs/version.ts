@@ -1,12 +1,15 @@
-// One version of a library, tested through the command line with its defaults, as a user would.
+// One version of a library, searched through the command line with its defaults, as a user would.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
+import { loadModules } from '../../apps/system/engine-loader.ts';
 import { UsageError } from '../../apps/system/exit.ts';
 import type { EditionName, Finding } from '../../sim/index.ts';
+import { quoted } from '../../sim/view/index.ts';
+import { outcomeOf, readScenario } from '../mutants/scenario.ts';
 import type { Failure, Trial } from './search.ts';
 
 /** The fields that are needed of a line of `--json`. */
@@ -74,11 +77,32 @@ export class Version {
     );
   }
 
+  /** In this process, because after a failure the command verifies the whole list, which takes far longer than a scenario. */
   async run(file: string): Promise<{ failures: Failure[]; passed: number; tests: number }> {
-    const lines = await this.all(['run', file, '--known', this.surroundings.known]);
-    const tests = lines.filter(({ type }) => type === 'test');
-    const passed = tests.filter(({ verdict }) => verdict === 'passed').length;
-    return { failures: tests.filter(isFailure).map(failureOf), passed, tests: tests.length };
+    const { root, known, waive, signal } = this.surroundings;
+    const adapter = quoted(join(root, this.adapter));
+    const modules = await loadModules({ adapter, known, waive, verifiesLater: true }, root);
+    try {
+      const { tests } = readScenario(file, modules, root);
+      const failures: Failure[] = [];
+      let passed = 0;
+      for (const test of tests) {
+        const { verdict, failure, isAccepted } = await outcomeOf(test, modules, root, signal);
+        if (verdict === 'passed') passed += 1;
+        else if (failure !== undefined && !isAccepted)
+          failures.push({ ...failure, trial: { scenario: file, test: test.name } });
+      }
+      return { failures, passed, tests: tests.length };
+    } finally {
+      modules.raft?.end();
+    }
+  }
+
+  /** What to type for the same run. */
+  commandFor(file: string): string {
+    const { root, known } = this.surroundings;
+    const words = this.typed(['run', relative(root, file), '--verbose', '--known', known]);
+    return `node bin/whitewater.js ${words.map(quoted).join(' ')}`;
   }
 
   async *failures({ hasSuite, runs, seed, edition }: Search): AsyncGenerator<Failure> {
@@ -120,6 +144,11 @@ export class Version {
     return false;
   }
 
+  private typed(words: readonly string[]): string[] {
+    const waivers = this.surroundings.waive.flatMap((rule) => ['--waive', rule]);
+    return [...words, ...waivers, '--adapter', this.adapter];
+  }
+
   private async all(words: readonly string[]): Promise<Line[]> {
     const lines: Line[] = [];
     for await (const line of this.lines(words)) lines.push(line);
@@ -128,9 +157,8 @@ export class Version {
 
   /** The command ends when the caller stops reading. Errors: a `UsageError` unless it reaches a verdict. */
   private async *lines(words: readonly string[]): AsyncGenerator<Line> {
-    const { root, waive, signal } = this.surroundings;
-    const waivers = waive.flatMap((rule) => ['--waive', rule]);
-    const typed = [...words, ...waivers, '--adapter', this.adapter];
+    const { root, signal } = this.surroundings;
+    const typed = this.typed(words);
     const child = spawn(process.execPath, ['bin/whitewater.js', ...typed, '--no-cause', '--json'], {
       cwd: root,
       stdio: ['ignore', 'pipe', 'pipe'],
