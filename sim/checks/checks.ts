@@ -214,7 +214,7 @@ export class Checks implements Partial<Events> {
     this.checker.causes.answered(node, response, this.world.before);
     this.evidence.answered(server, node, by, term, response);
     this.contacts.answered(server, node, by, term, response);
-    this.leaderships.answered(server, node, by, term);
+    this.leaderships.answered(server, node, by, term, response.id);
     this.requests.answered(server, node, by, term, response);
     this.commitStalls.answered(server, node, by, term, response);
   }

@@ -1,6 +1,6 @@
 // Which nodes have answered each leader, and since when it has checked its quorum (thesis 6.2).
 
-import type { Configuration, CoreEvent, NodeId, Term } from '../../../core/index.ts';
+import type { Configuration, CoreEvent, MessageId, NodeId, Term } from '../../../core/index.ts';
 import { haveSameMembers, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
@@ -38,17 +38,23 @@ export class Leaderships {
   private leaderships: (Leadership | undefined)[] = [];
   /** By leader and node: the leader's own clock when that node last answered it. */
   private answeredAt: number[][] = [];
-  /** The same, without the answers that arrived while it was blocked. Only where writes block. */
+  /** The same, only for requests of its present leadership. Only for libraries. */
+  private confirmedAt: number[][] = [];
+  /** By leader: the last request of any node before it took office. */
+  private lastEarlier: (MessageId | undefined)[] = [];
+  /** `confirmedAt`, without the answers that arrived while it was blocked. Only where writes block. */
   private takenAt: number[][] = [];
   /** By leader: its own clock when it last got a response of a later term, or waited to read that. */
   private outdatedAt: number[] = [];
   private seen: (Seen | undefined)[] = [];
   private readonly blocks: boolean;
+  private readonly isLibrary: boolean;
 
   constructor(world: World, rules: RuleBook) {
     this.world = world;
     this.rules = rules;
     this.blocks = blocksOnWrites(world);
+    this.isLibrary = world.raft.library !== undefined;
   }
 
   /** Undefined unless the node leads with check-quorum. */
@@ -67,10 +73,17 @@ export class Leaderships {
     return (id) => id === leader || answeredAt[id] > after;
   }
 
-  /** `heardBy`, without the answers that a leader which was blocked until now may not have read. */
+  /** `heardBy`, without the answers to requests from before a library's node took office. */
+  confirmedBy(leader: NodeId, after: number): (id: NodeId) => boolean {
+    if (!this.isLibrary) return this.heardBy(leader, after);
+    const confirmedAt = this.confirmedAt.at(leader) ?? [];
+    return (id) => id === leader || confirmedAt[id] > after;
+  }
+
+  /** `confirmedBy`, without the answers that a leader which was blocked until now may not have read. */
   readBy(leader: NodeId, after: number): (id: NodeId) => boolean {
     const seen = this.seen[leader];
-    if (seen === undefined || seen.isBlocked < seen.leads) return this.heardBy(leader, after);
+    if (seen === undefined || seen.isBlocked < seen.leads) return this.confirmedBy(leader, after);
     const takenAt = this.takenAt.at(leader) ?? [];
     return (id) => id === leader || takenAt[id] > after;
   }
@@ -86,11 +99,15 @@ export class Leaderships {
     return ownTicks - this.outdatedAt[id] <= options.electionTimeoutTicksMin;
   }
 
-  answered(server: Server, core: NodeView, by: NodeId, term: Term): void {
+  answered(server: Server, core: NodeView, by: NodeId, term: Term, request: MessageId): void {
     const { id, ownTicks } = server;
     if (term > core.currentTerm) this.outdatedAt[id] = ownTicks;
     if (term !== core.currentTerm) return;
     (this.answeredAt[id] ??= [])[by] = ownTicks;
+    if (this.isLibrary) {
+      if (request <= (this.lastEarlier[id] ?? 0)) return;
+      (this.confirmedAt[id] ??= [])[by] = ownTicks;
+    }
     if (this.blocks && !isBlocked(server, core)) (this.takenAt[id] ??= [])[by] = ownTicks;
   }
 
@@ -104,6 +121,8 @@ export class Leaderships {
   }
 
   changed(server: Server, core: NodeView, before: Before): void {
+    if (this.isLibrary && before.role !== 'leader' && core.role.kind === 'leader')
+      this.lastEarlier[server.id] = this.world.lastMessageId;
     if (before.role !== 'leader' || core.role.kind === 'leader') return;
     if (core.currentTerm === before.term && server.generation === this.world.generation)
       this.rules.leadershipEnded(server, core, this);
@@ -173,6 +192,8 @@ export class Leaderships {
     const copy = new Leaderships(world, rules);
     copy.leaderships = this.leaderships.slice();
     copy.answeredAt = this.answeredAt.map((answered) => answered.slice());
+    copy.confirmedAt = this.confirmedAt.map((confirmed) => confirmed.slice());
+    copy.lastEarlier = this.lastEarlier.slice();
     copy.takenAt = this.takenAt.map((taken) => taken.slice());
     copy.outdatedAt = this.outdatedAt.slice();
     copy.seen = this.seen.map((seen) => seen && { ...seen });

@@ -1,8 +1,14 @@
-// The troubles with its disk for which a leader may step down at any time.
+// The reasons for which any leader may step down, whether or not it is being removed.
 
 import type { Endpoint } from '../../common/endpoint.ts';
 import type { Fault } from '../../common/fault.ts';
 import type { Server } from '../../server/server.ts';
+
+/** A follower rejects a request of an earlier term in its own term, so that looks like any other answer. */
+export const EARLIER_REQUEST = {
+  when: 'a library may have ignored answers to requests that its leader sent before it took office',
+  still: 'the recent answers to its later requests are no quorum',
+};
 
 export const DISK_EXEMPTIONS = {
   'stalled-disk': {

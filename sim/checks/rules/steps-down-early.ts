@@ -6,7 +6,7 @@ import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { blockedCommit, rpcTicksOf } from '../design.ts';
 import { isUndisturbedSince } from '../facts/leaderships.ts';
-import { DISK_EXEMPTIONS, noteError, useError } from '../facts/step-downs.ts';
+import { DISK_EXEMPTIONS, EARLIER_REQUEST, noteError, useError } from '../facts/step-downs.ts';
 import { rule } from '../rule.ts';
 
 export const stepsDownEarly = rule({
@@ -37,6 +37,7 @@ export const stepsDownEarly = rule({
       when: 'a library with `rpcTimeout` may have ignored answers after a fault',
       still: 'the answers that came in turn within half an election timeout are no quorum',
     },
+    'earlier-request': EARLIER_REQUEST,
     ...DISK_EXEMPTIONS,
   },
   state: () => ({
@@ -104,7 +105,7 @@ function quorumCheckOf(
   server: Server,
   { configuration, options }: NodeView,
   { reason, hadQuorum }: { reason: StepDownReason | undefined; hadQuorum: boolean },
-): 'lost' | 'not-promised' | 'during-write' | 'late-answers' | undefined {
+): 'lost' | 'not-promised' | 'earlier-request' | 'during-write' | 'late-answers' | undefined {
   if ((reason !== 'lost-quorum' && reason !== 'unknown') || !options.checkQuorum) return undefined;
   const { id, ownTicks } = server;
   const { leaderships } = world.checks;
@@ -117,8 +118,11 @@ function quorumCheckOf(
     known?.configuration !== configuration ||
     lacks(leaderships.heardBy(id, known.configuredAt));
   const recently = halfTimeoutAgo(server);
-  if (reason === 'lost-quorum' || lacks(leaderships.heardBy(id, recently)))
-    return mayBeShort ? 'not-promised' : undefined;
+  const wasShort = reason === 'lost-quorum' || lacks(leaderships.heardBy(id, recently));
+  if (wasShort && mayBeShort) return 'not-promised';
+  if (lacks(leaderships.confirmedBy(id, mayBeShort ? recently : ownTicks - timeout)))
+    return 'earlier-request';
+  if (wasShort || lacks(leaderships.confirmedBy(id, recently))) return undefined;
   if (lacks(leaderships.readBy(id, recently))) return 'during-write';
   const mayIgnore = mayBeShort && !hadQuorum && rpcTicksOf(world, options) > 0;
   return mayIgnore && !isUndisturbedSince(world, world.now - timeout) ? 'late-answers' : undefined;

@@ -3,7 +3,7 @@ import { hasMajority, isJoint, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
 import { reasonToMakeWay } from '../facts/contacts.ts';
-import { DISK_EXEMPTIONS, noteError, useError } from '../facts/step-downs.ts';
+import { DISK_EXEMPTIONS, EARLIER_REQUEST, noteError, useError } from '../facts/step-downs.ts';
 import { rule } from '../rule.ts';
 
 export const stepsDownWithQuorum = rule({
@@ -22,6 +22,7 @@ export const stepsDownWithQuorum = rule({
       when: 'the leader’s configuration has changed within an election timeout',
       still: 'its quorum needs a new voter, or is no quorum of an earlier configuration',
     },
+    'earlier-request': EARLIER_REQUEST,
     ...DISK_EXEMPTIONS,
   },
   state: () => ({ errors: [] as number[] }),
@@ -49,6 +50,9 @@ export const stepsDownWithQuorum = rule({
         return check.waive('new-configuration');
       if (reason !== undefined && leaderships.hasStalledDisk(server))
         return check.waive('stalled-disk');
+      const hasConfirmed = leaderships.confirmedBy(id, ownTicks - span);
+      if (!hasMajority(node.configuration, (voter) => hasAnswered(voter) && hasConfirmed(voter)))
+        return check.waive('earlier-request');
       if (useError(check.state.errors, server)) return check.waive('storage-error');
       check.fail(id, {
         facts: contacts.factsOf(

@@ -94,7 +94,28 @@ function storageError(given: string): ExemptionCases {
   );
 }
 
+/** n0 leads again, and n1 answers only one request of its former term, or else all requests. */
+function earlierRequest(change: string): ExemptionCases {
+  const ledAgain = `${LED}; hold append-request; set 1.leaderTimeout to 50; isolate 2; ${change}; tick 12; campaign 0; tick until 0 is leader; tick 7`;
+  return pair(
+    { design: 'paper', lines: `${ledAgain}; deliver next append-request from 0 to 1; tick 5` },
+    {
+      mistake: 'stops hearing a peer that has rejected a request of an earlier term',
+      edits: [
+        before(
+          'replication.ts',
+          'if (peer === undefined || serial',
+          'if (peer && (peer.isDead ||= serial === 0)) return;',
+        ),
+      ],
+      lines: `${ledAgain}; deliver all append-request from 0 to 1; tick 5`,
+    },
+  );
+}
+
 export const STEP_DOWNS = {
+  'steps-down-early/earlier-request': earlierRequest(`${TRY} reconfigure to {1}; tick 2`),
+  'steps-down-with-quorum/earlier-request': earlierRequest('tick 2'),
   'steps-down-early/hidden-commit': pair(
     {
       design: 'blocking',
