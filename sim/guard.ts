@@ -14,6 +14,7 @@ const UNREPORTED: Lack = {
 
 /** See `World.guarded`. */
 export function guarded<Result>(world: World, run: (world: World) => Result): Result | undefined {
+  if (world.breakOff !== null) throw world.breakOff;
   try {
     return world.isLenient ? runLeniently(world, run) : run(world);
   } catch (error) {
@@ -28,7 +29,8 @@ function endHalfway(world: World, error: unknown): void {
   else {
     // The next node would inherit this output.
     world.out.clear();
-    if (error instanceof Unsupported) throw Object.assign(new CannotContinue(lackIn(error)), error);
+    if (error instanceof Unsupported)
+      breakOff(world, Object.assign(new CannotContinue(lackIn(error)), error));
     if (!(error instanceof AssertionFailure)) throw error;
     world.checks.rules.crashed({
       said: error.sentence,
@@ -37,7 +39,13 @@ function endHalfway(world: World, error: unknown): void {
       observed: String(error.observed),
     });
   }
-  if (!world.halted && world.setup.needsWholeCalls === true) throw new CannotContinue(UNREPORTED);
+  if (!world.halted && world.setup.needsWholeCalls === true)
+    breakOff(world, new CannotContinue(UNREPORTED));
+}
+
+function breakOff(world: World, error: CannotContinue): never {
+  world.breakOff = error;
+  throw error;
 }
 
 function runLeniently<Result>(world: World, run: (world: World) => Result): Result {

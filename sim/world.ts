@@ -148,6 +148,8 @@ export class World implements WorldView {
   lastFaultAt = 0;
   /** Why the implementation did not start the nodes; null if it did. */
   startFailure: Error | null = null;
+  /** @internal Why a call was left halfway. Whatever would move the world throws it again. */
+  breakOff: Error | null = null;
   /** The trace event that what happens now is due to; -1 for none, and always without a trace. */
   cause = -1;
 
@@ -315,6 +317,7 @@ export class World implements WorldView {
   /** Moves the world by one tick. */
   tick(): void {
     if (this.halted) return;
+    if (this.breakOff !== null) throw this.breakOff;
     this.now += 1;
     this.eventOrdinal = 0;
     this.eventsMax = eventsAllowed(this);
@@ -451,6 +454,7 @@ export class World implements WorldView {
     copy.generation = this.generation;
     copy.hash = this.hash.copy();
     copy.violations = this.violations.slice();
+    copy.breakOff = this.breakOff;
     copy.tolerated = this.tolerated;
     copy.toleratedInCopies = this.toleratedInCopies;
     copy.warnings = this.warnings;

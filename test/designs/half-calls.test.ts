@@ -6,6 +6,9 @@ import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
 import { sweep } from '../../apps/cli/run/sweep.ts';
 import { AssertionFailure } from '../../core/index.ts';
 import { parseFile, type RunOptions, runTest, Session, type TestResult } from '../../dsl/index.ts';
+import * as language from '../../dsl/index.ts';
+import { Shrinker } from '../../fuzz/index.ts';
+import { CannotContinue, faults, Unsupported, World } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { runCase } from '../checks/case.ts';
 import { changing, type Habit, libraryWith } from './habits.ts';
@@ -41,6 +44,22 @@ describe.each<[string, RunOptions]>([
 
   test('ends in the final check', () => {
     expect(run(`${LED}; crash 1`, options).verdict).toBe('skipped');
+  });
+
+  test('ends if only the copy in which a majority recovers alone cannot continue', () => {
+    const { skipped } = run(`${LED}; crash 1; check {0 1} recover alone; no convergence`, options);
+    expect(skipped).toMatchObject({ reason: REASON, line: 5 });
+  });
+
+  test('ends if only the copy for the final reads cannot continue', () => {
+    const readIndex = (): never => {
+      throw new Unsupported(REASON);
+    };
+    const { verdict, skipped } = runCase({ given: LED, bug: { readIndex } }, 'general', {
+      plan: false,
+      ...options,
+    });
+    expect([verdict, skipped?.reason]).toEqual(['skipped', REASON]);
   });
 });
 
@@ -94,6 +113,33 @@ test('a program that catches the failure cannot go on', () => {
   cluster.crash(0);
   expect(() => cluster.restart(0)).toThrow(RaftFailure);
   expect(() => cluster.tick()).toThrow(REASON);
+});
+
+test('nor can a program that drives a world by itself, or a copy of that', () => {
+  const world = new World({ nodes: 3, seed: '1', raft: adapterWith().begin() });
+  while (world.now < 50) world.tick();
+  faults.crash(world, 0);
+  expect(() => faults.restart(world, 0)).toThrow(CannotContinue);
+  for (const one of [world, world.copy()]) {
+    expect(() => one.tick()).toThrow(REASON);
+    expect(() => one.tickNode(1)).toThrow(REASON);
+    expect(() => one.settle()).toThrow(REASON);
+    expect(one.now).toBe(50);
+  }
+});
+
+test('shrinking goes on past smaller tests that cannot continue, and keeps none', () => {
+  let refusals = 0;
+  const counts = changing(({ refused }) => void (refusals += Number(refused === REASON)));
+  // n1 can restart only because it has never heard of a term.
+  const lines =
+    'cluster of 3; isolate 1; elect 0; tick 5; crash 1; restart 1; heal; tick 5; check 1.term is 0';
+  const raft = adapterWith(counts);
+  const shrinker = new Shrinker(language, lines.replaceAll('; ', '\n'), { raft, budgetRuns: 200 });
+  while (!shrinker.advance(100)) continue;
+  expect(refusals).toBeGreaterThan(0);
+  expect([shrinker.obstacle, shrinker.isCut]).toEqual([undefined, false]);
+  expect(run(shrinker.best.text).verdict).toBe('failed');
 });
 
 test('a series of seeds does not count such a run, and tries the other seeds', async () => {
