@@ -57,8 +57,13 @@ export function advanceShutdown(world: World, server: Server): void {
     if (world.halted) return;
     return crashNode(world, server, hasReturned ? SHUT_DOWN : 'its shutdown hangs');
   }
-  if (hindrance !== undefined && !hasReturned && world.now - shutdown.since > bound)
-    world.checks.rules.waive(`shutdown-hangs/${hindrance}`);
+  // Open requests only warn, and a warning must not change when the node ends.
+  if (ticks <= INTERRUPTED * bound && free.ticks > INTERRUPTED * bound && shutdown.open !== 0)
+    world.checks.rules.shutdownOverdue(server, bound, shutdown.open);
+  if (hindrance !== undefined && shutdown.open !== 0 && world.now - shutdown.since > bound)
+    world.checks.rules.waive(
+      `${hasReturned ? 'open-after-shutdown' : 'shutdown-hangs'}/${hindrance}`,
+    );
   if (world.now - shutdown.since <= PATIENCE * bound) return;
   const why = `its disk, state machine or clock has held it up for ${PATIENCE * bound} ticks, so its host kills it`;
   world.note(`the shutdown of ${server.name} is not checked`, why);

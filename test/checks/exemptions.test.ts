@@ -15,11 +15,14 @@ describe.each(Object.entries<ExemptionCases>(EXEMPTION_CASES))('%s', (id, { lega
     for (const result of await runTrial(legal)) {
       expect(outcomeOf(result)).toBe(legal.endsRun ? 'skipped' : 'passed');
       expect(result.waived).toContain(id);
+      if (bug.onlyWarns) expect(result.warnings ?? []).toEqual([]);
     }
   });
 
   it(`fails a Raft that ${bug.mistake}`, async () => {
-    for (const result of await runTrial(bug))
-      expect(outcomeOf(result)).toBe(bug.failsBy ?? id.split('/')[0]);
+    for (const result of await runTrial(bug)) {
+      const reported = bug.onlyWarns ? result.warnings?.at(0)?.rule : outcomeOf(result);
+      expect(reported).toBe(bug.failsBy ?? id.split('/')[0]);
+    }
   });
 });

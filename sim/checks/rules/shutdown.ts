@@ -1,6 +1,18 @@
+import type { Hindrance } from '../facts/hindrances.ts';
 import { rule } from '../rule.ts';
+import type { Exemption } from '../waivers.ts';
 
-const still = 'it returns once the node has been free for twice the usual time in total';
+function hindrances(owed: string): Record<Hindrance, Exemption> {
+  const still = `${owed} once the node has been free for twice the usual time in total`;
+  return {
+    'during-write': { when: 'a write of the node is pending', still },
+    'slow-apply': {
+      when: 'the test slows the node’s state machine, and entries wait for it',
+      still,
+    },
+    'paused-goroutine': { when: 'a goroutine of that node is paused', still },
+  };
+}
 
 export const shutdownHangs = rule({
   property: 'responsiveness',
@@ -11,14 +23,7 @@ export const shutdownHangs = rule({
   source: 'common practice',
   needs: ['shutdown'],
   reports: [],
-  exemptions: {
-    'during-write': { when: 'a write of the node is pending', still },
-    'slow-apply': {
-      when: 'the test slows the node’s state machine, and entries wait for it',
-      still,
-    },
-    'paused-goroutine': { when: 'a goroutine of that node is paused', still },
-  },
+  exemptions: hindrances('it returns'),
   on: {
     shutdownOverdue(check, { id, name }, ticks, open) {
       if (open !== undefined) return;
@@ -40,6 +45,7 @@ export const openAfterShutdown = rule({
   source: 'common practice',
   needs: ['shutdown'],
   reports: [],
+  exemptions: hindrances('no request is open'),
   on: {
     shutdownOverdue(check, { id, name }, ticks, open) {
       if (open === undefined) return;

@@ -29,6 +29,8 @@ export type FaultyTrial = Trial & {
   readonly mistake: string;
   /** The rule that reports the bug. Default: the rule that has the exemption. */
   readonly failsBy?: RuleCode;
+  /** That rule never fails a run, so the bug must get its warning. */
+  readonly onlyWarns?: true;
 };
 
 export interface ExemptionCases {

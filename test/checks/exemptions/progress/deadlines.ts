@@ -3,7 +3,7 @@
 import * as core from '../../../../core/index.ts';
 import type { Edit } from '../../../designs/planted.ts';
 import { afterEachCall, instead, leaderIn } from '../../bugs.ts';
-import type { SomeCases } from '../trial.ts';
+import type { ExemptionCases, SomeCases } from '../trial.ts';
 import {
   appliesUnless,
   before,
@@ -54,6 +54,57 @@ const resignsIf = (condition: string): readonly Edit[] => [
 ];
 
 const SHUT_DOWN = 'shut down 2 cleanly';
+
+const shutdowns = (endsIf: typeof shutsDownIf) => ({
+  'during-write': {
+    legal: paper(
+      `${LED}; disk 2 slow 90; ${WRITE}; tick 4; ${SHUT_DOWN}`,
+      ...endsIf('!node.outbox.isWriting'),
+    ),
+    bug: {
+      ...paper(
+        `${LED}; disk 2 slow 3; every 30 ticks: ${WRITE}; ${SHUT_DOWN}`,
+        ...endsIf('node.leader < 0'),
+      ),
+      mistake: 'goes on storing entries for as long as it has a leader',
+    },
+  },
+  'slow-apply': {
+    legal: paper(
+      `${LED}; pause apply on 2 for 90; ${WRITE}; tick 9; ${SHUT_DOWN}`,
+      ...APPLIES_ITSELF,
+      ...endsIf('node.applied === node.commit'),
+    ),
+    bug: {
+      ...paper(
+        `${LED}; pause apply on 2; ${SHUT_DOWN}`,
+        ...APPLIES_ITSELF,
+        ...endsIf('node.limit === undefined'),
+      ),
+      mistake: 'waits for a slow state machine that has nothing to apply',
+    },
+  },
+  'paused-goroutine': {
+    legal: paper(`${LED}; ${pause('2')} for 90; ${SHUT_DOWN}`, ...endsIf('!node.isPaused')),
+    bug: {
+      ...paper(
+        `${LED}; ${pause('2')} for 5; every 30 ticks: ${pause('2')} for 5; ${SHUT_DOWN}`,
+        ...endsIf('!node.wasPaused'),
+      ),
+      mistake: 'misses the signal to end during a short pause',
+    },
+  },
+});
+const HANGS = shutdowns(shutsDownIf);
+/** The shutdown returns at once, and it is a request that waits. */
+const LEAVES_OPEN = shutdowns((condition) => [
+  onInput("if (input.call === 'shutdown') node.outbox.open.shutDown = { open: 1 };"),
+  ...shutsDownIf(condition),
+]);
+const warns = ({ legal, bug }: ExemptionCases): ExemptionCases => ({
+  legal,
+  bug: { ...bug, onlyWarns: true },
+});
 
 /** A learner that has had to wait is never promoted. */
 const givesUpIf = (waits: (node: core.Node, leader: core.Leader) => boolean) =>
@@ -159,44 +210,12 @@ export const DEADLINES = {
       mistake: 'no longer watches its disk after a pause',
     },
   },
-  'shutdown-hangs/during-write': {
-    legal: paper(
-      `${LED}; disk 2 slow 90; ${WRITE}; tick 4; ${SHUT_DOWN}`,
-      ...shutsDownIf('!node.outbox.isWriting'),
-    ),
-    bug: {
-      ...paper(
-        `${LED}; disk 2 slow 3; every 30 ticks: ${WRITE}; ${SHUT_DOWN}`,
-        ...shutsDownIf('node.leader < 0'),
-      ),
-      mistake: 'goes on storing entries for as long as it has a leader',
-    },
-  },
-  'shutdown-hangs/slow-apply': {
-    legal: paper(
-      `${LED}; pause apply on 2 for 90; ${WRITE}; tick 9; ${SHUT_DOWN}`,
-      ...APPLIES_ITSELF,
-      ...shutsDownIf('node.applied === node.commit'),
-    ),
-    bug: {
-      ...paper(
-        `${LED}; pause apply on 2; ${SHUT_DOWN}`,
-        ...APPLIES_ITSELF,
-        ...shutsDownIf('node.limit === undefined'),
-      ),
-      mistake: 'waits for a slow state machine that has nothing to apply',
-    },
-  },
-  'shutdown-hangs/paused-goroutine': {
-    legal: paper(`${LED}; ${pause('2')} for 90; ${SHUT_DOWN}`, ...shutsDownIf('!node.isPaused')),
-    bug: {
-      ...paper(
-        `${LED}; ${pause('2')} for 5; every 30 ticks: ${pause('2')} for 5; ${SHUT_DOWN}`,
-        ...shutsDownIf('!node.wasPaused'),
-      ),
-      mistake: 'misses the signal to end during a short pause',
-    },
-  },
+  'shutdown-hangs/during-write': HANGS['during-write'],
+  'shutdown-hangs/slow-apply': HANGS['slow-apply'],
+  'shutdown-hangs/paused-goroutine': HANGS['paused-goroutine'],
+  'open-after-shutdown/during-write': warns(LEAVES_OPEN['during-write']),
+  'open-after-shutdown/slow-apply': warns(LEAVES_OPEN['slow-apply']),
+  'open-after-shutdown/paused-goroutine': warns(LEAVES_OPEN['paused-goroutine']),
   'no-promotion/cannot-change': {
     legal: UNCOMMITTED_LEARNER,
     bug: {
