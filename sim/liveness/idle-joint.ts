@@ -8,8 +8,9 @@ import { changesNotInEffect } from '../server/active-configurations.ts';
 import type { RunningServer } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { Deadline } from './deadline.ts';
+import { patientCopy, takeOutcome } from './trials.ts';
 
-/** A leader that came later has had too little time, in longest election timeouts. */
+/** The time that a leader gets even if it came shortly before the deadline, in longest election timeouts. */
 const LED_TIMEOUTS = 4;
 
 /** Lets an idle world end its joint configuration. Call `advance` until it returns true. */
@@ -36,10 +37,24 @@ export class IdleJoint {
     if (leader === undefined) return true;
     const { configurationIndex, commitIndex, options } = leader.core;
     const ticks = world.now - Math.max(this.startedAt, leader.roleSince);
-    const hadTime = ticks >= LED_TIMEOUTS * options.electionTimeoutTicksMax;
-    if (hadTime && configurationIndex <= commitIndex) this.stuck = { leader, ticks };
+    if (configurationIndex > commitIndex) return true;
+    const left = Math.max(0, LED_TIMEOUTS * options.electionTimeoutTicksMax - ticks);
+    if (left === 0 || keepsOwing(world, leader.core, left))
+      this.stuck = { leader, ticks: ticks + left };
+    else world.checks.rules.waive('idle-joint/new-leader');
     return true;
   }
+}
+
+/** Whether a leader leads for so many more ticks without ending its joint configuration. Tried in a copy. */
+function keepsOwing(world: World, { currentTerm }: NodeView, ticks: number): boolean {
+  const copy = patientCopy(world);
+  const owes = (): boolean => {
+    const leader = copy.currentLeader()?.core;
+    return leader?.currentTerm === currentTerm && owesEnd(leader);
+  };
+  for (let left = ticks; left > 0 && owes(); left--) copy.tick();
+  return !takeOutcome(world, copy, 'a longer wait') && owes();
 }
 
 /** Whether a leader has a joint configuration to end. */

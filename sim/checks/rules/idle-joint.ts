@@ -16,6 +16,10 @@ export const idleJoint = rule({
       when: 'a leader without a no-op has no entry of its term, so it may not change the configuration',
       still: 'the joint configuration ends once the leader has such an entry',
     },
+    'new-leader': {
+      when: 'the leader was elected shortly before the deadline',
+      still: 'it ends the joint configuration if it leads for four election timeouts',
+    },
   },
   on: {
     idledInJoint(check, { id, name }, { configuration, configurationIndex: index }, ticks) {

@@ -13,6 +13,19 @@ const UNTOLD =
   'client 1 sends a to 0; tick until 0.commitIndex is 1; wipe 0; drop pending from 0 to 1; drop pending from 0 to 2';
 const JOINT = `cluster of 3; elect 0; client 1 sends a to 0; tick 9; hold append-response; reconfigure to {1}; tick 3; crash 0; release; elect 1`;
 
+/** Leaders hand over until shortly before the deadline. They end a joint configuration at a write, or after so many ticks. */
+const endsJointAfter = (ticks: number) =>
+  paper(
+    'cluster of 4; elect 0; tick 10; reconfigure to {0 1}; tick 9',
+    before(
+      'leader.ts',
+      'isSettled(node, leader)) {',
+      `(node.now > leader.membersAt + ${ticks} || node.log.last.index > Math.max(2, leader.firstIndex)) &&`,
+    ),
+    onInput(`if (input.call === 'tick' && node.now % 50 === 0 && node.now <= 400)
+      takeRequest(node, { call: 'transfer', to: 1 - node.id });`),
+  );
+
 /** A candidate takes the entries of its term's leader, and stays a candidate. */
 const STAYS_CANDIDATE: readonly Edit[] = [
   [
@@ -86,6 +99,10 @@ export const LAST_STEPS = {
       ),
       mistake: 'waits for a second entry of its term',
     },
+  },
+  'idle-joint/new-leader': {
+    legal: endsJointAfter(60),
+    bug: { ...endsJointAfter(Infinity), mistake: 'waits for a write however long it leads' },
   },
   'member-behind/obeys-as-candidate': {
     legal: { ...paper(RIVALS, ...STAYS_CANDIDATE), options: { failOn: 'act' } },
