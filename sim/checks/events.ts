@@ -19,7 +19,7 @@ import type {
 import type { Overrun } from '../bounds.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Fault } from '../common/fault.ts';
-import type { LogWrite, StoredMembers } from '../common/library.ts';
+import type { CoveredApply, LogWrite, StoredMembers } from '../common/library.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { ClientRequest, ClientResponse, Packet } from '../common/packet.ts';
 import type { Raft } from '../common/raft.ts';
@@ -206,7 +206,7 @@ export interface RuleEvents {
   /** A node starts, although an entry that it had made durable is damaged or missing. */
   startsDamaged(server: Server, index: LogIndex): void;
   /** A library changes its log in a way that its data cannot show afterwards. */
-  libraryWrote(server: Server, write: LogWrite | StoredMembers): void;
+  libraryWrote(server: Server, write: LogWrite | StoredMembers | CoveredApply): void;
   /** The host refuses a read that a library has begun under `name`, because the leader changed. */
   readDropped(server: Server, name: string, request: RequestId): void;
   /** A library confirms a read for which its host no longer waits. */

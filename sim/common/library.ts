@@ -47,6 +47,8 @@ export type Notice =
   | { readonly kind: 'older-snapshot'; readonly snapshot: Snapshot }
   /** The library's commit index has fallen below its snapshot or durable state, where the node's data stays. */
   | { readonly kind: 'commit-fell'; readonly commitIndex: LogIndex }
+  /** The node's data has only the part of the library's commit index that is about its log. */
+  | { readonly kind: 'commit-beyond-log' | 'commit-fell-outside-log' }
   /** The library's own shutdown has returned, and so many requests still wait for it. */
   | { readonly kind: 'shut-down'; readonly open: number }
   /** The library stores a snapshot that it was offered. */
@@ -55,6 +57,7 @@ export type Notice =
   | { readonly kind: 'restored'; readonly entries: readonly Entry[] }
   | { readonly kind: 'wrote'; readonly write: LogWrite }
   | StoredMembers
+  | CoveredApply
   /** A `Raft` of a program has found a violation by itself. */
   | { readonly kind: 'violation'; readonly violation: Omit<Violation, 'tick' | 'node'> };
 
@@ -66,6 +69,12 @@ export interface Stopped {
   readonly isUnprovoked?: boolean;
   /** The last leader that sent it entries, and up to where. Absent if it got messages whose content is not reported. */
   readonly offered?: { readonly by: NodeId; readonly index: LogIndex };
+}
+
+/** The library hands out an entry that its host does not apply, because a snapshot in the same answer covers it. */
+export interface CoveredApply {
+  readonly kind: 'covered-apply';
+  readonly entry: Entry;
 }
 
 /** The library has stored a configuration apart from its log, and uses it. */

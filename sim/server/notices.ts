@@ -49,6 +49,12 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
           world.before,
         );
         break;
+      case 'commit-beyond-log':
+        world.checks.rules.waive('other-entry-committed/beyond-log');
+        break;
+      case 'commit-fell-outside-log':
+        world.checks.rules.waive('commit-falls/outside-log');
+        break;
       case 'former-leader':
         endAtFormerLeader(world, core);
         break;
@@ -59,6 +65,7 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         world.checks.rules.libraryWrote(server, notice.write);
         break;
       case 'stored-members':
+      case 'covered-apply':
         world.checks.rules.libraryWrote(server, notice);
         break;
       case 'shut-down':

@@ -20,10 +20,17 @@ export const uncommittedEntryApplied = rule({
   says: 'A node applies only what it knows to be committed.',
   source: 'paper 5.3',
   reports: ['status', 'writes'],
+  exemptions: {
+    'beyond-log': {
+      when: 'a library applies an entry that its log does not have yet, or no longer has',
+      still: 'that entry is committed, and `entry-removed` reports a truncation',
+    },
+  },
   on: {
     applyInDoubt(check, server, node, entry) {
-      if (!isCommitted(check.ledger, node, entry.index) && !isCutAfterwards(check, node, entry))
-        check.fail(server.id, uncommitted(server, node, entry));
+      if (isCommitted(check.ledger, node, entry.index)) return;
+      if (isCommittedBeyondLog(check, node, entry)) return check.waive('beyond-log');
+      check.fail(server.id, uncommitted(server, node, entry));
     },
   },
 });
@@ -45,6 +52,8 @@ export const otherEntryApplied = rule({
   },
   on: {
     libraryWrote(check, server, write) {
+      if (write.kind === 'covered-apply' && contradicts(check.ledger, server, write.entry))
+        check.fail(server.id, otherEntry(check.ledger, server, write.entry));
       if (write.kind !== 'stored-members') return;
       const { id, name } = server;
       const { index, configuration } = write.members;
@@ -74,10 +83,19 @@ function isCommitted({ committed }: Ledger, node: NodeView, index: LogIndex): bo
   return index < committed.length && index <= node.commitIndex;
 }
 
-/** A library may hand out a committed entry, and truncate it before the host has applied it. Only the truncation is wrong. */
-function isCutAfterwards({ ledger }: Check, node: NodeView, { index, term }: Entry): boolean {
-  const isCut = index > node.log.lastIndex;
-  return node.isMirror === true && isCut && ledger.commitOf(index)?.term === term;
+/** The commit index of a library's node ends with its log, so it cannot show what the node knows of such an entry. */
+function isCommittedBeyondLog({ ledger }: Check, node: NodeView, { index, term }: Entry): boolean {
+  const isBeyond = index > node.log.lastIndex;
+  return node.isMirror === true && isBeyond && ledger.commitOf(index)?.term === term;
+}
+
+/** For an entry whose predecessors are gone. If nothing is committed there, `snapshot-not-committed` fails. */
+function contradicts(ledger: Ledger, { generation }: Server, entry: Entry): boolean {
+  const { index, term, command } = entry;
+  if (generation !== ledger.generation || index > ledger.committedIndex) return false;
+  const known = ledger.seen.withChain(index, ledger.committed.chain[index])?.entry;
+  if (known === undefined) return false;
+  return known.term !== term || (known.kind === 'command' && known.command !== command);
 }
 
 function otherEntry({ committed, seen }: Ledger, { name }: Server, entry: Entry): Breach {

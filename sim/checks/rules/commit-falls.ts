@@ -11,6 +11,12 @@ export const commitFalls = rule({
   says: 'Between restarts, commitIndex never decreases.',
   source: 'paper Figure 2',
   reports: ['status', 'writes'],
+  exemptions: {
+    'outside-log': {
+      when: 'a library’s commit index falls only where its log has no entries, or while it lags behind its snapshot',
+      still: 'no entry of its log stops being committed',
+    },
+  },
   on: {
     commitIndexChanged(check, server, node, before) {
       if (node.commitIndex < before.commitIndex) check.fail(server.id, fall(server, node, before));

@@ -14,6 +14,12 @@ export const otherEntryCommitted = rule({
   says: 'All nodes commit the same entry at an index.',
   source: 'paper 5.4',
   reports: ['status', 'writes'],
+  exemptions: {
+    'beyond-log': {
+      when: 'a library shows a commit index beyond the entries that it has handed out to be written',
+      still: 'every entry that its log has is the committed one',
+    },
+  },
   on: {
     commitIndexChanged(check, server, { commitIndex }, before) {
       const { chain } = check.ledger.committed;

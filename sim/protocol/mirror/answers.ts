@@ -82,9 +82,8 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   send(node, output.messages, out.messages);
   send(node, output.messagesAfterWrite, out.messagesAfterWrite);
   if (output.restored !== undefined) takeRestored(node, output.restored, out);
-  // Entries up to the snapshot were to be applied before it, so they are part of it.
   const committed = mirror.hasLog
-    ? (output.committed?.filter(({ index }, at) => index > covered || index !== next + at) ?? [])
+    ? withoutCovered(node, output.committed ?? [], next, covered)
     : numbered(node, output.applied);
   const awaited =
     statusAfterWrite === undefined ? (mirror.waiting.at(-1)?.write ?? 0) : mirror.writesAsked;
@@ -100,6 +99,22 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
     node.role.transfer = null;
     out.events.push({ kind: 'transfer-aborted', target: mirror.transferTarget });
   }
+}
+
+/** Entries from `next` up to a snapshot at `covered` were to be applied before it, so they are only checked. */
+function withoutCovered(
+  { mirror }: MirroredNode,
+  committed: readonly AdapterEntry[],
+  next: LogIndex,
+  covered: LogIndex,
+): readonly AdapterEntry[] {
+  const rest: AdapterEntry[] = [];
+  for (let at = 0; at < committed.length; at++) {
+    const entry = committed[at];
+    if (entry.index > covered || entry.index !== next + at) rest.push(entry);
+    else mirror.notify({ kind: 'covered-apply', entry: entryFrom(0, entry, false) });
+  }
+  return rest;
 }
 
 function takeWords({ mirror }: MirroredNode, { log, view, stacks, paused }: AdapterOutput): void {

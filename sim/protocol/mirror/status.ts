@@ -27,10 +27,14 @@ export function takeCommitIndex(node: MirroredNode, commit: LogIndex): void {
   // snapshot and its durable state are committed, whether or not the library's variable says so.
   const { mirror } = node;
   const least = Math.max(node.snapshot?.index ?? 0, mirror.appliedAtStart);
+  const within = Math.max(Math.min(commit, node.log.lastIndex), least);
+  if (commit > within && mirror.hasLog) mirror.notify({ kind: 'commit-beyond-log' });
   if (commit < least && mirror.reportedCommit === least)
     mirror.notify({ kind: 'commit-fell', commitIndex: commit });
+  else if (commit < mirror.reportedCommit && within >= node.commitIndex)
+    mirror.notify({ kind: 'commit-fell-outside-log' });
   mirror.reportedCommit = commit;
-  node.commitIndex = Math.max(Math.min(commit, node.log.lastIndex), least);
+  node.commitIndex = within;
 }
 
 export function takeProgress({ id: own, role }: Node, progress: AdapterOutput['progress']): void {

@@ -1,4 +1,5 @@
 import type { ExemptionId } from '../../../sim/index.ts';
+import { BEYOND_LOG } from './beyond-log.ts';
 import { ELECTIONS } from './elections.ts';
 import { LOGS } from './logs.ts';
 import { MEMBERS } from './members.ts';
@@ -11,6 +12,7 @@ import type { ExemptionCases } from './trial.ts';
 export const EXEMPTION_CASES: Readonly<Record<ExemptionId, ExemptionCases>> = {
   ...ELECTIONS,
   ...LOGS,
+  ...BEYOND_LOG,
   ...MEMBERS,
   ...PROGRESS,
   ...PROTOCOL,
