@@ -10,7 +10,7 @@ import type { NodeView } from '../common/node-view.ts';
 import type { World } from '../world.ts';
 import { Deadline } from './deadline.ts';
 import { liveServers } from './electable.ts';
-import { countExcuse } from './excused.ts';
+import { countExcuse, exemptionFor } from './excused.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
 import { retimedCopy, takeOutcome } from './trials.ts';
 import { unrecoverable } from './unrecoverable.ts';
@@ -100,11 +100,9 @@ export class CatchUp {
   /** Those of the members `behind` that an excuse does not explain. */
   private unexplained(behind: readonly NodeId[], excuse: Excuse): readonly NodeId[] {
     const { world } = this;
-    if (hasSteadyLeader(world, liveServers(world))) {
-      if (excuse.code === 'removed-disturber') return behind;
-      if (excuse.code === 'damaged-leader')
-        return behind.filter((id) => !world.node(id).eventCounts.has('checksum-mismatch'));
-    }
+    if (exemptionFor(world, excuse.code, 'idle-member-behind') === undefined) return behind;
+    if (excuse.code === 'damaged-leader' && hasSteadyLeader(world, liveServers(world)))
+      return behind.filter((id) => !world.node(id).eventCounts.has('checksum-mismatch'));
     const copy = this.isRetimed ? undefined : retimedCopy(world, excuse);
     if (copy === undefined) return [];
     const again = new CatchUp(copy);

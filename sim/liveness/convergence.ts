@@ -29,7 +29,7 @@ import { longestTimeout, tripTicks, usualTicks } from './recovery-time.ts';
 import { liveServers } from './electable.ts';
 import { freezeOthers, silenceOthers } from './freeze.ts';
 import { stallDetails, stallFacts } from './stall-facts.ts';
-import { countExcuse } from './excused.ts';
+import { countExcuse, exemptionFor } from './excused.ts';
 import { arePeersUpToDate } from './read-only-peers.ts';
 import { retimedCopy, takeOutcome, unlessCrashed } from './trials.ts';
 import { unrecoverable } from './unrecoverable.ts';
@@ -181,7 +181,7 @@ export class Convergence {
       state === 'read-only' && (core?.commitIndex ?? 0) < this.target;
     if (this.servers.some(isBehind)) {
       world.noteGap(checkGap('read-only-peers', 'no-source'));
-      countExcuse(world, 'no-source');
+      world.checks.rules.waive('peer-behind/no-source');
     }
     if (this.obeysAsCandidate && this.hasEqualLogs() && !this.hasEqualLogs(false))
       world.checks.rules.waive('member-behind/obeys-as-candidate');
@@ -321,7 +321,12 @@ export class Convergence {
   private checkStall(): void {
     const { world } = this;
     const excuse = unrecoverable(world);
-    if (excuse === undefined || this.stallsWithout(excuse.culprit) || this.stallsRetimed(excuse))
+    if (
+      excuse === undefined ||
+      exemptionFor(world, excuse.code, this.lack().rule) === undefined ||
+      this.stallsWithout(excuse.culprit) ||
+      this.stallsRetimed(excuse)
+    )
       this.state = 'stalled';
     else this.endAsImpossible(excuse);
   }

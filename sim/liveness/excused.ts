@@ -1,33 +1,45 @@
-// Counts an excuse as an exemption of the rule that would fail without it.
+// Which exemption an excuse is. One that no broken rule declares does not apply.
 
 import { type ExemptionId, EXEMPTIONS } from '../checks/catalogue.ts';
 import type { Excuse } from '../common/gaps.ts';
+import { isReported } from '../common/model.ts';
 import type { World } from '../world.ts';
+import { liveServers } from './electable.ts';
+import { hasSteadyLeader } from './timing-requirement.ts';
 
-/** What each excuse is about. Its type makes the compiler refuse an excuse that no rule declares. */
-const MAIN: { readonly [Code in Excuse['code']]: Extract<ExemptionId, `${string}/${Code}`> } = {
+/** Each of these excuses is itself proof that a rule cannot be met. */
+const PROVEN: Partial<Record<Excuse['code'], ExemptionId>> = {
   'no-majority': 'no-write/no-majority',
   'no-known-majority': 'no-leader/no-known-majority',
   'open-change': 'no-write/open-change',
   'damaged-leader': 'member-behind/damaged-leader',
-  'removed-disturber': 'no-leader/removed-disturber',
-  'slow-messages': 'no-write/slow-messages',
-  'equal-timeouts': 'no-write/equal-timeouts',
-  'short-terms': 'member-behind/short-terms',
   'lost-data': 'no-write/lost-data',
   'no-intact-majority': 'no-write/no-intact-majority',
-  'no-source': 'peer-behind/no-source',
-  recovery: 'unexplained-answer/recovery',
-  'broken-lease': 'stale-read/broken-lease',
 };
 
 /**
- * `rule` names the stall. A cluster that cannot keep a leader or a quorum may be at any step when its time is
- * over, so if that rule does not declare the excuse, it counts for the rule that the excuse is about.
+ * The exemption for a stall, if it has one. `rule` names the step at which the time was over. A cluster that lacks
+ * a quorum, an intact log or a lasting leader may be at any step then, and its stall is that lack.
  */
-export function countExcuse(world: World, code: Excuse['code'], rule = ''): void {
+export function exemptionFor(
+  world: World,
+  code: Excuse['code'],
+  rule: string,
+): ExemptionId | undefined {
+  const id = declared(rule, code) ?? PROVEN[code];
+  if (id !== undefined || hasSteadyLeader(world, liveServers(world))) return id;
+  return declared(isReported(world.raft.about, 'status') ? 'no-leader' : 'no-write', code);
+}
+
+/** Counts why a cluster cannot be expected to recover. Without `rule`, it was not even asked for a write. */
+export function countExcuse(world: World, code: Excuse['code'], rule = 'no-write'): void {
+  const id = exemptionFor(world, code, rule);
+  if (id !== undefined) world.checks.rules.waive(id);
+}
+
+function declared(rule: string, code: Excuse['code']): ExemptionId | undefined {
   const id = `${rule}/${code}`;
-  world.checks.rules.waive(isExemption(id) ? id : MAIN[code]);
+  return isExemption(id) ? id : undefined;
 }
 
 function isExemption(id: string): id is ExemptionId {

@@ -1,9 +1,11 @@
 import { endpointName } from '../../common/endpoint.ts';
 import { OMISSIONS } from '../../common/gaps.ts';
 import type { MissingRead } from '../../liveness/fresh-reads.ts';
+import { excuses } from '../excuses.ts';
 import { type Check, reportMissing, rule } from '../rule.ts';
 
 const exemptions = {
+  ...excuses('slow-messages'),
   'leader-changed': {
     when: OMISSIONS['leader-changed'],
     still: 'one of three more tries succeeds, unless leaders also change without reads',

@@ -13,7 +13,7 @@ export const idleMemberBehind = rule({
   reports: [],
   parts: ['catch-up'],
   exemptions: {
-    ...excuses('short-terms'),
+    ...excuses('slow-messages', 'short-terms'),
     'damaged-leader': {
       when: EXCUSES['damaged-leader'],
       still: 'members that have rejected no damaged entry catch up',

@@ -10,6 +10,7 @@ export const staysJoint = rule({
   source: 'paper 6',
   reports: ['status', 'writes'],
   parts: ['recover-alone'],
+  exemptions: excuses('slow-messages'),
   on: {
     stalled(check, { isChanging }) {
       if (isChanging) reportMissing(check, 'a membership change stays joint');
@@ -27,7 +28,7 @@ export const memberBehind = rule({
   reports: [],
   parts: ['recover-alone'],
   exemptions: {
-    ...excuses('damaged-leader', 'short-terms'),
+    ...excuses('damaged-leader', 'slow-messages', 'short-terms'),
     'obeys-as-candidate': {
       when: 'a member stays a candidate, and `candidate-stays` has warned of that',
       still: 'it has the leader’s term, and applies the new write',

@@ -5,6 +5,7 @@ import { endpointName, endpointNames } from '../../common/endpoint.ts';
 import { isJoint } from '../../common/majority.ts';
 import { insideOf } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
+import { excuses } from '../excuses.ts';
 import { reportMissing, rule } from '../rule.ts';
 
 /** An unbroken series of ticks in which a leader could have promoted the first learner that waits. */
@@ -25,6 +26,7 @@ export const noPromotion = rule({
   level: 'expectation',
   needs: ['automatic-promotion'],
   exemptions: {
+    ...excuses('slow-messages'),
     'cannot-change': {
       when: 'a transfer or another change is under way, or the leader has no commit in its term',
       still: 'the learner is promoted in time afterwards',

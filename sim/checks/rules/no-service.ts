@@ -17,6 +17,7 @@ export const noLeader = rule({
     'removed-disturber',
     'slow-messages',
     'equal-timeouts',
+    'short-terms',
   ),
   on: {
     stalled(check, { leader }) {
@@ -40,6 +41,7 @@ export const noWrite = rule({
     'damaged-leader',
     'slow-messages',
     'equal-timeouts',
+    'short-terms',
     'lost-data',
     'no-intact-majority',
   ),

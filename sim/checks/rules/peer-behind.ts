@@ -10,7 +10,7 @@ export const peerBehind = rule({
   source: 'paper 5.6',
   needs: ['read-only-peers'],
   parts: ['read-only-peers'],
-  exemptions: excuses('no-source'),
+  exemptions: excuses('no-source', 'slow-messages'),
   on: {
     stalled(check, { arePeersUpToDate }) {
       if (!arePeersUpToDate)

@@ -2,6 +2,7 @@ import { ANSWERS } from './progress/answers.ts';
 import { DEADLINES } from './progress/deadlines.ts';
 import { LAST_STEPS } from './progress/last-steps.ts';
 import { REQUESTS } from './progress/requests.ts';
+import { SLOW_MESSAGES } from './progress/slow-messages.ts';
 import { STALLS } from './progress/stalls.ts';
 import type { SomeCases } from './trial.ts';
 
@@ -9,6 +10,7 @@ export const PROGRESS = {
   ...REQUESTS,
   ...DEADLINES,
   ...STALLS,
+  ...SLOW_MESSAGES,
   ...LAST_STEPS,
   ...ANSWERS,
 } satisfies SomeCases;

@@ -35,6 +35,9 @@ const DAMAGED = `${CORE_LED}; crash 2; client 1 sends a to 0; tick 5; corrupt 0 
 const SHORT_TERMS =
   'cluster of 3 with snapshotChunk 1, maxLeaderTicks 25; set snapshot.every to 1; campaign 0; settle; isolate 2; client foo; tick 6';
 
+/** Each leader hands over at once. */
+const HASTY = 'cluster of 3 with maxLeaderTicks 1; set network.latency to 2; elect 0';
+
 /** n2, which has rejected a damaged entry, takes none from later leaders. */
 const DISTRUSTS: Bug = instead('append-request', (node, request, out) =>
   core.step(node, node.id === 2 && request.term > 1 ? { ...request, entries: [] } : request, out),
@@ -193,8 +196,25 @@ export const STALLS = {
       mistake: 'also leaves a member behind that does not need the damaged entry',
     },
   },
-  'member-behind/short-terms': {
+  'no-leader/short-terms': {
+    // Its time is over between two leaders.
     legal: { given: SHORT_TERMS },
+    bug: {
+      given: HASTY,
+      bug: ignores('vote-response'),
+      mistake: 'would win no election for a long term either',
+    },
+  },
+  'no-write/short-terms': {
+    legal: { given: HASTY },
+    bug: {
+      given: HASTY,
+      bug: REJECTS_WRITES,
+      mistake: 'would accept no write in a long term either',
+    },
+  },
+  'member-behind/short-terms': {
+    legal: { given: `${SHORT_TERMS}; tick 3` },
     bug: {
       given: SHORT_TERMS,
       bug: ignores('snapshot-response'),

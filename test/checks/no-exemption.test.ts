@@ -1,0 +1,46 @@
+// States in which the checks do something else than usual, and which still hide no bug.
+
+import { expect, test } from 'vitest';
+import { step } from '../../core/index.ts';
+import { ignores, instead, LED as CORE_LED } from './bugs.ts';
+import { outcomeOf, runCase } from './case.ts';
+import { before, LED, paper } from './exemptions/progress/edits.ts';
+import { runTrial } from './exemptions/trial.ts';
+
+test('a backlog extends the deadline of the final check only while it shrinks', () => {
+  const given = `cluster of 3 with snapshotChunk 1; campaign 0; settle; isolate 2; client 1 writes x = ${'a'.repeat(400)} to 0; settle; compact 0 to 2`;
+  const slow = runCase({ given });
+  expect([outcomeOf(slow), slow.ticks > 800]).toEqual(['passed', true]);
+  expect(outcomeOf(runCase({ given, bug: ignores('snapshot-response') }))).toBe('member-behind');
+});
+
+test('an excuse that its rule does not declare is none under a leader that lasts', () => {
+  const given = `${CORE_LED}; set 1.maxLeaderTicks to 2; attach 3 to 2`;
+  const bug = instead('fetch-response', (node, response, out) => {
+    // The copy with a better timing has no such limit, and would recover.
+    if (node.options.maxLeaderTicks === 0) step(node, response, out);
+  });
+  const lines = 'set 3.maxLeaderTicks to 2';
+  expect(outcomeOf(runCase({ given, lines }))).toBe('passed');
+  expect(outcomeOf(runCase({ given, lines, bug }))).toBe('peer-behind');
+});
+
+test.each([
+  ['the committed entry', 'node.missed', 'passed'],
+  ['an entry of another term', '{ ...node.missed, term: 2 }', 'other-entry-applied'],
+  [
+    'another command',
+    "{ ...node.missed, data: node.missed.data.replace('apple', 'pear') }",
+    'other-entry-applied',
+  ],
+])('a node applies %s in the answer that installs a snapshot', async (_, entry, outcome) => {
+  const trial = paper(
+    `${LED}; client 1 sends apple to 0; tick until 2.lastIndex is 2; isolate 2; client 2 sends b to 0; tick 9; compact 0`,
+    before(
+      'follower.ts',
+      'node.snapshot = snapshot;',
+      `[node.missed] = node.log.after(1); node.outbox.open.committed = [${entry}];`,
+    ),
+  );
+  expect((await runTrial(trial)).map(outcomeOf)).toEqual([outcome, outcome]);
+});
