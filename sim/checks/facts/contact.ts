@@ -6,6 +6,9 @@ import { NEVER } from '../../common/latency.ts';
 /** Why a node that has got a request of its leader may listen to candidates all the same. */
 export type Lapse = 'rejected-request' | 'unread-request' | 'hurried';
 
+/** What the test did, after which a leader may step down although it has had answers. */
+export type Interference = 'ordered-campaign' | 'new-options';
+
 /** When a node began to request pre-votes, and for which term. */
 interface Asked {
   readonly at: number;
@@ -26,6 +29,8 @@ export interface Contact {
   transferTerm: Term;
   /** The leader's own clock when the node last answered it; -1 for never. */
   answeredAt: number;
+  /** An interference resets `answeredAt`. This is its value before that. */
+  voidedAnswer: { readonly at: number; readonly by: Interference } | null;
   /** The leader's unanswered requests to the node, and its own clock then. Only where they time out. */
   requests: readonly { readonly id: number; readonly at: number }[];
   asked: Asked | null;
@@ -45,6 +50,7 @@ export function contactLike(other?: Contact): Contact {
     interruptedAt: other?.interruptedAt ?? -1,
     transferTerm: other?.transferTerm ?? -1,
     answeredAt: other?.answeredAt ?? -1,
+    voidedAnswer: other?.voidedAnswer ?? null,
     requests: other?.requests ?? [],
     asked: other?.asked ?? null,
     askedEarlier: other?.askedEarlier ?? null,
@@ -55,6 +61,11 @@ export function contactLike(other?: Contact): Contact {
 export function loseContact(contact: Contact): void {
   contact.since = NEVER;
   contact.heardAt = contact.rejectedAt = contact.unreadAt = contact.interruptedAt = -1;
+}
+
+export function voidAnswer(contact: Contact, by: Interference): void {
+  if (contact.answeredAt >= 0) contact.voidedAnswer = { at: contact.answeredAt, by };
+  contact.answeredAt = -1;
 }
 
 /** The test or a TimeoutNow makes a node give up its leader. */

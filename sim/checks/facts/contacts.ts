@@ -16,7 +16,14 @@ import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import type { RuleBook } from '../rule-book.ts';
 import { blocksOnWrites, isBlockedByWrite, rpcTicksOf } from '../design.ts';
-import { type Contact, contactLike, interrupt, type Lapse, loseContact } from './contact.ts';
+import {
+  type Contact,
+  contactLike,
+  interrupt,
+  type Lapse,
+  loseContact,
+  voidAnswer,
+} from './contact.ts';
 import { hearingOf } from './hearing.ts';
 
 /** How a node came to a new term. */
@@ -50,7 +57,7 @@ export class Contacts {
   private configurationIndex = 0;
   configuredAt = 0;
   /** Whether the leader has sent a TimeoutNow. */
-  private hasHandedOver = false;
+  hasHandedOver = false;
   /** How the node that is reading an unforced vote request hears the leader, if it does. */
   private hearing: Lapse | 'heard' | undefined = undefined;
   /** Whether a leader ignores responses to requests that have timed out. */
@@ -190,7 +197,7 @@ export class Contacts {
     )
       interrupt(this.contacts[endpoint]);
     // A leader may step down for that campaign before it shows the new term.
-    if (kind === 'campaign') this.forgetAnswers();
+    if (kind === 'campaign') for (const one of this.contacts) voidAnswer(one, 'ordered-campaign');
   }
 
   optionsChanged({ id, core, timeoutGiven }: Server): void {
@@ -199,7 +206,7 @@ export class Contacts {
       this.contacts[id].hasShortTimer = true;
     }
     interrupt(this.contacts[id]);
-    if (id === this.leader) this.forgetAnswers();
+    if (id === this.leader) for (const one of this.contacts) voidAnswer(one, 'new-options');
   }
 
   /** The new generation may repeat terms of the old one, which is no longer checked. */
@@ -215,12 +222,11 @@ export class Contacts {
 
   /** Checks nothing until a quorum has been in contact with a leader again. */
   private forget(): void {
-    this.contacts.forEach(loseContact);
-    this.forgetAnswers();
-  }
-
-  private forgetAnswers(): void {
-    for (const contact of this.contacts) contact.answeredAt = -1;
+    for (const contact of this.contacts) {
+      loseContact(contact);
+      contact.answeredAt = -1;
+      contact.voidedAnswer = null;
+    }
   }
 
   /** Stops checking the present term, because its leader was made to step down. */
@@ -253,8 +259,8 @@ export class Contacts {
     if (role.kind !== 'leader' && before.role === 'leader' && before.term === currentTerm) {
       // It may grant a pre-vote before this tick ends.
       loseContact(this.contacts[id]);
-      if (this.hasHandedOver && id === this.leader) this.forgetLeader();
       this.rules.steppedDown(server, node, this);
+      if (this.hasHandedOver && id === this.leader) this.forgetLeader();
       if (reasonToMakeWay(this.world, server, node) !== undefined) this.forgetLeader();
     }
     if (currentTerm <= before.term) {

@@ -55,9 +55,11 @@ export const stepsDownEarly = rule({
     },
     steppedDown({ state }, server, { configuration }, contacts) {
       const after = Math.max(0, halfTimeoutAgo(server));
+      // A leader that hands over may stop reading answers.
+      const reads = !contacts.hasHandedOver || server.id !== contacts.leader;
       state.hadQuorum = hasMajority(
         configuration,
-        (id) => id === server.id || (contacts.of(id)?.answeredAt ?? -1) > after,
+        (id) => id === server.id || (reads && (contacts.of(id)?.answeredAt ?? -1) > after),
       );
     },
     leadershipEnded(check, server, node, leaderships) {

@@ -22,6 +22,18 @@ export const stepsDownWithQuorum = rule({
       when: 'the leader’s configuration has changed within an election timeout',
       still: 'its quorum needs a new voter, or is no quorum of an earlier configuration',
     },
+    'ordered-campaign': {
+      when: 'the test told a node to campaign, for which the leader may step down before it shows the term',
+      still: 'no quorum has answered the leader since',
+    },
+    'new-options': {
+      when: 'the test changed the leader’s options or its timer, which may shorten its quorum check',
+      still: 'no quorum has answered the leader since',
+    },
+    'earlier-transfer': {
+      when: 'the leader has sent a TimeoutNow, and may step down for it at any later time',
+      still: 'a TimeoutNow of an earlier term is no reason',
+    },
     'earlier-request': EARLIER_REQUEST,
     ...DISK_EXEMPTIONS,
   },
@@ -34,16 +46,24 @@ export const stepsDownWithQuorum = rule({
       const { leader, term, isOutdated, configuredAt } = contacts;
       if (id !== leader || node.currentTerm !== term) return;
       const span = node.options.electionTimeoutTicksMin;
-      const hasAnswered = (voter: NodeId): boolean => {
-        const at = contacts.of(voter)?.answeredAt ?? -1;
-        return voter === id || (at >= 0 && ownTicks - at < span);
-      };
-      if (!hasMajority(node.configuration, hasAnswered)) return;
+      const isRecent = (at = -1): boolean => at >= 0 && ownTicks - at < span;
+      const hasAnswered = (voter: NodeId): boolean =>
+        voter === id || isRecent(contacts.of(voter)?.answeredAt);
+      const voidedBy = world.nodes.map((peer) => {
+        const answer = contacts.of(peer.id)?.voidedAnswer;
+        return !hasAnswered(peer.id) && isRecent(answer?.at) ? answer?.by : undefined;
+      });
+      const hadAnswered = (voter: NodeId): boolean =>
+        hasAnswered(voter) || voidedBy[voter] !== undefined;
+      if (!hasMajority(node.configuration, hadAnswered)) return;
       const reason = reasonToMakeWay(world, server, node);
       if (reason === 'removed' || reason === 'transfer' || reason === 'shutdown') return;
       const isNew = ownTicks - configuredAt < span;
       // `steps-down-early` judges a leader that has just begun its removal.
       if (isNew && !node.configuration.voters.includes(id)) return;
+      if (contacts.hasHandedOver) return check.waive('earlier-transfer');
+      if (!hasMajority(node.configuration, hasAnswered))
+        return check.waive(voidedBy.includes('new-options') ? 'new-options' : 'ordered-campaign');
       const { leaderships } = world.checks;
       if (isOutdated && leaderships.isOutdated(server)) return check.waive('later-term');
       if (isNew && !hasLastingQuorum(world, node, hasAnswered))

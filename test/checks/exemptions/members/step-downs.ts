@@ -1,6 +1,7 @@
 // Leaders that step down too early, or too late.
 
 import type { Edit } from '../../../designs/planted.ts';
+import { FORCED_CAMPAIGNS } from '../elections/edits.ts';
 import type { ExemptionCases, SomeCases } from '../trial.ts';
 import {
   before,
@@ -55,6 +56,12 @@ const KEEPS_TERM: Edit = before(
   'inputs.ts',
   'if (message.term > node.term &&',
   "if (message.term > node.term && message.kind === 'append-response') return node.become({ kind: 'follower' });",
+);
+/** A leader steps down before it stores a later term, and shows that term only afterwards. */
+const RESIGNS_FIRST = before(
+  'inputs.ts',
+  'node.enterTerm(message.term);',
+  "node.become({ kind: 'follower' });",
 );
 const OUTDATED =
   'cluster of 3 with preVote off; no convergence; elect 0; tick 25; drop all vote-request; campaign 2; tick 6; isolate 2; tick 30';
@@ -185,6 +192,53 @@ export const STEP_DOWNS = {
           'return void (node.rejectedAt = node.now);',
         ],
         resignsIf('now > node.rejectedAt + 20'),
+      ],
+    },
+  ),
+  'steps-down-with-quorum/ordered-campaign': pair(
+    {
+      design: 'blocking',
+      edits: [...FORCED_CAMPAIGNS, RESIGNS_FIRST],
+      lines: `${LED}; campaign 1; tick 9; settle; campaign 1 by force; settle`,
+    },
+    {
+      mistake: 'steps down soon after a pre-vote that has failed',
+      edits: [
+        onCall(
+          "if (input.body?.kind === 'pre-vote-request' && node.role.kind === 'leader') node.askedAt = node.now;",
+        ),
+        resignsIf('now > node.askedAt + 3'),
+      ],
+    },
+  ),
+  'steps-down-with-quorum/new-options': pair(
+    // The quorum check shares the election timer.
+    {
+      design: 'paper',
+      edits: [['leader.ts', 'now - options.electionTimeoutTicksMin', 'now - node.electionTimeout']],
+      lines: `${LED}; set 0.leaderTimeout to 6; tick 9; settle; isolate 0; set 0.leaderTimeout to 5; tick 9`,
+    },
+    {
+      mistake: 'steps down when that timer expires, whoever has answered',
+      edits: [
+        onCall(
+          "if (input.call === 'timeout' && node.role.kind === 'leader') node.dueAt = node.now + input.ticks;",
+        ),
+        resignsIf('now >= node.dueAt'),
+      ],
+    },
+  ),
+  'steps-down-with-quorum/earlier-transfer': pair(
+    {
+      design: 'paper',
+      edits: [resignsIf('leader.transfer?.isOrdered')],
+      lines: `${LED}; drop all timeout-now; ${TRY} transfer leadership to 1; tick 4; elect 0; tick 15`,
+    },
+    {
+      mistake: 'steps down for the same transfer in its next term',
+      edits: [
+        before('leader.ts', 'transfer.isOrdered = true;', 'node.hasOrdered = true;'),
+        resignsIf('node.hasOrdered && now > leader.membersAt + 12'),
       ],
     },
   ),
