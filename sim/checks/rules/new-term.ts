@@ -23,6 +23,11 @@ const FORMER_LEADER = {
   still: 'no other node begins a term in this way',
 };
 
+const LAPSED_CONTACT = {
+  when: 'some of that quorum were told to give up the leader, timed out on rejected requests, or read none',
+  still: 'the nodes that have kept their contact are no quorum',
+};
+
 export const termWithoutCampaign = rule({
   property: 'no-disruption',
   code: 'term-without-campaign',
@@ -32,12 +37,17 @@ export const termWithoutCampaign = rule({
   source: 'thesis 9.6',
   reports: ['status', 'messages'],
   needs: ['pre-vote', 'check-quorum'],
-  exemptions: { hurried: HURRIED, 'former-leader': FORMER_LEADER },
+  exemptions: {
+    hurried: HURRIED,
+    'former-leader': FORMER_LEADER,
+    'lapsed-contact': LAPSED_CONTACT,
+  },
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
-      if (by !== 'no-campaign' || !disrupts(node, since, contacts)) return;
+      if (by !== 'no-campaign' || !disrupts(check, node, since, contacts)) return;
       if (isFormerLeader(check, node, contacts)) return check.waive('former-leader');
       if (orderOf(check, node, contacts) !== undefined) return check.waive('hurried');
+      if (!hasKeptQuorum(node, since, contacts)) return check.waive('lapsed-contact');
       check.fail(server.id, {
         facts: contacts.factsOf(server),
         about: { nodes: [contacts.leader], term: contacts.term },
@@ -58,12 +68,13 @@ export const campaignWithoutPreVotes = rule({
   source: 'thesis 9.6',
   reports: ['status', 'messages'],
   needs: ['pre-vote', 'check-quorum'],
-  exemptions: { hurried: HURRIED, 'during-write': DURING_WRITE },
+  exemptions: { hurried: HURRIED, 'during-write': DURING_WRITE, 'lapsed-contact': LAPSED_CONTACT },
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
-      if (by !== 'no-pre-votes' || !disrupts(node, since, contacts)) return;
+      if (by !== 'no-pre-votes' || !disrupts(check, node, since, contacts)) return;
       const order = orderOf(check, node, contacts);
       if (order !== undefined) return check.waive(order);
+      if (!hasKeptQuorum(node, since, contacts)) return check.waive('lapsed-contact');
       const what = `campaigns for term ${node.currentTerm}`;
       check.fail(server.id, disruption(server, contacts, what, 'it requested no pre-votes'));
     },
@@ -83,21 +94,15 @@ export const preVotesAgainstLeader = rule({
     hurried: HURRIED,
     'during-write': DURING_WRITE,
     'former-leader': FORMER_LEADER,
-    'lapsed-contact': {
-      when: 'some of that quorum were told to give up the leader, timed out on rejected requests, or read none',
-      still: 'the nodes that have kept their contact are no quorum',
-    },
+    'lapsed-contact': LAPSED_CONTACT,
   },
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
-      if (by !== 'pre-votes') return;
-      if (!disrupts(node, since, contacts)) {
-        if (disruptsWithLapses(check, node, since, contacts)) check.waive('lapsed-contact');
-        return;
-      }
+      if (by !== 'pre-votes' || !disrupts(check, node, since, contacts)) return;
       if (isFormerLeader(check, node, contacts)) return check.waive('former-leader');
       const order = orderOf(check, node, contacts);
       if (order !== undefined) return check.waive(order);
+      if (!hasKeptQuorum(node, since, contacts)) return check.waive('lapsed-contact');
       const observed = `pre-votes requested in tick ${since} were granted by tick ${check.world.now}`;
       check.fail(
         server.id,
@@ -107,20 +112,13 @@ export const preVotesAgainstLeader = rule({
   },
 });
 
-/** Whether a node has left a term whose leader has had a quorum in contact, without a break since `tick`. */
-function disrupts(node: NodeView, tick: number, contacts: Contacts): boolean {
-  return (
-    hasMajority(node.configuration, (id) => hasHeard(id, tick, contacts)) &&
-    contacts.isNextTerm(node)
-  );
+/** Whether the leader has had a quorum in contact, without a break since `tick`. */
+function hasKeptQuorum(node: NodeView, tick: number, contacts: Contacts): boolean {
+  return hasMajority(node.configuration, (id) => hasHeard(id, tick, contacts));
 }
 
-function disruptsWithLapses(
-  { world }: Check,
-  node: NodeView,
-  tick: number,
-  contacts: Contacts,
-): boolean {
+/** Whether a node has left a term whose leader has such a quorum, if lapsed contacts count too. */
+function disrupts({ world }: Check, node: NodeView, tick: number, contacts: Contacts): boolean {
   const counts = (id: NodeId): boolean =>
     hasHeard(id, tick, contacts) ||
     (id in world.nodes && (contacts.stateOf(world.nodes[id]) ?? 'heard') !== 'heard');

@@ -80,6 +80,33 @@ const REJECTION_IS_NO_CONTACT: readonly Edit[] = [
   ['node.ts', 'heardAt = 0;', 'heardAt = -Infinity;'],
 ];
 
+const TWO_GIVE_UP = 'settle; cut 0 -> {1 2}; campaign 1; settle; set 2.leaderTimeout to 1; tick 2';
+
+/** A node needs no pre-votes if it is a quorum with a peer that has just requested some. */
+const skipsPreVote = (design: string, edits: readonly Edit[] = []) =>
+  beside(
+    {
+      design,
+      edits: [
+        ...edits,
+        eachCall(
+          "if (input.body?.kind === 'pre-vote-request') node.asker = { id: input.body.from, at: node.now };",
+        ),
+        [
+          'election.ts',
+          'preVote && !forced',
+          'preVote && !forced && !(node.asker?.at >= node.now - 1 && hasMajority(node.members, (id) => id === node.id || id === node.asker.id))',
+        ],
+      ],
+      lines: `${LED}; ${TWO_GIVE_UP}`,
+    },
+    {
+      mistake: 'skips its pre-vote although the two are no quorum',
+      edits: [['election.ts', 'id === node.asker.id', 'true']],
+      lines: `cluster of 5; ${ELECT}; ${TWO_GIVE_UP}`,
+    },
+  );
+
 export const DISRUPTIONS = {
   'leader-heeds-candidate/during-write': guardsOnlyPreVotes(0),
   'follower-heeds-candidate/during-write': guardsOnlyPreVotes(1),
@@ -151,6 +178,8 @@ export const DISRUPTIONS = {
       ],
     },
   ),
+  'term-without-campaign/lapsed-contact': skipsPreVote('separate-vote', [SHOWS_ROLE_LAST]),
+  'campaign-without-pre-votes/lapsed-contact': skipsPreVote('paper'),
   'campaign-without-pre-votes/hurried': beside(
     {
       design: 'paper',
