@@ -10,6 +10,12 @@ import type { SafetyChecker } from './checker.ts';
 import { isPretending } from './pretence.ts';
 import { noteVote } from './votes.ts';
 
+/** For the rules that accept any of `Election.configurations`. */
+export const LATE_LEADER = {
+  when: 'a leader shows itself only after its term, so the configuration of its election is unknown',
+  still: 'its votes are a quorum of a configuration that it may have had then',
+};
+
 export interface Election {
   readonly term: Term;
   /** By any of which the leader may have been elected. */

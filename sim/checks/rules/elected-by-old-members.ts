@@ -11,10 +11,16 @@ export const electedByOldMembers = rule({
   says: 'A leader’s votes overlap every quorum of the newest committed configuration in its log, applied or not.',
   source: 'thesis 4.1',
   needs: ['members-on-apply'],
+  exemptions: {
+    'late-leader': {
+      when: 'a leader shows itself only after its term, so it may have got that configuration since',
+      still: 'its votes are a quorum of a configuration that it may have had then',
+    },
+  },
   on: {
     votesCounted(check, { id, name }, node, { term, voted, hasQuorum }) {
       const { log, configuration, configurationIndex } = node;
-      if (!hasQuorum || node.currentTerm !== term) return;
+      if (!hasQuorum) return;
       const { configurations, committed, world } = check.ledger;
       const newer = configurations.findLast(
         ({ index }) =>
@@ -27,6 +33,7 @@ export const electedByOldMembers = rule({
       const isAbsent = (voter: NodeId): boolean =>
         voter !== id && !(isKnown ? campaign.everGranted[voter] : voted(voter));
       if (newer === undefined || !hasMajority(newer.configuration, isAbsent)) return;
+      if (node.currentTerm !== term) return check.waive('late-leader');
       check.fail(id, {
         facts: newer.index > node.commitIndex ? ['commit-unknown'] : [],
         about: { term, index: newer.index },

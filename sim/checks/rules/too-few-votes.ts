@@ -1,8 +1,10 @@
 import { configurationText } from '../../common/describe-requests.ts';
 import { endpointNames } from '../../common/endpoint.ts';
+import { hasMajority } from '../../common/majority.ts';
 import { otherQuorum } from '../facts/causes.ts';
 import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
 import { quorumFacts } from '../facts/commits.ts';
+import { LATE_LEADER } from '../facts/leaders.ts';
 import { pretenceOf } from '../facts/pretence.ts';
 import { rule } from '../rule.ts';
 
@@ -16,12 +18,14 @@ export const tooFewVotes = rule({
   reports: ['status', 'messages'],
   exemptions: {
     'during-write': DEPOSED_DURING_WRITE,
+    'late-leader': LATE_LEADER,
   },
   on: {
     votesCounted(check, server, _node, { term, configuration, voted, hasQuorum }) {
-      if (hasQuorum) return;
-      if (check.ledger.claim.putOff()) return check.waive('during-write');
       const { id, name } = server;
+      if (hasMajority(configuration, (voter) => voter === id || voted(voter))) return;
+      if (hasQuorum) return check.waive('late-leader');
+      if (check.ledger.claim.putOff()) return check.waive('during-write');
       const pretence = pretenceOf(check.world, server, term, 'no quorum has voted for it');
       if (pretence !== undefined) return check.fail(id, { ...pretence, about: { term } });
       const voters = new Set([...configuration.voters, ...configuration.outgoing]);

@@ -3,6 +3,7 @@ import { configurationText } from '../../common/describe-requests.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
 import { otherQuorum } from '../facts/causes.ts';
 import { supportText } from '../facts/harm.ts';
+import { LATE_LEADER } from '../facts/leaders.ts';
 import { rule } from '../rule.ts';
 
 export const votesNotArrived = rule({
@@ -13,6 +14,7 @@ export const votesNotArrived = rule({
   says: 'A candidate leads only once a quorum of votes has arrived.',
   source: 'paper 5.2',
   reports: ['status', 'messages'],
+  exemptions: { 'late-leader': LATE_LEADER },
   on: {
     votesCounted(check, server, _node, { term, configurations, configuration, hasQuorum }) {
       const { id, name } = server;
@@ -21,7 +23,9 @@ export const votesNotArrived = rule({
       if (!hasQuorum || evidence === undefined) return;
       const hasArrived = (voter: NodeId): boolean =>
         voter === id || evidence.hasVoteArrived(id, term, voter);
-      if (configurations.some((one) => hasMajority(one, hasArrived))) return;
+      if (hasMajority(configuration, hasArrived)) return;
+      if (configurations.some((one) => hasMajority(one, hasArrived)))
+        return check.waive('late-leader');
       const peers = [...nodes.keys()].filter((peer) => peer !== id && hasArrived(peer));
       check.fail(id, {
         facts: mayVote(configuration, id) ? [] : ['non-voter-leads'],

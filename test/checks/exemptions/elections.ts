@@ -1,5 +1,6 @@
 import { DISRUPTIONS } from './elections/disruptions.ts';
+import { LATE_LEADERS } from './elections/late-leaders.ts';
 import { TIMERS } from './elections/timers.ts';
 import { VOTES } from './elections/votes.ts';
 
-export const ELECTIONS = { ...VOTES, ...TIMERS, ...DISRUPTIONS };
+export const ELECTIONS = { ...VOTES, ...TIMERS, ...DISRUPTIONS, ...LATE_LEADERS };
