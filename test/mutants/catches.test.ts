@@ -44,7 +44,7 @@ const SKIPPED: Outcome = { ...PASSED, verdict: 'skipped', skipped: { reason: 'wh
 const failed = (property: 'statement' | 'election-safety', rule: string): Outcome => ({
   verdict: 'failed',
   isAccepted: false,
-  failure: { finding: { property, rule, facts: [] }, message: 'what' },
+  failure: { finding: { property, rule, facts: [], after: [] }, message: 'what' },
 });
 const RULE = 'election-safety/two-leaders';
 const BY_RULE = failed('election-safety', 'two-leaders');

@@ -14,7 +14,7 @@ function version(name: string, rule?: string) {
   const failures: Failure[] =
     rule === undefined
       ? []
-      : [{ trial, finding: { property: 'convergence', rule, facts: [] }, message: '' }];
+      : [{ trial, finding: { property: 'convergence', rule, facts: [], after: [] }, message: '' }];
   return {
     name,
     run: () => Promise.resolve({ failures, passed: 1 - failures.length, tests: 1 }),
