@@ -96,7 +96,7 @@ function stop(world: World, server: Server, stopped: Stopped): void {
   } else if (exemption !== undefined) crashNode(world, server, STOPPED_AT_REMOVAL);
   else {
     const state = isBeingRemoved(world, server)
-      ? 'has not heard of its removal'
+      ? 'has not received the removal that is under way'
       : 'is not being removed';
     world.checks.rules.crashed({
       said: why,

@@ -136,7 +136,7 @@ describe('a campaign', () => {
     const folder = interrupted();
     const [head] = objectsIn(await fuzz(folder, { ticks: '5', json: true }));
     expect(head).toMatchObject({
-      edition: '0.8',
+      edition: '0.9',
       warnings: [expect.stringContaining(OLD_PROGRESS)],
     });
     expect(readdirSync(folder)).toEqual([OLD_PROGRESS]);

@@ -203,7 +203,7 @@ describe('a campaign with invalid files or folders', () => {
 test('a campaign that must reach every situation fails if one never occurs', () => {
   const whole = {
     version: '0',
-    edition: '0.8',
+    edition: '0.9',
     seed: '1',
     profile: 'everything',
     overrides: {},
