@@ -175,10 +175,13 @@ describe('the help of a host', () => {
   });
 });
 
-test('`compact` gets no note if the library does not drop its log at once', () => {
+test('`compact` gets a note if the library never drops its log', () => {
   const raft = new Adapter(() => connectionTo(() => createDesign('own-snapshots')));
   const result = run(`${LED}compact 0\ncheck 0.firstIndex is 1`, { raft });
-  expect(result).toMatchObject({ verdict: 'passed', notes: [] });
+  expect(result).toMatchObject({
+    verdict: 'passed',
+    notes: [expect.stringContaining('n0 dropped no entry')],
+  });
 });
 
 test.each([

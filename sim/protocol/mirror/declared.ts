@@ -42,19 +42,30 @@ function missingStatus(
   return 'has started without a `status`: report one in the answer to `start` and after each change, or answer `hello` with `"reports": []`';
 }
 
-/** A node that is elected has asked for votes. */
+/** A node that is elected, or campaigns after a pre-vote, has asked for votes. */
 function missingKinds(node: MirroredNode, output: AdapterOutput): string | undefined {
   const { mirror, role, configuration } = node;
   if (mirror.hasSentKind || !isReported(mirror.adapter.about, 'messages')) return undefined;
-  for (const { kind } of [...(output.messages ?? []), ...(output.messagesAfterWrite ?? [])]) {
+  const sent = [...(output.messages ?? []), ...(output.messagesAfterWrite ?? [])];
+  for (const { kind } of sent) {
     if (kind === 'other') mirror.hasSentOther = true;
     else mirror.hasSentKind = true;
   }
   const status = output.status ?? output.statusAfterWrite;
   const isElected = role.kind !== 'leader' && status?.role === 'leader';
-  if (!isElected || !mirror.hasSentOther || mirror.hasSentKind || configuration.voters.length < 2)
+  const hasWonPreVote =
+    role.kind === 'pre-candidate' && status?.role === 'candidate' && sent.length > 0;
+  if (
+    !(isElected || hasWonPreVote) ||
+    !mirror.hasSentOther ||
+    mirror.hasSentKind ||
+    configuration.voters.length < 2
+  )
     return undefined;
-  return 'is elected, but all of its messages have the kind `other`: say which ones are a `vote-request`, an `append-request` or a response, or leave `messages` out of `reports` in `hello`';
+  return (
+    (isElected ? 'is elected' : 'campaigns after a pre-vote') +
+    ', but all of its messages have the kind `other`: say which ones are a `vote-request`, an `append-request` or a response, or leave `messages` out of `reports` in `hello`'
+  );
 }
 
 function missingEntries({ adapter, extent }: Mirror, output: AdapterOutput): string | undefined {
