@@ -1,7 +1,7 @@
 // What a host does with the notices of a library, before the checks see what the call changed.
 
 import type { AppendResponse, Bag, Message, Node } from '../../core/index.ts';
-import { isBeingRemoved, whyMayStop } from '../checks/facts/stops.ts';
+import { isBeingRemoved, whyMayStop } from './stops.ts';
 import type { Library, Stopped } from '../common/library.ts';
 import type { World } from '../world.ts';
 import { notePaused } from './goroutine-pauses.ts';

@@ -1,14 +1,14 @@
 // When a library may shut its own node down.
 
-import type { Stopped } from '../../common/library.ts';
-import { isMember } from '../../common/majority.ts';
+import type { Stopped } from '../common/library.ts';
+import { isMember } from '../common/majority.ts';
 import {
   type ActiveConfiguration,
   activeConfigurations,
   hasLeft,
-} from '../../server/active-configurations.ts';
-import type { Server } from '../../server/server.ts';
-import type { World } from '../../world.ts';
+} from './active-configurations.ts';
+import type { Server } from './server.ts';
+import type { World } from '../world.ts';
 
 /** The exemption of the rule `crash` that applies, if any. */
 export function whyMayStop(
