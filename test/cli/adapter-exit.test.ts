@@ -18,7 +18,9 @@ describe.runIf(existsSync('/bin/sh'))('an adapter that needs a second to exit', 
     const script = `echo $PPID >>guards\n${program}\nsleep 1\necho $PPID >>written\n`;
     const folder = folderWith({ 'slow.sh': script, guards: '', written: '' });
     const read = (file: string) => () =>
-      (readFileSync(join(folder, file), 'utf8').match(/\d+/g) ?? []).map(Number).sort();
+      (readFileSync(join(folder, file), 'utf8').match(/\d+/g) ?? [])
+        .map(Number)
+        .sort((a, b) => a - b);
     const command = start(folder, [...line.split(' '), '--adapter', '/bin/sh slow.sh']);
     return { ...command, guards: read('guards'), written: read('written') };
   }

@@ -16,7 +16,7 @@ import { coreAdapter } from '../protocol/core-adapter.ts';
 const BUILT = { timing: { timeoutMs: 300 } } as Built;
 /** With that bug, half of the votes are enough, so n0 and n2 both win. */
 const TEXT =
-  'edition 0.8\ncluster of 4\npartition 0 1 | 2 3\ncampaign 0 2\nsettle\nno convergence\n';
+  'edition 0.8\ncluster of 4 with preVote off\npartition 0 1 | 2 3\ncampaign 0 2\nsettle\nno convergence\n';
 
 test('a finding has no scenario if another one ends its run first, and names that one', async () => {
   const raft = coreAdapter(await plantInCore(loadBug(join(BUGS, 'quorum-too-small'))));

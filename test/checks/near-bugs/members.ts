@@ -1,6 +1,6 @@
 // Mistakes in membership changes and transfers.
 
-import { before, LED, SHOWS_COMMITS_LATE, THREE, TRY } from '../exemptions/members/parts.ts';
+import { before, SHOWS_COMMITS_LATE, THREE, TRY } from '../exemptions/members/parts.ts';
 import type { NearBugs } from './near-bug.ts';
 
 const WITH_LEARNER = 'cluster of 3 with 1 learners; no convergence; elect 0; tick 12';

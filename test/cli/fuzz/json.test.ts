@@ -37,7 +37,7 @@ test('every field of every object is documented, and properties are given by id'
     expect(Object.keys(rest).filter((name) => !known.includes(name))).toEqual([]);
   }
   const failing = objects.filter(({ type, property }) => type === 'test' && property !== undefined);
-  expect(failing.map(({ property }) => property)).toContain('elected-by-quorum');
+  expect(failing.map(({ property }) => property)).toContain('commit-durability');
 });
 
 test('Markdown tells what the first bug did, in at most 15 lines before the folded list', async () => {

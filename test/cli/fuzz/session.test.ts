@@ -56,19 +56,19 @@ describe('a campaign that finds bugs', () => {
     expect(first.out).toContain(` --bug ${typed}`);
     expect(first.out).not.toContain(` --bug ${BUG}`);
     expect(first.out.replaceAll(typed, '<bug>')).toMatchSnapshot();
-    expect(first.out).toMatch(/whitewater view found\/elected-by-quorum-\S+\.raft --bug/);
+    expect(first.out).toMatch(/whitewater view found\/commit-durability-\S+\.raft --bug/);
     expect(first.out).toMatch(/whitewater replay 1\.\d+ --ticks 60 --bug/);
     const saved = filesIn(join(folder, 'found'));
     const again = await campaign(hostIn(folder), { ...FINDS, seed: 'other' });
     expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
       "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
       ✗ saved before: found/commit-durability-1.7-<sum>.raft still fails
-      ✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails
+      ✗ saved before: found/no-disruption-1.11-<sum>.raft still fails
       ✗ Leader elected without a quorum · 4 runs · may need its seed
       ✗ Commit without a quorum · 1 run · may need its seed
-      ✗ Leader takes over before its votes arrive · 1 run · may need its seed
+      ✗ Election without a quorum of pre-votes · 1 run · may need its seed
       ✗ Commit before a quorum has acknowledged · saved before · may need its seed
-      ✗ 12 runs on the planted bug quorum-too-small: 6 passed, 6 failed, 3 bugs, 3 saved scenarios still failing  (seed other, hash d166fbd42fcd283d, <time>)"
+      ✗ 12 runs on the planted bug quorum-too-small: 6 passed, 6 failed, 3 bugs, 3 saved scenarios still failing  (seed other, hash b7fa96020e4a9fff, <time>)"
     `);
     expect(filesIn(join(folder, 'found'))).toMatchObject(saved);
     const { bug: _bug, ...healthy } = FINDS;

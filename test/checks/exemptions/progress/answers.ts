@@ -20,7 +20,10 @@ const RECOVER = 'recover 2 as sole voter, fencing 0 1; tick 40';
 /** n2 goes on without a write that has succeeded. */
 const LOST_WRITE = `${LED}; isolate 2; client 1 writes x = 1 to 0; tick 9; ${RECOVER}`;
 
-const beforeRecovery = (one: Case): Case => ({ ...one, lines: `${one.lines}; ${RECOVER}` });
+const beforeRecovery = (one: Case): Case => ({
+  ...one,
+  lines: `${one.lines ?? 'tick'}; ${RECOVER}`,
+});
 
 export const ANSWERS = {
   'stale-read/broken-lease': {
