@@ -86,11 +86,11 @@ describe('a campaign that finds bugs', () => {
     expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
       "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
       ✗ saved before: found/commit-durability-1.7-<sum>.raft still fails
-      ✗ saved before: found/elected-by-quorum-1.11-<sum>.raft still fails
+      ✗ saved before: found/no-disruption-1.11-<sum>.raft still fails
       ✗ Commit without a quorum · 2 runs · may need its seed
-      ✗ Leader takes over before its votes arrive · 1 run · may need its seed
       ✗ Commit before a quorum has acknowledged · 6 runs · may need its seed
-      ✗ 12 runs on the planted bug quorum-too-small: 3 passed, 9 failed, 3 bugs, 3 saved scenarios still failing  (seed 1, hash e88441354ff76dd9, <time>)"
+      ✗ Election without a quorum of pre-votes · 1 run · may need its seed
+      ✗ 12 runs on the planted bug quorum-too-small: 3 passed, 9 failed, 3 bugs, 3 saved scenarios still failing  (seed 1, hash 4b6ed67fad461ef9, <time>)"
     `);
     expect(filesIn(join(folder, 'found'))).toEqual(saved);
   });

@@ -111,8 +111,13 @@ if (IS_LONG)
     });
     const names = await shards(parts, 2, options, setup);
     expect(resultOf(await merge(parts, names, known, setup))).toEqual(resultOf(alone));
+    // Without `--bug`, the command that records rates cannot name the bug's folder.
+    const out = alone.out.replace(
+      /(?<="ratesCommand":"whitewater fuzz --bug ).*?(?= --edition)/,
+      'FOLDER',
+    );
     expect(resultOf(await merge(parts, names, { json: true }))).toEqual(
-      withoutTests(resultOf(alone)),
+      withoutTests(resultOf({ ...alone, out })),
     );
     expect((await merge(parts, names, SAME)).err).toMatchInlineSnapshot(`
       "planting quorum-too-small …
