@@ -37,6 +37,7 @@ const EARLIER: Record<string, string> = {
   'readindex-context-reuse': 'read-without-quorum: earlier-requests-answered',
   'learner-counted-in-checkquorum-or-lease': 'read-without-quorum: non-voter-answered',
   'removed-leader-serves-readindex': 'read-without-quorum: not-the-leader',
+  'readindex-before-noop-commit': 'read-before-commit-in-term: ',
   'prevote-without-log-check': 'pre-vote-for-shorter-log: ',
 };
 
@@ -49,5 +50,6 @@ it.each(sampleOf(Object.entries(FINDINGS), 2))('%s is found as %s', async (id, e
   const textOf = ({ rule, facts }: ReturnType<typeof find>) => `${rule}: ${facts.join(' ')}`;
   const first = find([]);
   expect(textOf(first)).toBe(EARLIER[id] ?? expected);
-  if (id in EARLIER) expect(textOf(find([first.property]))).toBe(expected);
+  // A leader that counts learners also steps down while a quorum of voters answers.
+  if (id in EARLIER) expect(textOf(find([first.property, 'no-disruption']))).toBe(expected);
 });

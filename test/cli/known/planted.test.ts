@@ -38,6 +38,10 @@ function staleReads(): string {
   return folderWith({
     'both/bug.json': JSON.stringify({ ...json<object>(EARLY_READ, 'bug.json'), id: 'both', edits }),
     'early.raft': cleanTwin(scenarioOf('readindex-before-noop-commit')),
+    'forwarded.raft': cleanTwin(scenarioOf('readindex-before-noop-commit')).replace(
+      'x from 1',
+      'x from 2',
+    ),
     'local.raft': cleanTwin(scenarioOf('leader-local-read-no-quorum')),
     'alone.raft':
       'cluster of 1\nelect 0\nclient 1 writes x = 1\ntick 5\ncrash 0\ndisk 0 slow 3\nrestart 0\n' +
@@ -62,7 +66,7 @@ test.runIf(IS_LONG)('a known stale read does not excuse one of another cause', a
     ]);
   await run('early.raft', EARLY_READ, '--update-known');
   const [earlyHarm] = json<KnownFile>(folder, 'known.json').findings;
-  expect(earlyHarm.cases[0].rule).toBe('stale-read');
+  expect(earlyHarm.cases.at(-1)?.rule).toBe('stale-read');
   // The other bug breaks a rule first. If that is known, its harm shows.
   await run('local.raft', LOCAL_READ, '--update-known');
   const list = json<KnownFile>(folder, 'known.json');
@@ -92,9 +96,9 @@ if (IS_LONG)
     expect(first.status).toBe(0);
     expect(first.bugs[0].signature).toMatch(/^confirmed-reads\/read-before-commit-in-term/);
 
-    // Once the rule is known, its harm shows. At a sole voter, that is a case of its own.
+    // Once the rule is known, its harm shows. At a follower or a sole voter, that is a case of its own.
     const update = ['--bug', EARLY_READ, '--known', 'known.json', '--update-known', '--no-cause'];
-    for (const path of ['early.raft', 'early.raft', 'alone.raft', 'found'])
+    for (const path of ['early.raft', 'forwarded.raft', 'alone.raft', 'found'])
       expect((await whitewater(folder, ['run', path, ...update])).status).toBe(0);
 
     const same = await fuzz(folder, { bug: EARLY_READ, runs: 100, seed: 'fresh' });
