@@ -34,10 +34,16 @@ export class Orders {
   /** Replaced, never changed. */
   private open: readonly OpenOrder[] = [];
 
-  give(world: WorldView, order: Pick<OpenOrder, 'to' | 'by' | 'skipsPreVote' | 'term'>): void {
-    const server = world.nodes[order.to];
+  give(
+    world: WorldView,
+    { to, by, skipsPreVote, term }: Pick<OpenOrder, 'to' | 'by' | 'skipsPreVote' | 'term'>,
+  ): void {
+    const server = world.nodes[to];
     const isQueued = waitsForDisk(world, server);
-    this.open = [...this.open, { ...order, isQueued, hasCampaigned: false, at: server.ownTicks }];
+    this.open = [
+      ...this.open,
+      { to, by, skipsPreVote, term, isQueued, hasCampaigned: false, at: server.ownTicks },
+    ];
   }
 
   /** A TimeoutNow counts only if it is of `term` or a later one. */
@@ -49,7 +55,7 @@ export class Orders {
 
   /** A node requests pre-votes for a term, or enters it as a candidate. */
   campaigned(id: NodeId, term: Term, isPre: boolean): void {
-    if (this.open.length === 0) return;
+    if (!this.open.some(({ to }) => to === id)) return;
     // A library that stores its term first shows it only after the call.
     const isForced = this.openTo(id).some(
       ({ by, isQueued }) => by === 'forced-campaign' && !isQueued,
@@ -69,7 +75,10 @@ export class Orders {
     if (this.open.length === 0) return;
     const { nodes } = world;
     const waits = ({ to }: OpenOrder): boolean => waitsForDisk(world, nodes[to]);
-    this.open = this.open.map((one) => (waits(one) ? { ...one, at: nodes[one.to].ownTicks } : one));
+    if (this.open.some(waits))
+      this.open = this.open.map((one) =>
+        waits(one) ? { ...one, at: nodes[one.to].ownTicks } : one,
+      );
     this.close((one) => {
       const { ownTicks, options } = nodes[one.to];
       return ownTicks - one.at > (one.hasCampaigned ? 0 : options.electionTimeoutTicksMin);
@@ -77,10 +86,11 @@ export class Orders {
   }
 
   private close(isOver: (order: OpenOrder) => boolean): void {
+    if (!this.open.some(isOver)) return;
     const closed = this.open.filter(isOver);
     this.open = this.open.filter((one) => !closed.includes(one));
     for (const { to } of closed)
-      if (!this.openTo(to).some(({ by }) => by === 'forced-campaign'))
+      if (this.of(to).mayForceLate && !this.openTo(to).some(({ by }) => by === 'forced-campaign'))
         this.note(to, { mayForceLate: false });
   }
 

@@ -79,7 +79,8 @@ function afterTick(world: World, asked: Asked, target: NodeId): Asked | undefine
   const leader = world.nodes.find(
     ({ core }) => core?.role.kind === 'leader' && core.currentTerm === asked.term,
   );
-  if (!leader?.core) return asked;
+  if (!leader?.core)
+    return world.nodes.every(({ disk }) => disk.term > asked.term) ? undefined : asked;
   if (leader.disk.pending.length > 0 || !leader.isHealthySince(world.now - 1)) return asked;
   const { core } = leader;
   // A forwarded request may still be on its way.
