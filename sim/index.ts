@@ -271,6 +271,7 @@ export {
   isNewer,
   NEWEST_EDITION,
 } from './common/edition.ts';
+export { type Stage, STAGES } from './common/stage.ts';
 export { entryText } from './common/describe-entry.ts';
 export { rpcTicksOf } from './checks/design.ts';
 export { reportOverrun, catchUpDeliveries } from './bounds.ts';

@@ -3,6 +3,15 @@
 
 import { existsSync, lstatSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { nearest } from '../../dsl/index.ts';
+import {
+  EDITION_NAMES,
+  editionProblems,
+  editionOfVersion,
+  isEdition,
+  NEWEST_EDITION,
+  STAGES,
+} from '../../sim/index.ts';
 import type { Project } from '../../sim/view/index.ts';
 import { UsageError } from './exit.ts';
 import { parseJson } from './files/json.ts';
@@ -11,7 +20,17 @@ import { readText } from './files/read.ts';
 export const PROJECT_FILE = 'whitewater.config.json';
 
 /** Each key, with a value to show in hints. */
-const EXAMPLES = { adapter: '"./my-adapter --flag"', known: '"known.json"' };
+const EXAMPLES = {
+  adapter: '"./my-adapter --flag"',
+  build: '"make adapter"',
+  sources: '["src/**/*.c", "Makefile"]',
+  edition: `"${NEWEST_EDITION}"`,
+  stage: `"${STAGES[0]}"`,
+  known: '"known.json"',
+};
+type Key = keyof typeof EXAMPLES;
+const KEYS = Object.keys(EXAMPLES) as readonly Key[];
+
 const WHOLE_EXAMPLE = 'the file looks like this: { "adapter": "./my-adapter" }';
 
 /** A link that leads nowhere counts, because ignoring it would test the built-in Raft instead. */
@@ -37,37 +56,123 @@ export function readProjectFile(folder: string, needsKnown: boolean): Project {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw mistakeAt(1, 'this is not a JSON object', WHOLE_EXAMPLE);
 
-  const found = new Map<string, { readonly text: string; readonly line: number }>();
-  for (const { key, line } of keysIn(read.text)) {
-    if (key !== 'adapter' && key !== 'known') {
-      const hint = 'the keys are "adapter" and "known"; give other options on the command line';
-      throw mistakeAt(line, `there is no key ${JSON.stringify(key)}`, hint);
+  const found = new Map<Key, Entry>();
+  for (const { name, line, itemLines } of placesIn(read.text)) {
+    const key = KEYS.find((one) => one === name);
+    if (key === undefined) {
+      const hint = `the keys are ${KEYS.join(', ')}; give other options on the command line`;
+      throw mistakeAt(line, `there is no key ${JSON.stringify(name)}`, ...meant(name, KEYS), hint);
     }
     if (found.has(key)) throw mistakeAt(line, `"${key}" is there twice`, 'delete one of them');
-    const text = (value as Record<string, unknown>)[key];
-    if (typeof text !== 'string' || text.trim() === '' || text.includes('\0')) {
-      const hint = `write it like this: "${key}": ${EXAMPLES[key]}`;
-      throw mistakeAt(line, `"${key}" must be one string that is not empty`, hint);
-    }
-    found.set(key, { text, line });
+    found.set(key, { key, value: (value as Record<string, unknown>)[key], line, itemLines });
   }
+  const optional = <Value>(key: Key, valueOf: (entry: Entry) => Value): Value | undefined => {
+    const entry = found.get(key);
+    return entry && valueOf(entry);
+  };
 
-  const [adapter, known] = [found.get('adapter'), found.get('known')];
+  const [adapter, known] = [optional('adapter', textOf), optional('known', textOf)];
   if (adapter === undefined) throw mistakeAt(1, '"adapter" is missing', WHOLE_EXAMPLE);
-  if (needsKnown && known !== undefined && !existsSync(resolve(folder, known.text))) {
+  if (needsKnown && known !== undefined && !existsSync(resolve(folder, known.value))) {
     const hint = 'correct the name, or create the list: add --update-known to `suite` or `fuzz`';
-    throw mistakeAt(known.line, `there is no file ${known.text}`, hint);
+    throw mistakeAt(known.line, `there is no file ${known.value}`, hint);
   }
-  return { adapter: adapter.text, known: known?.text, line: adapter.line };
+  return {
+    adapter: adapter.value,
+    known: known?.value,
+    line: adapter.line,
+    build: optional('build', textOf),
+    sources: optional('sources', patternsOf),
+    edition: optional('edition', editionOf),
+    stage: optional('stage', stageOf),
+  };
 }
 
-/** The keys in sound JSON, in their order and with repetitions. */
-function* keysIn(json: string): Generator<{ readonly key: string; readonly line: number }> {
-  for (const match of json.matchAll(/("(?:[^"\\]|\\.)*")\s*(:?)/g)) {
-    if (match[2] === '') continue;
-    const line = json.slice(0, match.index).split(/\r\n|\n|\r/).length;
-    yield { key: JSON.parse(match[1]) as string, line };
+/** Where a key is, and where each string of its list is. */
+interface Place {
+  readonly name: string;
+  readonly line: number;
+  readonly itemLines: number[];
+}
+
+interface Entry extends Omit<Place, 'name'> {
+  readonly key: Key;
+  readonly value: unknown;
+}
+
+/** The keys of a sound JSON object, in their order and with repetitions. */
+function placesIn(json: string): readonly Place[] {
+  const places: Place[] = [];
+  let [depth, line] = [0, 1];
+  for (const [token, text, colon] of json.matchAll(
+    /("(?:[^"\\]|\\.)*")(?=\s*(:?))|[[\]{}]|\r\n?|\n/g,
+  )) {
+    if ('[{'.includes(token)) depth++;
+    else if (']}'.includes(token)) depth--;
+    else if (!token.startsWith('"')) line++;
+    else if (depth > 1) places.at(-1)?.itemLines.push(line);
+    else if (colon === ':') places.push({ name: JSON.parse(text) as string, line, itemLines: [] });
   }
+  return places;
+}
+
+function isText(value: unknown): value is string {
+  return typeof value === 'string' && value.trim() !== '' && !value.includes('\0');
+}
+
+function textOf({ key, value, line }: Entry): { readonly value: string; readonly line: number } {
+  if (isText(value)) return { value, line };
+  throw mistakeAt(line, `"${key}" must be one string that is not empty`, writeIt(key));
+}
+
+function patternsOf({ key, value, line, itemLines }: Entry): Project['sources'] {
+  if (Array.isArray(value) && value.length > 0 && value.every(isText))
+    return value.map((pattern, at) => ({ value: pattern, line: itemLines[at] }));
+  const hint = writeIt(key, isText(value) ? JSON.stringify([value]) : undefined);
+  throw mistakeAt(line, `"${key}" must be a list of one or more patterns, each a string`, hint);
+}
+
+function editionOf(entry: Entry): Project['edition'] {
+  // As a number, 0.10 would be 0.1.
+  if (typeof entry.value === 'number') {
+    const name = String(entry.value);
+    const hint = writeIt('edition', isEdition(name) ? `"${name}"` : undefined);
+    throw mistakeAt(entry.line, '"edition" must be a string, not a number', hint);
+  }
+  const { value, line } = textOf(entry);
+  if (isEdition(value)) return { value, line };
+  const [problem] = editionProblems(value);
+  if (problem.includes('needs Whitewater')) throw mistakeAt(line, problem, 'upgrade Whitewater');
+  const version = /\d+\.\d+/.exec(value)?.[0];
+  const likely = version === undefined ? nearest(value, EDITION_NAMES) : editionOfVersion(version);
+  throw mistakeAt(
+    line,
+    problem,
+    likely === undefined ? writeIt('edition') : `did you mean "${likely}"?`,
+  );
+}
+
+function stageOf(entry: Entry): Project['stage'] {
+  const { value, line } = textOf(entry);
+  const stage = STAGES.find((one) => one === value);
+  if (stage !== undefined) return { value: stage, line };
+  const hint = `the stages are ${STAGES.join(', ')}; for a complete Raft, delete this line`;
+  throw mistakeAt(
+    line,
+    `there is no stage ${JSON.stringify(value)}`,
+    ...meant(value, STAGES),
+    hint,
+  );
+}
+
+function writeIt(key: Key, example = EXAMPLES[key]): string {
+  return `write it like this: "${key}": ${example}`;
+}
+
+function meant(word: string, words: readonly string[]): readonly string[] {
+  const plain = word.trim().toLowerCase();
+  const likely = words.find((one) => one === plain) ?? nearest(plain, words);
+  return likely === undefined ? [] : [`did you mean "${likely}"?`];
 }
 
 export function mistakeAt(line: number, message: string, ...hint: readonly string[]): UsageError {

@@ -59,6 +59,27 @@ describe('the file of 0.8.0', () => {
   });
 });
 
+test('each value has its line', () => {
+  const lines = [
+    '{ "adapter": "./odd \\"[\\"",',
+    '"build": "make", "sources": ["src/*.{c,h}",',
+    '"Makefile"], "edition": "0.8",',
+    '"stage"',
+    ': "elections" }',
+  ];
+  expect(readProjectFile(project(lines.join('\r\n')), false)).toEqual({
+    adapter: './odd "["',
+    line: 1,
+    build: { value: 'make', line: 2 },
+    sources: [
+      { value: 'src/*.{c,h}', line: 2 },
+      { value: 'Makefile', line: 3 },
+    ],
+    edition: { value: '0.8', line: 3 },
+    stage: { value: 'elections', line: 4 },
+  });
+});
+
 describe('the Raft that runs', () => {
   test.each([
     'run vote.raft --no-cause',
@@ -216,6 +237,13 @@ describe('a mistake', () => {
     ['{\n"adapter": "./a",\n"knwon": "k"\n}', 3],
     ['{\n"adapter": "./a",\n"adapter": "./b"\n}', 3],
     ['{\n"adapter": ["node", "a.js"]\n}', 2],
+    ['{"adapter": "./a",\n"build": ["make"]}', 2],
+    ['{"adapter": "./a",\n"sources": "src/**"}', 2],
+    ['{"adapter": "./a",\n"sources": []}', 2],
+    ['{"adapter": "./a",\n"edition": 0.8}', 2],
+    ['{"adapter": "./a",\n"edition": "v0.8.0"}', 2],
+    ['{"adapter": "./a",\n"edition": "99.0"}', 2],
+    ['{"adapter": "./a",\n"stage": "Election"}', 2],
     ['{\n"adapter": "make && ./a"\n}', 2],
     ['{\n\n"adapter": "bin/not-built"\n}', 3],
     ['{\n"adapter": "node dist/not-built.js"\n}', 2],

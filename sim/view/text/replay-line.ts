@@ -1,6 +1,12 @@
 // The commands that repeat a test.
 
-import { type EditionName, type Implementation, nameOf, type Strictness } from '../../index.ts';
+import {
+  type EditionName,
+  type Implementation,
+  nameOf,
+  type Stage,
+  type Strictness,
+} from '../../index.ts';
 import { commandName, commandShell } from './command-name.ts';
 import { PLAIN } from './style.ts';
 
@@ -30,6 +36,19 @@ export interface Project {
   readonly adapter: string;
   readonly known?: string | undefined;
   /** The line of `adapter`, from 1. */
+  readonly line: number;
+  /** The command that builds the adapter. */
+  readonly build?: Written<string> | undefined;
+  /** Patterns for the files that the adapter is made from. Never empty. */
+  readonly sources?: readonly Written<string>[] | undefined;
+  /** The edition of the project's own scenarios and of its fuzz sessions. */
+  readonly edition?: Written<EditionName> | undefined;
+  readonly stage?: Written<Stage> | undefined;
+}
+
+/** A value in the project file, with its line. */
+interface Written<Value> {
+  readonly value: Value;
   readonly line: number;
 }
 
