@@ -8,13 +8,22 @@
 const ww_adapter *ww_the_adapter;
 const char *ww_adapter_path;
 
+static int calls_descriptor;
 static FILE *calls;
 static FILE *answers;
 static LIST_HEAD(all_nodes, ww_node) nodes;
 
+// Several calls may come at once. Their answers go back together, before the kit waits for more.
+static ssize_t read_calls(void *cookie, char *buffer, size_t size) {
+  fflush(answers);
+  return read(calls_descriptor, buffer, size);
+}
+
 // What the library prints goes to standard error, also from its static constructors.
 __attribute__((constructor(101))) static void take_standard_streams(void) {
-  calls = fdopen(fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3), "r");
+  cookie_io_functions_t functions = {read_calls};
+  calls_descriptor = fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3);
+  calls = fopencookie(NULL, "r", functions);
   answers = fdopen(fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3), "w");
   dup2(STDERR_FILENO, STDOUT_FILENO);
   dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
@@ -93,7 +102,6 @@ static void write_answer(const json_t *answer) {
   char *text = answer ? json_dumps(answer, JSON_COMPACT) : NULL;
   fputs(text ? text : "{}", answers);
   fputc('\n', answers);
-  fflush(answers);
   free(text);
 }
 
@@ -114,6 +122,7 @@ int ww_serve_from(const ww_adapter *adapter, const char *adapter_path) {
     json_decref(call);
     ww_free_scratch();
   }
+  fflush(answers);
   free(line);
   return EXIT_SUCCESS;
 }

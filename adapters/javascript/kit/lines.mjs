@@ -20,10 +20,13 @@ export async function serve(adapter) {
     const lines = decoder.write(buffer.subarray(0, size)).split('\n');
     lines[0] = rest + lines[0];
     rest = lines.pop() ?? '';
+    // Several calls may come at once. Their answers go back together.
+    let answers = '';
     for (const line of lines) {
       const answer = adapter(JSON.parse(line));
-      write(`${JSON.stringify(answer instanceof Promise ? await answer : answer)}\n`);
+      answers += `${JSON.stringify(answer instanceof Promise ? await answer : answer)}\n`;
     }
+    write(answers);
   }
   process.exit();
 }
