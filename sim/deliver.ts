@@ -107,8 +107,9 @@ function isStale(world: World, packet: Packet): boolean {
   return turn === 'stale';
 }
 
-function takeOther(world: World, server: Server, core: Node, { body }: OtherMessage): void {
-  world.call(server, core, (out) => world.raft.library?.order(core, { call: 'step', body }, out));
+function takeOther(world: World, server: Server, core: Node, packet: OtherMessage): void {
+  const step = { call: 'step', body: packet.body } as const;
+  world.call(server, core, (out) => world.raft.library?.order(core, step, out, packet));
 }
 
 /** A node takes a message or a client's request, and its server does what follows. */

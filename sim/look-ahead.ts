@@ -54,6 +54,8 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect)
   const steps: Ahead[] = [];
   /** Nodes that may get something in between. */
   const waiting: NodeId[] = [];
+  /** Nodes with a message of the kind `other`. What follows it is guessed, but listed only in the next look. */
+  const unlisted: NodeId[] = [];
   let seen = due.length;
   for (let offset = 0; offset < due.length; offset++) {
     const packet = due[offset];
@@ -61,8 +63,10 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect)
     if (isClient(to) || packet.kind === 'client-response') continue;
     const server = world.nodes[to];
     if (!isRunning(server) || !arrives(world, server, packet)) continue;
-    if (waiting.includes(to)) seen = Math.min(seen, offset);
-    else if (packet.kind !== 'other' && isCertain(world, packet)) {
+    if (waiting.includes(to) || unlisted.includes(to)) seen = Math.min(seen, offset);
+    if (waiting.includes(to)) continue;
+    if (packet.kind === 'other') unlisted.push(to);
+    if (isCertain(world, packet)) {
       const isDurable = isDurableBy(world, server, writesUntil);
       const isLate = isDurable && writesUntil > world.now && !syncsAtOnce(world, server);
       const isInDoubt = isLate || world.network.order?.isBehind(packet) === true;

@@ -13,6 +13,7 @@ import type {
   Term,
   Write,
 } from '../../core/index.ts';
+import type { OtherMessage } from './packet.ts';
 import type { PausedGoroutine } from './places.ts';
 import type { Stack } from './stack.ts';
 import type { Violation } from './violation.ts';
@@ -127,8 +128,8 @@ export interface Library {
   readonly hearsOfLosses: boolean;
   /** Hands out what a node wants done as it starts. Null if that comes with its next call. */
   readonly afterStart: ((node: Node, out: Output) => void) | null;
-  /** Makes a call that needs no translation. Returns why it was refused. */
-  order(node: Node, order: Order, out: Output): string | undefined;
+  /** Makes a call that needs no translation, for a `step` with its `packet`. Returns why it was refused. */
+  order(node: Node, order: Order, out: Output, packet?: OtherMessage): string | undefined;
   /** What the node's last write stores. Ask once for each write. */
   stored(node: Node): Stored;
   /** The node's ticks since it started, or since a request of its term's leader reached it. */

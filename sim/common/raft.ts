@@ -2,7 +2,7 @@
 
 import * as core from '../../core/index.ts';
 import type { Edition } from './edition.ts';
-import type { ClientRequest } from './packet.ts';
+import type { ClientRequest, OtherMessage } from './packet.ts';
 import { CAPABILITIES, type Capability, type Implementation } from './implementation.ts';
 import type { FailingAccess, Library } from './library.ts';
 import type { SettingValues } from './own-settings.ts';
@@ -40,7 +40,7 @@ export interface Boot {
 }
 
 /** What a node can get ahead of its turn. */
-export type AheadPacket = core.Message | ClientRequest;
+export type AheadPacket = core.Message | OtherMessage | ClientRequest;
 
 /** The next packet that a node gets. */
 export interface Ahead {

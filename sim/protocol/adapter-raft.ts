@@ -302,13 +302,13 @@ function libraryOf({ hello, about }: Adapter): Library {
   return {
     hearsOfLosses: hello.can.includes('lost-messages'),
     afterStart: hello.protocol === 1 ? null : (node, out) => handOut(mirrored(node), out),
-    order(node, order, out) {
+    order(node, order, out, packet) {
       if (order.call === 'failStorage') mirrored(node).mirror.mayStop = true;
       if (order.call === 'step') mirrored(node).mirror.hasGotOther = true;
       // Any opaque message may be one of its leader.
       if (order.call === 'step' && !isReported(about, 'messages'))
         mirrored(node).mirror.unheardTicks = 0;
-      return act(node, order as NodeCall, out);
+      return act(node, order as NodeCall, out, packet);
     },
     stored(node) {
       const { stored, written } = mirrored(node).mirror;

@@ -2,9 +2,10 @@
 // can change a run. So it follows from the world alone, and not from how much of it was guessed.
 
 import type { Message, RequestId } from '../../core/index.ts';
+import type { OtherMessage } from '../index.ts';
 
 /** What the world comes to: a message, the request of a client, the end of a write, or a tick. */
-export type Turn = Message | RequestId | 'written' | 'tick';
+export type Turn = Message | OtherMessage | RequestId | 'written' | 'tick';
 
 export class Agenda {
   private turns: Turn[] = [];

@@ -24,10 +24,13 @@ export function workAhead(
   isCalm: boolean,
 ): void {
   const trip = new RoundTrip(adapter, isCalm);
+  // The agenda decides the names of reads, on which stored replay ids rely. It ends before a message of the kind `other`.
+  const unlisted: Node[] = [];
   for (const { node, packet, isDurable, isInDoubt = false, isLast = false } of steps) {
     const { remote } = node as MirroredNode;
     const turn = packet.kind === 'client-request' ? packet.request : packet;
-    const isListed = remote.agenda.list(turn, trip);
+    if (packet.kind === 'other') unlisted.push(node);
+    const isListed = !unlisted.includes(node) && remote.agenda.list(turn, trip);
     // A read on the agenda gets its name now, even if it is not guessed.
     if (packet.kind === 'client-request' && packet.ask.kind === 'read') {
       if (isListed) callFor(node as MirroredNode, packet);
@@ -48,7 +51,7 @@ export function workAhead(
   for (const node of ticking) {
     const { remote } = node as MirroredNode;
     if (standsStill(node)) continue;
-    remote.agenda.list('tick', trip);
+    if (!unlisted.includes(node)) remote.agenda.list('tick', trip);
     if (!trip.takes(remote, 'tick')) continue;
     trip.addTick(remote);
     clocks.push(node);

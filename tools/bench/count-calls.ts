@@ -19,13 +19,18 @@ export function randomScenario(ticks: number): string {
 
 /** Runs a test in a new adapter, which has earned nothing for guesses yet. Only an outcome ends it early. */
 export function countCalls(open: () => Connection, text: string): CallCounts {
-  const counts = { calls: 0, repeats: 0, roundTrips: 0 };
-  const adapter = new Adapter(() => counting(open(), counts));
+  const { adapter, counts } = countingAdapter(open);
   const [test] = parseFile('repeats.raft', text).tests;
   const run = new TestRun(test, { raft: adapter, random: createRandomPort(), failOn: 'outcome' });
   while (!run.advance(1000));
   adapter.end();
   return counts;
+}
+
+/** `counts` grows with every run of the adapter. */
+export function countingAdapter(open: () => Connection): { adapter: Adapter; counts: CallCounts } {
+  const counts = { calls: 0, repeats: 0, roundTrips: 0 };
+  return { adapter: new Adapter(() => counting(open(), counts)), counts };
 }
 
 function counting(inner: Connection, counts: Record<keyof CallCounts, number>): Connection {

@@ -1,0 +1,61 @@
+// Guessing saves round trips, also if an adapter does not describe its messages, and changes no run.
+
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { AdapterProcess } from '../../apps/system/adapter/process.ts';
+import { RandomRun } from '../../fuzz/index.ts';
+import { AdapterRaft } from '../../sim/protocol/adapter-raft.ts';
+import { type Connection, connectionTo } from '../../sim/protocol/index.ts';
+import { countingAdapter } from '../../tools/bench/count-calls.ts';
+import { templateAfter } from '../kits/typescript-template.ts';
+import { IS_LONG } from '../setup/sweep.ts';
+import { partialAnswerer } from './partial-adapter.ts';
+
+function fuzz(open: () => Connection, seeds: readonly string[]) {
+  const { adapter: raft, counts } = countingAdapter(open);
+  onTestFinished(() => void raft.end());
+  const results = seeds.map((seed) => {
+    const run = new RandomRun(
+      { seed, profile: 'everything', overrides: {}, edition: '0.8' },
+      { raft },
+    );
+    while (!run.advance(10_000)) continue;
+    return run.result();
+  });
+  const ticks = results.reduce((sum, result) => sum + result.ticks, 0);
+  return { hashes: results.map(({ hash }) => hash), perTick: counts.roundTrips / ticks };
+}
+
+/** A session begins without credit for guesses, so its first runs need more round trips. */
+const SEEDS = Array.from({ length: 12 }, (_, at) => `1.${at + 1}`);
+const FIRST_SEEDS = SEEDS.slice(0, 4);
+
+function fuzzTemplate(steps: number, seeds = SEEDS) {
+  const command = templateAfter(steps);
+  return fuzz(() => new AdapterProcess(command, 60_000), seeds);
+}
+
+test('the TypeScript template needs at most two a tick, with the hashes of runs without guesses', () => {
+  const guessed = fuzzTemplate(0);
+  const spy = vi.spyOn(AdapterRaft.prototype, 'workAhead').mockReturnValue();
+  onTestFinished(() => spy.mockRestore());
+  const plain = fuzzTemplate(0, FIRST_SEEDS);
+  expect(guessed.hashes.slice(0, FIRST_SEEDS.length)).toEqual(plain.hashes);
+  expect(guessed.perTick).toBeLessThanOrEqual(2);
+  expect(plain.perTick).toBeGreaterThan(4);
+});
+
+test.runIf(IS_LONG).each([1, 2, 3])('so it does after step %i of its README', (steps) => {
+  expect(fuzzTemplate(steps).perTick).toBeLessThanOrEqual(2);
+});
+
+test('a black box with ReadIndex keeps the hashes of edition 0.8', () => {
+  const open = () => connectionTo(() => partialAnswerer([], { hasReads: true }));
+  expect(fuzz(open, FIRST_SEEDS).hashes).toMatchInlineSnapshot(`
+    [
+      "666091f1473a234e",
+      "d8910e8cc9e2cdd6",
+      "8980a62ebb19fd79",
+      "6567371e4ba7f594",
+    ]
+  `);
+});
