@@ -90,6 +90,14 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect)
   return looksAgain ? seen : due.length;
 }
 
+/** Lets a node take up to so many ticks in a row, unless another call may come between them. */
+export function lookAtClock(world: World, server: Server, count: number): void {
+  const { core, disk, lostBodies } = server;
+  const isUndisturbed = disk.pending.length === 0 && lostBodies.length === 0;
+  if (core !== null && isUndisturbed && world.beforeEvent === null)
+    world.raft.library?.tickAhead(core, count);
+}
+
 /** Whether no test can step in between two events, and no rule can run out and let a packet pass. */
 function isCalm(world: World, due: readonly Packet[]): boolean {
   const { beforeEvent, afterEvent, isOnlyWatched, network } = world;

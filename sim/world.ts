@@ -55,6 +55,7 @@ import { formatDisks } from './server/initial-logs.ts';
 import { startNode } from './server/server-lifecycle.ts';
 import { isRunning, type RunningServer, Server } from './server/server.ts';
 import { DEFAULT_SETTINGS, type Settings, setupProblems, type WorldSetup } from './setup.ts';
+import { lookAtClock } from './look-ahead.ts';
 import { settle, type Settling } from './settle.ts';
 import { runTick, runTimer } from './tick.ts';
 import { tolerates } from './tolerance.ts';
@@ -325,13 +326,19 @@ export class World implements WorldView {
     this.eventsMax = NEVER;
   }
 
-  /** Moves the clock of one node by one tick of its own, and nothing else. */
-  tickNode(id: NodeId): void {
+  /**
+   * Moves the clock of one node by one tick of its own, and nothing else. `count`: how many ticks it gets
+   * in a row, including this one, if it has no output.
+   */
+  tickNode(id: NodeId, count = 1): void {
     const server = this.node(id);
     if (this.halted || !server.isLive) return;
     for (const listener of this.on.hurried) listener.hurried(server);
     this.lastFaultAt = this.now;
-    this.guarded(() => runTimer(this, server));
+    this.guarded(() => {
+      if (count > 1) lookAtClock(this, server, count);
+      runTimer(this, server);
+    });
   }
 
   /**

@@ -81,7 +81,7 @@ export const tickNode = statement({
     const ids = nodesOf(nodes, run);
     const times = numberOf(count, run);
     for (let round = 0; round < times && !run.world.halted; round += 1) {
-      for (const id of ids) run.world.tickNode(id);
+      for (const id of ids) run.world.tickNode(id, times - round);
     }
     return ids.length === 0 ? noMatch(nodes, run) : undefined;
   },

@@ -76,7 +76,7 @@ function runAhead(world: World, server: Server): string | undefined {
   const most = TIMEOUTS_MAX * server.options.electionTimeoutTicksMax;
   for (let ticks = 0; ticks < most && !world.halted && server.core === core; ticks += 1) {
     const [sent, writes] = [world.lastMessageId, disk.pending.length];
-    world.tickNode(id);
+    world.tickNode(id, most - ticks);
     if (campaign() !== before) return undefined;
     if (world.lastMessageId === sent && disk.pending.length === writes) continue;
     // Where messages do not say what they are, the role must tell, and without a role nothing can.

@@ -130,6 +130,8 @@ export interface Library {
   readonly afterStart: ((node: Node, out: Output) => void) | null;
   /** Makes a call that needs no translation, for a `step` with its `packet`. Returns why it was refused. */
   order(node: Node, order: Order, out: Output, packet?: OtherMessage): string | undefined;
+  /** Lets a node take its next ticks in one round trip, up to the first with output. It changes no run. */
+  tickAhead(node: Node, most: number): void;
   /** What the node's last write stores. Ask once for each write. */
   stored(node: Node): Stored;
   /** The node's ticks since it started, or since a request of its term's leader reached it. */

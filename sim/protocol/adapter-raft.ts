@@ -45,7 +45,7 @@ import type { MirroredNode } from './mirror/mirror.ts';
 import { compactTo } from './mirror/writes.ts';
 import { type NodeCall, type Past, WRITTEN } from './past.ts';
 import { changeRefusalOf, impossibleTransfer, isChanging, refusalOf } from './refusals.ts';
-import { askTick } from './round-trip.ts';
+import { askTick, askTicks } from './round-trip.ts';
 import { settingsOf, startNode } from './start.ts';
 import { membersOf, requestText, snapshotTo } from './translate.ts';
 
@@ -298,7 +298,8 @@ export class AdapterRaft implements Raft {
   }
 }
 
-function libraryOf({ hello, about }: Adapter): Library {
+function libraryOf(adapter: Adapter): Library {
+  const { hello, about } = adapter;
   return {
     hearsOfLosses: hello.can.includes('lost-messages'),
     afterStart: hello.protocol === 1 ? null : (node, out) => handOut(mirrored(node), out),
@@ -309,6 +310,12 @@ function libraryOf({ hello, about }: Adapter): Library {
       if (order.call === 'step' && !isReported(about, 'messages'))
         mirrored(node).mirror.unheardTicks = 0;
       return act(node, order as NodeCall, out, packet);
+    },
+    tickAhead(node, most) {
+      const { remote } = mirrored(node);
+      const isNext = !remote.isAhead && !standsStill(node) && remote.deliveries.length === 0;
+      // An adapter of an earlier version gets through most runs even if it ignores `count`.
+      if (isNext && hello.protocol >= 5) askTicks(adapter, remote, most);
     },
     stored(node) {
       const { stored, written } = mirrored(node).mirror;

@@ -27,6 +27,18 @@ export function askTick(adapter: Adapter, remote: RemoteNode): void {
   trip.make();
 }
 
+/** Lets one node take ticks until it has output, ahead of their turn. Errors: throws an `AdapterFailure`. */
+export function askTicks(adapter: Adapter, remote: RemoteNode, count: number): void {
+  if (remote.recall('tick', 1, null)) return;
+  adapter.ask((connection) => {
+    const nodes = [remote.wake(connection)];
+    const answer = connection.call({ call: 'tick', nodes, count });
+    checkTicks(answer, nodes, count);
+    for (let tick = 1; tick < answer.ticks; tick++) remote.guess('tick', 1, NOTHING);
+    remote.guess('tick', 1, answer.outputs?.at(0) ?? NOTHING);
+  });
+}
+
 /** Add what it `takes` in the expected order, with all ticks in a row, and then `make` it. */
 export class RoundTrip {
   private readonly adapter: Adapter;
@@ -124,18 +136,24 @@ export class RoundTrip {
     }
   }
 
-  private takeTicks(nodes: readonly number[], { ticks, outputs }: TickAnswer): void {
-    const stranger = outputs?.find(({ node }) => !nodes.includes(node));
-    if (stranger !== undefined) {
-      const message = `the adapter answered \`tick\` for node ${stranger.node}, which was not asked`;
-      throw new AdapterFailure('unclear', message);
-    }
-    if (ticks !== 1) {
-      throw new AdapterFailure('unclear', `the adapter made ${ticks} ticks instead of 1`);
-    }
+  private takeTicks(nodes: readonly number[], answer: TickAnswer): void {
+    checkTicks(answer, nodes, 1);
+    const { outputs } = answer;
     for (let at = 0; at < nodes.length; at++) {
       this.ticking[at].guess('tick', 1, outputs?.find(({ node }) => node === nodes[at]) ?? NOTHING);
     }
+  }
+}
+
+function checkTicks({ ticks, outputs }: TickAnswer, nodes: readonly number[], count: number): void {
+  const stranger = outputs?.find(({ node }) => !nodes.includes(node));
+  if (stranger !== undefined) {
+    const message = `the adapter answered \`tick\` for node ${stranger.node}, which was not asked`;
+    throw new AdapterFailure('unclear', message);
+  }
+  if (ticks < 1 || ticks > count) {
+    const asked = count === 1 ? '1' : `1 to ${count}`;
+    throw new AdapterFailure('unclear', `the adapter made ${ticks} ticks instead of ${asked}`);
   }
 }
 

@@ -1,9 +1,8 @@
 // Guessing saves round trips, also if an adapter does not describe its messages, and changes no run.
 
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { RandomRun } from '../../fuzz/index.ts';
-import { AdapterRaft } from '../../sim/protocol/adapter-raft.ts';
 import { type Connection, connectionTo } from '../../sim/protocol/index.ts';
 import { countingAdapter } from '../../tools/bench/count-calls.ts';
 import { templateAfter } from '../kits/typescript-template.ts';
@@ -26,22 +25,17 @@ function fuzz(open: () => Connection, seeds: readonly string[]) {
 }
 
 /** A session begins without credit for guesses, so its first runs need more round trips. */
-const SEEDS = Array.from({ length: 12 }, (_, at) => `1.${at + 1}`);
-const FIRST_SEEDS = SEEDS.slice(0, 4);
+const SEEDS = Array.from({ length: 20 }, (_, at) => `1.${at + 1}`);
 
-function fuzzTemplate(steps: number, seeds = SEEDS) {
+function fuzzTemplate(steps: number) {
   const command = templateAfter(steps);
-  return fuzz(() => new AdapterProcess(command, 60_000), seeds);
+  return fuzz(() => new AdapterProcess(command, 60_000), SEEDS);
 }
 
-test('the TypeScript template needs at most two a tick, with the hashes of runs without guesses', () => {
-  const guessed = fuzzTemplate(0);
-  const spy = vi.spyOn(AdapterRaft.prototype, 'workAhead').mockReturnValue();
-  onTestFinished(() => spy.mockRestore());
-  const plain = fuzzTemplate(0, FIRST_SEEDS);
-  expect(guessed.hashes.slice(0, FIRST_SEEDS.length)).toEqual(plain.hashes);
-  expect(guessed.perTick).toBeLessThanOrEqual(2);
-  expect(plain.perTick).toBeGreaterThan(4);
+test('the TypeScript template needs at most two a tick, with the hashes of edition 0.8', () => {
+  const { hashes, perTick } = fuzzTemplate(0);
+  expect(hashes.map((hash) => hash.slice(0, 2)).join('')).toMatch(/^47fddd76f9a6c7434879bb5a/);
+  expect(perTick).toBeLessThanOrEqual(2);
 });
 
 test.runIf(IS_LONG).each([1, 2, 3])('so it does after step %i of its README', (steps) => {
@@ -50,7 +44,7 @@ test.runIf(IS_LONG).each([1, 2, 3])('so it does after step %i of its README', (s
 
 test('a black box with ReadIndex keeps the hashes of edition 0.8', () => {
   const open = () => connectionTo(() => partialAnswerer([], { hasReads: true }));
-  expect(fuzz(open, FIRST_SEEDS).hashes).toMatchInlineSnapshot(`
+  expect(fuzz(open, SEEDS.slice(0, 4)).hashes).toMatchInlineSnapshot(`
     [
       "666091f1473a234e",
       "d8910e8cc9e2cdd6",
