@@ -4,6 +4,7 @@ import {
   faults,
   grouped,
   hasMajority,
+  isOutside,
   mayVote,
   type Server,
   type World,
@@ -21,7 +22,7 @@ const ROUNDS = 15;
 export const elect = statement({
   family: 'nodes',
   syntax: ['elect', { node: one }, { bound: within }],
-  help: 'Advances time until a node is leader, and keeps others from winning. It works with any adapter that reports a status.',
+  help: 'Advances time until a node is leader, keeps others from winning, and deposes a leader that rejects its votes. It works with any adapter that reports a status.',
   options: { 'within N': 'fails after N ticks instead of 45 maximum election timeouts' },
   example: 'elect 1',
   needs: () => ['status'],
@@ -47,24 +48,41 @@ export const elect = statement({
     world.noteFault(id, 'elect', 'is to be elected: its rivals wait, and lose messages');
     const most = bound === null ? ROUNDS * faults.electionRound(world) : boundOf(bound, run);
     const isPlan = run.state.isPlan || run.place.isGenerated === true;
-    return run.wait(untilElected(id, world.now, most, isPlan));
+    const deposes = world.edition.deposesStickyLeaders === true;
+    const hasOvertime = !deposes && bound === null && !isPlan;
+    const limits = { most, deposesFrom: deposes ? 0 : most, hasOvertime };
+    return run.wait(untilElected(id, world.now, limits, isPlan));
   },
 });
 
-function untilElected(id: NodeId, since: number, most: number, isPlan: boolean): Wait {
+interface Limits {
+  /** The ticks that the node gets. */
+  readonly most: number;
+  readonly deposesFrom: number;
+  /** Whether it gets as many again if a leader is in its way. So an older edition changes only runs that would fail. */
+  readonly hasOvertime: boolean;
+}
+
+function untilElected(id: NodeId, since: number, limits: Limits, isPlan: boolean): Wait {
+  const { most, deposesFrom, hasOvertime } = limits;
   return (world) => {
     const ticks = world.now - since;
-    if (ticks < most && !hasWon(world, id)) {
-      faults.favour(world, id, ticks);
+    const isOvertime = hasOvertime && (ticks === most ? isBlocked(world, id) : ticks < 2 * most);
+    if ((ticks < most || isOvertime) && !hasWon(world, id)) {
+      faults.favour(world, id, ticks, deposesFrom);
       return 'waiting';
     }
     faults.endFavour(world);
     if (world.leader()?.id === id) return 'over';
-    const problem = defeat(world, world.node(id), ticks);
+    const problem = defeat(world, world.node(id), ticks, ticks > deposesFrom);
     if (!isPlan) return problem;
     world.remark('note', `skipped: ${problem.message}`);
     return 'over';
   };
+}
+
+function isBlocked(world: World, id: NodeId): boolean {
+  return world.leader()?.id !== id && faults.blockingLeaders(world, id).length > 0;
 }
 
 /** Whether a node leads, and no voter in its reach is about to end that with a higher term. */
@@ -80,7 +98,7 @@ function hasWon(world: World, id: NodeId): boolean {
   );
 }
 
-function defeat(world: World, server: Server, ticks: number): Problem {
+function defeat(world: World, server: Server, ticks: number, deposes: boolean): Problem {
   const { id, name, core, state } = server;
   const facts = {
     expected: `${name} is the leader`,
@@ -109,9 +127,18 @@ function defeat(world: World, server: Server, ticks: number): Problem {
     why: [
       ...why,
       ...(leader === undefined ? [] : [`${leader.name} still leads`]),
+      ...(isBlocked(world, id) ? whyNotDeposed(world, deposes) : []),
       ...whyOfRole(world, server),
     ],
   };
+}
+
+function whyNotDeposed({ raft: { about } }: World, deposes: boolean): readonly string[] {
+  const needed = 'the leader’s vote is needed';
+  if (!deposes)
+    return [`${needed}; before edition 0.9, \`elect\` deposes a leader only without \`within\``];
+  if (about.can.has('step-down') || !isOutside(about, 'crashes')) return [needed];
+  return [`${needed}, and \`elect\` can neither make it step down nor restart it`];
 }
 
 function whyOutOfReach({ network }: World, voter: Server, id: NodeId): string | undefined {

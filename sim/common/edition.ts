@@ -82,6 +82,10 @@ export interface Edition {
   readonly compactKeepsEntries?: boolean;
   /** A strict run fails on every fault that never took effect. Otherwise most of them only get a note. */
   readonly failsOnIdleFaults?: boolean;
+  /** A plain read goes through the log if there is no ReadIndex. Otherwise it does so only if writes are not reported. */
+  readonly fallsBackToLogReads?: boolean;
+  /** `elect` soon deposes a leader that rejects votes. Otherwise only a written line without `within` does, once its time is up. */
+  readonly deposesStickyLeaders?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -166,6 +170,8 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     failsStarts: true,
     compactKeepsEntries: true,
     failsOnIdleFaults: true,
+    fallsBackToLogReads: true,
+    deposesStickyLeaders: true,
   },
 };
 

@@ -1,23 +1,31 @@
 // Steers an election to one node, by means that every implementation must bear: messages are lost,
 // and nodes that do not lead wait longer. No clock runs early and no leader's clock stops, so leases
-// stay valid, and no check needs an excuse.
+// stay valid, and no check needs an excuse. Only a leader that gives way to nothing else is restarted.
 
 import { type Node, NOBODY, type NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import type { PacketFilter } from '../network/network.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { isReported } from '../common/model.ts';
+import { isOutside, isReported } from '../common/model.ts';
+import { stepDown } from './node-commands.ts';
+import { crash, restart } from './nodes.ts';
 
 /** Ticks in which an undisturbed node times out and is elected, with room to spare. */
 export function electionRound({ nodes }: World): number {
   return 3 * Math.max(...nodes.map(({ options }) => options.electionTimeoutTicksMax));
 }
 
-/** Favours a node during the next tick. `ticks` have passed since that began. */
-export function favour(world: World, id: NodeId, ticks: number): void {
+/**
+ * Favours a node during the next tick. `ticks` have passed since that began. From the tick `deposesFrom` on, a leader that
+ * rejects its requests for votes is deposed.
+ */
+export function favour(world: World, id: NodeId, ticks: number, deposesFrom: number): void {
   const { network, nodes, now } = world;
   const round = Math.trunc(ticks / electionRound(world));
+  const deposes = ticks >= deposesFrom;
+  if (ticks > deposesFrom && (ticks - deposesFrom) % (2 * electionRound(world)) === 0)
+    for (const leader of blockingLeaders(world, id)) depose(world, leader);
   const rivals = nodes.filter((server) => server.id !== id);
   const to = rivals.map((server) => server.id);
   // Their requests still arrive, so that the node learns which term it has to beat.
@@ -28,7 +36,8 @@ export function favour(world: World, id: NodeId, ticks: number): void {
       ]
     : againstCandidates(world, id, rivals);
   for (const rival of rivals.filter(isRunning)) {
-    if (rival.state === 'leader') lost.push(...againstLeader(world, id, rival.core, round));
+    if (rival.state === 'leader')
+      lost.push(...againstLeader(world, id, rival.core, round, deposes));
     else if (mustWait(rival, round)) {
       rival.clock.stoppedUntil = Math.max(rival.clock.stoppedUntil, now + 1);
     }
@@ -62,7 +71,13 @@ export function endFavour({ network, nodes, now }: World): void {
 }
 
 /** A leader gets no new requests. Once it has brought the node up to date, it is no longer heard. */
-function againstLeader(world: World, id: NodeId, leader: Node, round: number): PacketFilter[] {
+function againstLeader(
+  world: World,
+  id: NodeId,
+  leader: Node,
+  round: number,
+  deposes: boolean,
+): PacketFilter[] {
   const requests = { kind: 'client-request', to: [leader.id] } as const;
   const { core } = world.node(id);
   if (core === null || !mayVote(core.configuration, id)) return [requests];
@@ -79,9 +94,40 @@ function againstLeader(world: World, id: NodeId, leader: Node, round: number): P
       ? round % 2 === 0 || (core.currentTerm >= leader.currentTerm && core.leaderId !== leader.id)
       : hasLogToWin(world, core));
   if (!hasAll && !mayWin) return [requests];
-  if (!isReported(world.raft.about, 'messages')) return [requests, { from: [leader.id] }];
+  // The leader has outlasted an election, so it ignores the term of a vote request (thesis 4.2.3). It learns that term
+  // when the node rejects its heartbeat.
+  const isSticky = deposes && core.currentTerm > leader.currentTerm + 1;
+  const others = world.nodes.map((server) => server.id).filter((other) => other !== id);
+  const link = { from: [leader.id], ...(isSticky && { to: others }) };
+  if (!isReported(world.raft.about, 'messages')) return [requests, link];
   const kinds = ['append-request', 'snapshot-request'] as const;
-  return [requests, ...kinds.map((kind) => ({ kind, from: [leader.id] }))];
+  return [requests, ...kinds.map((kind) => ({ kind, ...link }))];
+}
+
+/** The rivals that lead, if the node could win with their votes, and cannot without them. */
+export function blockingLeaders({ network, nodes }: World, id: NodeId): readonly RunningServer[] {
+  const { core, isLive } = nodes[id];
+  if (core === null || !isLive || !mayVote(core.configuration, id)) return [];
+  const voters = nodes
+    .filter(isRunning)
+    .filter((voter) => voter.isLive && !isAhead(voter.core, core))
+    .filter((voter) => !network.isCut(id, voter.id) && !network.isCut(voter.id, id));
+  const leaders = voters.filter((voter) => voter.id !== id && voter.state === 'leader');
+  const winsWith = (servers: readonly Server[]): boolean =>
+    hasMajority(core.configuration, (voter) => servers.includes(nodes[voter]));
+  const isBlocked = winsWith(voters) && !winsWith(voters.filter((one) => !leaders.includes(one)));
+  return isBlocked ? leaders : [];
+}
+
+/** With pre-vote no term rises, and without check-quorum no loss of messages makes a leader step down. */
+function depose(world: World, { id, core }: RunningServer): void {
+  const { about } = world.raft;
+  if (core.options.checkQuorum) return;
+  if (about.can.has('step-down')) stepDown(world, id);
+  else if (!isOutside(about, 'crashes')) {
+    crash(world, id, '`elect` needs its vote, which it rejects while it leads');
+    restart(world, id);
+  }
 }
 
 /**

@@ -65,4 +65,4 @@ export {
   isOnItsWay,
   release,
 } from './messages.ts';
-export { electionRound, endFavour, favour, isAhead } from './election.ts';
+export { blockingLeaders, electionRound, endFavour, favour, isAhead } from './election.ts';

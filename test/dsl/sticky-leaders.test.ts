@@ -1,0 +1,50 @@
+// `elect` against a live leader whose vote is needed, and which rejects every candidate (thesis 4.2.3).
+
+import { expect, test } from 'vitest';
+import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
+import type { ExcludableFault } from '../../sim/index.ts';
+import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
+import { edited } from '../designs/planted.ts';
+
+const TAKEOVER = 'elect 0; tick 5; crash 2; elect 1';
+/** It has stickiness without check-quorum, so silence does not end a leader's term. */
+const create = await edited('never-check-quorum+no-timers', [
+  ['election.ts', 'if (options.checkQuorum) return true;', 'if (options) return true;'],
+]);
+
+function run(edition: string, lines: string, raft?: Adapter): TestResult {
+  const text = `edition ${edition}; ${lines}`.replaceAll('; ', '\n');
+  return runTest(parseFile('a.raft', text).tests[0], { raft });
+}
+
+function sticky(excludes: ExcludableFault[] = []): Adapter {
+  const amend = (hello: HelloAnswer): HelloAnswer => ({
+    ...hello,
+    protocol: 3,
+    model: { excludes },
+  });
+  return new Adapter(() => connectionTo(create), amend);
+}
+
+test.each(['0.5', '0.9'])('edition %s: it learns the higher term, and never stops', (edition) => {
+  const lines = `cluster of 3 with preVote off; never 0.state is down; ${TAKEOVER}`;
+  expect(run(edition, lines, sticky(['crashes'])).verdict).toBe('passed');
+});
+
+test.each(['0.5', '0.9'])('edition %s: with pre-vote, it steps down or restarts', (edition) => {
+  const lines = `cluster of 3 with preVote on, checkQuorum off; ${TAKEOVER}`;
+  expect(run(edition, `${lines}; check event stepped-down on 0`).verdict).toBe('passed');
+  expect(run(edition, lines, sticky()).verdict).toBe('passed');
+});
+
+test('a library whose model has no crashes is not restarted', () => {
+  const { failure } = run('0.9', `cluster of 3 with preVote on; ${TAKEOVER}`, sticky(['crashes']));
+  expect(failure?.why).toContainEqual(expect.stringContaining('nor restart it'));
+});
+
+test('only edition 0.9 deposes it within a bound, or in a recorded run', () => {
+  const lines = `cluster of 3 with preVote off; ${TAKEOVER}`;
+  const verdicts = (text: string) => ['0.8', '0.9'].map((one) => run(one, text, sticky()).verdict);
+  expect(verdicts(`${lines} within 5 timeouts`)).toEqual(['failed', 'passed']);
+  expect(verdicts(`plan; ${lines}; check 1.state is leader`)).toEqual(['failed', 'passed']);
+});
