@@ -22,7 +22,8 @@ export interface FaultRecord {
   /** Whether it is several faults in a row. */
   readonly isSequence?: boolean;
   /** What an implementation must be able to do for it to have its effect. */
-  readonly needs?: readonly Requirement[] | ((about: Implementation) => boolean);
+  readonly needs?:
+    readonly Requirement[] | ((about: Implementation, edition: World['edition']) => boolean);
   /** What it does that a library's model may exclude. It is not drawn then, unless a test names it. */
   readonly causes?: readonly ExcludableFault[];
   /** Only editions with this switch draw it, unless a test names it. */
@@ -342,11 +343,12 @@ const RECORDS = {
     weight: 8,
   },
   reads: {
-    help: 'Clients read by ReadIndex.',
+    help: 'Clients read by ReadIndex, or else through the log.',
     family: 'clients',
     likelihood: 45,
     weight: 6,
-    needs: (about: Implementation): boolean => about.can.has('reads') || readsThroughLog(about),
+    needs: (about: Implementation, edition: World['edition']): boolean =>
+      about.can.has('reads') || readsThroughLog(about, edition),
   },
   'lease-reads': {
     help: 'Clients read under a lease.',

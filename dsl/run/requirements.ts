@@ -18,6 +18,7 @@ import {
   type Requirement,
   skipGap,
   withReport,
+  type World,
 } from '../../sim/index.ts';
 import { nodeProperty } from '../conditions/properties.ts';
 import { kinds, leavesOf } from '../statements/kinds.ts';
@@ -31,6 +32,8 @@ import { assumptionsOf } from './assumptions.ts';
 import { reportsNeeded } from './reports-needed.ts';
 import { type ClusterSetup, clusterSetup } from './setup.ts';
 
+type Edition = World['edition'];
+
 /**
  * What an implementation lacks for a test, in the order of the text. A plan goes on without what cannot be
  * carried out, so only its `needs` lines count, and the logs that its nodes start with.
@@ -39,6 +42,7 @@ export function* lacksFor(
   test: TestCase,
   about: Implementation,
   isPlan: boolean,
+  edition = editionOf(test),
 ): Generator<Lack & { readonly line: number }, undefined> {
   const missing = (needs: readonly Requirement[]) => needs.map((need) => lackOf([need], about));
   const at = ({ line }: Span, lacks: readonly (Lack | undefined)[]) =>
@@ -65,7 +69,7 @@ export function* lacksFor(
   for (const [offset, { action, span }] of statements.entries()) {
     mayBeDown ||= ['crash', 'shutDown', 'wipe'].includes(action.kind);
     // A node that is down gets its options as it starts, so only the run can tell.
-    const needs = needsOf(action, about).filter(
+    const needs = needsOf(action, about, edition).filter(
       (need) => need !== 'changing-options' || !mayBeDown,
     );
     yield* at(span, [
@@ -76,13 +80,24 @@ export function* lacksFor(
   }
 }
 
-/** Most tests set a timer only to choose their leader. */
+function editionOf({ edition }: TestCase): Edition {
+  return EDITIONS[edition ?? DEFAULT_EDITION];
+}
+
 function withAdvice(lack: Lack | undefined, action: Action): Lack | undefined {
-  if (lack?.code !== 'needs-timeouts' || action.kind !== 'set') return lack;
+  const advice = lack && adviceFor(lack, action);
+  if (lack === undefined || advice === undefined) return lack;
+  return { ...lack, reason: `${lack.reason}; ${advice}`, general: lack.reason };
+}
+
+function adviceFor({ code }: Lack, action: Action): string | undefined {
+  if (code === 'needs-reads' && action.kind === 'clientReads' && action.how === null)
+    return 'to read through the log, begin the file with `edition 0.9`, or add `--edition 0.9`';
+  // Most tests set a timer only to choose their leader.
+  if (code !== 'needs-timeouts' || action.kind !== 'set') return undefined;
   const named = operandText(action.target.selector);
   const node = nodeIndex(named) === undefined ? 'NODE' : named;
-  const reason = `${lack.reason}; \`elect ${node}\` chooses the leader with any implementation`;
-  return { ...lack, reason, general: lack.reason };
+  return `\`elect ${node}\` chooses the leader with any implementation`;
 }
 
 function isOutcome(property: string): boolean {
@@ -112,13 +127,17 @@ export function withoutLacks(test: TestCase, about: Implementation): TestCase {
   return {
     ...test,
     cluster: { ...cluster, options },
-    statements: statements.filter(({ action }) => lackForStatement(action, about) === undefined),
+    statements: statements.filter(
+      ({ action }) => lackForStatement(action, about, editionOf(test)) === undefined,
+    ),
   };
 }
 
 /** What `withoutLacks` leaves out. */
 export function gapsWithoutLacks(test: TestCase, about: Implementation): readonly Gap[] {
-  const statements = test.statements.flatMap(({ action }) => lackForStatement(action, about) ?? []);
+  const statements = test.statements.flatMap(
+    ({ action }) => lackForStatement(action, about, editionOf(test)) ?? [],
+  );
   return [
     ...optionLacks(test, about).flatMap((lack) => (lack ? skipGap('options', lack) : [])),
     ...statements.map((lack) => skipGap('statements', lack)),
@@ -143,14 +162,15 @@ function optionLacks({ cluster, variables, edition }: TestCase, about: Implement
 export function lackForStatement(
   action: Action,
   about: Implementation,
+  edition: Edition,
   mayBeDown = false,
 ): Lack | undefined {
-  const needs = needsOf(action, about);
+  const needs = needsOf(action, about, edition);
   return lackOf(mayBeDown ? needs.filter((need) => need !== 'changing-options') : needs, about);
 }
 
-function needsOf(action: Action, about: Implementation): readonly Requirement[] {
-  const own = kinds.get(action.kind)?.needs?.(action, about) ?? [];
+function needsOf(action: Action, about: Implementation, edition: Edition): readonly Requirement[] {
+  const own = kinds.get(action.kind)?.needs?.(action, about, edition) ?? [];
   return reportsLess(about) ? [...own, ...reportsNeeded(action)] : own;
 }
 
@@ -159,9 +179,10 @@ export function stepFor(
   test: TestCase,
   about: Implementation,
   isPlan: boolean,
+  edition: Edition,
 ): Report | undefined {
   return nextSteps(about).find(
-    (report) => lacksFor(test, withReport(about, report), isPlan).next().done,
+    (report) => lacksFor(test, withReport(about, report), isPlan, edition).next().done,
   );
 }
 

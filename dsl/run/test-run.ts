@@ -113,9 +113,10 @@ export class TestRun {
       perform: (statement, place) => this.perform(statement, place),
     };
     if (copied !== undefined) return;
-    const { raft, startFailure } = this.state.world;
-    const lack = lacksFor(test, raft.about, this.state.isPlan).next().value;
-    if (lack !== undefined) this.outcome.skip(lack, stepFor(test, raft.about, this.state.isPlan));
+    const { raft, edition, startFailure } = this.state.world;
+    const lack = lacksFor(test, raft.about, this.state.isPlan, edition).next().value;
+    if (lack !== undefined)
+      this.outcome.skip(lack, stepFor(test, raft.about, this.state.isPlan, edition));
     else if (startFailure !== null) this.outcome.breakDown(startFailure);
     for (const invariant of options.invariants ?? []) this.watcher.addInvariant(invariant);
     this.watcher.check();
@@ -386,6 +387,7 @@ export class TestRun {
         ? lackForStatement(
             action,
             state.world.raft.about,
+            state.world.edition,
             state.world.nodes.some(({ core }) => core === null),
           )
         : undefined;

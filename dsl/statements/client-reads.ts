@@ -31,10 +31,10 @@ export const clientReads = statement({
     { redirects },
     { expecting: optional(after('expecting', value)) },
   ],
-  help: 'Reads a key.',
+  help: 'Reads a key by ReadIndex or, since edition 0.9, through the log if the Raft has none.',
   options: {
     'expecting VALUE': 'waits for the result, and fails if it differs',
-    'by index': 'uses ReadIndex (the default)',
+    'by index': 'insists on ReadIndex',
     'by lease': 'uses the leader’s lease; needs `leaseReads on`',
     stale: 'reads the node’s local state, which is not checked',
     'from NODE': 'asks this node first',
@@ -61,9 +61,9 @@ export const clientReads = statement({
     const hint = `leave it out, and wait on a later line with \`eventually client ${client.text} got ${operandText(expecting)}\``;
     by.accept('not-after-colon', expecting.span, message, hint);
   },
-  needs: ({ how }, about) => {
+  needs: ({ how }, about, edition) => {
     if (how?.kind === 'stale') return ['inner-state'];
-    if (how === null && readsThroughLog(about)) return [];
+    if (how === null && readsThroughLog(about, edition)) return [];
     return how?.manner === 'lease' ? ['reads', 'lease-reads'] : ['reads'];
   },
   act: (said, run) => {

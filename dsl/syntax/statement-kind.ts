@@ -1,6 +1,6 @@
 // All there is to say about a kind of statement. Each has a file in `dsl/statements/`.
 
-import type { Implementation, Requirement } from '../../sim/index.ts';
+import type { Implementation, Requirement, World } from '../../sim/index.ts';
 import type { Change } from '../run/changes.ts';
 import type { Problem } from '../run/result.ts';
 import type { Run } from '../run/run.ts';
@@ -54,7 +54,7 @@ export interface StatementKind<T> {
   /** How a run shows that its fault took effect. A test gets a note if it never did. */
   readonly effect?: Effect<T> | undefined;
   /** What an implementation must be able to do for it, or its adapter must report. */
-  needs?(fields: T, about: Implementation): readonly Requirement[];
+  needs?(fields: T, about: Implementation, edition: World['edition']): readonly Requirement[];
   /** Nodes that it brings into the cluster. */
   brings?(fields: T): readonly Operand[];
   /** False if it lets time pass or changes the seed, so that it cannot run between two events. Default true. */

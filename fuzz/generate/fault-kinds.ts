@@ -137,9 +137,13 @@ export function isDrawnIn(edition: World['edition'], fault: RandomFault): boolea
 }
 
 /** Whether an implementation can do a kind of fault or operation. */
-export function canDoFault(about: Implementation, fault: RandomFault): boolean {
+export function canDoFault(
+  about: Implementation,
+  fault: RandomFault,
+  edition: World['edition'],
+): boolean {
   const { needs = [] } = FAULT_RECORDS[fault];
-  return typeof needs === 'function' ? needs(about) : lackOf(needs, about) === undefined;
+  return typeof needs === 'function' ? needs(about, edition) : lackOf(needs, about) === undefined;
 }
 
 /** Whether the model of an implementation has room for a kind of fault. */

@@ -58,7 +58,7 @@ export function createRandomPort(
       if (gap !== undefined) world.noteGap(gap);
       const possible = profileWithin(
         about,
-        withinReports(profile, about, order.words),
+        withinReports(profile, world, order.words),
         order.words,
       );
       const avoids = avoidsInvalidRequests(seed, order.words, world);
@@ -125,7 +125,7 @@ export class Generator implements RandomStream {
         const statement =
           this.profile.avoidsInvalidRequests === true ? validPartOf(drawn, world) : drawn;
         if (statement === null) continue;
-        if (isUnreported(statement, world.raft.about, this.order.words)) continue;
+        if (isUnreported(statement, world, this.order.words)) continue;
         if (isLeftOut(statement, world.raft.about, this.order.words)) continue;
         return this.profile.keepsOrder ? keepingOrder(statement) : statement;
       } else if (typeof step === 'function') {
@@ -259,11 +259,16 @@ export class Generator implements RandomStream {
 const CAPABILITY_COUNT = Object.keys(CAPABILITIES).length;
 
 /** What an implementation cannot do is drawn all the same, so that the other draws stay as they are. */
-function isCarriedOut({ raft: { about } }: World, fault: RandomFault, steps: Step): boolean {
+function isCarriedOut(
+  { raft: { about }, edition }: World,
+  fault: RandomFault,
+  steps: Step,
+): boolean {
   if (about.can.size === CAPABILITY_COUNT) return true;
-  if (!canDoFault(about, fault)) return false;
+  if (!canDoFault(about, fault, edition)) return false;
   return (
-    typeof steps !== 'string' || lackForStatement(statementOf(steps).action, about) === undefined
+    typeof steps !== 'string' ||
+    lackForStatement(statementOf(steps).action, about, edition) === undefined
   );
 }
 

@@ -21,12 +21,12 @@ const LOAD_PERCENT = 35;
 /** A profile without the kinds of faults that need more than is reported, unless they are `named`. */
 export function withinReports(
   profile: Profile,
-  about: Implementation,
+  { raft: { about }, edition }: World,
   named: readonly string[] = [],
 ): Profile {
   if (!reportsLess(about)) return profile;
   const faults = profile.faults.filter(
-    ([{ name }]) => named.includes(name) || canDoFault(about, name),
+    ([{ name }]) => named.includes(name) || canDoFault(about, name, edition),
   );
   const writes = FAULT_KINDS.filter(
     ({ name }) => name === 'writes' && !faults.some(([kind]) => kind.name === name),
@@ -62,11 +62,11 @@ export function aimed(line: string, world: World): string {
 /** Whether a step of a fault sequence is left out, because it needs another report. Of a named fault, it counts as skipped. */
 export function isUnreported(
   { action }: Statement,
-  about: Implementation,
+  { raft: { about }, edition }: World,
   words: readonly string[],
 ): boolean {
   if (!reportsLess(about) || !words.every((word) => RANDOM_PROFILES.some((one) => one === word)))
     return false;
-  const code = lackForStatement(action, about)?.code;
+  const code = lackForStatement(action, about, edition)?.code;
   return REPORTS.some((report) => code === `needs-${report}`);
 }

@@ -84,8 +84,9 @@ export class RandomRun {
    */
   planText(comments: readonly string[] = []): string {
     const { seed, profile, overrides } = this.spec;
-    const { edition, raft } = this.run.scope.world;
-    const drawn = withinReports(drawProfile(seed, [profile], 1, overrides, edition), raft.about);
+    const { world } = this.run.scope;
+    const { edition, raft } = world;
+    const drawn = withinReports(drawProfile(seed, [profile], 1, overrides, edition), world);
     const lines = profileLines(profileWithin(raft.about, drawn, [profile]));
     return recordingText(this.test, this.run.recording, { comments: [...comments, ...lines] });
   }

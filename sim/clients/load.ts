@@ -12,7 +12,7 @@ export const LOAD_KEY = 'x';
 /** Each client reads once in three requests, in turns. Every write has a value of its own. */
 export function tickLoad(world: World): void {
   const { about } = world.raft;
-  const canRead = about.can.has('reads') || readsThroughLog(about);
+  const canRead = about.can.has('reads') || readsThroughLog(about, world.edition);
   for (let number = FIRST; number < FIRST + world.busyClients; number++) {
     const { outstanding, ended } = clientOf(world, number);
     if (outstanding !== null) continue;

@@ -1,5 +1,6 @@
 // What an adapter reports of its library, and which faults the library is made to bear.
 
+import type { Edition } from './edition.ts';
 import { type Capability, type Implementation, Unsupported } from './implementation.ts';
 
 /** What an adapter can report beyond a black box. `messages` and `writes` each need `status`. */
@@ -37,8 +38,9 @@ export function reportsLess({ reports }: Implementation): boolean {
 }
 
 /** Whether a read is proposed like a command, and answered when that is applied. */
-export function readsThroughLog(about: Implementation): boolean {
-  return !isReported(about, 'writes') && !about.can.has('reads');
+export function readsThroughLog(about: Implementation, edition: Edition): boolean {
+  if (about.can.has('reads')) return false;
+  return edition.fallsBackToLogReads === true || !isReported(about, 'writes');
 }
 
 /** What each report shows, as it reads in "does not report …". */

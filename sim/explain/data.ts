@@ -2,7 +2,7 @@
 
 import type { Ask } from '../../core/client/index.ts';
 import type { Entry, NodeId } from '../../core/index.ts';
-import { commandText, decodeCommand } from '../common/command.ts';
+import { commandText, decodeCommand, isReadCommand } from '../common/command.ts';
 import { askText } from '../common/describe-requests.ts';
 import { positionName } from '../common/endpoint.ts';
 import { isRunning, type Server } from '../server/server.ts';
@@ -55,7 +55,8 @@ function keyOf(entry: Entry): string | null {
 }
 
 function isWriteOf(key: string | null, entry: Entry): boolean {
-  return entry.kind === 'command' && (key === null || keyOf(entry) === key);
+  if (entry.kind !== 'command' || isReadCommand(entry.command)) return false;
+  return key === null || keyOf(entry) === key;
 }
 
 /** The last committed write that a node has not applied. */

@@ -1,7 +1,7 @@
 // Makes the calls that the world expects next in one round trip. See sim/look-ahead.ts.
 
 import type { Node, RequestId } from '../../core/index.ts';
-import { type Ahead, type AheadPacket, readCommand, readsThroughLog } from '../index.ts';
+import { type Ahead, type AheadPacket, readCommand } from '../index.ts';
 import { standsStill } from './former-names.ts';
 import type { Adapter } from './adapter.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
@@ -69,7 +69,7 @@ export function callFor(node: MirroredNode, packet: AheadPacket): NodeCall {
   if (packet.kind !== 'client-request') return { call: 'step', body: (packet as Carried).body };
   const { ask, request } = packet;
   if (ask.kind === 'command') return proposalOf(ask.command, request);
-  if (ask.kind === 'read' && readsThroughLog(node.mirror.adapter.about))
+  if (ask.kind === 'read' && !node.mirror.adapter.about.can.has('reads'))
     return proposalOf(readCommand(ask.query), request);
   return readOf(
     node,

@@ -80,7 +80,7 @@ function serveRead(
     answerRead(world, server, packet, query, staleTicks(core));
     return;
   }
-  if (readsThroughLog(world.raft.about))
+  if (readsThroughLog(world.raft.about, world.edition))
     return serveCommand(world, server, core, packet, readCommand(query));
   const isLeased = leasesAllReads(world.raft.about, core.options);
   const read: PendingRead = { packet, query, manner: isLeased ? 'lease' : manner, readIndex: -1 };
@@ -279,6 +279,9 @@ function takeDecided(
 export function answerInstalled(world: World, server: Server, snapshot: Snapshot): void {
   const { index, term, configuration, configurationIndex } = snapshot;
   for (const { packet } of takeDecided(server, snapshot)) {
+    // A read leaves no trace in the sessions, and can be repeated.
+    if (packet.ask.kind === 'read')
+      answer(world, server, packet, { ok: false, reason: 'superseded' });
     if (packet.ask.kind !== 'command') continue;
     const result = server.machine.resultFor(packet.request);
     if (result !== undefined && result.outcome !== 'expired') {

@@ -22,7 +22,6 @@ import {
   readState,
   restoredState,
 } from './custom-state-machine.ts';
-import { UNREPORTED_TERM } from '../common/model.ts';
 
 /** What applying an entry came to. `expired`: its session is over, and it had no effect. */
 export type ApplyResult = Applied | { readonly outcome: 'expired'; readonly value: string };
@@ -76,7 +75,7 @@ export class StateMachine {
   apply(entry: Entry): ApplyResult {
     this.lastApplied = entry.index;
     if (entry.kind !== 'command') return DONE;
-    if (entry.term === UNREPORTED_TERM && isReadCommand(entry.command)) return DONE;
+    if (isReadCommand(entry.command)) return DONE;
     const { request } = entry;
     const check = this.sessions.check(request);
     if (check.kind === 'duplicate') return resultOf(check.response);

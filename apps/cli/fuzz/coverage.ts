@@ -6,6 +6,7 @@ import {
   CORE,
   Coverage,
   EDITIONS,
+  NEWEST_EDITION,
   type NextStep,
   nextStepOf,
   type RuleCounts,
@@ -44,11 +45,13 @@ export interface Reach {
   readonly nextStep?: NextStep | undefined;
 }
 
-export function reachOf(about = CORE.about): Reach {
+export function reachOf(about = CORE.about, edition = NEWEST_EDITION): Reach {
   const nextStep = nextStepOf(about);
   return {
     situations: situationsOn(about),
-    faults: RANDOM_FAULTS.filter((fault) => canDoFault(about, fault) && isInModel(about, fault)),
+    faults: RANDOM_FAULTS.filter(
+      (fault) => canDoFault(about, fault, EDITIONS[edition]) && isInModel(about, fault),
+    ),
     rulesOff: rulesOff(about),
     ...((about.waivers?.length ?? 0) > 0 && { waivers: about.waivers }),
     ...(nextStep && { nextStep }),

@@ -66,7 +66,7 @@ export async function localExaminer(
   const run = (file: string, more?: SavedOptions): Promise<SavedRun> =>
     runSaved(file, { modules, workers, host, tested: options, ...more });
   return {
-    reach: reachOf(raft?.about),
+    reach: reachOf(raft?.about, session.edition),
     engine: engineOf(modules),
     raft,
     run,

@@ -1,0 +1,60 @@
+// Reads on a library that reports its log, but has no ReadIndex.
+
+import { expect, test } from 'vitest';
+import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
+import { createRandomPort } from '../../fuzz/index.ts';
+import type { EditionName } from '../../sim/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
+import { createDesign } from '../../tools/designs/designs.ts';
+
+const WRITTEN = 'cluster of 3; elect 0; client 1 writes x = 5; tick until client 1 is answered';
+
+function withoutReadIndex(design = 'paper'): Adapter {
+  return new Adapter(
+    () => connectionTo(() => createDesign(design)),
+    (hello) => ({ ...hello, can: hello.can.filter((one) => one !== 'reads') }),
+  );
+}
+
+function run(edition: EditionName, lines: string): TestResult {
+  const { tests } = parseFile('a.raft', `${WRITTEN}; ${lines}`.replaceAll('; ', '\n'));
+  return runTest(tests[0], { raft: withoutReadIndex(), edition });
+}
+
+test('a plain read takes an entry, and changes no key', () => {
+  const lines = `crash all; restart all; elect 1; tick until all follow 1; mark 1; client 1 reads x expecting 5; client 2 reads x expecting 5; check 1.lastIndex > marked.lastIndex and 1.stateMachine.x is 5`;
+  const { verdict, failure } = run('0.9', lines);
+  expect([verdict, failure?.message]).toEqual(['passed', undefined]);
+});
+
+test('an older edition skips it, and names the edition that does not', () => {
+  expect(run('0.8', 'client 1 reads x').skipped?.reason).toContain('`edition 0.9`');
+});
+
+test('`by index` still needs ReadIndex', () => {
+  expect(run('0.9', 'client 1 reads x by index').skipped?.reason).toBe(
+    'it cannot serve ReadIndex reads',
+  );
+});
+
+test('a read whose entry a snapshot replaces gets an answer', () => {
+  const lines = `cut 0 <-> {1 2}; allow error superseded: client 1 reads x from 0 without redirects; tick 2; elect 1; client 2 writes x = 6 to 1; tick until {1 2}.stateMachine.x is 6; compact 1; heal; eventually event snapshot-installed on 0; eventually client 1 is answered within 3`;
+  const { verdict, failure } = run('0.9', lines);
+  expect([verdict, failure?.message]).toEqual(['passed', undefined]);
+});
+
+test.each(['paper', 'like-hashicorp'])(
+  'random runs of %s read only from edition 0.9 on',
+  (design) => {
+    const text = 'cluster of 3\nrun random 200 ticks with reads, writes, crashes, snapshots';
+    const hasRead = (edition: EditionName): boolean => {
+      const faults = new Set<string>();
+      const random = createRandomPort({}, (fault) => faults.add(fault));
+      const raft = withoutReadIndex(design);
+      const { failure } = runTest(parseFile('a.raft', text).tests[0], { raft, edition, random });
+      expect(failure?.message).toBeUndefined();
+      return faults.has('reads');
+    };
+    expect([hasRead('0.8'), hasRead('0.9')]).toEqual([false, true]);
+  },
+);
