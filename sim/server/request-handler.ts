@@ -279,9 +279,7 @@ function takeDecided(
 export function answerInstalled(world: World, server: Server, snapshot: Snapshot): void {
   const { index, term, configuration, configurationIndex } = snapshot;
   for (const { packet } of takeDecided(server, snapshot)) {
-    // A read leaves no trace in the sessions, and can be repeated.
-    if (packet.ask.kind === 'read')
-      answer(world, server, packet, { ok: false, reason: 'superseded' });
+    if (packet.ask.kind === 'read') redirectRead(world, server, packet);
     if (packet.ask.kind !== 'command') continue;
     const result = server.machine.resultFor(packet.request);
     if (result !== undefined && result.outcome !== 'expired') {
@@ -312,7 +310,9 @@ function answerProposal(
   const { packet } = proposal;
   const { index, term } = entry;
   // The place alone proves nothing: another leader may have filled it with another entry.
-  if (proposal.term !== term) {
+  if (proposal.term !== term && packet.ask.kind === 'read') {
+    redirectRead(world, server, packet);
+  } else if (proposal.term !== term) {
     server.changes = server.changes.filter(
       (change) => !isSameRequest(change.packet.request, packet.request),
     );
@@ -324,6 +324,12 @@ function answerProposal(
   } else if (entry.kind === 'command') {
     answer(world, server, packet, { ok: true, kind: 'applied', result, index, term });
   }
+}
+
+/** The entry of a read is gone. Unlike a write, the read can simply be repeated at the new leader. */
+function redirectRead(world: World, server: Server, packet: ClientRequest): void {
+  const leader = server.core?.leaderId ?? -1;
+  answer(world, server, packet, { ok: false, reason: 'not-leader', leader });
 }
 
 /** A configuration is committed: changes that asked for it are done. */

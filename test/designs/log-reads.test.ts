@@ -37,8 +37,13 @@ test('`by index` still needs ReadIndex', () => {
   );
 });
 
-test('a read whose entry a snapshot replaces gets an answer', () => {
-  const lines = `cut 0 <-> {1 2}; allow error superseded: client 1 reads x from 0 without redirects; tick 2; elect 1; client 2 writes x = 6 to 1; tick until {1 2}.stateMachine.x is 6; compact 1; heal; eventually event snapshot-installed on 0; eventually client 1 is answered within 3`;
+test.each([
+  ['another entry', 'heal; eventually 0.stateMachine.x is 6'],
+  ['a snapshot', 'compact 1; heal; eventually event snapshot-installed on 0'],
+])('a read whose entry is replaced by %s goes to the new leader', (_, replacing) => {
+  const deposed = 'cut 0 <-> {1 2}; client 1 reads x from 0; tick 2; elect 1';
+  const written = 'client 2 writes x = 6 to 1; tick until {1 2}.stateMachine.x is 6';
+  const lines = `${deposed}; ${written}; ${replacing}; eventually client 1 got 6 within 10`;
   const { verdict, failure } = run('0.9', lines);
   expect([verdict, failure?.message]).toEqual(['passed', undefined]);
 });
