@@ -93,6 +93,7 @@ Add the line for your shell to its start-up file:
 
 /** `onStatus` is called with the exit status of the command that ran. */
 function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Command {
+  let afterCommand: (() => void) | undefined;
   const program = newProgram('whitewater', host)
     .description(
       'Tests Raft implementations in a deterministic simulator: write scenarios as .raft files, fuzz with random faults, and replay any failure from its seed.',
@@ -108,6 +109,11 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
       const { useProjectFile } = await import('./project-options.ts');
       useProjectFile(command, host.folder);
     })
+    .hook('preAction', async (_, command) => {
+      if (command.getOptionValue('project') === undefined) return;
+      afterCommand = await (await import('./build-first.ts')).buildFirst(command, host);
+    })
+    .hook('postAction', () => afterCommand?.())
     .showSuggestionAfterError(true)
     .addHelpText('afterAll', EXIT_HELP);
   for (const add of COMMANDS) add({ program, host, onStatus });

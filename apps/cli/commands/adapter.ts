@@ -62,6 +62,8 @@ export function addCheckAdapter({ program, host, onStatus }: Setting): void {
       const { checkAdapterCommand } = await import('../check-adapter.ts');
       const { projectAdapter } = await import('../project-options.ts');
       const tested = command === undefined ? projectAdapter(host.folder) : { adapter: command };
+      if ('project' in tested && tested.project !== undefined)
+        await (await import('../../system/code/build.ts')).buildProject(tested.project, host);
       onStatus(await checkAdapterCommand(tested, typed, host));
     });
 }

@@ -84,7 +84,7 @@ export async function viewCommand(
 }
 
 /** A scenario can have any ending, too. */
-function isTrace(path: string): boolean {
+export function isTrace(path: string): boolean {
   if (/\.raft$/i.test(path) || !existsSync(path) || !statSync(path).isFile()) return false;
   const read = readText(path, path);
   return !read.ok || !/^[ \t]*cluster\s+of\b/im.test(read.text);

@@ -105,7 +105,7 @@ export function hintFor({ kind, message }: AdapterFailure): string {
 }
 
 /** The program and its arguments. Errors: a `UsageError` for what only a shell could do. */
-export function wordsOf(command: string): readonly string[] {
+export function wordsOf(command: string, subject = 'an adapter'): readonly string[] {
   // On Windows, a backslash is a part of a path.
   const escape = process.platform === 'win32' ? '^' : '\\';
   const words = parse(command, (name) => `$${name}`, { escape }).map((word) => {
@@ -113,7 +113,7 @@ export function wordsOf(command: string): readonly string[] {
     if ('pattern' in word) return word.pattern;
     const what = 'comment' in word ? '#' : word.op;
     throw new UsageError(
-      `the command of an adapter does not pass through a shell, so it cannot contain ${what}`,
+      `the command of ${subject} does not pass through a shell, so it cannot contain ${what}`,
       'put it in quotes, or put the command into a script',
     );
   });
