@@ -2,8 +2,9 @@
 
 import { randomUUID } from 'node:crypto';
 import { joinedStrictness } from '../../dsl/index.ts';
+import { codeOf } from '../system/code/code.ts';
 import { engineOf } from '../system/engine-loader.ts';
-import { type ExitStatus, UsageError } from '../system/exit.ts';
+import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
 import { commandName, counted, grouped, printable, type Tested } from '../../sim/view/index.ts';
@@ -21,6 +22,7 @@ import {
   type TypedFuzzOptions,
 } from './fuzz/options.ts';
 import { fuzzReporter } from './fuzz/reporters.ts';
+import { restartText, whyStale } from './fuzz/resume.ts';
 import { isRunSeed, seedReplayLine } from './fuzz/run-seed.ts';
 import { givenIn, loadSubject, type Subject } from './fuzz/subject.ts';
 import { ThreadRunner } from './fuzz/thread-runner.ts';
@@ -77,19 +79,15 @@ async function fuzzOn(
   const settings = { seed, profile, overrides, coverage, audit, ...subject.names, ...strictness };
   const share = shard && { ...shard, runs: options.runs };
   const folder = new FuzzSessionFolder(options.out, host.folder, settings, share);
-  const loaded = await folder.load({ edition, fresh: options.fresh });
-  const { instance = randomUUID() } = loaded;
-  const before = queue === undefined ? loaded : { ...loaded, instance };
-  const session: FuzzSession = { version: packageVersion(), edition: before.edition, ...settings };
+  const signal = host.interrupted;
+  const code = codeOf(options, host.folder);
+  const stored = await folder.load({ edition, fresh: options.fresh });
   const warnings = options.fresh ? [] : folder.warnings();
-  for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
-  refuseFewer(before, options);
-  if (isRunSeed(seed)) {
-    const replay = seedReplayLine(session, options);
-    host.err.write(
-      `hint: --seed ${seed} makes new runs, from ${seed}.0 on. To repeat run ${seed}: ${replay}\n`,
-    );
-  }
+  const sessionOf = (progress: Progress): FuzzSession => ({
+    version: packageVersion(),
+    edition: progress.edition,
+    ...settings,
+  });
   const commandWith = (changed: object): string =>
     typedLine(`${commandName()} fuzz`, {
       ...typed,
@@ -107,7 +105,6 @@ async function fuzzOn(
     ...(options.out === 'whitewater-out' && { out: undefined }),
   };
   const reporter = fuzzReporter(options, engineOf(modules), host);
-  const signal = host.interrupted;
   const opened = queue
     ? spareWorker(setup, tested, signal)
     : (early ?? setup.openWorkers(jobs, tested, signal, isBrief(options)));
@@ -115,6 +112,30 @@ async function fuzzOn(
   const auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
   let fleet: Fleet | undefined;
   try {
+    // Without samples, all of its runs may have to be repeated.
+    if (stored.samples === undefined) refuseFewer(stored, options);
+    const resumption = { progress: stored, session: sessionOf(stored), code, options };
+    const stale = await whyStale({ ...resumption, workers, host });
+    if (signal.aborted && stored.totals.runs > 0) {
+      host.err.write(
+        `interrupted before the fuzz session could continue. To continue: ${command}\n`,
+      );
+      return EXIT.interrupted;
+    }
+    if (stale !== undefined && stored.totals.runs > 0)
+      warnings.push(restartText(stale, stored, folder));
+    const loaded = stale === undefined ? stored : await folder.load({ edition, fresh: true });
+    const { instance = randomUUID() } = loaded;
+    const before = { ...loaded, code, ...(queue && { instance }) };
+    const session = sessionOf(before);
+    for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
+    refuseFewer(before, options);
+    if (isRunSeed(seed)) {
+      const replay = seedReplayLine(session, options);
+      host.err.write(
+        `hint: --seed ${seed} makes new runs, from ${seed}.0 on. To repeat run ${seed}: ${replay}\n`,
+      );
+    }
     const examiner = await localExaminer(subject, { session, options, workers, host });
     const tools = {
       session,

@@ -20,6 +20,7 @@ import type { Examiner } from './examiner.ts';
 import { Findings } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
 import type { FuzzReporter, FuzzSessionSummary } from './report.ts';
+import { withSample } from './resume.ts';
 import { risesOf, unratedIn } from './rises.ts';
 import { makeRuns, type Runner } from './runs.ts';
 import { isLast, joined } from './summary.ts';
@@ -144,6 +145,7 @@ async function search(
   const started = host.now();
   const elapsed = (): number => before.elapsedMs + host.now() - started;
   let summary: Summary = { totals: before.totals, different: before.different };
+  let { samples = [] } = before;
   const from = range.from + before.totals.runs;
   const order = {
     runner,
@@ -158,10 +160,11 @@ async function search(
     const found = made.totals.bugs.filter((bug) => !old.has(groupOf(bug)));
     if (found.length + made.different.length > 0) bar.hide();
     for (const bug of found) findings.announce(bug);
+    samples = withSample(samples, range.from + summary.totals.runs, made);
     summary = joined(summary, withoutFirstPlans(made));
     const { totals, different } = summary;
     for (const run of made.different) reporter.differed(replayIdIn(session, run.index), run);
-    journal.saveProgress({ ...before, totals, different, elapsedMs: elapsed() });
+    journal.saveProgress({ ...before, totals, different, samples, elapsedMs: elapsed() });
     bar.update(Math.max(totals.runs / wanted, elapsed() / timeMs), () =>
       [
         wanted === Infinity

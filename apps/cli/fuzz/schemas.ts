@@ -20,6 +20,7 @@ import {
   RULES,
   waiverProblem,
 } from '../../../sim/index.ts';
+import type { Code } from '../../system/code/code.ts';
 import type { CountedGap } from '../report/account.ts';
 import type { Difference } from '../report/reporter.ts';
 import type { CountedWarning } from '../report/warnings.ts';
@@ -277,6 +278,11 @@ export const EndingSchema = closed({
 /** What is known at the end of a fuzz session. */
 export type Ending = Data<typeof EndingSchema>;
 
+const SampleSchema = closed({ ...RangeSchema.properties, digest: TotalsSchema.properties.digest });
+
+/** Finished runs, with the hash that they must have when they are repeated. */
+export type Sample = Data<typeof SampleSchema>;
+
 export const ProgressSchema = Type.Object({
   /** The edition in which it began. */
   edition: oneOf(EDITION_NAMES),
@@ -289,6 +295,11 @@ export const ProgressSchema = Type.Object({
   earlier: Texts,
   /** Drawn when it first uses a queue, so that it finds its own jobs again, and never those of another start. */
   instance: Type.Optional(Text),
+  /** What the runs were made with. Absent before 0.9.0, as are the samples. */
+  code: optional(
+    closed({ commands: Text, files: Type.Record(Text, Text) } satisfies FieldsOf<Code>),
+  ),
+  samples: optional(Type.Array(SampleSchema)),
 });
 
 /** How far a fuzz session is. */
