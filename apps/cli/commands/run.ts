@@ -48,9 +48,9 @@ export function addRun({ program, host, onStatus }: Setting): void {
     .argument('[path...]', '', ['.']);
   withRunOptions(run)
     .addHelpText('after', RUN_HELP)
-    .action(async (paths, options) => {
+    .action(async (paths, options, command) => {
       const { runCommand } = await import('../run/command.ts');
-      onStatus(await runCommand(paths, options, host));
+      onStatus(await runCommand(paths, options, host, command));
     });
 }
 
@@ -74,9 +74,9 @@ export function addSuite({ program, host, onStatus }: Setting): void {
   withRunOptions(suite)
     .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumber(1, 256))
     .addHelpText('after', SUITE_HELP)
-    .action(async (topics, options) => {
+    .action(async (topics, options, command) => {
       const { suiteCommand } = await import('../suite/command.ts');
-      onStatus(await suiteCommand(topics, options, host));
+      onStatus(await suiteCommand(topics, options, host, command));
     });
 }
 
@@ -117,7 +117,9 @@ function withRunOptions(command: Command<[string[]]>) {
     .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
     .addOption(new Option('--reporter <name>', 'format of the report').choices(REPORTERS))
     .option('-o, --output <file>', 'write the report to this file, and text to the terminal')
-    .addOption(new Option('-w, --watch', 'run again when a file changes').conflicts('output'))
+    .addOption(
+      new Option('-w, --watch', 'run again when a test or a source changes').conflicts('output'),
+    )
     .addOption(htmlOption().conflicts('update'))
     .option('--strict', 'fail on statements that have no effect, and on checks that cannot fail')
     .option('--coverage', 'list each rule as on, waived or off, and why')

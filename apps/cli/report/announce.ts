@@ -1,6 +1,6 @@
 // Says what has failed before the search for its cause begins, because the report waits for that search.
 
-import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import type { Failure, TestCase, TestResult } from '../../../dsl/index.ts';
 import { hanging, openingOf, printable } from '../../../sim/view/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
 import { explainTest } from '../../system/execute.ts';
@@ -21,26 +21,14 @@ export function announceAndExplain(
   progress: Progress,
 ): Promise<TestResult> {
   const { failure } = result;
-  const { err, interrupted } = host;
+  const { interrupted } = host;
   if (failure === undefined || engine.findCause === undefined || interrupted.aborted)
     return Promise.resolve(result);
   let due = host.now() + (engine.implementation === undefined ? BUILT_IN_DELAY_MS : 0);
   const announceIfDue = (): void => {
     if (host.now() < due) return;
     due = Infinity;
-    const style = paintFor(err);
-    const { title, facts } = openingOf(failure, { ...reportLook(err, style), detail: 'brief' });
-    const place = facts.flatMap(([label, text]) =>
-      label === 'where' ? `  where  ${printable(text)}` : [],
-    );
-    const lines = [...place, '  searching for the cause (--no-cause skips this)'];
-    const width = lineWidth(err);
-    progress.hide();
-    const all = [
-      ...hanging(`✗ ${title}`, width).map(style.bad),
-      ...lines.flatMap((line) => hanging(line, width)),
-    ];
-    err.write(`${all.join('\n')}\n`);
+    announce(failure, host, progress, '  searching for the cause (--no-cause skips this)');
   };
   announceIfDue();
   return explainTest(engine, test, result, interrupted, {
@@ -49,4 +37,26 @@ export function announceAndExplain(
       progress.update(share, facts);
     },
   });
+}
+
+/** Writes the headline and the place of a failure to standard error. */
+export function announce(
+  failure: Failure,
+  { err }: Host,
+  progress: Progress,
+  ...more: readonly string[]
+): void {
+  const style = paintFor(err);
+  const { title, facts } = openingOf(failure, { ...reportLook(err, style), detail: 'brief' });
+  const place = facts.flatMap(([label, text]) =>
+    label === 'where' ? `  where  ${printable(text)}` : [],
+  );
+  const lines = [...place, ...more];
+  const width = lineWidth(err);
+  progress.hide();
+  const all = [
+    ...hanging(`✗ ${title}`, width).map(style.bad),
+    ...lines.flatMap((line) => hanging(line, width)),
+  ];
+  err.write(`${all.join('\n')}\n`);
 }

@@ -1,5 +1,6 @@
 // `whitewater run`: finds the files, opens the outputs, and runs the tests, once or whenever a file changes.
 
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { callSaver } from '../../system/adapter/calls.ts';
 import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
 import { engineOf, loadModules } from '../../system/engine-loader.ts';
@@ -12,17 +13,21 @@ import { commandName, quoted, type Tested, testedIn } from '../../../sim/view/in
 import { typedLine } from '../command-line.ts';
 import { explain } from '../mistakes.ts';
 import { openFile, openReporter } from '../report/create.ts';
+import { LastFailures } from './last-failures.ts';
 import type { RunOptions } from './options.ts';
 import { type RunEnd, runFiles } from './run.ts';
 import { runInFreshThread } from './second-run.ts';
 import { drawnSeed } from './seed.ts';
 import type { RunTools } from './tools.ts';
 import { requestOf } from './tracing.ts';
+import type { Watched } from './watch.ts';
 
+/** `command` lets `--watch` read the project file again. */
 export async function runCommand(
   paths: readonly string[],
   typed: RunOptions,
   host: Host,
+  command?: CommandUnknownOpts,
 ): Promise<ExitStatus> {
   const options = { ...typed, ...drawnSeed(typed.seed) };
   const { update, watch, replOnFailure } = options;
@@ -35,72 +40,23 @@ export async function runCommand(
     throw new UsageError(`${fileOption} needs a file, not standard input`, 'save the test first');
   }
   requestOf(options);
-  const saveCalls = callSaver(options, host);
+  // Refuses a useless --calls-out before anything is watched.
+  callSaver(options, host);
   beginStderrFile(options, host.folder);
-  const once = async (): Promise<RunEnd> => {
-    const files = paths.includes('-')
-      ? await filesOrInput(paths, host)
-      : await collectFiles(paths, host.folder, { picksTests: true });
-    const modules = await loadModules(
-      { ...options, verifiesLater: true },
-      host.folder,
-      undefined,
-      host.interrupted,
-    );
-    const engine = engineOf(modules);
-    const shrink: RunTools['shrink'] = async (test, seed) => {
-      const { shrinkFailure } = await import('./shrink-failure.ts');
-      return shrinkFailure(test, seed, { modules, host, tested: options });
-    };
-    const keepPage = await pageKeeper(options, engine, host);
-    const progress = await createProgress(host);
-    const overviews = [];
-    if (options.html !== undefined) {
-      const { OverviewReporter } = await import('../overview/of-tests.ts');
-      const command = typedLine(commandLine(paths, options, testedIn(options)), {
-        strict: options.strict,
-        checkDeterminism: options.checkDeterminism,
-      });
-      overviews.push(new OverviewReporter(options.html, { options, engine, host, command }));
-    }
-    const { reporter, close } = openReporter(options, engine, host, ...overviews);
-    const traced = options.traceOut === undefined ? null : openFile(options.traceOut, host);
-    const tools = {
-      host,
-      engine,
-      reporter,
-      progress,
-      shrink,
-      keepPage,
-      known: modules.known,
-      raft: modules.raft,
-      commandWith: (tested: Tested) => commandLine(paths, options, tested),
-      secondRun: runInFreshThread,
-    };
-    try {
-      const end = await runFiles(files, options, { ...tools, traceFile: traced?.output });
-      if (end.mistake !== undefined) await explain(end.mistake, (text) => host.err.write(text));
-      const { notable } = end;
-      if (notable !== undefined) {
-        const { test, seed } = notable;
-        await saveCalls?.((raft) =>
-          engineOf({ ...modules, raft }).start(test, { seed, trace: false }),
-        );
-      }
-      return end;
-    } finally {
-      engine.end?.();
-      traced?.close();
-      close();
-    }
-  };
   if (watch) {
     // A path that does not exist is a slip. Later, it may have been renamed or deleted for a moment.
     await collectFiles(paths, host.folder, { picksTests: true });
     const { watchFiles } = await import('./watch.ts');
-    return watchFiles(paths, host, once);
+    const { rereaderOf } = await import('./reread-project.ts');
+    const { seed, isDrawn, isSuite, topics } = options;
+    const fixed = { seed, isDrawn, ...(topics && { isSuite, topics }) };
+    const lastFailures = new LastFailures();
+    const run: Watched['run'] = (today, ownHost) =>
+      runOnce(paths, { ...today, ...fixed }, ownHost, lastFailures);
+    const reread = command && rereaderOf(command, host);
+    return watchFiles({ paths: isSuite ? [] : paths, options, reread, run }, host);
   }
-  const { status, failed } = await once();
+  const { status, failed } = await runOnce(paths, options, host);
   if (!replOnFailure || failed === undefined) return status;
   const { openPrompt } = await import('../repl/repl.ts');
   const opened = await openPrompt(
@@ -109,6 +65,71 @@ export async function runCommand(
     host,
   );
   return opened === EXIT.interrupted ? opened : status;
+}
+
+async function runOnce(
+  paths: readonly string[],
+  options: RunOptions,
+  host: Host,
+  lastFailures?: LastFailures,
+): Promise<RunEnd> {
+  const saveCalls = callSaver(options, host);
+  const files = paths.includes('-')
+    ? await filesOrInput(paths, host)
+    : await collectFiles(paths, host.folder, { picksTests: true });
+  const modules = await loadModules(
+    { ...options, verifiesLater: true },
+    host.folder,
+    undefined,
+    host.interrupted,
+  );
+  const engine = engineOf(modules);
+  const shrink: RunTools['shrink'] = async (test, seed) => {
+    const { shrinkFailure } = await import('./shrink-failure.ts');
+    return shrinkFailure(test, seed, { modules, host, tested: options });
+  };
+  const keepPage = await pageKeeper(options, engine, host);
+  const progress = await createProgress(host);
+  const overviews = [];
+  if (options.html !== undefined) {
+    const { OverviewReporter } = await import('../overview/of-tests.ts');
+    const command = typedLine(commandLine(paths, options, testedIn(options)), {
+      strict: options.strict,
+      checkDeterminism: options.checkDeterminism,
+    });
+    overviews.push(new OverviewReporter(options.html, { options, engine, host, command }));
+  }
+  const { reporter, close } = openReporter(options, engine, host, ...overviews);
+  const traced = options.traceOut === undefined ? null : openFile(options.traceOut, host);
+  const tools = {
+    host,
+    engine,
+    reporter,
+    progress,
+    shrink,
+    keepPage,
+    lastFailures,
+    known: modules.known,
+    raft: modules.raft,
+    commandWith: (tested: Tested) => commandLine(paths, options, tested),
+    secondRun: runInFreshThread,
+  };
+  try {
+    const end = await runFiles(files, options, { ...tools, traceFile: traced?.output });
+    if (end.mistake !== undefined) await explain(end.mistake, (text) => host.err.write(text));
+    const { notable } = end;
+    if (notable !== undefined) {
+      const { test, seed } = notable;
+      await saveCalls?.((raft) =>
+        engineOf({ ...modules, raft }).start(test, { seed, trace: false }),
+      );
+    }
+    return end;
+  } finally {
+    engine.end?.();
+    traced?.close();
+    close();
+  }
 }
 
 /** The command that runs the same tests. */

@@ -65,6 +65,9 @@ class Run {
   private readonly lookahead: Lookahead;
   /** Files that were read for it, until it is their turn. */
   private readonly readAhead = new Map<FoundFile, Loaded>();
+  /** The files of the last failures, undefined if they cannot run, and those tests, which have run ahead of their turn. */
+  private readonly begun = new Map<FoundFile, LoadedFile | undefined>();
+  private readonly early = new Set<TestCase>();
   private readonly score: Score;
   private readonly causes: TestCauses;
   private readonly used = new Set<string>();
@@ -97,14 +100,7 @@ class Run {
     let commonCause: CommonCause | undefined;
     let status: ExitStatus = EXIT.usage;
     try {
-      for (const file of this.files) {
-        if (this.stopped) {
-          this.tally.filesNotReached += 1;
-        } else {
-          await this.runFile(file);
-          this.runner.filesDone += 1;
-        }
-      }
+      await this.runAll().finally(() => this.reportLaterCauses());
       mistake = this.nothingRan();
       commonCause = await this.commonCause();
       if (mistake === undefined || this.tally.tests > 0) await this.endList();
@@ -140,6 +136,44 @@ class Run {
       });
     }
     return { status, mistake, used: [...this.used], failed: this.failed, notable: this.notable };
+  }
+
+  private async runAll(): Promise<void> {
+    await this.runLastFailures();
+    for (const file of this.files) {
+      if (this.stopped && !this.begun.has(file)) {
+        this.tally.filesNotReached += 1;
+      } else {
+        await this.runFile(file);
+        this.runner.filesDone += 1;
+      }
+    }
+  }
+
+  /** `--update` runs a file as a whole. */
+  private async runLastFailures(): Promise<void> {
+    const { lastFailures } = this.tools;
+    if (lastFailures === undefined || this.options.update) return;
+    for (const file of this.files.filter(({ shown }) => lastFailures.hasFile(shown))) {
+      const loaded = this.load(file);
+      this.begun.set(file, loaded);
+      if (loaded === undefined) continue;
+      const tests = this.testsOf(loaded).filter((test) => lastFailures.has(test));
+      for (const test of tests) this.early.add(test);
+      await this.runTests(loaded, tests, (outcome, test) => this.take(outcome, test));
+    }
+  }
+
+  private take(outcome: TestOutcome, test: TestCase): void {
+    this.tools.lastFailures?.note(test, outcome);
+    if (this.runner.later?.hold(outcome, test) === true) this.count(outcome);
+    else this.report(this.causes.add(outcome, test));
+  }
+
+  private async reportLaterCauses(): Promise<void> {
+    const ran = this.tally.tests - this.tally.verdicts.skipped;
+    for await (const [outcome, test] of this.runner.later?.explained(ran) ?? [])
+      this.tools.reporter.tested(this.causes.add(outcome, test));
   }
 
   /** Saves the list of known findings if that is wanted, and reports its scenarios that have come to fail. */
@@ -201,11 +235,11 @@ class Run {
   }
 
   private async runFile(file: FoundFile): Promise<void> {
-    const loaded = this.load(file);
+    const loaded = this.begun.has(file) ? this.begun.get(file) : this.load(file);
     if (loaded === undefined) return;
-    if (this.options.update) await this.updateFile(loaded);
-    else
-      await this.runTests(loaded, (outcome, test) => this.report(this.causes.add(outcome, test)));
+    if (this.options.update) return this.updateFile(loaded);
+    const tests = this.testsOf(loaded).filter((test) => !this.early.has(test));
+    await this.runTests(loaded, tests, (outcome, test) => this.take(outcome, test));
   }
 
   /** Reads a file, and reports it if it cannot be run. */
@@ -230,14 +264,20 @@ class Run {
     return undefined;
   }
 
-  private async runTests(
-    loaded: LoadedFile,
-    done: (outcome: TestOutcome, test: TestCase) => void,
-  ): Promise<void> {
+  private testsOf(loaded: LoadedFile): TestCase[] {
     const { grep, isSuite } = this.options;
     const isOffered = (test: TestCase): boolean => !isSuite || isInSuite(test);
     const tests = pickTests(loaded, grep).filter(isOffered);
     if (tests.length === 0) this.passedOver.push(...loaded.parsed.tests.filter(isOffered));
+    return tests;
+  }
+
+  private async runTests(
+    loaded: LoadedFile,
+    tests: readonly TestCase[],
+    done: (outcome: TestOutcome, test: TestCase) => void,
+  ): Promise<void> {
+    const { isSuite } = this.options;
     for (const picked of tests) {
       if (this.stopped) this.tally.notRun += 1;
       else {
@@ -278,10 +318,14 @@ class Run {
 
   private report(outcome: TestOutcome): void {
     this.tools.progress.hide();
+    this.count(outcome);
+    this.tools.reporter.tested(outcome);
+  }
+
+  private count(outcome: TestOutcome): void {
     if (this.options.seeds === undefined) this.tally.countRun(outcome);
     this.tally.count(outcome);
     if (this.tools.known !== undefined && isFailure(outcome)) this.failures.push(outcome.result);
-    this.tools.reporter.tested(outcome);
   }
 
   /** Runs a file and rewrites its golden lines until they fit. Then reports its tests. */
@@ -289,7 +333,7 @@ class Run {
     let loaded = first;
     for (let round = 1; ; round += 1) {
       const outcomes: TestOutcome[] = [];
-      await this.runTests(loaded, (outcome) => outcomes.push(outcome));
+      await this.runTests(loaded, this.testsOf(loaded), (outcome) => outcomes.push(outcome));
       const updates = outcomes.flatMap(({ result }) => result.golden);
       const finished = updates.length === 0 || round === UPDATE_ROUNDS_MAX || this.interrupted;
       if (finished) {

@@ -19,6 +19,7 @@ import type { Lookahead } from '../suite/lookahead.ts';
 import { placeOf } from '../suite/score.ts';
 import { searchedFor } from '../suite/test-task.ts';
 import { checkDeterminism } from './determinism.ts';
+import { hasLaterCauses, LaterCauses } from './later-causes.ts';
 import type { LoadedFile } from './load.ts';
 import type { RunOptions } from './options.ts';
 import { finishReruns } from './strict.ts';
@@ -32,6 +33,8 @@ export class TestRunner {
   settings: RunSettings;
   /** With `--seeds`: all runs so far, and the tests that ran once. */
   readonly swept = { runs: 0, pinned: 0 };
+  /** With `--watch`: the failures whose cause is searched for after the last test. */
+  readonly later: LaterCauses | undefined;
   /** For the progress bar. */
   filesDone = 0;
   private readonly files: number;
@@ -52,6 +55,7 @@ export class TestRunner {
     this.tools = tools;
     this.tally = tally;
     this.files = files;
+    this.later = hasLaterCauses(options) ? new LaterCauses(tools) : undefined;
     const { seed, trace, traceForm, traceOut, request, bug, adapter, adapterTimeout } = options;
     const isTraced = [trace, traceForm, traceOut, request].some((option) => option !== undefined);
     const folder = bug && resolve(tools.host.folder, bug);
@@ -160,6 +164,7 @@ export class TestRunner {
   /** A failure with its cause. The suite may have hundreds, which its progress line counts instead of naming them. */
   private async explained(test: TestCase, result: TestResult): Promise<TestResult> {
     if (result.failure === undefined) return result;
+    if (this.later !== undefined) return this.later.defer(test, result);
     const { engine, host, progress } = this.tools;
     const { isSuite, json, output, reporter = json ? 'json' : 'text' } = this.options;
     const searched = searchedFor(test, result);

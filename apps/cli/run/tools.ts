@@ -9,6 +9,7 @@ import type { KnownFindings } from '../../system/known/list.ts';
 import type { KeepPage } from '../../system/page/keep.ts';
 import type { Progress } from '../../system/progress.ts';
 import type { Reporter, ShrunkFailure } from '../report/reporter.ts';
+import type { LastFailures } from './last-failures.ts';
 import type { SecondRun } from './second-run.ts';
 
 export interface RunTools {
@@ -27,6 +28,8 @@ export interface RunTools {
   readonly known?: KnownFindings | undefined;
   /** With `--html`. */
   readonly keepPage?: KeepPage | undefined;
+  /** With `--watch`. */
+  readonly lastFailures?: LastFailures | undefined;
   /** Where `--trace-out` goes. */
   readonly traceFile?: Output | undefined;
 }

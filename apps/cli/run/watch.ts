@@ -1,107 +1,150 @@
-// `--watch`: runs again whenever a scenario, or a file that one uses, changes.
+// `--watch`: builds and runs again whenever a scenario, the adapter's code or the project file changes.
 
-import { once } from 'node:events';
-import { statSync } from 'node:fs';
-import { basename, dirname, resolve } from 'node:path';
+import { EventEmitter, once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
-import { type FSWatcher, watch } from 'chokidar';
+import { printable } from '../../../sim/view/index.ts';
+import { buildProject, sourcesOf } from '../../system/code/build.ts';
+import { changesBetween } from '../../system/code/checksums.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { pickedLine } from '../../system/files/collect.ts';
-import { shownPath } from '../../system/files/port.ts';
-import type { Host } from '../../system/host.ts';
+import type { Host, Output } from '../../system/host.ts';
+import { PROJECT_FILE } from '../../system/project-file.ts';
 import { explain } from '../mistakes.ts';
+import { CodeWatcher } from './code-watcher.ts';
+import type { RunOptions } from './options.ts';
+import type { Reread } from './reread-project.ts';
+import { watchAlso, watchScenarios } from './scenario-watcher.ts';
 
 /** Milliseconds of quiet after a change before the next run: editors write in several steps. */
 const QUIET_MS = 60;
 
-/** Hundredths of a second to wait for the system to begin watching a file. */
-const WATCH_WAITS = 50;
+export interface Watched {
+  /** Those of the user's scenarios. */
+  readonly paths: readonly string[];
+  readonly options: RunOptions;
+  /** The options with today's project file. Absent if the command ignores that file. */
+  readonly reread: Reread | undefined;
+  /** One run; what it read. */
+  readonly run: (options: RunOptions, host: Host) => Promise<{ readonly used: readonly string[] }>;
+}
 
-/** One run; what it read. */
-export type RunOnce = () => Promise<{ readonly used: readonly string[] }>;
+/** Runs, waits for a change, runs again, until the user ends it. A change cancels the run that is under way. */
+export function watchFiles(watched: Watched, host: Host): Promise<ExitStatus> {
+  return new Watch(watched, host).go();
+}
 
-/** Runs, waits for a change, runs again, until the user ends it. */
-export async function watchFiles(
-  paths: readonly string[],
-  host: Host,
-  runAll: RunOnce,
-): Promise<ExitStatus> {
-  const watcher = watch(
-    paths.map((path) => {
-      const named = pickedLine(path, host.folder)?.path ?? path;
-      return watchedPath(resolve(host.folder, named));
-    }),
-    { ignoreInitial: true, ignored: isIgnored },
-  );
-  // Someone else's folder may be closed to us; what can be seen is watched all the same.
-  watcher.on('error', () => undefined);
-  const changed = new Set<string>();
-  watcher.on('all', (event, path) => {
-    if (event !== 'addDir') changed.add(shownPath(resolve(host.folder, path), host.folder));
-  });
-  const { interrupted: signal } = host;
-  try {
-    await new Promise<void>((ready) => watcher.once('ready', ready));
-    while (!signal.aborted) {
-      changed.clear();
-      await watchAlso(watcher, await runForgiving(runAll, host));
-      if (signal.aborted) break;
-      host.err.write('waiting for changes; Ctrl-C ends\n');
-      // Rejects when the signal comes.
-      while (changed.size === 0 && !signal.aborted) {
-        await once(watcher, 'all', { signal }).catch(() => undefined);
-      }
-      await setTimeout(QUIET_MS, undefined, { signal }).catch(() => undefined);
-      if (!signal.aborted) host.err.write(ruleOf([...changed], host));
-    }
-  } finally {
-    await watcher.close();
+class Watch {
+  private readonly watched: Watched;
+  private readonly host: Host;
+  private readonly code: CodeWatcher;
+  private readonly changed = new Set<string>();
+  private readonly events = new EventEmitter();
+  private outdated = new AbortController();
+  private note = '';
+  private isFirst = true;
+
+  constructor(watched: Watched, host: Host) {
+    this.watched = watched;
+    this.host = host;
+    const readsProjectFile = watched.reread !== undefined;
+    this.code = new CodeWatcher(host.folder, readsProjectFile, (file) => this.hear(file));
   }
-  return EXIT.interrupted;
+
+  async go(): Promise<ExitStatus> {
+    const { changed, host } = this;
+    const { paths, options } = this.watched;
+    const { interrupted: signal } = host;
+    // `--update` writes scenarios itself.
+    const onChange = (file: string): void => this.hear(file, options.update !== true);
+    const scenarios = await watchScenarios(paths, host.folder, onChange);
+    try {
+      while (!signal.aborted) {
+        changed.clear();
+        this.outdated = new AbortController();
+        await watchAlso(scenarios, await this.runForgiving());
+        if (signal.aborted) break;
+        if (changed.size === 0) {
+          host.err.write('waiting for changes; Ctrl-C ends\n');
+          // Rejects when the signal comes.
+          await once(this.events, 'change', { signal }).catch(() => undefined);
+        }
+        await setTimeout(QUIET_MS, undefined, { signal }).catch(() => undefined);
+        if (!signal.aborted) host.err.write(ruleOf([...changed], host));
+      }
+    } finally {
+      await Promise.all([scenarios.close(), this.code.close()]);
+    }
+    return EXIT.interrupted;
+  }
+
+  private hear(file: string, cancels = true): void {
+    this.changed.add(file);
+    if (cancels) this.outdated.abort();
+    this.events.emit('change');
+  }
+
+  /** Reports a mistake in a file, a path or a build, and goes on. A mistake of ours ends the command. */
+  private async runForgiving(): Promise<readonly string[]> {
+    const { host } = this;
+    try {
+      const options = await this.prepare();
+      if (this.outdated.signal.aborted) return [];
+      return (await this.watched.run(options, hostUntil(this.outdated.signal, options, host))).used;
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      if (!host.interrupted.aborted) await explain(error, (text) => host.err.write(text));
+      return [];
+    }
+  }
+
+  /** An edit does not cancel a build, which would have to begin again from nothing. */
+  private async prepare(): Promise<RunOptions> {
+    const { code, host, watched } = this;
+    code.pause();
+    let options, built;
+    try {
+      options = (this.isFirst ? undefined : watched.reread?.()) ?? watched.options;
+      this.isFirst = false;
+      await code.follow(options);
+      this.noteUnwatched(options);
+      built = options.project && (await buildProject(options.project, host));
+    } finally {
+      code.resume();
+    }
+    if (options.project === undefined || built === undefined) return options;
+    for (const { file } of changesBetween(built, sourcesOf(options.project, host.folder)))
+      this.hear(file);
+    return options;
+  }
+
+  private noteUnwatched({ adapter, project }: RunOptions): void {
+    if (adapter === undefined || project?.sources !== undefined) return;
+    const files = this.code.programFiles().join(', ');
+    const watched = files === '' ? 'none' : `only ${files}`;
+    const note = `note: of the adapter’s code, ${watched} is watched; list it as "sources" in ${PROJECT_FILE}`;
+    if (note !== this.note) this.host.err.write(`${printable(note)}\n`);
+    this.note = note;
+  }
+}
+
+/** The host of one run. Once that is outdated, people get no more of its report, but a document for programs is completed. */
+function hostUntil(outdated: AbortSignal, { json, reporter }: RunOptions, host: Host): Host {
+  const muted = (output: Output): Output => ({
+    ...output,
+    write: (text) => void (outdated.aborted || output.write(text)),
+  });
+  const isText = json !== true && (reporter ?? 'text') === 'text';
+  return {
+    ...host,
+    interrupted: AbortSignal.any([host.interrupted, outdated]),
+    out: isText ? muted(host.out) : host.out,
+    err: muted(host.err),
+  };
 }
 
 /** The rule between two runs: when, and for which files. */
 function ruleOf([first = '', ...others]: readonly string[], host: Host): string {
   const time = new Date().toTimeString().slice(0, 8);
   const more = others.length > 0 ? ` and ${others.length} more` : '';
-  const text = `── ${time}  ${first}${more} changed `;
+  const text = `── ${time}  ${printable(first)}${more} changed `;
   return `\n${text}${'─'.repeat(Math.max(2, Math.min(host.err.columns, 100) - text.length))}\n`;
-}
-
-/** Watches further files. Resolves when they are watched, so that no change after that is missed. */
-async function watchAlso(watcher: FSWatcher, paths: readonly string[]): Promise<void> {
-  const isWatched = (path: string): boolean =>
-    watcher.getWatched()[dirname(path)]?.includes(basename(path)) === true;
-  const fresh = paths.filter((path) => !isWatched(path));
-  if (fresh.length === 0) return;
-  watcher.add(fresh);
-  for (let wait = 0; wait < WATCH_WAITS && !fresh.every(isWatched); wait += 1) {
-    await setTimeout(10);
-  }
-}
-
-/** Reports a mistake in a file or a path, and goes on. A mistake of ours ends the command. */
-async function runForgiving(runAll: RunOnce, host: Host): Promise<readonly string[]> {
-  try {
-    return (await runAll()).used;
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    await explain(error, (text) => host.err.write(text));
-    return [];
-  }
-}
-
-/** What to watch for a path: itself, or for a glob the nearest folder that exists. */
-function watchedPath(path: string): string {
-  let place = path;
-  while (statSync(place, { throwIfNoEntry: false }) === undefined && dirname(place) !== place) {
-    place = dirname(place);
-  }
-  return place;
-}
-
-function isIgnored(path: string): boolean {
-  if (/[\\/](node_modules|\.[^\\/.][^\\/]*)([\\/]|$)/.test(path)) return true;
-  const isFile = statSync(path, { throwIfNoEntry: false })?.isFile() === true;
-  return isFile && !/\.raft$/i.test(path);
 }

@@ -2,6 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { packageRoot } from '../../system/version.ts';
@@ -16,6 +17,7 @@ export async function suiteCommand(
   topics: readonly string[],
   options: RunOptions,
   host: Host,
+  command?: CommandUnknownOpts,
 ): Promise<ExitStatus> {
   const folder = join(packageRoot(), 'scenarios');
   const all = readdirSync(folder, { withFileTypes: true })
@@ -30,5 +32,5 @@ export async function suiteCommand(
     );
   }
   const paths = (topics.length === 0 ? all : topics).map((topic) => join(folder, topic));
-  return runCommand(paths, { ...options, isSuite: true, topics }, host);
+  return runCommand(paths, { ...options, isSuite: true, topics }, host, command);
 }

@@ -8,6 +8,7 @@ import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { testedIn } from '../../../sim/view/index.ts';
 import { knownIn } from '../../system/engine-loader.ts';
 import type { Workers } from '../fuzz/workers.ts';
+import { hasLaterCauses } from '../run/later-causes.ts';
 import type { RunOptions } from '../run/options.ts';
 import type { RunTools } from '../run/tools.ts';
 import { isSkippedAsWhole } from '../run/sweep.ts';
@@ -166,7 +167,7 @@ export class Lookahead {
       known:
         known && knownIn(known.patterns, host.folder, test).map((one) => ({ ...one, test: '' })),
       // What the list is about to accept needs no cause.
-      explains: !updateKnown && known?.isScenario(test) !== true,
+      explains: !updateKnown && !hasLaterCauses(this.options) && known?.isScenario(test) !== true,
       isStrict: strict && !updateKnown && round === 0,
     };
   }

@@ -1,0 +1,31 @@
+// `--watch`: fills in the options from the project file again.
+
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { UsageError } from '../../system/exit.ts';
+import type { Host } from '../../system/host.ts';
+import { hasProjectFile, PROJECT_FILE } from '../../system/project-file.ts';
+import { useProjectFile } from '../project-options.ts';
+import type { RunOptions } from './options.ts';
+
+/** Returns the options with today's project file. Errors: a `UsageError` for a mistake in it. */
+export type Reread = () => RunOptions;
+
+/** Undefined if the command line says what to test. */
+export function rereaderOf(command: CommandUnknownOpts, host: Host): Reread | undefined {
+  const isTyped = (name: string): boolean => command.getOptionValueSource(name) === 'cli';
+  if (['adapter', 'builtIn', 'bug'].some(isTyped)) return undefined;
+  let hadFile = hasProjectFile(host.folder);
+  return () => {
+    if (hadFile && !hasProjectFile(host.folder)) {
+      const hint = 'put it back; to test the built-in Raft, start again with --built-in';
+      throw new UsageError(`${PROJECT_FILE} is gone`, hint);
+    }
+    hadFile = hasProjectFile(host.folder);
+    for (const name of Object.keys(command.opts())) {
+      if (!isTyped(name) && command.getOptionValueSource(name) !== 'default')
+        command.setOptionValue(name, undefined);
+    }
+    useProjectFile(command, host.folder);
+    return { ...command.opts() } as unknown as RunOptions;
+  };
+}
