@@ -1,6 +1,6 @@
 // `whitewater check`: parses and validates, runs nothing.
 
-import { loadEngine } from '../system/engine-loader.ts';
+import { projectEngine } from '../system/engine-loader.ts';
 import { EXIT, type ExitStatus, noTests } from '../system/exit.ts';
 import { filesOrInput } from '../system/files/collect.ts';
 import { breathe, type Host, lineWidth, writeJson } from '../system/host.ts';
@@ -15,7 +15,7 @@ export async function checkCommand(
   host: Host,
 ): Promise<ExitStatus> {
   const files = await filesOrInput(paths, host);
-  const engine = await loadEngine();
+  const engine = await projectEngine(paths, host.folder);
   const reporter = annotated(host, reporterOn(host.out, json ? 'json' : 'text', engine));
   let tests = 0;
   let bad = 0;

@@ -123,7 +123,7 @@ export function adapterOption() {
 }
 
 export function builtInOption() {
-  const help = 'test the built-in Raft, and ignore whitewater.config.json';
+  const help = 'test the built-in Raft, not the one in whitewater.config.json';
   return new Option('--built-in', help).conflicts('adapter');
 }
 
@@ -134,7 +134,7 @@ export function adapterTimeoutOption() {
 
 /** `checkEdition` checks its value. */
 export function editionOption(
-  help = 'the edition of files without an `edition` line (default: 0.5)',
+  help = 'the edition of files without an `edition` line (default: the project’s, or else 0.5)',
 ) {
   return new Option('--edition <name>', help).argParser((typed) => typed as EditionName);
 }

@@ -1,7 +1,7 @@
 // `whitewater fmt`: lays files out, in place.
 
 import { isAmbiguity } from '../../dsl/index.ts';
-import { type Engine, loadEngine } from '../system/engine-loader.ts';
+import { type Engine, projectEngine } from '../system/engine-loader.ts';
 import { EXIT, type ExitStatus } from '../system/exit.ts';
 import { filesOrInput, type FoundFile } from '../system/files/collect.ts';
 import { portFor } from '../system/files/port.ts';
@@ -18,7 +18,7 @@ export async function formatCommand(
   host: Host,
 ): Promise<ExitStatus> {
   const files = await filesOrInput(paths, host);
-  const engine = await loadEngine();
+  const engine = await projectEngine(paths, host.folder);
   let differing = 0;
   let bad = 0;
   for (const file of files) {

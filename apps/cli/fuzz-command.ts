@@ -81,7 +81,7 @@ async function fuzzOn(
   const folder = new FuzzSessionFolder(options.out, host.folder, settings, share);
   const signal = host.interrupted;
   const code = codeOf(options, host.folder);
-  const stored = await folder.load({ edition, fresh: options.fresh });
+  const stored = await folder.load({ ...options, edition });
   const warnings = options.fresh ? [] : folder.warnings();
   const sessionOf = (progress: Progress): FuzzSession => ({
     version: packageVersion(),
@@ -124,7 +124,8 @@ async function fuzzOn(
     }
     if (stale !== undefined && stored.totals.runs > 0)
       warnings.push(restartText(stale, stored, folder));
-    const loaded = stale === undefined ? stored : await folder.load({ edition, fresh: true });
+    const loaded =
+      stale === undefined ? stored : await folder.load({ ...options, edition, fresh: true });
     const { instance = randomUUID() } = loaded;
     const before = { ...loaded, code, ...(queue && { instance }) };
     const session = sessionOf(before);

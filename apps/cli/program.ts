@@ -107,7 +107,8 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .hook('preAction', async (_, command) => {
       if (!command.options.some(({ long }) => long === '--adapter')) return;
       const { useProjectFile } = await import('./project-options.ts');
-      useProjectFile(command, host.folder);
+      const warning = useProjectFile(command, host.folder);
+      if (warning !== undefined) host.err.write(`warning: ${warning}\n`);
     })
     .hook('preAction', async (_, command) => {
       if (command.getOptionValue('project') === undefined) return;

@@ -1,9 +1,10 @@
 // Fills in the options that the project file stands for, before a command runs.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import type { Tested } from '../../sim/view/index.ts';
+import { quoted, type Tested } from '../../sim/view/index.ts';
 import { UsageError } from '../system/exit.ts';
-import { hasProjectFile, PROJECT_FILE, readProjectFile } from '../system/project-file.ts';
+import { PROJECT_FILE, readProjectFile } from '../system/project-file.ts';
+import { nearProject, outsideProject } from '../system/project-search.ts';
 import { looksLikeReplayId } from './replay-id.ts';
 
 type Typed = Tested & { readonly anyway?: boolean; readonly updateKnown?: boolean };
@@ -11,15 +12,32 @@ type Typed = Tested & { readonly anyway?: boolean; readonly updateKnown?: boolea
 /** The commands whose argument can be a replay id. */
 const REPLAYING = ['replay', 'view', 'diagram'];
 
-/** For a command that takes `--adapter`. Errors: a `UsageError` for a mistake in the file. */
-export function useProjectFile(command: CommandUnknownOpts, folder: string): void {
+/** The commands whose arguments are scenarios. */
+const READING = ['run', 'repl', 'shrink', 'explore', 'view', 'diagram'];
+
+/**
+ * For a command that takes `--adapter`. Returns a warning to print. Errors: a `UsageError` for a mistake in the file, or
+ * if the command is in the wrong folder.
+ */
+export function useProjectFile(command: CommandUnknownOpts, folder: string): string | undefined {
   const typed: Typed = command.opts();
-  if (typed.adapter !== undefined || !hasProjectFile(folder)) return;
-  if (wantsBuiltIn(command, typed)) {
+  const near = nearProject(folder, READING.includes(command.name()) ? command.args : []);
+  const isBuiltIn = typed.adapter === undefined && wantsBuiltIn(command, typed);
+  const isChosen = isBuiltIn || typed.adapter !== undefined;
+  if (!isChosen && near?.folder !== '')
+    return showsTrace(command) ? undefined : outsideProject(near, folder, 'add --built-in');
+  if (near === undefined) return undefined;
+  if (isBuiltIn) {
     // The commands that this one prints must not test the project's library either.
     command.setOptionValue('builtIn', true);
-    return;
-  }
+  } else if (!isChosen) useAdapter(command, typed, folder);
+  // A line means the same whichever Raft is tested. The suite has no scenario of the project.
+  if (typed.edition === undefined && command.name() !== 'suite')
+    command.setOptionValue('projectEdition', near.edition());
+  return undefined;
+}
+
+function useAdapter(command: CommandUnknownOpts, typed: Typed, folder: string): void {
   const takesKnown = command.options.some(({ long }) => long === '--known');
   const usesKnown = takesKnown && typed.known === undefined;
   const project = readProjectFile(folder, usesKnown && typed.updateKnown !== true);
@@ -34,14 +52,21 @@ export function useProjectFile(command: CommandUnknownOpts, folder: string): voi
 
 /** What `check-adapter` checks without an argument. Errors: a `UsageError`. */
 export function projectAdapter(folder: string): Tested & { readonly adapter: string } {
-  if (!hasProjectFile(folder)) {
+  const near = nearProject(folder);
+  if (near?.folder !== '') {
     throw new UsageError(
       `no adapter is named, and this folder has no ${PROJECT_FILE}`,
+      near &&
+        `to check the one in ${near.file}, run this in its folder (cd ${quoted(near.folder)})`,
       'add the command that starts the adapter, in quotes, such as "python3 adapter.py"',
     );
   }
   const project = readProjectFile(folder, false);
   return { adapter: project.adapter, project };
+}
+
+function showsTrace(command: CommandUnknownOpts): boolean {
+  return command.name() === 'view' && command.args[0].endsWith('.jsonl');
 }
 
 function wantsBuiltIn(command: CommandUnknownOpts, { builtIn, bug, anyway }: Typed): boolean {

@@ -22,6 +22,7 @@ import { UsageError } from './exit.ts';
 import { isSealed } from './files/seal.ts';
 import type { KnownFindings } from './known/list.ts';
 import { type KnownPattern, patternsIn, rulesAmong } from './known/match.ts';
+import { editionFor, nearProject } from './project-search.ts';
 import { withOptions } from './with-options.ts';
 
 /** What is tested, and how. Plain data. */
@@ -117,6 +118,11 @@ export async function loadEngine(tested?: Tested, folder?: string): Promise<Engi
   return engineOf(await loadModules(tested, folder));
 }
 
+/** The real language, in the edition of the project around a folder or some paths. Errors: a `UsageError`. */
+export async function projectEngine(paths: readonly string[], folder: string): Promise<Engine> {
+  return loadEngine({ projectEdition: nearProject(folder, paths)?.edition() }, folder);
+}
+
 /** The language of some modules, as a port. */
 export function engineOf(modules: Modules, random = modules.createRandomPort()): Engine {
   const { findCause, twin, formatSource, parseFile, renderDiagnostic, TestRun, raft } = modules;
@@ -154,7 +160,8 @@ export async function loadModules(
   // Only now, because a known finding is not fixed by a waiver.
   if (waive !== undefined) modules = withOptions(modules, () => ({ waive }));
   const parseFile: Modules['parseFile'] = (path, text, files, limits, above) => {
-    const file = modules.parseFile(path, text, files, limits, above, options.edition);
+    const edition = editionFor(options, resolve(folder, path), text);
+    const file = modules.parseFile(path, text, files, limits, above, edition);
     // A failure that was saved without `fail on` was found with `convention`.
     const usual = failOn ?? modules.raft?.about.failOn ?? 'convention';
     const saved =

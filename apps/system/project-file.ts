@@ -1,4 +1,4 @@
-// whitewater.config.json, in which a project names its Raft once. It names a program, so it is read only from the current
+// whitewater.config.json, in which a project names its Raft once. It names programs, so they are read only from the current
 // folder, and only by a command that the user typed.
 
 import { existsSync, lstatSync } from 'node:fs';
@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path';
 import { nearest } from '../../dsl/index.ts';
 import {
   EDITION_NAMES,
+  type EditionName,
   editionProblems,
   editionOfVersion,
   isEdition,
@@ -46,16 +47,7 @@ export function projectFileText(adapter: string): string {
 export function readProjectFile(folder: string, needsKnown: boolean): Project {
   const read = readText(join(folder, PROJECT_FILE), PROJECT_FILE);
   if (!read.ok) throw new UsageError(read.problem, WHOLE_EXAMPLE);
-  const parsed = parseJson(read.text);
-  if (!parsed.ok) {
-    const hint =
-      'correct that line: JSON takes double quotes, no comments, and \\\\ for a backslash';
-    throw mistakeAt(parsed.line, `this is not JSON: ${parsed.problem}`, hint, WHOLE_EXAMPLE);
-  }
-  const { value } = parsed;
-  if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw mistakeAt(1, 'this is not a JSON object', WHOLE_EXAMPLE);
-
+  const value = objectIn(read.text);
   const found = new Map<Key, Entry>();
   for (const { name, line, itemLines } of placesIn(read.text)) {
     const key = KEYS.find((one) => one === name);
@@ -64,7 +56,7 @@ export function readProjectFile(folder: string, needsKnown: boolean): Project {
       throw mistakeAt(line, `there is no key ${JSON.stringify(name)}`, ...meant(name, KEYS), hint);
     }
     if (found.has(key)) throw mistakeAt(line, `"${key}" is there twice`, 'delete one of them');
-    found.set(key, { key, value: (value as Record<string, unknown>)[key], line, itemLines });
+    found.set(key, { key, value: value[key], line, itemLines });
   }
   const optional = <Value>(key: Key, valueOf: (entry: Entry) => Value): Value | undefined => {
     const entry = found.get(key);
@@ -86,6 +78,33 @@ export function readProjectFile(folder: string, needsKnown: boolean): Project {
     edition: optional('edition', editionOf),
     stage: optional('stage', stageOf),
   };
+}
+
+/** Only the edition. Other mistakes in a file without one do not count. Errors: a `UsageError` that calls the file `shown`. */
+export function readEdition(folder: string, shown: string): EditionName | undefined {
+  const read = readText(join(folder, PROJECT_FILE), shown);
+  if (!read.ok || !read.text.includes('"edition"')) return undefined;
+  try {
+    const { edition: value } = objectIn(read.text);
+    const place = placesIn(read.text).findLast(({ name }) => name === 'edition');
+    return place && editionOf({ ...place, key: 'edition', value })?.value;
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    throw new UsageError(shown + error.message.slice(PROJECT_FILE.length), ...error.hint);
+  }
+}
+
+function objectIn(text: string): Readonly<Record<string, unknown>> {
+  const parsed = parseJson(text);
+  if (!parsed.ok) {
+    const hint =
+      'correct that line: JSON takes double quotes, no comments, and \\\\ for a backslash';
+    throw mistakeAt(parsed.line, `this is not JSON: ${parsed.problem}`, hint, WHOLE_EXAMPLE);
+  }
+  const { value } = parsed;
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    throw mistakeAt(1, 'this is not a JSON object', WHOLE_EXAMPLE);
+  return value as Record<string, unknown>;
 }
 
 /** Where a key is, and where each string of its list is. */

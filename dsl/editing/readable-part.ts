@@ -1,5 +1,6 @@
 // A file with a half-typed line has no tests, but what is above that line can still run.
 
+import type { EditionName } from '../../sim/index.ts';
 import { type ParsedFile, parseFile } from '../syntax/parse-file.ts';
 import type { FilePort } from '../syntax/source.ts';
 
@@ -7,7 +8,7 @@ import type { FilePort } from '../syntax/source.ts';
 const CUTS_MAX = 8;
 
 /** The part of a file above its first error. Its last test may be incomplete. It has no tests if nothing can run. */
-export function readablePart(file: ParsedFile, files: FilePort): ParsedFile {
+export function readablePart(file: ParsedFile, files: FilePort, edition?: EditionName): ParsedFile {
   let part = file;
   for (let cuts = 0; cuts < CUTS_MAX; cuts += 1) {
     const error = part.diagnostics.find(
@@ -15,7 +16,7 @@ export function readablePart(file: ParsedFile, files: FilePort): ParsedFile {
     );
     if (error === undefined) break;
     const above = part.text.split(/\r\n|\n|\r/, error.span.line - 1);
-    part = parseFile(file.path, above.join('\n'), files);
+    part = parseFile(file.path, above.join('\n'), files, undefined, undefined, edition);
   }
   return part;
 }

@@ -131,8 +131,8 @@ describe('the Raft that runs', () => {
     expect(vi.mocked(ADAPTERS).open.mock.calls[0][0].adapter).toBe('./odd');
   });
 
-  test.each(['check', 'fmt . --check', 'lsp --grammar', 'lab', 'init'])(
-    '`%s` never reads the file',
+  test.each(['check', 'fmt . --check', 'lsp --grammar', 'lab missing', 'init'])(
+    '`%s` ignores a file without an edition',
     async (line) => {
       const { out, err } = await whitewater(project('not even JSON'), line.split(' '));
       expect(out + err).not.toContain(PROJECT_FILE);

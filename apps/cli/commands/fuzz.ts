@@ -86,7 +86,7 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
     .option('--check-determinism', 'run everything twice and compare')
     .addOption(
       editionOption(
-        'generate runs as an older edition did, such as 0.6 (default: the newest, or that of the interrupted fuzz session)',
+        'generate runs as an older edition did, such as 0.6 (default: that of the interrupted fuzz session, the project’s, or else the newest)',
       ),
     )
     .addOption(adapterTimeoutOption())

@@ -53,7 +53,9 @@ export function addReplay({ program, host, onStatus }: Setting): void {
     .option('--request <name>', 'show what happened to a request, such as c1.3')
     .addOption(new Option('--repl-on-failure', 'open the REPL at the failure').conflicts('json'))
     .addOption(
-      editionOption('the edition that generated the seed’s run, such as 0.6 (default: the newest)'),
+      editionOption(
+        'the edition that generated the seed’s run, such as 0.6 (default: the project’s, or else the newest)',
+      ),
     )
     .option('--anyway', 'replay a library’s run on the built-in Raft, for comparison')
     .addOption(adapterTimeoutOption())

@@ -30,7 +30,8 @@ export function isRunSeed(text: string): boolean {
 export function specOfSeed(seed: string, typed: TypedShape & Tested): RunSpec {
   const mistake = mistakeIn(seed);
   if (mistake !== undefined) throw mistake;
-  return { seed, ...shapeOf(typed), edition: typed.edition ?? NEWEST_EDITION };
+  const edition = typed.edition ?? typed.projectEdition ?? NEWEST_EDITION;
+  return { seed, ...shapeOf(typed), edition };
 }
 
 /** The replay id of a run on what is tested now. */
@@ -57,7 +58,7 @@ export function seedReplayLine(
   const line = typedLine(`${commandName()} replay ${seed}`, {
     profile: profile === DEFAULT_PROFILE ? undefined : profile,
     ...overrides,
-    edition: edition === NEWEST_EDITION ? undefined : edition,
+    edition: edition === (tested.projectEdition ?? NEWEST_EDITION) ? undefined : edition,
   });
   return `${line}${testedOptions({ ...tested, edition: undefined })}`;
 }

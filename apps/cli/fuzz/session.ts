@@ -76,17 +76,18 @@ export class FuzzSessionFolder extends FailureFolder {
 
   /**
    * How far the fuzz session was when it was interrupted; the beginning if it was not, or with `fresh`. Without `edition`, it
-   * continues in its own, or begins in the newest.
+   * continues in its own, or begins in the project's or else the newest.
    */
   async load({
     edition,
+    projectEdition = NEWEST_EDITION,
     fresh = false,
-  }: Pick<FuzzOptions, 'edition' | 'fresh'>): Promise<Progress> {
+  }: Pick<FuzzOptions, 'edition' | 'projectEdition' | 'fresh'>): Promise<Progress> {
     if (fresh || !this.has(this.progressFile)) {
       if (!fresh) this.refuseJournal();
       const earlier = this.scenarios();
       return {
-        edition: edition ?? NEWEST_EDITION,
+        edition: edition ?? projectEdition,
         totals: NOTHING,
         different: [],
         elapsedMs: 0,

@@ -1,7 +1,8 @@
 // What happens to a text after an edit: it is read, its tests run, and the causes of their failures are searched.
 
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import {
+  type Diagnostic,
   type FilePort,
   findCause,
   type LiveRun,
@@ -12,8 +13,11 @@ import {
   type TestCase,
 } from '../../../dsl/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
+import type { EditionName } from '../../../sim/index.ts';
+import { UsageError } from '../../system/exit.ts';
 import { portFor } from '../../system/files/port.ts';
 import { brokenSeal } from '../../system/files/seal.ts';
+import { editionFor, nearProject } from '../../system/project-search.ts';
 import type { Job, Reading } from './messages.ts';
 import type { FileDiagnostics } from './diagnostics.ts';
 
@@ -31,17 +35,21 @@ export function* analyse(job: Job, diagnostics: FileDiagnostics): Generator<Step
   const { text } = job;
   const { path } = diagnostics;
   const files = filesFor(job);
-  const parsed = parseFile(path, text, files);
+  const { edition, problem } = editionOf(job);
+  const parsed = parseFile(path, text, files, undefined, undefined, edition);
   const structure = structureOf(path, text, files);
   const targets = new Set(structure.references.map(({ target }) => target.file));
   const described = (file: string) =>
     [file, { uri: diagnostics.uriOf(file), text: parsed.sources.get(file) ?? '' }] as const;
   yield { ...structure, uses: files.asked, files: new Map([...targets].map(described)) };
 
-  const mistakes = parsed.diagnostics.concat(brokenSeal(path, text) ?? []);
+  const mistakes = parsed.diagnostics.concat(
+    brokenSeal(path, text) ?? [],
+    problem === undefined ? [] : { ...problem, file: path },
+  );
   diagnostics.addMistakes(mistakes, [...files.refusals], structure.references);
   const hasErrors = mistakes.some(({ severity }) => severity === 'error');
-  const { tests } = hasErrors ? readablePart(parsed, files) : parsed;
+  const { tests } = hasErrors ? readablePart(parsed, files, edition) : parsed;
   const edited = tests.findLast(({ line }) => line <= job.editedLine + 1)?.line;
   const random = createRandomPort();
   const failed = new Map<number, { readonly test: TestCase; readonly run: LiveRun }>();
@@ -65,6 +73,23 @@ export function* analyse(job: Job, diagnostics: FileDiagnostics): Generator<Step
     let step = search.next();
     for (; step.done !== true; step = search.next()) yield;
     diagnostics.addCause(test, step.value);
+  }
+}
+
+/** The edition that the project around a file gives it, or why that is not known. */
+function editionOf({ path, text }: Job): {
+  readonly edition?: EditionName | undefined;
+  readonly problem?: Omit<Diagnostic, 'file'>;
+} {
+  if (path === undefined) return {};
+  try {
+    const projectEdition = nearProject(dirname(path))?.edition();
+    return { edition: editionFor({ projectEdition }, path, text) };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    const span = { line: 1, column: 1, endLine: 1, endColumn: 2 };
+    const { message, hint } = error;
+    return { problem: { code: 'edition', severity: 'error', span, message, hint: hint[0] } };
   }
 }
 

@@ -11,6 +11,7 @@ import {
   TextDocumentSyncKind,
 } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
+import { PROJECT_FILE } from '../../system/project-file.ts';
 import { packageVersion } from '../../system/version.ts';
 import { LEGEND, semanticTokensOf } from './colours.ts';
 import { completionsAt, hoverAt, quickFixesIn } from './editing.ts';
@@ -79,7 +80,7 @@ export function serve(): void {
   });
   connection.onInitialized(() => {
     if (client.workspace?.didChangeWatchedFiles?.dynamicRegistration) {
-      const watchers = [{ globPattern: '**/*.raft' }];
+      const watchers = [{ globPattern: '**/*.raft' }, { globPattern: `**/${PROJECT_FILE}` }];
       connection.client
         .register(DidChangeWatchedFilesNotification.type, { watchers })
         .catch(ignore);

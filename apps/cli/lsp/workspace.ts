@@ -1,9 +1,10 @@
 // The open texts, what is known about the newest version of each, and which of them the thread gets next.
 
-import { dirname, resolve, sep } from 'node:path';
+import { basename, dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { commandName } from '../../../sim/view/index.ts';
+import { PROJECT_FILE } from '../../system/project-file.ts';
 import { Analyst } from './analyst.ts';
 import type { Findings, Job, Mark, Reading, Report } from './messages.ts';
 import { withHint } from './words.ts';
@@ -104,11 +105,12 @@ export class Workspace {
 
   private renewUsersOf(uri: string): void {
     const path = pathOf(uri);
+    const isProject = basename(path ?? '') === PROJECT_FILE;
     for (const version of path === undefined ? [] : [...this.versions.values()]) {
       const { document, editedLine, reading } = version;
       // Until the thread has read a text, it may use any file.
       const isUser = reading?.uses.has(path ?? '') ?? version === this.running;
-      if (isUser && document.uri !== uri) this.renew(document, editedLine);
+      if ((isUser || isProject) && document.uri !== uri) this.renew(document, editedLine);
     }
   }
 

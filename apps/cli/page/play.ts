@@ -5,7 +5,8 @@ import { existsSync } from 'node:fs';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
-import { loadEngine } from '../../system/engine-loader.ts';
+import { parseFile, type TestCase } from '../../../dsl/index.ts';
+import { projectEngine } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { type Host, writeJson } from '../../system/host.ts';
 import type { PageFiles } from '../../system/page/archive.ts';
@@ -58,11 +59,19 @@ async function fragmentOf(typed: string, { seed, grep }: PlayOptions, host: Host
   if (isLink) return typed.slice(typed.indexOf('#') + 1);
   const instead = `type ${commandName()} view ${quoted(typed)}`;
   if (typed.endsWith('.jsonl')) throw new UsageError('a recorded trace cannot be changed', instead);
-  const { tests } = await chosenTests(typed, grep, await loadEngine(), host);
-  const scenario = scenarioOf(tests[0], drawnSeed(seed).seed);
+  const engine = await projectEngine([typed], host.folder);
+  const { tests, all } = await chosenTests(typed, grep, engine, host);
+  const given = scenarioOf(tests[0], drawnSeed(seed).seed);
+  const scenario = { ...given, text: withEditionLine(given.text, all[0]) };
   return encodeLink({ scenario }, packageVersion()).catch((error: Error) => {
     throw new UsageError(error.message, instead);
   });
+}
+
+/** The playground knows no project, so the text has to name the edition that its first test has from there. */
+function withEditionLine(text: string, { file, sources, edition }: TestCase): string {
+  const alone = parseFile(file, text, { read: (path) => sources.get(path) }).tests.at(0);
+  return alone?.edition === edition ? text : `edition ${edition}\n${text}`;
 }
 
 async function listen(page: PageFiles, port: number | undefined): Promise<Server> {

@@ -8,6 +8,7 @@ import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { type FoundFile, theFile } from '../../system/files/collect.ts';
 import { portFor } from '../../system/files/port.ts';
 import type { Host } from '../../system/host.ts';
+import { editionFor } from '../../system/project-search.ts';
 import type { Tested } from '../../../sim/view/index.ts';
 import { paintFor } from '../paint.ts';
 import { loadFile, pickTests } from '../run/load.ts';
@@ -57,7 +58,7 @@ export async function openPrompt(
   const session = new modules.Session({
     name: file.shown,
     seed,
-    edition: typed.edition ?? DEFAULT_EDITION,
+    edition: editionFor(typed, file.path, opening?.text ?? '') ?? DEFAULT_EDITION,
     random: modules.createRandomPort(),
     files: portFor(file, host.folder),
     isInteractive: true,

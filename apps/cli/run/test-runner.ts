@@ -65,6 +65,8 @@ export class TestRunner {
       bug: folder,
       adapter,
       adapterTimeout,
+      edition: options.edition,
+      projectEdition: options.projectEdition,
       failOn: options.failOn,
       waive: options.waive,
     };

@@ -63,7 +63,7 @@ export async function carriedRun(
   // The page takes the edition from the text alone.
   const isComputable =
     implementation === null &&
-    replay.tested?.edition === undefined &&
+    (replay.tested?.edition ?? replay.tested?.projectEdition) === undefined &&
     failure?.doubt === undefined &&
     !(hasOwnLimits || isLost || isLong);
   const scenario = scenarioOf(test, seed);

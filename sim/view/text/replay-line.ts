@@ -23,6 +23,8 @@ export interface Tested extends Strictness {
   readonly adapterTimeout?: number | undefined;
   /** The edition of tests without an `edition` line. */
   readonly edition?: EditionName | undefined;
+  /** The edition in the project file, which `edition` overrides. Every command there reads it, so none has to type it. */
+  readonly projectEdition?: EditionName | undefined;
   /** The file of known findings. */
   readonly known?: string | undefined;
   /** The project file, if `adapter` is from there. */
@@ -137,12 +139,24 @@ function runLine(replay: Replay, command = 'run'): string {
 /** What is tested, without other options. */
 export function testedIn(tested: Tested): Tested {
   const { bug, adapter, adapterTimeout, edition, known, failOn, waive, project, builtIn } = tested;
-  return { bug, adapter, adapterTimeout, edition, known, failOn, waive, project, builtIn };
+  const { projectEdition } = tested;
+  return {
+    projectEdition,
+    bug,
+    adapter,
+    adapterTimeout,
+    edition,
+    known,
+    failOn,
+    waive,
+    project,
+    builtIn,
+  };
 }
 
 /** The options that have to be typed: those that neither the project file nor another option implies. */
 export function withoutImplied(options: Tested): Tested {
-  const { project, builtIn, ...typed } = options;
+  const { project, projectEdition: _implied, builtIn, ...typed } = options;
   if (typed.adapter === undefined)
     return builtIn === true && typed.bug === undefined ? { ...typed, builtIn } : typed;
   if (typed.adapter !== project?.adapter) return typed;

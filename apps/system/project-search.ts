@@ -1,0 +1,98 @@
+// Finds the project that a command or a scenario belongs to. A file in another folder may be somebody else's, so only its
+// edition is read, and never a program that it names.
+
+import { realpathSync } from 'node:fs';
+import { dirname, join, relative, resolve, sep } from 'node:path';
+import type { EditionName } from '../../sim/index.ts';
+import { printable, quoted, type Tested } from '../../sim/view/index.ts';
+import { UsageError } from './exit.ts';
+import { withSlashes } from './files/port.ts';
+import { hasProjectFile, PROJECT_FILE, readEdition } from './project-file.ts';
+import { packageRoot } from './version.ts';
+
+/** Where `init` writes a project unless it is told otherwise. */
+export const ADAPTER_FOLDER = 'whitewater-adapter';
+
+interface NearProject {
+  /** Its folder from the current one; empty if that is the same. */
+  readonly folder: string;
+  /** Its project file, likewise. */
+  readonly file: string;
+  /** Errors: a `UsageError` if the file has an edition that cannot be read. */
+  edition(): EditionName | undefined;
+}
+
+/** The innermost project around the current folder, or else around one of some paths. */
+export function nearProject(
+  current: string,
+  paths: readonly string[] = [],
+): NearProject | undefined {
+  for (const start of [current, ...paths]) {
+    const root = rootAround(resolve(current, start));
+    if (root === undefined) continue;
+    const folder = withSlashes(relative(current, root));
+    const file = withSlashes(join(folder, PROJECT_FILE));
+    return { folder, file, edition: () => readEdition(root, file) };
+  }
+  return undefined;
+}
+
+function rootAround(path: string): string | undefined {
+  try {
+    if (hasProjectFile(path)) return path;
+  } catch {
+    // It is a file, or a folder that this user may not enter.
+  }
+  return dirname(path) === path ? undefined : rootAround(dirname(path));
+}
+
+/**
+ * For a command that was not told which Raft to test, in a folder without a project file. Returns the warning that it tests
+ * the built-in Raft, if a project is near. Errors: a `UsageError` if that project has an edition.
+ */
+export function outsideProject(
+  near: NearProject | undefined,
+  current: string,
+  howToChoose: string,
+): string | undefined {
+  const project = near ?? nearProject(current, [ADAPTER_FOLDER]);
+  if (project === undefined) return undefined;
+  const go = `run it in the project’s folder (cd ${quoted(project.folder)})`;
+  const choose = `to test the built-in Raft, ${howToChoose}`;
+  // Beside a project, there may be tests that have nothing to do with it.
+  if (near?.edition() === undefined) {
+    const warning = `this tests the built-in Raft, not the one in ${printable(project.file)}`;
+    return `${warning}\nhint: ${printable(go)}; ${choose}`;
+  }
+  const why = `${project.file} names the Raft to test, but counts only in its own folder`;
+  throw new UsageError(`nothing was tested: ${why}`, go, choose);
+}
+
+/** A recorded run. It lacks an `edition` line only if 0.1.0 or 0.5.0 saved it. */
+const RECORDED = /^plan\s*$/m;
+
+/** The edition of a file's tests without an `edition` line, unless it is the default. `path` is absolute. */
+export function editionFor(
+  { edition, projectEdition }: Pick<Tested, 'edition' | 'projectEdition'>,
+  path: string,
+  text: string,
+): EditionName | undefined {
+  if (edition !== undefined || projectEdition === undefined) return edition;
+  return isOwnScenario(path, text) ? projectEdition : undefined;
+}
+
+/** What Whitewater ships or has saved keeps its meaning in every project. */
+function isOwnScenario(path: string, text: string): boolean {
+  const real = realPathOf(path);
+  const isIn = (folder: string): boolean =>
+    real.startsWith(realPathOf(join(packageRoot(), folder)) + sep);
+  return !RECORDED.test(text) && !['scenarios', 'adapters'].some(isIn);
+}
+
+function realPathOf(path: string): string {
+  try {
+    return realpathSync(path);
+  } catch {
+    return path;
+  }
+}
