@@ -58,7 +58,9 @@ test('a missing declaration is named if the tests pass with it, and only that on
   expect(commonCause).toMatchObject({
     count: 3,
     total: 4,
-    declarations: [{ name: 'fixed.noOp' }],
+    declarations: [
+      { name: 'fixed.noOp', lookalike: expect.stringContaining('forget its no-op') as string },
+    ],
     checked: { cases: 3, passed: 3 },
     hello: '"fixed": { "noOp": false }',
     smallest: { place: 'c.raft:1' },

@@ -124,7 +124,8 @@ test('an adapter that refuses to start passes nothing', async () => {
         required  the answer to \`start\` has the status: a follower with the term and vote of its disk
         answered  it refused to start n0: no
         hint      if a setting cannot be chosen, take it out of \`options\`, and declare its value in
-                  \`fixed\`
+                  \`fixed\`, but first rule out a bug that looks the same: the adapter may pass an option
+                  in the wrong unit or field
         read      docs/reference/protocol.md#status
 
         "

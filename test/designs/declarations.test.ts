@@ -65,7 +65,9 @@ describe.each(Object.entries(TRUTHS))('%s', (name, truths) => {
       const isTrue = value === truth || value === 'never-reused';
       const { outcome, advice: given } = declaring(design, name, value);
       expect(outcome, String(value)).toBe(isTrue ? 'passed' : 'failed');
-      if (!isTrue) expect(given).toContain(advice);
+      if (isTrue) continue;
+      expect(given).toContain(advice);
+      expect(given).toMatch(/a bug that looks the same: (?!undefined)/);
     }
   });
 });

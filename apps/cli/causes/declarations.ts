@@ -53,7 +53,11 @@ export async function tryDeclarations<One extends Case>(
     const { ran, passed, skipped } = ended;
     return {
       cured: [...passed, ...skipped],
-      declarations: needed.map(({ part, field, seen }) => ({ name: `${part}.${field}`, seen })),
+      declarations: needed.map(({ part, field, seen, lookalike }) => ({
+        name: `${part}.${field}`,
+        seen,
+        lookalike,
+      })),
       checked: { cases: ran, passed: passed.length, skipped: skipped.length },
       hello: helloText(adapter.hello, needed),
     };

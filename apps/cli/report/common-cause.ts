@@ -26,7 +26,12 @@ export interface CommonCause {
   /** `place` is a file, with the line of the test if it has several. */
   readonly smallest: { readonly place: string; readonly statements: readonly string[] };
   /** If the adapter's declarations are the cause: what `check-adapter` saw, and how the cases ended with them corrected. */
-  readonly declarations?: readonly { readonly name: string; readonly seen: string }[];
+  readonly declarations?: readonly {
+    readonly name: string;
+    readonly seen: string;
+    /** The bug that the declaration would hide. */
+    readonly lookalike?: string;
+  }[];
   readonly checked?: { readonly cases: number; readonly passed: number; readonly skipped: number };
   /** The fields to add to the answer to `hello`, as JSON. */
   readonly hello?: string | undefined;
@@ -124,8 +129,17 @@ export function remediesOf(cause: CommonCause): (readonly [advice: string, line:
   const { rule, evidence, hello, command, declarations } = cause;
   const offer = (advice: string, line?: string) =>
     line === undefined ? [] : [[advice, line] as const];
-  if (declarations !== undefined)
-    return offer('Add this to the adapter’s answer to `hello`:', hello);
+  if (declarations !== undefined) {
+    const bugs = declarations.flatMap(({ lookalike }) =>
+      lookalike === undefined
+        ? []
+        : offer(`First rule out a bug that looks the same: ${lookalike}.`, ''),
+    );
+    return [
+      ...bugs,
+      ...offer('If the design is intended, add this to the adapter’s answer to `hello`:', hello),
+    ];
+  }
   if (rule !== undefined && waivableRuleOf({ rule }) !== undefined) {
     const defect =
       'The paper’s design needs this rule for safety, so look for a defect first. `--fail-on outcome` searches for actual damage.';

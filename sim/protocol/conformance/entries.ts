@@ -11,6 +11,7 @@ import {
   withCommit,
   withLeader,
 } from './check.ts';
+import { withLookalike } from './declared/lookalikes.ts';
 import type { ConformanceHost } from './host.ts';
 import { ensure, ensureRule, Mismatch, shown } from './mismatch.ts';
 import type { ConformanceNode, StoredState } from './node.ts';
@@ -189,8 +190,10 @@ export const ENTRIES: readonly ConformanceCheck[] = [
 
 const STORE_FIRST =
   'answer with `write.state` whenever the library stores something, and hold back what it sends after that until `written`';
-const DECLARE_NO_OP =
-  'if a term of your library’s log can only begin with an empty entry, declare `fixed.noOp: true` in the answer to `hello`';
+const DECLARE_NO_OP = withLookalike(
+  'if a term of your library’s log can only begin with an empty entry, declare `fixed.noOp: true` in the answer to `hello`',
+  'a restart may lose or misread the stored entries',
+);
 
 function continueFrom(cluster: ConformanceHost, disk: Partial<StoredState> | undefined): void {
   const disks = disk === undefined ? writtenDisks(cluster) : [disk, disk, disk];

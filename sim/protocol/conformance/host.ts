@@ -15,6 +15,7 @@ import type {
 } from '../messages.ts';
 import { undeclaredIn } from '../reports.ts';
 import { ownSettingsOf } from '../start.ts';
+import { withLookalike } from './declared/lookalikes.ts';
 import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
 import { diskAfter, EMPTY_DISK, ConformanceNode, type StoredState } from './node.ts';
 
@@ -178,7 +179,10 @@ export class ConformanceHost {
     if (output.refused !== undefined) {
       throw new Mismatch(
         `it refused to start n${id}: ${output.refused}`,
-        'if a setting cannot be chosen, take it out of `options`, and declare its value in `fixed`',
+        withLookalike(
+          'if a setting cannot be chosen, take it out of `options`, and declare its value in `fixed`',
+          'the adapter may pass an option in the wrong unit or field',
+        ),
       );
     }
     this.nodes.set(id, node);

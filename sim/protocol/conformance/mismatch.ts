@@ -7,6 +7,8 @@ export interface Correction {
   readonly part: 'fixed' | 'contract';
   readonly field: string;
   readonly value: unknown;
+  /** The bug that this value would hide. */
+  readonly lookalike: string;
 }
 
 /** Ends a conformance check that does not go as required. The message says what was answered. */

@@ -2,14 +2,12 @@
 // conformance check that watches what the library does, and says what to declare if that differs.
 
 import { HELLO_DEFAULTS } from '../../../index.ts';
-import { type Contract, contractOf } from '../../hello.ts';
+import { contractOf } from '../../hello.ts';
 import type { HelloAnswer } from '../../messages.ts';
 import type { ConformanceCheck } from '../check.ts';
 import type { ConformanceHost } from '../host.ts';
 import { Mismatch, shown } from '../mismatch.ts';
-
-type Fixed = Required<NonNullable<HelloAnswer['fixed']>>;
-type Fields = Contract & Fixed;
+import { type Fields, type Fixed, lookalikeOf, withLookalike } from './lookalikes.ts';
 
 const OF_VERSION_1: readonly string[] = ['configuration', 'applies', 'removedLeader'];
 
@@ -17,8 +15,6 @@ const OF_VERSION_1: readonly string[] = ['configuration', 'applies', 'removedLea
 export interface Seen<Value> {
   readonly value: Value;
   readonly because: string;
-  /** When that value would cover for a defect. */
-  readonly unless?: string;
   readonly allows?: (declared: Value) => boolean;
 }
 
@@ -46,18 +42,19 @@ export function declaration<Field extends keyof Fields>(
     run(cluster, newCluster) {
       const { hello } = cluster;
       const declared = declaredIn(hello)[field];
-      const { value, because, unless, allows } = watch(cluster, newCluster);
+      const { value, because, allows } = watch(cluster, newCluster);
       if (value === declared || allows?.(declared) === true) return;
       const stated = field in statedIn(hello) ? `is ${shown(declared)}` : 'is left out';
       const advice = value === 0 ? `leave out \`${name}\`` : `declare \`${name}: ${shown(value)}\``;
-      const caveat = unless === undefined ? '' : `, unless ${unless}`;
+      const lookalike = lookalikeOf(field, value);
       throw new Mismatch(
         `it ${stated}, but ${because}`,
-        `${advice} in the answer to \`hello\`${caveat}`,
+        withLookalike(`${advice} in the answer to \`hello\``, lookalike),
         {
           part,
           field,
           value: value === 0 ? undefined : value,
+          lookalike,
         },
       );
     },
@@ -81,7 +78,10 @@ export function setting(option: keyof Fixed, about: About<boolean>): Conformance
         if (value === isOn) continue;
         throw new Mismatch(
           `it was ${isOn}, but ${because}`,
-          `pass it to the library, or take it out of \`options\` and declare \`fixed.${option}: ${value}\``,
+          withLookalike(
+            `pass it to the library, or take it out of \`options\` and declare \`fixed.${option}: ${value}\``,
+            lookalikeOf(option, value),
+          ),
         );
       }
     },

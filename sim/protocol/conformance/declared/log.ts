@@ -15,11 +15,7 @@ export const DECLARED_LOG: readonly ConformanceCheck[] = [
       cluster.isolate(one, other);
       cluster.call(leader.id, { call: 'propose', data: '1.2 b' });
       return cluster.runUntil(() => leader.commands.includes('1.2 b'))
-        ? {
-            value: 'half',
-            because: '2 of 4 voters committed a command',
-            unless: '2 of 4 can elect a leader too, which is a defect',
-          }
+        ? { value: 'half', because: '2 of 4 voters committed a command' }
         : { value: 'majority', because: '2 of 4 voters did not commit a command' };
     }),
   }),

@@ -27,7 +27,6 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
       return {
         value: 'apply',
         because: 'a follower that had the entry of a change was elected by the old voters alone',
-        unless: 'the library means to use a configuration on append, which makes this a defect',
         allows: () => cluster.hello.protocol < 4,
       };
     },
