@@ -18,6 +18,7 @@ import { MEMBERS } from './members.ts';
 import { type Correction, Mismatch, RuleBroken, StepNotReached } from './mismatch.ts';
 import { NODE_STARTS, NODES } from './nodes.ts';
 import { followersPull } from './pulling.ts';
+import { QUEUED_WRITES } from './queued-writes.ts';
 import type { Stage } from './repetition.ts';
 import { DECLARED_REPORTS, OWN_SNAPSHOTS, WHOLE_STATUS } from './reports.ts';
 import { type Skip, skipOf, votersFor } from './skipping.ts';
@@ -51,6 +52,7 @@ export const CONFORMANCE_CHECKS: readonly ConformanceCheck[] = [
   ...VOTES,
   ...DECLARED_ELECTIONS,
   ...ENTRIES,
+  ...QUEUED_WRITES,
   OWN_SNAPSHOTS,
   WHOLE_STATUS,
   SAME_HISTORY,

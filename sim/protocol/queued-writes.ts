@@ -1,0 +1,26 @@
+// Two mistakes of an adapter whose library has several writes waiting in line. Runs and `check-adapter` name both.
+
+import { NOBODY } from '../../core/index.ts';
+import type { AdapterOutput } from './messages.ts';
+
+export const LATE_ENTRIES_ADVICE =
+  'report each change of the log in `memory` at once, and mark its write `diskOnly`; `host.append` of the JavaScript and asyncio kits does that';
+
+export const IMPLIED_TERM_ADVICE =
+  'give every write the `term` and `vote` that the library had saved last when it asked for that write; `host.saveState` or `save_state`, with `host.append`, does that in the JavaScript and asyncio kits';
+
+interface Ballot {
+  readonly term: number;
+  readonly vote: number;
+}
+
+/** Whether the `next` write takes back a term or a vote that `write` has `stored` without naming it. */
+export function takesBack(
+  write: NonNullable<AdapterOutput['write']>,
+  stored: Ballot,
+  next: Ballot,
+): boolean {
+  if (next.term < stored.term) return write.term === undefined;
+  const isChanged = next.term === stored.term && next.vote !== stored.vote;
+  return isChanged && stored.vote !== NOBODY && write.vote === undefined;
+}
