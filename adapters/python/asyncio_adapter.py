@@ -34,12 +34,17 @@ class Node:
             "shortest": (options["electionTimeoutTicksMin"] - 0.99) * tick,
             "longest": options["electionTimeoutTicksMax"] * tick,
         }
-        self.raft = Raft(call["id"], call["members"]["voters"], dict(call), self.seconds, self)
+        term, vote, entries, _snapshot = host.load()
+        stored = {"term": term, "vote": vote, "entries": entries}
+        self.raft = Raft(call["id"], call["members"]["voters"], stored, self.seconds, self)
 
     # What the library calls. Only `body` is delivered: the other fields are for the checks.
 
-    async def save(self, term: int, vote: int, entries: Any) -> None:
-        await self.host.store(lambda: {"term": term, "vote": vote, "entries": entries})
+    async def save_state(self, term: int, vote: int) -> None:
+        await self.host.save_state(term, vote)
+
+    async def save_entries(self, entries: Any) -> None:
+        await self.host.append(entries)
 
     async def call(self, peer: int, request: Json) -> Json | None:
         message = Message(kind="vote-request", to=peer, term=request["term"], body=request)

@@ -14,7 +14,9 @@ Json = dict[str, Any]
 
 
 class Surroundings(Protocol):
-    async def save(self, term: int, vote: int, entries: list[Json]) -> None:
+    async def save_state(self, term: int, vote: int) -> None: ...
+
+    async def save_entries(self, entries: list[Json]) -> None:
         """The entries overwrite the log, starting at their first index."""
 
     async def call(self, peer: int, request: Json) -> Json | None:
@@ -57,10 +59,12 @@ class Raft:
             success = request["term"] == self.term and await act(request)
             return {"term": self.term, "success": success, "commit": self.commit_index}
 
-    async def save(self, entries: list[Json]) -> None:
-        if entries:
-            self.log[entries[0]["index"] :] = entries
-        await self.outside.save(self.term, self.vote, entries)
+    async def save_state(self) -> None:
+        await self.outside.save_state(self.term, self.vote)
+
+    async def save_entries(self, entries: list[Json]) -> None:
+        self.log[entries[0]["index"] :] = entries
+        await self.outside.save_entries(entries)
 
     async def see(self, term: int) -> None:
         """A server enters a newer term as a follower that has not voted (5.1)."""
@@ -68,7 +72,7 @@ class Raft:
             if self.role == "leader":
                 self.restart_election_timer()
             self.term, self.role, self.vote, self.leader = term, "follower", -1, -1
-            await self.save([])
+            await self.save_state()
 
     def ask(
         self, peer: int, index: int, take: Callable[[Json], Awaitable[None]], **content: Any
@@ -102,7 +106,7 @@ class Raft:
 
     async def campaign(self) -> None:
         self.term, self.role, self.vote, self.leader = self.term + 1, "candidate", self.id, -1
-        await self.save([])
+        await self.save_state()
         self.restart_election_timer()
         votes: list[bool] = []
 
@@ -126,7 +130,7 @@ class Raft:
         if is_behind or self.vote not in (-1, request["sender"]):
             return False
         self.vote = request["sender"]
-        await self.save([])
+        await self.save_state()
         self.restart_election_timer()
         return True
 
@@ -139,7 +143,7 @@ class Raft:
                 self.replicate(peer)
 
     async def append(self, **content: str) -> None:
-        await self.save([{"index": len(self.log), "term": self.term, **content}])
+        await self.save_entries([{"index": len(self.log), "term": self.term, **content}])
         self.matched(self.id, len(self.log) - 1)
         for peer in self.peers:
             self.replicate(peer)
@@ -175,7 +179,7 @@ class Raft:
             # Only a conflict removes entries: the log may have grown since the request was sent.
             entries = request["entries"]
             if new := [entry for entry in entries if not self.has(entry["index"], entry["term"])]:
-                await self.save(new)
+                await self.save_entries(new)
             self.commit(min(request["commit"], request["index"] + len(entries)))
         self.restart_election_timer()
         return fits
