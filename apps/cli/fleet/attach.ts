@@ -55,6 +55,7 @@ export async function attach(
   const head = {
     version: VERSION,
     identity,
+    sources: subject.sources,
     ...searchOf(portable(session), options),
     patterns,
   } as const;

@@ -36,6 +36,8 @@ const version = Type.Literal(VERSION);
 const HeadSchema = closed({
   version,
   identity: IdentitySchema,
+  /** A checksum of the project's `sources`, if it has them. */
+  sources: optional(Text),
   ...SearchSchema.properties,
   /** The known findings, without the files that show them. */
   patterns: Type.Array(
@@ -76,13 +78,15 @@ export function portablePatterns(patterns: readonly KnownPattern[] = []): JobHea
 }
 
 /** Why a worker does not take a job; undefined if it does. */
-export function problemInJob(data: unknown, own: Identity): string | undefined {
+export function problemInJob(data: unknown, own: Identity, sources?: string): string | undefined {
   const isShrinking = typeof data === 'object' && data !== null && 'shrink' in data;
   const problem = (isShrinking ? inShrinkJob : inRangeJob)(data);
   if (problem !== undefined) return problem;
   const job = data as Job;
   const [theirs, ours] = [job.identity, own].map(identityText);
   if (theirs !== ours) return `it is for ${theirs}, but the worker tests ${ours}`;
+  if (sources !== undefined && (job.sources ?? sources) !== sources)
+    return 'the worker was started with other sources; give it the same code, and start it again';
   if ('shrink' in job) return undefined;
   const runs = job.range.to - job.range.from;
   return runs >= 1 && runs <= JOB_RUNS_MAX ? undefined : `it has ${runs} runs`;

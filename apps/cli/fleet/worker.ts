@@ -56,7 +56,7 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
     return summary && { version: VERSION, summary };
   };
   const work = async (data: unknown): Promise<Done> => {
-    const refused = problemInJob(data, identity);
+    const refused = problemInJob(data, identity, subject.sources);
     if (refused !== undefined) {
       note(`refused a job: ${refused}`);
       return { refused };

@@ -4,6 +4,7 @@ import { basename, resolve } from 'node:path';
 import { type Implementation, nameOf, REPORTS } from '../../../sim/index.ts';
 import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
 import { loadPlanting } from '../../system/clone.ts';
+import { sourcesOf } from '../../system/code/build.ts';
 import type { EngineOptions, Modules } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
@@ -18,6 +19,8 @@ export interface Subject {
   readonly tested: EngineOptions;
   /** Its part of a fuzz session. */
   readonly names: Pick<FuzzSession, 'bug' | 'implementation' | 'known'>;
+  /** A checksum of the project's `sources`, for shards and workers. */
+  readonly sources?: string | undefined;
 }
 
 /** What threads test, without the known findings. It begins the file for standard error. */
@@ -34,7 +37,8 @@ export async function loadSubject(
   setup: Pick<Setup, 'loadModules'>,
   given = givenIn(options, host),
 ): Promise<Subject> {
-  const { bug = null } = given;
+  const { bug = null, project } = given;
+  const sources = project?.sources && checksumOf(sourcesOf(project, host.folder));
   if (bug !== null) host.err.write(`planting ${printable(basename(bug))} …\n`);
   const modules = await setup.loadModules(
     { ...given, updateKnown: options.updateKnown, verifiesLater: true },
@@ -57,7 +61,7 @@ export async function loadSubject(
     ...(raft && { implementation: nameOf(raft.about) }),
     ...(listed !== undefined && { known: listed }),
   };
-  return { modules, tested: { ...given, patterns }, names };
+  return { modules, tested: { ...given, patterns }, names, sources };
 }
 
 export async function identityOf({ modules, names }: Subject): Promise<Identity> {

@@ -48,6 +48,8 @@ export type Whole = Data<typeof WholeSchema>;
 const ShardFileSchema = closed({
   whole: WholeSchema,
   index: ShardNumber,
+  /** A checksum of the project's `sources`, if it has them. */
+  sources: optional(Text),
   ...EndingSchema.properties,
   reach: closed({
     situations: Type.Array(oneOf(SITUATIONS.map(({ id }) => id))),

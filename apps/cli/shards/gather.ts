@@ -49,6 +49,7 @@ export async function gatherShards(
     if (same === undefined) byIndex.set(shard.index, shard);
     else warnings.push(repetition(same, shard));
   }
+  refuseOtherSources(all);
   const shards: ShardFile[] = [];
   const missing: number[] = [];
   for (let index = 1; index <= whole.shards; index += 1) {
@@ -95,6 +96,16 @@ function refuseOtherSession(first: Read, other: Read): void {
   throw new UsageError(
     `${other.shown} belongs to another fuzz session than ${first.shown}: it has ${two} instead of ${one}`,
     'give all shards the same options, and merge only the folders of one fuzz session',
+  );
+}
+
+function refuseOtherSources(all: readonly Read[]): void {
+  const [first, ...others] = all.filter(({ sources }) => sources !== undefined);
+  const other = others.find(({ sources }) => sources !== first.sources);
+  if (other === undefined) return;
+  throw new UsageError(
+    `${other.shown} was made from other sources than ${first.shown}`,
+    'repeat the older shard with today’s code',
   );
 }
 

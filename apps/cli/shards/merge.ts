@@ -36,6 +36,7 @@ export async function mergeCommand(
   const { whole, shards, all, warnings } = gathered;
   refuseOtherStrictness(whole, typed);
   const subject = await loadSubject(typed, host, setup);
+  refuseOtherSources(all, subject);
   const lacking = await lackingFor(whole, subject, typed);
   const { edition, ...options } = readFuzzOptions({
     ...typed,
@@ -98,6 +99,14 @@ async function lackingFor(
   if (!isSame)
     throw new UsageError(`the shards tested ${theirs}, but this command tests ${ours}`, hint);
   throw new UsageError('the shards had other known findings than this command', hint);
+}
+
+function refuseOtherSources(shards: readonly ShardFile[], { sources: own }: Subject): void {
+  if (own === undefined || shards.every(({ sources = own }) => sources === own)) return;
+  throw new UsageError(
+    'the shards were made from other sources than this project has now',
+    'repeat them, or add --built-in to see what they recorded',
+  );
 }
 
 /** The runs are made, so `--fail-on` and `--waive` can only repeat what the shards had. */

@@ -24,8 +24,11 @@ export async function shardSaver(
   return (ending) => {
     const known = examiner.knownSummary(ending.summary.totals);
     const elapsedMs = Math.round(ending.elapsedMs);
-    const { reach } = examiner;
-    folder.write(name, shardFileText({ whole, index, ...ending, elapsedMs, reach, known }));
+    const [{ reach }, { sources }] = [examiner, subject];
+    folder.write(
+      name,
+      shardFileText({ whole, index, sources, ...ending, elapsedMs, reach, known }),
+    );
     return folder.shownFile(name);
   };
 }

@@ -56,6 +56,13 @@ async function sessionWith(runs: number, poisoned: readonly number[]) {
   return { ...sum.totals, widest };
 }
 
+test('a worker refuses a job for other sources, if both sides list theirs', () => {
+  const refuses = (theirs?: string, own?: string): boolean =>
+    problemInJob({ ...JOB, sources: theirs }, HEAD.identity, own) !== undefined;
+  expect(refuses('a', 'b')).toBe(true);
+  expect([refuses('a', 'a'), refuses('a'), refuses(undefined, 'b')]).not.toContain(true);
+});
+
 test('only a bounded window of jobs is handed out, however many runs there are', async () => {
   expect(await sessionWith(50_000, [])).toMatchObject({ runs: 50_000, failed: 0, widest: 16 });
 });
