@@ -7,6 +7,8 @@ import { statsOf } from '../../system/code/checksums.ts';
 import { pickedLine } from '../../system/files/collect.ts';
 import { shownPath } from '../../system/files/port.ts';
 
+const SCENARIO = /\.raft$/i;
+
 /** Hundredths of a second to wait for the system to begin watching a file. */
 const WATCH_WAITS = 50;
 
@@ -20,7 +22,10 @@ export async function watchScenarios(
     nearestExisting(resolve(folder, pickedLine(path, folder)?.path ?? path)),
   );
   const ignored = (path: string): boolean => isIgnored(path, [folder, ...places]);
-  return watchPlaces(places, ignored, (path) => onChange(shownPath(resolve(folder, path), folder)));
+  // A build may delete folders and other files.
+  return watchPlaces(places, ignored, (path) => {
+    if (SCENARIO.test(path)) onChange(shownPath(resolve(folder, path), folder));
+  });
 }
 
 /** Resolves when the places are watched. */
@@ -61,5 +66,5 @@ function isIgnored(path: string, places: readonly string[]): boolean {
   const isSkippedIn = (place: string): boolean =>
     /(^|[\\/])(node_modules|\.[^\\/.][^\\/]*)([\\/]|$)/.test(relative(place, path));
   if (places.every(isSkippedIn)) return true;
-  return statsOf(path)?.isFile() === true && !/\.raft$/i.test(path);
+  return statsOf(path)?.isFile() === true && !SCENARIO.test(path);
 }

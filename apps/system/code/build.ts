@@ -50,6 +50,8 @@ class Builder {
     this.project = project;
     this.build = build;
     this.words = atLine(build.line, () => wordsOf(build.value, 'a build'));
+    if ((this.words.at(0) ?? '') === '')
+      throw mistakeAt(build.line, '"build" names no program', 'correct or delete that line');
     this.host = host;
     this.record = new BuildRecord(host.folder);
   }

@@ -1,0 +1,179 @@
+// `build` and `sources` in the project file: when a command builds, and that the old program never runs instead.
+
+import { existsSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { runCommandLine } from '../../apps/cli/program.ts';
+import { ADAPTERS } from '../../apps/system/engine-loader.ts';
+import { PROJECT_FILE } from '../../apps/system/project-file.ts';
+import { buildsIn, builtProject, edit, PROJECT } from './built-project.ts';
+import { objectsOf, oddLibrary, useOddLibrary } from './odd-library.ts';
+import { hostIn, until, whitewater } from './surroundings.ts';
+
+const RUN = ['run', 'a.raft'];
+const run = (folder: string) => whitewater(folder, RUN);
+
+beforeEach(() => useOddLibrary('no-entry'));
+
+describe('a command builds', () => {
+  const configure = (over: object) => (folder: string) =>
+    edit(folder, PROJECT_FILE, JSON.stringify({ ...PROJECT, ...over }));
+  const remove = (file: string) => (folder: string) => rmSync(join(folder, file));
+
+  test('once for each change', async () => {
+    const folder = builtProject();
+    const changes = {
+      'the first time': () => undefined,
+      'an edit': () => edit(folder, 'src/raft.txt', 'new'),
+      'a new file': () => edit(folder, 'src/more/log.txt', ''),
+      'a deleted file': remove('src/more/log.txt'),
+      'another command': configure({ build: 'node build.mjs --release' }),
+      'a missing program': remove('out/main.js'),
+      'a module that was built by hand': () => edit(folder, 'out/lib/raft.js', 'other'),
+      'a damaged record': () => edit(folder, 'whitewater-out/.build/last.json', 'null'),
+    };
+    for (const [at, [name, change]] of Object.entries(changes).entries()) {
+      change(folder);
+      expect([(await run(folder)).status, buildsIn(folder)], name).toEqual([0, at + 1]);
+      expect([(await run(folder)).err, buildsIn(folder)], name).toEqual(['', at + 1]);
+    }
+  });
+
+  test('not for a file that is saved unchanged, or is no source', async () => {
+    const folder = builtProject({ sources: ['src', '!src/*.md'] });
+    await run(folder);
+    edit(folder, 'src/raft.txt', 'good');
+    edit(folder, 'src/notes.md', '');
+    edit(folder, 'src/node_modules/a.txt', '');
+    edit(folder, 'src/.raft.txt.swp', '');
+    await run(folder);
+    expect(buildsIn(folder)).toBe(1);
+  });
+
+  test('every time without `sources`', async () => {
+    const folder = builtProject({ sources: undefined });
+    await run(folder);
+    await run(folder);
+    expect(buildsIn(folder)).toBe(2);
+  });
+
+  test('with nothing but its report on standard output', async () => {
+    const ended = await whitewater(builtProject(), [...RUN, '--json']);
+    expect(objectsOf(ended).at(-1)).toMatchObject({ type: 'summary', status: 0 });
+    expect(ended.err).toBe('building: node build.mjs\n');
+  });
+
+  test('not for another Raft, or a recorded trace', async () => {
+    const folder = builtProject();
+    await whitewater(folder, [...RUN, '--built-in', '--trace-out', 'a.jsonl']);
+    await whitewater(folder, [...RUN, '--adapter', './other']);
+    edit(folder, 'a.jsonl', '{}');
+    expect((await whitewater(folder, ['view', 'a.jsonl'])).err).toContain('cannot view');
+    expect(buildsIn(folder)).toBe(0);
+  });
+
+  test('while another command waits for it', async () => {
+    const folder = builtProject();
+    const both = await Promise.all([run(folder), run(folder)]);
+    expect([...both.map(({ status }) => status), buildsIn(folder)]).toEqual([0, 0, 1]);
+  });
+
+  test('in spite of the lock of a killed command', async () => {
+    const folder = builtProject();
+    edit(folder, 'whitewater-out/.build/lock', '');
+    utimesSync(join(folder, 'whitewater-out/.build/lock'), 1, 1);
+    expect((await run(folder)).status).toBe(0);
+  });
+
+  test('again after an edit during the build, which make would take for older', async () => {
+    const folder = builtProject();
+    edit(folder, 'src/raft.txt', 'edited meanwhile');
+    expect((await run(folder)).status).toBe(0);
+    expect([buildsIn(folder), readFileSync(join(folder, 'out/main.js'), 'utf8')]).toEqual([
+      2,
+      'new',
+    ]);
+    expect(statSync(join(folder, 'src/raft.txt')).mtimeMs).toBeGreaterThan(1_000);
+  });
+
+  test('again after an interruption, even for the sources of the last good build', async () => {
+    const folder = builtProject();
+    await run(folder);
+    edit(folder, 'src/raft.txt', 'endless');
+    const host = hostIn(folder);
+    const status = runCommandLine(RUN, host);
+    await until(() => buildsIn(folder) === 2);
+    host.interrupt();
+    expect([await status, host.out.text()]).toEqual([130, '']);
+    expect(existsSync(join(folder, 'whitewater-out/.build/lock'))).toBe(false);
+    edit(folder, 'src/raft.txt', 'good');
+    await run(folder);
+    expect(buildsIn(folder)).toBe(3);
+  });
+});
+
+test('an edit during a command gets a warning', async () => {
+  const folder = builtProject({ build: undefined });
+  vi.spyOn(ADAPTERS, 'open').mockImplementation(async () => {
+    edit(folder, 'src/raft.txt', 'new');
+    return oddLibrary('no-entry');
+  });
+  expect((await run(folder)).err).toMatchInlineSnapshot(`
+    "warning: src/raft.txt has changed since this command began; repeat it to test today’s code
+    "
+  `);
+});
+
+describe('a failed build', () => {
+  test.each([
+    ...['suite', 'fuzz', 'replay 1.0', 'view a.raft', 'diagram a.raft', 'shrink a.raft'],
+    ...['explore a.raft', 'repl', 'check-adapter', 'merge .', 'worker'],
+  ])('stops `%s`', async (line) => {
+    const ended = await whitewater(builtProject({ build: './no-compiler' }), line.split(' '));
+    expect(ended).toMatchObject({ status: 2, out: '' });
+    expect(ended.err).toContain('there is no program ./no-compiler');
+    expect(ADAPTERS.open).not.toHaveBeenCalled();
+  });
+
+  test('shows the compiler’s output each time, and never starts the old program', async () => {
+    const folder = builtProject();
+    await run(folder);
+    edit(folder, 'src/raft.txt', 'wrong');
+    const ended = await run(folder);
+    expect(ended).toMatchObject({ status: 2, out: '' });
+    expect(ended.err).toMatchInlineSnapshot(`
+      "building: node build.mjs
+      compiling
+      src/raft.txt:1:	error
+      whitewater: whitewater.config.json:3: the build failed, so nothing was tested: node exited with status 1
+      hint: correct what it reports; to build by hand, type node build.mjs
+      "
+    `);
+    expect(await run(folder)).toEqual(ended);
+    expect(ADAPTERS.open).toHaveBeenCalledOnce();
+  });
+});
+
+describe('a mistake', () => {
+  test.each([
+    { build: 'make && make install' },
+    { build: '""' },
+    { sources: ['src/*.txt', 'scr/*.txt'] },
+    { sources: ['src/raft.tx'] },
+    { sources: ['src/**/*.c'] },
+    { sources: ['raft.txt'] },
+    { sources: ['src\\*.txt'] },
+    { sources: ['/src/*.txt'], build: undefined },
+    { sources: ['vendor/**/*.go'] },
+    { sources: ['src/*.txt', '!src'] },
+    { sources: ['!out'] },
+    { sources: ['src', '*.log'] },
+  ])('in %j has its line', async (over) => {
+    const folder = builtProject(over);
+    writeFileSync(join(folder, 'builds.log'), '');
+    const ended = await run(folder);
+    expect(ended).toMatchObject({ status: 2, out: '' });
+    expect(ended.err).toMatchSnapshot();
+    expect(ADAPTERS.open).not.toHaveBeenCalled();
+  });
+});
