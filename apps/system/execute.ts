@@ -12,6 +12,8 @@ import { inSlices } from './time-slices.ts';
 /** Hears how a run goes, between the pieces in which it is made. */
 export interface RunListener {
   readonly progress?: (ticks: number) => void;
+  /** Hears of a failure before the run is repeated for its events. */
+  readonly failed?: (result: TestResult) => void;
   /** The events since the last piece; the run forgets them then. Without it, the result has them all. */
   readonly events?: (events: readonly TraceEvent[], run: RunningTest) => Promise<void>;
 }
@@ -46,6 +48,7 @@ export async function executeTest(
     const note = `no events are shown: the run has more than ${most} ticks; --trace shows them all`;
     return { ...result, notes: [...result.notes, note] };
   }
+  listener.failed?.(result);
   const again = await runOnce(true);
   return again.verdict === 'interrupted' ? result : again;
 }

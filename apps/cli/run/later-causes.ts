@@ -1,7 +1,7 @@
 // `--watch`: every test gets its verdict before any cause is searched for, since the next edit may come first.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { counted, grouped } from '../../../sim/view/index.ts';
+import { grouped } from '../../../sim/view/index.ts';
 import { explainTest } from '../../system/execute.ts';
 import { announce } from '../report/announce.ts';
 import type { TestOutcome } from '../report/reporter.ts';
@@ -59,9 +59,8 @@ export class LaterCauses {
     if (length > 0 && !host.interrupted.aborted) {
       progress.hide();
       const causes = length === 1 ? 'the cause' : 'the causes';
-      host.err.write(
-        `${grouped(length)} of ${counted(tests, 'test')} failed; searching for ${causes} until the next edit\n`,
-      );
+      const count = tests === 1 ? '  ' : `${grouped(length)} of ${grouped(tests)} tests failed; `;
+      host.err.write(`${count}searching for ${causes} (the next edit cancels this)\n`);
     }
     for (const [outcome, test] of this.held) {
       const searched = searchedFor(test, outcome.result);

@@ -10,13 +10,12 @@ import type { RunOptions } from './options.ts';
 /** Returns the options with today's project file. Errors: a `UsageError` for a mistake in it. */
 export type Reread = () => RunOptions;
 
-/** Undefined if the command line says what to test. */
-export function rereaderOf(command: CommandUnknownOpts, host: Host): Reread | undefined {
+export function rereaderOf(command: CommandUnknownOpts, host: Host): Reread {
   const isTyped = (name: string): boolean => command.getOptionValueSource(name) === 'cli';
-  if (['adapter', 'builtIn', 'bug'].some(isTyped)) return undefined;
+  const isChosen = ['adapter', 'builtIn', 'bug'].some(isTyped);
   let hadFile = hasProjectFile(host.folder);
   return () => {
-    if (hadFile && !hasProjectFile(host.folder)) {
+    if (!isChosen && hadFile && !hasProjectFile(host.folder)) {
       const hint = 'put it back; to test the built-in Raft, start again with --built-in';
       throw new UsageError(`${PROJECT_FILE} is gone`, hint);
     }

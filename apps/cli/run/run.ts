@@ -162,6 +162,13 @@ class Run {
       for (const test of tests) this.early.add(test);
       await this.runTests(loaded, tests, (outcome, test) => this.take(outcome, test));
     }
+    // The suite has no line for a test that passes.
+    if (!this.options.isSuite || this.early.size === 0 || this.interrupted) return;
+    const { passed } = this.tally.verdicts;
+    this.tools.progress.hide();
+    this.tools.host.err.write(
+      `last failures: ${grouped(passed)} of ${grouped(this.early.size)} passed\n`,
+    );
   }
 
   private take(outcome: TestOutcome, test: TestCase): void {

@@ -141,9 +141,14 @@ export class TestRunner {
     const { engine, host, known } = this.tools;
     const { settings } = this;
     const signal = host.interrupted;
+    // A list may yet turn out to accept it.
+    const failed = (result: TestResult): void => {
+      if (known === undefined) this.later?.announce(test, result);
+    };
     const run = async (): Promise<TestResult> => {
       const result = await this.lookahead.resultOf(test, settings.seed);
-      if (result === undefined) return executeTest(engine, test, settings, signal, listener);
+      if (result === undefined)
+        return executeTest(engine, test, settings, signal, { ...listener, failed });
       listener.progress?.(result.ticks);
       return result;
     };

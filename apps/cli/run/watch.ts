@@ -21,7 +21,7 @@ export interface Watched {
   /** Those of the user's scenarios. */
   readonly paths: readonly string[];
   readonly options: RunOptions;
-  /** The options with today's project file. Absent if the command ignores that file. */
+  /** Absent without a command line. */
   readonly reread: Reread | undefined;
   /** One run; what it read. */
   readonly run: (options: RunOptions, host: Host) => Promise<{ readonly used: readonly string[] }>;

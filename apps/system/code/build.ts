@@ -21,6 +21,7 @@ import { checkSources, sourceFiles } from './sources.ts';
 
 /** Builds in a row during which the sources may change. */
 const BUILDS_MAX = 3;
+const SCRIPT_HINT = 'put the commands into a script or a Makefile, and name that';
 
 /**
  * Builds, unless the last build succeeded with the same commands and sources, and its program is still as it left it.
@@ -49,7 +50,7 @@ class Builder {
   constructor(project: Project, build: NonNullable<Project['build']>, host: BuildHost) {
     this.project = project;
     this.build = build;
-    this.words = atLine(build.line, () => wordsOf(build.value, 'a build'));
+    this.words = atLine(build.line, () => wordsOf(build.value, 'a build'), SCRIPT_HINT);
     if ((this.words.at(0) ?? '') === '')
       throw mistakeAt(build.line, '"build" names no program', 'correct or delete that line');
     this.host = host;
@@ -147,10 +148,11 @@ function modulesBeside(file: string, cwd: string): string[] {
   return globSync(`${escapePath(dir)}/**/*${ext}`, { cwd, ignore: '**/node_modules' });
 }
 
-function atLine<Result>(line: number, read: () => Result): Result {
+function atLine<Result>(line: number, read: () => Result, hint?: string): Result {
   try {
     return read();
   } catch (error) {
-    throw error instanceof UsageError ? mistakeAt(line, error.message, ...error.hint) : error;
+    if (!(error instanceof UsageError)) throw error;
+    throw mistakeAt(line, error.message, ...(hint === undefined ? error.hint : [hint]));
   }
 }
