@@ -7,7 +7,7 @@ import { isDynamicPattern } from 'tinyglobby';
 import type { Tested } from '../../../sim/view/index.ts';
 import { changesBetween, type Checksums, stampsOf, statsOf } from '../../system/code/checksums.ts';
 import { filesAmong, programsIn } from '../../system/code/named-files.ts';
-import { inclusionsIn, NO_SOURCES, sourceFiles } from '../../system/code/sources.ts';
+import { exclusionsIn, inclusionsIn, NO_SOURCES, sourceFiles } from '../../system/code/sources.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
 import { nearestExisting, watchPlaces } from './scenario-watcher.ts';
 
@@ -19,6 +19,8 @@ interface Place {
   readonly depth: number;
   /** Whether it names a hidden folder, or one such as node_modules. */
   readonly entersAll: boolean;
+  /** Names that `sources` leaves out everywhere. */
+  readonly skipped?: readonly string[];
 }
 
 export class CodeWatcher {
@@ -54,8 +56,12 @@ export class CodeWatcher {
     this.tested = tested;
     const patterns = inclusionsIn(project?.sources ?? []).map(({ value }) => value);
     const files = [...this.projectFile, ...this.programs, ...this.programFiles()];
+    // Such a folder, as in `!**/target`, may hold thousands of files.
+    const skipped = exclusionsIn(project?.sources ?? []).flatMap(
+      (pattern) => /^\*\*\/([\w.-]+)(?:\/\*\*)?$/.exec(pattern)?.[1] ?? [],
+    );
     const places = [
-      ...patterns.map((pattern) => placeOf(pattern, this.folder)),
+      ...patterns.map((pattern) => ({ ...placeOf(pattern, this.folder), skipped })),
       ...files.map((file) => ({ root: resolve(this.folder, file), depth: 0, entersAll: true })),
     ];
     // From the folder above, so that what is deleted and made again stays watched.
@@ -113,12 +119,13 @@ function placeOf(pattern: string, folder: string): Place {
 }
 
 /** Whether a path leads to a place, or may be one of its files. */
-function mayHold({ root, depth, entersAll }: Place, path: string): boolean {
+function mayHold({ root, depth, entersAll, skipped = [] }: Place, path: string): boolean {
   if (isWithin(path, root)) return true;
   if (!isWithin(root, path)) return false;
   const below = path.slice(root.length).split(sep).filter(Boolean);
   if (below.length > depth || (below.length === depth && statsOf(path)?.isDirectory() === true))
     return false;
+  if (below.some((name) => skipped.includes(name))) return false;
   return entersAll || !below.some((name) => name.startsWith('.') || NO_SOURCES.includes(name));
 }
 

@@ -34,7 +34,7 @@ export function inclusionsIn(sources: Sources): Sources {
   return sources.filter(({ value }) => !value.startsWith('!'));
 }
 
-function exclusionsIn(sources: Sources): string[] {
+export function exclusionsIn(sources: Sources): string[] {
   return sources.flatMap(({ value }) => (/^!./.test(value) ? value.slice(1) : []));
 }
 
