@@ -34,6 +34,8 @@ export interface Panic {
   readonly place?: string;
   /** From the function that panicked outwards. Empty if the adapter names none. */
   readonly frames: readonly StackFrame[];
+  /** The frames within the first of those, if the panic is in a function without a name. */
+  readonly nameless?: readonly StackFrame[];
 }
 
 const FRAMES_MAX = 5;
@@ -60,10 +62,24 @@ const HELPER =
  * name such as `<lambda>` fits many functions.
  */
 export function blamedFrames(frames: readonly StackFrame[]): StackFrame[] {
-  const first = frames.findIndex((frame) => {
-    const whole = frame.function.slice(0, TEXT_MAX);
-    const name = whole.split(/[.:]/).at(-1) ?? '';
-    return !OF_HELPERS.test(whole) && !HELPER.test(name) && !/^(?:<(?!init>).*>)?$/.test(name);
-  });
+  const first = frames.findIndex(isBlamed);
   return first < 0 ? [] : topFrames(frames.slice(first));
+}
+
+/** The frames that `blamedFrames` skips for lack of a name. They have the line of the panic all the same. */
+export function namelessFrames(frames: readonly StackFrame[]): StackFrame[] {
+  const end = frames.findIndex(isBlamed);
+  return topFrames(frames.slice(0, end < 0 ? undefined : end).filter((frame) => !isHelper(frame)));
+}
+
+function isBlamed(frame: StackFrame): boolean {
+  return !isHelper(frame) && !/^(?:<(?!init>).*>)?$/.test(lastNameOf(frame));
+}
+
+function isHelper(frame: StackFrame): boolean {
+  return OF_HELPERS.test(frame.function.slice(0, TEXT_MAX)) || HELPER.test(lastNameOf(frame));
+}
+
+function lastNameOf(frame: StackFrame): string {
+  return frame.function.slice(0, TEXT_MAX).split(/[.:]/).at(-1) ?? '';
 }

@@ -3,6 +3,7 @@
 /** @import { Output } from './messages.mjs' */
 
 import { basename } from 'node:path';
+import { sourceOf } from './source-maps.mjs';
 import { foreignFramesOf, isOfAdapter, stackAt } from './stacks.mjs';
 
 /** Throw it while a node starts, if the library cannot run with these options. */
@@ -44,7 +45,9 @@ export function answerToError(error, files, protocol) {
   const stacks = causes
     .map((cause) => (cause instanceof Error ? stackAt('panic', files, cause) : undefined))
     .findLast((found) => found !== undefined);
-  return { panic: text.split('\n', 4).join('\n'), ...(protocol >= 4 && stacks && { stacks }) };
+  const lines = text.split('\n', 4);
+  if (protocol < 4 || stacks === undefined) return { panic: lines.join('\n') };
+  return { panic: lines.filter((line) => !/^ +at /.test(line)).join('\n'), stacks };
 }
 
 /** @param {unknown} error */
@@ -66,5 +69,6 @@ function placeInAdapter(error, files) {
   if (own.length < frames.length && !ACCIDENTS.some((kind) => error instanceof kind)) {
     return undefined;
   }
-  return `${basename(own[0].file)}:${own[0].line}`;
+  const { file, line } = sourceOf(own[0]);
+  return `${basename(file)}:${line}`;
 }

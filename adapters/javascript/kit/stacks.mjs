@@ -4,6 +4,7 @@
 
 import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { sourceOf } from './source-maps.mjs';
 
 const FRAMES_MAX = 12;
 /** The files of the kit that call the adapter. Frames below them are not part of the call. */
@@ -47,7 +48,10 @@ export function foreignFramesOf(error) {
  */
 export function stackAt(at, files, error = deepError()) {
   const frames = foreignFramesOf(error).filter((frame) => !isOfAdapter(frame, files));
-  return frames.length === 0 ? undefined : [{ at, frames: frames.slice(0, FRAMES_MAX) }];
+  const top = frames
+    .slice(0, FRAMES_MAX)
+    .map((one) => ({ function: one.function, ...sourceOf(one) }));
+  return top.length === 0 ? undefined : [{ at, frames: top }];
 }
 
 /** The kit and the adapter alone can fill the ten frames that an error keeps. */
@@ -62,17 +66,18 @@ function deepError() {
 /**
  * Innermost first, and without those of Node.
  * @param {Error} error
- * @returns {Frame[]}
+ * @returns {(Frame & { column: number })[]}
  */
 function framesOf({ stack = '', message }) {
   // A message can quote another stack.
   const start = stack.indexOf(message);
   const lines = start < 0 ? stack : stack.slice(start + message.length);
-  return [...lines.matchAll(/^ +at (?:async )?(?:(.*?) \()?(.+):(\d+):\d+\)?$/gm)]
-    .map(([, name = '<anonymous>', file, line]) => ({
+  return [...lines.matchAll(/^ +at (?:async )?(?:(.*?) \()?(.+):(\d+):(\d+)\)?$/gm)]
+    .map(([, name = '<anonymous>', file, line, column]) => ({
       function: name.replace(/ \[as .*\]$/, ''),
       file: pathOf(file),
       line: Number(line),
+      column: Number(column),
     }))
     .filter(({ file }) => !file.startsWith('node:'));
 }

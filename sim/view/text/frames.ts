@@ -22,7 +22,11 @@ export function stacksOf({
   readonly stacks?: readonly NodeStack[] | undefined;
   readonly panic?: Panic | undefined;
 }): ShownStack[] {
-  const all = panic === undefined ? stacks : [{ ...panic, at: 'panic', tick: undefined } as const];
+  const inPanic = [...(panic?.nameless ?? []), ...(panic?.frames ?? [])];
+  const all =
+    panic === undefined
+      ? stacks
+      : [{ node: panic.node, at: 'panic', tick: undefined, frames: inPanic } as const];
   return all
     .filter(({ frames }) => frames.length > 0)
     .map(({ node, at, tick, frames }) => ({
