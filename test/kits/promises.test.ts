@@ -53,7 +53,7 @@ test('time passes only in ticks, on every clock, and prints do not disturb the a
     await new Promise((go) => setImmediate(go));
     host.log([new Date().toISOString(), performance.now(), process.hrtime.bigint(), process.hrtime()].join(' '));`;
   expect(answersOf(library, 'propose', 'tick')).toEqual([
-    {},
+    { log: ['noise', 'more'] },
     after(3, { log: ['2030-01-01T00:00:00.250Z 250 250000000 0,250000000'] }),
   ]);
 });

@@ -758,6 +758,13 @@ export interface Raised {
   access: 'write' | 'read' | 'save' | 'load';
 }
 
+export interface OwnValue {
+  /** A letter, and then up to 39 letters, digits or underscores. */
+  name: string;
+  /** Empty for none. Conditions compare a text such as `12` as a number. */
+  value: string;
+}
+
 /** The library’s output. Omit empty fields. */
 export interface Output {
   /** A node’s Raft state. Report it in the answer to `start`, and after each change. */
@@ -803,7 +810,7 @@ export interface Output {
    * after its removal.
    */
   stopped?: string;
-  /** Lines that the library logged. */
+  /** Lines that the node has logged or printed. They also count beside `panic`. */
   log?: string[];
   /** The library’s own description of its state, if it has changed. */
   view?: string;
@@ -830,6 +837,11 @@ export interface Output {
   shutDown?: ShutDown;
   /** The injected storage errors that the library has got. It also counts beside `stopped`. */
   raised?: Raised[];
+  /**
+   * Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
+   * reported again.
+   */
+  own?: OwnValue[];
 }
 
 export interface NodeOutput {
@@ -878,7 +890,7 @@ export interface NodeOutput {
    * after its removal.
    */
   stopped?: string;
-  /** Lines that the library logged. */
+  /** Lines that the node has logged or printed. They also count beside `panic`. */
   log?: string[];
   /** The library’s own description of its state, if it has changed. */
   view?: string;
@@ -905,6 +917,11 @@ export interface NodeOutput {
   shutDown?: ShutDown;
   /** The injected storage errors that the library has got. It also counts beside `stopped`. */
   raised?: Raised[];
+  /**
+   * Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
+   * reported again.
+   */
+  own?: OwnValue[];
 }
 
 /** The answer to `tick`. */

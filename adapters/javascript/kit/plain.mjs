@@ -4,23 +4,28 @@
 
 import { fitted, methodOf, Reported } from './answers.mjs';
 import { answerToError } from './errors.mjs';
+import { OwnValues } from './own.mjs';
+import { listen, withPrinted } from './printed.mjs';
 import { adapterFilesOf } from './stacks.mjs';
 
 export { Refusal, StorageError } from './errors.mjs';
 export { serve } from './lines.mjs';
 export { randomNumbers } from './random.mjs';
 
+/** @typedef {{ output(): Output, own?(): Record<string, unknown> }} PlainNode */
+
 /**
  * Makes an adapter: a function that takes a call and returns the answer.
  * @param {About} about The answer to `hello`.
- * @param {new (call: StartCall) => { output(): Output }} Node Runs one node. It has a method for
- * each call, which can return why the library rejects it. `output` returns the library's output.
+ * @param {new (call: StartCall) => PlainNode} Node Runs one node. It has a method for
+ * each call, which can return why the library rejects it. `output` returns the library's output, and
+ * `own` values for conditions.
  * @param {{ adapterFiles?: (string | URL)[] }} [settings] More files or folders of the adapter.
  * @returns {(call: Call) => About | Output | TickAnswer}
  */
 export function adapterFor(about, Node, { adapterFiles = [] } = {}) {
   const files = adapterFilesOf(adapterFiles);
-  /** @type {Map<number, { node: { output(): Output }, reported: Reported }>} */
+  /** @type {Map<number, { node: PlainNode, reported: Reported, own: OwnValues, isVerbose?: boolean }>} */
   const nodes = new Map();
 
   /**
@@ -29,14 +34,25 @@ export function adapterFor(about, Node, { adapterFiles = [] } = {}) {
    * @returns {Output}
    */
   function tell(number, call) {
+    listen(call.call === 'start' ? call.verbose : nodes.get(number)?.isVerbose);
+    return withPrinted(run(number, call));
+  }
+
+  /** @type {typeof tell} */
+  function run(number, call) {
     try {
       const isNew = call.call === 'start';
-      if (isNew) nodes.set(number, { node: new Node(call), reported: new Reported() });
+      if (isNew) {
+        const [node, reported, own] = [new Node(call), new Reported(), new OwnValues()];
+        nodes.set(number, { node, reported, own, isVerbose: call.verbose });
+      }
       const running = nodes.get(number);
       if (running === undefined) return { refused: 'this node did not start' };
       const refused = isNew ? undefined : methodOf(running.node, call.call)(call);
       if (refused !== undefined) return { refused: String(refused) };
-      return running.reported.news(fitted(running.node.output(), about));
+      const output = running.reported.news(fitted(running.node.output(), about));
+      running.own.collect(running.node);
+      return running.own.addTo(output);
     } catch (error) {
       return answerToError(error, files, about.protocol);
     }

@@ -12,6 +12,8 @@ import { answerToError, Mistake } from './errors.mjs';
 import { idle, switchTo } from './globals.mjs';
 import { Held } from './held.mjs';
 import { Host, NoResponse } from './host.mjs';
+import { OwnValues } from './own.mjs';
+import { listen, withPrinted } from './printed.mjs';
 import { randomFractions } from './random.mjs';
 import { adapterFilesOf } from './stacks.mjs';
 
@@ -27,9 +29,10 @@ export { serve } from './lines.mjs';
  * One node of your library. `report` adds the status after every call. `serve` answers a request, and
  * `receive` takes a message without a response. `tick` is for a library that counts ticks. The other
  * methods are named like the calls. They return why the library rejects the call, which then must
- * never take effect. All but `report` may wait.
+ * never take effect. `own` returns values for conditions. All but `report` and `own` may wait.
  * @typedef {{
  *   report?(out: Output): void,
+ *   own?(): Record<string, unknown>,
  *   tick?(): unknown,
  *   serve?(body: unknown, from: number): Served | Promise<Served>,
  *   receive?(body: unknown, from: number): unknown,
@@ -85,6 +88,7 @@ export function adapterFor(about, start, { adapterFiles = [] } = {}) {
 class Node {
   clock = new Clock();
   reported = new Reported();
+  own = new OwnValues();
   /** @type {Library | undefined} */
   library;
   /**
@@ -113,13 +117,15 @@ class Node {
     this.host = new Host(call, files);
     this.held = new Held(about, call);
     this.random = randomFractions(call.seed);
+    this.isVerbose = call.verbose;
   }
 
   /** @param {Call} call */
   async answer(call) {
     if (this.failure !== undefined) return {};
+    listen(this.isVerbose);
     const out = await this.held.answer(call, (next) => this.run(next));
-    return this.reported.news(fitted(out, this.about));
+    return withPrinted(this.own.addTo(this.reported.news(fitted(out, this.about))));
   }
 
   /**
@@ -140,6 +146,7 @@ class Node {
       }
       if (isReported(this.about, 'status')) methodOf(this.library, 'report')(host.out);
       else this.library.report?.(host.out);
+      this.own.collect(this.library);
     } catch (error) {
       this.fail(error);
     }

@@ -33,7 +33,8 @@ class Library(Protocol):
     """One node of your library.
 
     With `status` in `reports`, it also has `status()`. Its other methods are named like the calls,
-    such as `transfer(call)`, and raise `Refusal` if the call never takes effect.
+    such as `transfer(call)`, and raise `Refusal` if the call never takes effect. If it has
+    `own()`, that returns a dict of values for conditions.
     """
 
     def tick(self) -> None:
@@ -77,6 +78,7 @@ class Node:
     def __init__(self, host: Host, library: Library) -> None:
         self.host = host
         self.library = library
+        self.own = getattr(library, "own", None)
         self.status = plain.method_of(library, "status") if "status" in host.reports else None
 
     def output(self) -> Output:

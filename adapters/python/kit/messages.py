@@ -738,6 +738,13 @@ class Raised(TypedDict):
     access: Literal["write", "read", "save", "load"]
 
 
+class OwnValue(TypedDict):
+    # A letter, and then up to 39 letters, digits or underscores.
+    name: str
+    # Empty for none. Conditions compare a text such as `12` as a number.
+    value: str
+
+
 class Output(TypedDict, total=False):
     # A node’s Raft state. Report it in the answer to `start`, and after each change.
     status: Status
@@ -772,7 +779,7 @@ class Output(TypedDict, total=False):
     # Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
     # after its removal.
     stopped: str
-    # Lines that the library logged.
+    # Lines that the node has logged or printed. They also count beside `panic`.
     log: list[str]
     # The library’s own description of its state, if it has changed.
     view: str
@@ -797,6 +804,9 @@ class Output(TypedDict, total=False):
     shutDown: ShutDown
     # The injected storage errors that the library has got. It also counts beside `stopped`.
     raised: list[Raised]
+    # Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
+    # reported again.
+    own: list[OwnValue]
 
 
 class _NodeOutput(TypedDict):
@@ -838,7 +848,7 @@ class NodeOutput(_NodeOutput, total=False):
     # Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
     # after its removal.
     stopped: str
-    # Lines that the library logged.
+    # Lines that the node has logged or printed. They also count beside `panic`.
     log: list[str]
     # The library’s own description of its state, if it has changed.
     view: str
@@ -863,6 +873,9 @@ class NodeOutput(_NodeOutput, total=False):
     shutDown: ShutDown
     # The injected storage errors that the library has got. It also counts beside `stopped`.
     raised: list[Raised]
+    # Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
+    # reported again.
+    own: list[OwnValue]
 
 
 class _TickAnswer(TypedDict):

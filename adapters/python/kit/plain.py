@@ -11,6 +11,8 @@ from typing import Any, Protocol
 from . import stacks, surroundings
 from .errors import Misuse, Refusal, StorageError, answer_to, file_that_defines
 from .messages import About, Output, StartCall
+from .own import OwnValues
+from .printed import printer
 
 __all__ = ["Adapter", "Json", "Node", "Refusal", "StorageError", "method_of", "serve"]
 
@@ -21,7 +23,10 @@ REQUIRED = ("tick", "step", "written", "receive", "serve", "propose")
 
 
 class Node(Protocol):
-    """One node. It also has a method for each call, such as `step_down(call)` for `stepDown`."""
+    """One node. It also has a method for each call, such as `step_down(call)` for `stepDown`.
+
+    If it has `own()`, that returns a dict of values for conditions.
+    """
 
     def output(self) -> Output:
         """Returns the library's output. The kit calls this after every call."""
@@ -34,7 +39,7 @@ def serve(
     tick_seconds: float = surroundings.TICK_SECONDS,
     adapter_files: Collection[str] | None = None,
 ) -> None:
-    """Answers calls until the input ends. What the library prints goes to standard error.
+    """Answers calls until the input ends.
 
     A tick moves the clock of a node by `tick_seconds`. `adapter_files` has the `__file__` of each
     module whose exceptions are not the library's. The default is the module that defines `start`.
@@ -45,7 +50,7 @@ def serve(
         os.execve(sys.executable, [sys.executable, *words], {**os.environ, "PYTHONHASHSEED": "0"})
     answers = os.fdopen(os.dup(1), "w")
     os.dup2(2, 1)
-    sys.stdout = sys.stderr
+    printer.install()
     adapter = Adapter(about, start, tick_seconds, adapter_files)
     decode, encode = json.JSONDecoder().raw_decode, json.JSONEncoder(separators=(",", ":")).encode
     rest = b""
@@ -91,7 +96,7 @@ class Adapter:
                 self.nodes.pop(call["node"]).stop()
             return {}
         if name == "start":
-            self.nodes[call["node"]] = Running(self, call["seed"])
+            self.nodes[call["node"]] = Running(self, call["seed"], call.get("verbose", False))
         return self.nodes[call["node"]].answer(call)
 
     def tick(self, call: Json) -> Json:
@@ -113,22 +118,34 @@ class Running:
 
     node: Node
 
-    def __init__(self, adapter: Adapter, seed: int) -> None:
+    def __init__(self, adapter: Adapter, seed: int, is_verbose: bool) -> None:
         self.adapter = adapter
+        self.is_verbose = is_verbose
+        self.own: OwnValues | None = None
         self.surroundings = surroundings.Surroundings(seed, adapter.tick_seconds)
         self.reported: Json = {}
 
     def answer(self, call: Any) -> Json:
+        if not self.is_verbose:
+            return self.run(call)
+        printer.is_listening = True
+        return printer.add_to(self.run(call))
+
+    def run(self, call: Any) -> Json:
         surroundings.current = self.surroundings
         try:
             if call["call"] == "start":
                 self.node = self.adapter.start(call)
+                if callable(own := getattr(self.node, "own", None)):
+                    self.own = OwnValues(own)
             else:
                 method_of(self.node, call["call"])(call)
-            return self.news(self.node.output())
+            answer = self.news(self.node.output())
+            return self.own.add_to(answer) if self.own else answer
         except Refusal as refusal:
             return {"refused": str(refusal)}
         except Exception as error:  # noqa: BLE001
+            printer.is_listening = False  # The traceback is not for the log.
             return answer_to(error, self.adapter.files)
 
     def stop(self) -> None:

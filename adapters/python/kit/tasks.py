@@ -25,7 +25,8 @@ class Library(Protocol):
 
     `serve(body, sender)` returns the response to a request, and `receive(body, sender)` takes a
     message without one. The rest are named like the calls, such as `propose(call)`. They raise
-    `Refusal` if the call never takes effect.
+    `Refusal` if the call never takes effect. `own()`, which is optional and not `async`, returns a
+    dict of values for conditions.
     """
 
     def report(self, out: Output) -> None:
@@ -84,6 +85,7 @@ class Node:
         except Exception:
             self.release()
             raise
+        self.own = getattr(self.library, "own", None)
 
     def run(self, work: Any) -> None:
         self.loop.create_task(work)

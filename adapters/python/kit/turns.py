@@ -19,6 +19,7 @@ class Turns:
     def __init__(self, outbox: Outbox, node: Node) -> None:
         self.outbox = outbox
         self.node = node
+        self.own = getattr(node, "own", None)
         # The rest of the last call. Each part but the last ends with a blocking write.
         self.parts: deque[Output] = deque()
         self.waiting: deque[Any] = deque()
