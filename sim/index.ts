@@ -43,6 +43,7 @@ export {
 } from './common/strictness.ts';
 export {
   blamedFrames,
+  namelessFrames,
   type NodeStack,
   type Panic,
   STACK_OCCASIONS,
@@ -118,7 +119,7 @@ export type { Topic } from './explain/facts.ts';
 export * from './explain/index.ts';
 export { fateOf, FATES, type MessageFate } from './trace/fates.ts';
 export { faultVerb, findEvent } from './trace/find-event.ts';
-export { LINES_LEFT_OUT } from './trace/library-text.ts';
+export { harmless, LINES_LEFT_OUT } from './trace/library-text.ts';
 export { sentenceOf, subjectOf } from './trace/sentence.ts';
 export { Disk, type PendingWrite } from './server/disk.ts';
 export {

@@ -103,8 +103,8 @@ export interface Events {
   changed(server: Server, core: Node, before: Before, changedFrom: LogIndex, peer: NodeId): void;
   /** A node says what happened inside it. */
   coreEvent(server: Server, event: CoreEvent): void;
-  /** A library logged a line, or described its state. Foreign text, which no check reads. */
-  said(server: Server, kind: 'log' | 'view', text: string): void;
+  /** A library logged a line, described its state, or changed an own value. Foreign text, which no check reads. */
+  said(server: Server, kind: 'log' | 'view' | 'own', text: string): void;
 
   /** A write began that takes time. */
   writing(server: Server, core: Node, write: PendingWrite): void;

@@ -1,11 +1,12 @@
 // `0.state is leader`, `leader.commitIndex >= 5`
 
-import type { Operand, Path } from '../syntax/ast.ts';
+import type { Operand, Path, PathOperand } from '../syntax/ast.ts';
 import { nearest, nearestHint } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
 import { operandText } from '../syntax/operands.ts';
 import { compared, comparison, pathText, properties, selector } from '../syntax/values.ts';
 import { NOBODY_WORDS, nodeIndex, SELECTOR_WORDS, STATES } from '../syntax/vocabulary.ts';
+import { isOwn } from './own-values.ts';
 import { checkPath, describePath, explainPath, nodesIn } from './paths.ts';
 import type { Phrases } from '../syntax/wordings/wording.ts';
 import { NODE_PROPERTIES, type ReadKind } from './properties.ts';
@@ -91,7 +92,7 @@ export const compare = predicate({
     if (right.kind === 'path') {
       const rightKind = checkPath(right, by);
       if (kind === undefined || rightKind === undefined) return;
-      if (kind !== rightKind) {
+      if (!areComparable(kind, rightKind)) {
         const message = `these cannot be compared: the left is ${KIND_TEXT[kind]}, and the right is ${KIND_TEXT[rightKind]}`;
         by.accept('wrong-kind', right.span, message);
       }
@@ -101,12 +102,13 @@ export const compare = predicate({
       by.any(right);
     }
     if (kind === undefined || comparison === 'is' || comparison === 'is not') return;
-    if (kind === 'number') return;
+    if (kind === 'own' && right.kind !== 'path') return checkValue(left, 'number', right, by);
+    if (kind === 'number' || kind === 'own') return;
     const message = `\`${comparison}\` compares numbers, but \`${pathText(left)}\` is ${KIND_TEXT[kind]}`;
     by.accept('wrong-kind', left.span, message, 'use `is` or `is not`');
   },
   holds(left, { scope, every, withoutNodes }) {
-    const kind = kindOf(left);
+    const kind = kindOfBoth(left, left.right);
     const readings = readPath(left, scope);
     const values = rightValues(left.right, kind, scope);
     if (readings.length === 0 || values.length === 0) return withoutNodes;
@@ -123,7 +125,7 @@ export const compare = predicate({
   },
   explain(left, scope, value) {
     const { comparison, right } = left;
-    const kind = kindOf(left);
+    const kind = kindOfBoth(left, right);
     const values = rightValues(right, kind, scope);
     const readings = readPath(left, scope);
     const responsible = readings.filter(
@@ -146,7 +148,22 @@ const KIND_TEXT: Readonly<Record<ReadKind, string>> = {
   nodes: 'a set of nodes',
   text: 'a value',
   range: 'a range',
+  own: 'a number or a text',
 };
+
+/** What an own value can stand for. */
+const SIMPLE_KINDS: readonly ReadKind[] = ['number', 'node', 'role', 'text'];
+
+function areComparable(one: ReadKind, other: ReadKind): boolean {
+  if (one === other) return true;
+  return one === 'own'
+    ? SIMPLE_KINDS.includes(other)
+    : other === 'own' && areComparable(other, one);
+}
+
+function kindOfBoth(left: Path, right: Operand | PathOperand): ReadKind {
+  return right.kind === 'path' && isOwn(right) ? 'own' : kindOf(left);
+}
 
 /** Checks the value on the right of a comparison. */
 function checkValue(left: Path, kind: ReadKind, right: Operand, check: OperandChecker): void {
@@ -170,7 +187,7 @@ function checkValue(left: Path, kind: ReadKind, right: Operand, check: OperandCh
     }
     if (value.kind === 'list' || value.kind === 'set') checkItems(kind, value.items, check);
   }
-  if (kind === 'text') check.value(right);
+  if (kind === 'text' || kind === 'own') check.value(right);
 }
 
 /** `0.term is leader` may mean the leader's term. */

@@ -7,6 +7,7 @@ import type { Condition, Operand, Path, Predicate } from '../syntax/ast.ts';
 import { operandText, resolved } from '../syntax/operands.ts';
 import { holds } from './evaluate.ts';
 import type { EventMarks } from './predicate-kind.ts';
+import { isOwn } from './own-values.ts';
 import { nodeProperty } from './properties.ts';
 import { isOfCluster, itemsOf } from './readings.ts';
 
@@ -131,6 +132,7 @@ function ofCount(
 
 /** `values` are what the path is compared with. */
 function ofPath(path: Path, values: readonly Operand[], claim: FailedClaim): EvidenceKind {
+  if (isOwn(path)) return 'act';
   const property = isOfCluster(path) ? undefined : nodeProperty(path.names[0]?.text ?? '');
   if (property === undefined || property.name === 'data') return 'outcome';
   // An operator waits for a membership change as a client does for a write.

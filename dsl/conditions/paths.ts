@@ -17,6 +17,7 @@ import type { OperandChecker } from '../syntax/operand-checker.ts';
 import { operandText, resolved } from '../syntax/operands.ts';
 import { pathText } from '../syntax/values.ts';
 import { nodeIndex, SELECTOR_ALIASES, SELECTOR_WORDS } from '../syntax/vocabulary.ts';
+import { isOwn, OWN } from './own-values.ts';
 import {
   NODE_PROPERTIES,
   nodeProperty,
@@ -49,6 +50,7 @@ export function checkPath(path: Path, check: OperandChecker): ReadKind | undefin
     check.accept('unknown-property', second.span, message);
     return undefined;
   }
+  if (isOwn(path)) return checkOwnPath(path, check);
   const property = nodeProperty(first.text);
   const world = property === undefined ? worldProperty(pathText(path)) : undefined;
   if (world !== undefined) {
@@ -71,7 +73,7 @@ export function checkPath(path: Path, check: OperandChecker): ReadKind | undefin
   }
   if (property === undefined) {
     const all = NODE_PROPERTIES.flatMap(({ name, aliases }) => [name, ...aliases]);
-    const near = nearest(first.text, all);
+    const near = nearest(first.text, second === undefined ? all : [...all, OWN]);
     const names = NODE_PROPERTIES.filter(({ sets }) => sets === undefined).map(({ name }) => name);
     const message = `a node has no property \`${first.text}\``;
     const hint = nearestHint(first.text, near === undefined ? names : [near]);
@@ -91,6 +93,20 @@ export function checkPath(path: Path, check: OperandChecker): ReadKind | undefin
     return undefined;
   }
   return property.reads;
+}
+
+function checkOwnPath(path: Path, check: OperandChecker): ReadKind | undefined {
+  const [first, second, third] = path.names;
+  if (isMarked(path)) {
+    const hint = `remember it with \`let $before = 0.${propertyText(path)}\``;
+    check.accept('unknown-property', first.span, '`mark` remembers no `own` values', hint);
+    return undefined;
+  }
+  checkPathSelector(path.selector, check);
+  if (second !== undefined && third === undefined) return 'own';
+  const message = 'write one name after `own`, such as `.own.termStart`';
+  check.accept('unknown-property', (third ?? first).span, message);
+  return undefined;
 }
 
 /** In `leadr.state`, the word before the dot is usually a misspelt `leader`. */
@@ -158,7 +174,7 @@ export function explainPath(
   nodes: readonly (number | undefined)[],
   { world }: Scope,
 ): Explanation {
-  if (isMarked(path)) return { facts: [], cause: null };
+  if (isMarked(path) || isOwn(path)) return { facts: [], cause: null };
   const ids = nodes.slice(0, NODES_EXPLAINED).flatMap((id) => id ?? mostAdvanced(world)?.id ?? []);
   const [first, second] = path.names;
   const property = nodeProperty(first?.text ?? '');

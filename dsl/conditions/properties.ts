@@ -19,7 +19,7 @@ import {
 } from '../../sim/index.ts';
 
 /** What a property holds when it is read. */
-export type ReadKind = 'number' | 'role' | 'node' | 'terms' | 'nodes' | 'text' | 'range';
+export type ReadKind = 'number' | 'role' | 'node' | 'terms' | 'nodes' | 'text' | 'range' | 'own';
 
 /** What `set` takes: `ticks` is a whole number from 0, `amount` one from 1, `ticks-range` is `A..B`. */
 export type SetKind = 'ticks' | 'amount' | 'ticks-range' | 'switch';
@@ -381,6 +381,7 @@ export function worldProperty(name: string): WorldProperty | undefined {
 export function canonicalName(name: string): string | undefined {
   const wanted = name.toLowerCase();
   if (wanted === STATE_MACHINE.toLowerCase()) return STATE_MACHINE;
+  if (wanted === 'own') return wanted;
   const entry = nodeProperties.get(wanted);
   if (entry === undefined || entry.sets !== undefined) return entry?.name;
   return [entry.name, ...entry.aliases].find((spelling) => spelling.toLowerCase() === wanted);

@@ -1,9 +1,10 @@
 // Reads what paths such as `0.commitIndex` name, and compares and prints the values.
 
 import { NOBODY } from '../../core/index.ts';
-import { endpointName, type Server, type World } from '../../sim/index.ts';
+import { endpointName, harmless, type Server, type World } from '../../sim/index.ts';
 import type { Comparison, Operand, Path, PathOperand } from '../syntax/ast.ts';
 import { resolved, valueText } from '../syntax/operands.ts';
+import { asOwn, isOwn, ownValue } from './own-values.ts';
 import { nodeProperty, type ReadKind, STATE_MACHINE, type Value } from './properties.ts';
 import { nodesOf, numberOf, rangeOf, type Scope } from '../run/scope.ts';
 import { NOBODY_WORDS, nodeIndex, NOTHING } from '../syntax/vocabulary.ts';
@@ -38,6 +39,11 @@ export function readPath(path: Path, scope: Scope): readonly Reading[] {
   if (isMarked(path))
     return [{ server: null, value: world.marked?.get(propertyText(path)) as Value }];
   const servers = nodesOf(path.selector, scope).map((id) => world.node(id));
+  if (isOwn(path))
+    return servers.map((server) => ({
+      server,
+      value: ownValue(world, server, second?.text ?? ''),
+    }));
   const ofPeer = nodeProperty(first.text)?.ofPeer;
   if (ofPeer !== undefined && second !== undefined) {
     return servers.map((server) => ({
@@ -62,7 +68,7 @@ export function readerOf({ names }: Path): ((server: Server) => Value) | undefin
 export function kindOf(path: Path): ReadKind {
   const [first] = path.names;
   if (isOfCluster(path) || first === undefined) return 'text';
-  return nodeProperty(first.text)?.reads ?? 'text';
+  return isOwn(path) ? 'own' : (nodeProperty(first.text)?.reads ?? 'text');
 }
 
 /** A path without its selector: `commitIndex`, `stateMachine.x`. */
@@ -109,6 +115,7 @@ export function rightValues(
     case 'nodes':
       return [[...nodesOf(operand, scope)].sort((a, b) => a - b)];
     case 'text':
+    case 'own':
       return [valueText(operand)];
     case 'range':
       return [rangeOf(operand, scope)];
@@ -127,6 +134,7 @@ export function compares(
   comparison: Comparison,
   right: Value,
 ): boolean {
+  if (kind === 'own') return compares('text', asOwn(left), comparison, asOwn(right));
   if (comparison === 'is') return sameValue(kind, left, right);
   if (comparison === 'is not') return !sameValue(kind, left, right);
   if (typeof left !== 'number' || typeof right !== 'number') return false;
@@ -164,8 +172,8 @@ function isList(value: Compound): value is readonly number[] {
 
 /** A value as text. */
 export function valueWords(kind: ReadKind, value: Value): string {
-  if (value === undefined) return kind === 'text' ? 'nothing' : 'unknown';
-  if (typeof value === 'string') return value;
+  if (value === undefined) return kind === 'text' || kind === 'own' ? 'nothing' : 'unknown';
+  if (typeof value === 'string') return kind === 'own' ? harmless(value) : value;
   if (typeof value === 'number') {
     if (kind !== 'node') return String(value);
     return value === NOBODY ? 'nobody' : endpointName(value);

@@ -36,6 +36,7 @@ import type { Failure, GoldenUpdate, Problem, TestResult, Unreached, Verdict } f
 import type { RunState } from './run.ts';
 import { goldenShows } from './shows.ts';
 import { consequenceOf, isOfClaim, unreachedText, warnOfClaim } from './suite-lines.ts';
+import { firstUnreportedValue, unreportedValueIn } from './unreported-values.ts';
 
 const OF_ADAPTER = 'this is a fault of the adapter, and says nothing about the library';
 const SILENT =
@@ -104,7 +105,11 @@ export class Outcome {
   /** Ends the test with a failure. In the suite, a failed line may have milder consequences. */
   fail(verdict: Verdict, place: Place | null, problem: Problem): void {
     if (verdict === 'failed' && place !== null && this.isSpared(place, problem)) return;
-    this.keep(verdict, place, problem);
+    const unreported =
+      verdict === 'failed' &&
+      place !== null &&
+      unreportedValueIn(place.statement, this.state.world);
+    this.keep(verdict, place, unreported ? { ...unreported, observed: problem.observed } : problem);
     this.hasEnded = true;
   }
 
@@ -234,7 +239,8 @@ export class Outcome {
 
   /** Ends the test because the implementation failed by itself. Silence breaks no property. */
   private reportImplementation(failure: ImplementationFailure): void {
-    const { message, lastOutput, isSilent, ownWords, isOfAdapter, panic } = failure;
+    const { message, lastOutput, isSilent, ownWords, isOfAdapter, panic, lastLines } = failure;
+    if (lastLines !== undefined) this.state.world.trace?.saidLast(lastLines.node, lastLines.lines);
     if (isOfAdapter) {
       this.failure = null;
       const problem = { message, expected: '', observed: lastOutput, why: [OF_ADAPTER] };
@@ -407,6 +413,8 @@ export class Outcome {
   /** Ends the test well, unless a violation was expected. */
   private end(): void {
     this.hasEnded = true;
+    const unreported = firstUnreportedValue(this.state.test, this.state.world);
+    if (unreported !== undefined) return this.fail('failed', unreported.place, unreported.problem);
     const expected = this.expectedViolation();
     const { expectedViolation, file, variables } = this.state.test;
     if (expected === null || expectedViolation === null || this.failure !== null) return;

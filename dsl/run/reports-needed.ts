@@ -37,7 +37,7 @@ export function reportsNeeded(action: Action): readonly Report[] {
 }
 
 /** Every object in a tree of syntax. */
-function partsOf(part: unknown): readonly object[] {
+export function partsOf(part: unknown): readonly object[] {
   if (typeof part !== 'object' || part === null) return [];
   return [
     part,

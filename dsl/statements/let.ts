@@ -1,3 +1,4 @@
+import { isOwn } from '../conditions/own-values.ts';
 import { checkPath, describePath } from '../conditions/paths.ts';
 import { kindOf, readPath, valueWords } from '../conditions/readings.ts';
 import { noMatch } from '../run/each-node.ts';
@@ -58,9 +59,10 @@ function nodesNow(selector: Operand, scope: Scope): Operand | Problem {
 }
 
 function valueNow(path: Path, span: Span, scope: Scope): Operand | Problem {
-  const kind = kindOf(path);
   const values = readPath(path, scope).map(({ value }) => value);
   const [value] = values;
+  const ownKind = typeof value === 'number' ? 'number' : 'text';
+  const kind = isOwn(path) ? ownKind : kindOf(path);
   const isOne = new Set(values.map((one) => JSON.stringify(one))).size === 1;
   if (!isOne || (value === undefined && kind !== 'text')) {
     const observed = describePath(path, scope);

@@ -202,6 +202,8 @@ function readable(word: string, around: Surroundings): string[] {
   if (owner === undefined) return [...nodeWords(around), `${STATE_MACHINE}.`];
   if (owner.split('.').at(-1)?.toLowerCase() === STATE_MACHINE.toLowerCase())
     return around.keys.map((key) => `${owner}.${key}`);
+  // Only a run knows the names of own values.
+  if (/\.own$/i.test(owner)) return [];
   return [...NODE_PROPERTIES.map(({ name }) => `${owner}.${name}`), `${owner}.${STATE_MACHINE}`];
 }
 

@@ -7,6 +7,7 @@ import {
   type ParserMethod,
   type TokenType,
 } from 'chevrotain';
+import { OWN } from '../conditions/own-values.ts';
 import { nodeProperty, canonicalName, STATE_MACHINE } from '../conditions/properties.ts';
 import type {
   Comparison,
@@ -127,11 +128,11 @@ export class ValueGrammar extends EmbeddedActionsParser {
     return { kind: 'path', selector, names, span: t.spanBetween(first, this.LA(0)) };
   });
 
-  /** What follows the selector of a path, in the table's spelling. A key of the state machine stays as it is. */
+  /** What follows the selector of a path, in the table's spelling. A key or the name of an own value stays as it is. */
   readonly properties = this.RULE('properties', (): readonly Name[] => {
     const names: Name[] = [];
     this.AT_LEAST_ONE(() => {
-      const isKey = isStateMachine(this.LA(0).image);
+      const isKey = isStateMachine(this.LA(0).image) || names.at(-1)?.text === OWN;
       const isPeer = names.length === 1 && nodeProperty(names[0].text)?.ofPeer !== undefined;
       this.CONSUME(t.Dot);
       const token = this.CONSUME(isPeer && this.LA(1).tokenType === t.Numeral ? t.Numeral : t.Word);

@@ -1,7 +1,7 @@
 // What a Raft implementation can do, and the choices it makes where Raft leaves one. Scenarios that
 // need more are skipped, and checks expect no more than this.
 
-import type { Options } from '../../core/index.ts';
+import type { NodeId, Options } from '../../core/index.ts';
 import type { Design, WriteOrder } from './design.ts';
 import type { FaultModel, Report } from './model.ts';
 import type { OwnSetting } from './own-settings.ts';
@@ -166,6 +166,8 @@ export class ImplementationFailure extends Error {
   readonly isSilent: boolean;
   /** The last lines that it wrote for people. */
   lastOutput = '';
+  /** What the node that failed has logged in its last call. */
+  lastLines: { readonly node: NodeId; readonly lines: readonly string[] } | undefined;
   /** Its own words for a crash, which tell one crash from another. */
   ownWords = '';
   /** The same as data, if its adapter reports that. */

@@ -30,7 +30,7 @@ export interface Stored {
 
 /** Something that a library's answer tells its host. */
 export type Notice =
-  | { readonly kind: 'log' | 'view'; readonly text: string }
+  | { readonly kind: 'log' | 'view' | 'own'; readonly text: string }
   | { readonly kind: 'stack'; readonly stack: Stack }
   | { readonly kind: 'paused'; readonly goroutine: PausedGoroutine }
   /** A request that was accepted at first will not take effect. */
@@ -136,6 +136,13 @@ export interface Library {
   stored(node: Node): Stored;
   /** The node's ticks since it started, or since a request of its term's leader reached it. */
   unheardTicks(node: Node): number;
+  /** The values that nodes report in `own`. */
+  readonly own?: {
+    /** Those that any node of the cluster has reported so far. */
+    readonly names: ReadonlySet<string>;
+    /** Empty if the node has none. */
+    valueOf(node: Node, name: string): string;
+  };
   /** The notices since this was asked last. */
   takeNotices(node: Node): readonly Notice[];
   /** Whether the node has asked for a snapshot, and one can be taken now. */

@@ -68,7 +68,7 @@ export class AdapterRaft implements Raft {
     this.adapter = adapter;
     this.about = adapter.about;
     this.isFirstVersion = adapter.hello.protocol === 1;
-    this.library = libraryOf(adapter);
+    this.library = libraryOf(adapter, this.extent);
   }
 
   restoreNode(...parameters: Parameters<Raft['restoreNode']>): Node {
@@ -298,7 +298,7 @@ export class AdapterRaft implements Raft {
   }
 }
 
-function libraryOf(adapter: Adapter): Library {
+function libraryOf(adapter: Adapter, { ownNames }: Extent): Library {
   const { hello, about } = adapter;
   return {
     hearsOfLosses: hello.can.includes('lost-messages'),
@@ -322,6 +322,7 @@ function libraryOf(adapter: Adapter): Library {
       return written ? { ...stored, written: written.takeChanges(mirrored(node)) } : stored;
     },
     unheardTicks: (node) => mirrored(node).mirror.unheardTicks,
+    own: { names: ownNames, valueOf: (node, name) => mirrored(node).mirror.own.get(name) ?? '' },
     takeNotices(node) {
       finishCall(mirrored(node));
       const { mirror } = mirrored(node);

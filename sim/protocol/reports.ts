@@ -35,6 +35,8 @@ export function undeclaredIn(
   const newer = protocol < 4 ? fieldOfVersion4(output) : undefined;
   if (newer !== undefined)
     return `has a field \`${newer}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 4\``;
+  if (protocol < 5 && has(output.own))
+    return `has a field \`own\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 5\``;
   if (has(output.raised) && !can.includes('start-errors'))
     return 'has a field `raised`, but `can` in `hello` lacks `start-errors`: add it there, or leave out `raised`';
   if (applied !== undefined || restored !== undefined || adapterError !== undefined) {

@@ -17,6 +17,7 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
     switch (notice.kind) {
       case 'log':
       case 'view':
+      case 'own':
         for (const listener of world.on.said) listener.said(server, notice.kind, notice.text);
         break;
       case 'stack':

@@ -34,6 +34,7 @@ export function eventPlace(event: TraceEvent, { tick, node }: EventWidths): stri
 
 /** What happened, without the end of a message that the place names already. */
 export function eventText({ kind, node, message, text, said }: TraceEvent): string {
+  if (said === 'own') return `own.${text}`;
   if (said !== undefined) return `${said === 'log' ? 'logs' : 'own view'}: ${text}`;
   if (kind === 'phase') return `— ${text} —`;
   if (message === null) return text;

@@ -10,7 +10,7 @@ const LINES_MAX = 200;
 
 /** Takes the place of the first log line that is one too many. */
 export const LINES_LEFT_OUT =
-  '(lines are left out here: lower the library’s log level, or log to standard error)';
+  '(lines are left out here: print less, or lower the library’s log level)';
 
 /** Characters that control a terminal, change the direction of text, or end a line. */
 const UNSAFE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
@@ -27,7 +27,16 @@ export class LibraryText {
    * The text for the trace; undefined if it is left out. `progress` is the number of ticks and of
    * events so far.
    */
-  admit(node: NodeId, kind: 'log' | 'view', text: string, progress: number): string | undefined {
+  admit(
+    node: NodeId,
+    kind: 'log' | 'view' | 'own',
+    text: string,
+    progress: number,
+  ): string | undefined {
+    if (kind === 'own') {
+      this.count += 1;
+      return harmless(text);
+    }
     const line = kind === 'log' ? this.logLine(text, progress - this.count) : this.view(node, text);
     if (line !== undefined) this.count += 1;
     return line;
@@ -38,7 +47,7 @@ export class LibraryText {
     this.paidUpTo = progress;
     if (this.allowance === 0) return undefined;
     this.allowance -= 1;
-    if (this.allowance > 0) return harmless(text, LENGTH_MAX.log);
+    if (this.allowance > 0) return harmless(text);
     return LINES_LEFT_OUT;
   }
 
@@ -59,7 +68,8 @@ export class LibraryText {
   }
 }
 
-function harmless(text: string, most: number): string {
+/** One short line, which controls neither a terminal nor a CI system. */
+export function harmless(text: string, most = LENGTH_MAX.log): string {
   // Joined anew, because a slice would keep the whole text in memory.
   const line = [...text.slice(0, most)]
     .join('')

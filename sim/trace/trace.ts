@@ -59,8 +59,8 @@ export interface TraceEvent {
   readonly change?: TraceChange;
   /** What becomes of the message, for `lose`, `duplicate` and `hold`. */
   readonly fate?: MessageFate;
-  /** Set on a `note` whose text is the library's own: a line of its log, or its view of its state. */
-  readonly said?: 'log' | 'view';
+  /** Set on a `note` whose text is the library's own: a line of its log, its view of its state, or `NAME is VALUE`. */
+  readonly said?: 'log' | 'view' | 'own';
   /** The event in words, without node and tick, such as `votes for n1 in term 3`. */
   readonly text: string;
 }
@@ -76,7 +76,7 @@ export interface Recorded {
   readonly requests?: readonly RequestId[];
   readonly change?: TraceChange | undefined;
   readonly fate?: MessageFate | undefined;
-  readonly said?: 'log' | 'view';
+  readonly said?: 'log' | 'view' | 'own';
 }
 
 /** A growing trace. */

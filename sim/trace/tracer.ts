@@ -25,7 +25,7 @@ import { entryText } from '../common/describe-entry.ts';
 import { CallStacks } from './call-stacks.ts';
 import { coreEventText, endingText, packetText } from './describe.ts';
 import { FATES, type MessageFate } from './fates.ts';
-import { LibraryText } from './library-text.ts';
+import { harmless, LibraryText } from './library-text.ts';
 import { appendRefusalText, voteRefusalText } from './refusals.ts';
 import {
   logEnd,
@@ -43,9 +43,15 @@ export class Tracer extends TraceLog implements Listener {
   stacks = new CallStacks();
   private library = new LibraryText();
 
-  said({ id }: Server, said: 'log' | 'view', foreign: string): void {
+  said({ id }: Server, said: 'log' | 'view' | 'own', foreign: string): void {
     const text = this.library.admit(id, said, foreign, this.world.now + this.count);
     if (text !== undefined) this.record({ kind: 'note', node: id, text, said });
+  }
+
+  /** The lines before a panic or an exception, which are kept however many came before them. */
+  saidLast(node: NodeId, lines: readonly string[]): void {
+    for (const line of lines)
+      this.record({ kind: 'note', node, text: harmless(line), said: 'log' });
   }
 
   crashing({ id }: Server): void {

@@ -55,6 +55,6 @@ test('a flood is cut, and the trace says what to do', () => {
   expect(Math.max(...said.map(({ text }) => text.length))).toBe(601);
   expect(said.length).toBeLessThan(300 + 2 * (events.length - said.length));
   expect(said.at(-1)?.text).toMatchInlineSnapshot(
-    `"(lines are left out here: lower the library’s log level, or log to standard error)"`,
+    `"(lines are left out here: print less, or lower the library’s log level)"`,
   );
 });

@@ -33,6 +33,7 @@ const NAMES: Readonly<Record<string, string>> = {
   stacks: 'Stack',
   frames: 'Frame',
   memory: 'MemoryChange',
+  own: 'OwnValue',
 };
 const WORD_NAMES: Readonly<Record<string, string>> = {
   'About.can': 'Capability',

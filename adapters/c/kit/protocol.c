@@ -350,6 +350,12 @@ static const ww_field raised_fields[] = {
 };
 WW_TYPE(raised);
 
+static const ww_field own_value_fields[] = {
+  {"name", true, WW_VALUE, WW_STRING, offsetof(ww_own_value, name), 0, NULL, NULL},
+  {"value", true, WW_VALUE, WW_STRING, offsetof(ww_own_value, value), 0, NULL, NULL},
+};
+WW_TYPE(own_value);
+
 static const ww_field output_fields[] = {
   {"status", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, status), 0, NULL, &ww_status_type},
   {"statusAfterWrite", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, status_after_write), 0, NULL, &ww_status_type},
@@ -377,6 +383,7 @@ static const ww_field output_fields[] = {
   {"storedMembers", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, stored_members), 0, NULL, &ww_stored_members_type},
   {"shutDown", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, shut_down), 0, NULL, &ww_shut_down_type},
   {"raised", false, WW_LIST, WW_STRUCT, offsetof(ww_output, raised), offsetof(ww_output, raised_count), NULL, &ww_raised_type},
+  {"own", false, WW_LIST, WW_STRUCT, offsetof(ww_output, own), offsetof(ww_output, own_count), NULL, &ww_own_value_type},
 };
 WW_TYPE(output);
 

@@ -621,6 +621,13 @@ typedef struct ww_raised {
   ww_raised_access access;
 } ww_raised;
 
+typedef struct ww_own_value {
+  // A letter, and then up to 39 letters, digits or underscores.
+  const char *name;
+  // Empty for none. Conditions compare a text such as `12` as a number.
+  const char *value;
+} ww_own_value;
+
 // The library's output. Omit empty fields.
 typedef struct ww_output {
   // A node's Raft state. Report it in the answer to `start`, and after each change.
@@ -664,7 +671,7 @@ typedef struct ww_output {
   // Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
   // after its removal.
   const char *stopped;
-  // Lines that the library logged.
+  // Lines that the node has logged or printed. They also count beside `panic`.
   const char *const *log;
   size_t log_count;
   // The library's own description of its state, if it has changed.
@@ -694,6 +701,10 @@ typedef struct ww_output {
   // The injected storage errors that the library has got. It also counts beside `stopped`.
   const ww_raised *raised;
   size_t raised_count;
+  // Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
+  // reported again.
+  const ww_own_value *own;
+  size_t own_count;
 } ww_output;
 
 typedef enum ww_call_name {

@@ -76,7 +76,9 @@ export function eventOf(line: Line): TraceEvent | undefined {
       message: message ? packetOf(message) : null,
       text,
       ...(typeof line.fate === 'string' && Object.hasOwn(FATES, line.fate) && { fate: line.fate }),
-      ...((line.said === 'log' || line.said === 'view') && { said: line.said }),
+      ...((line.said === 'log' || line.said === 'view' || line.said === 'own') && {
+        said: line.said,
+      }),
       ...(requests ? { requests: checked(requests, ['']).map(requestOf) } : {}),
       ...(change
         ? { change: checked(change, CHANGES[checked(change, { kind: '' }).kind] ?? {}) }

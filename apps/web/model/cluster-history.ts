@@ -11,6 +11,11 @@ import { type Cuts, LANES_MAX, type LogEntry, type LostEntry, type NodeState } f
 type Change<Kind> = Extract<TraceChange, { kind: Kind }>;
 type Update = Partial<NodeState> | undefined;
 
+/** What a node that does not run says of itself. */
+const SILENT = { view: '', own: new Map<string, string>() };
+/** The most own values of a node. A trace file may claim any number. */
+const OWN_MAX = 32;
+
 const ABSENT: NodeState = {
   row: -1,
   state: 'absent',
@@ -28,7 +33,7 @@ const ABSENT: NodeState = {
   members: null,
   isAddedAsLearner: false,
   membersIndex: 0,
-  view: '',
+  ...SILENT,
 };
 
 /** The most entries that are drawn of those that a node starts with. */
@@ -69,6 +74,7 @@ export class ClusterHistory {
     let update: Update;
     if (change !== undefined) update = this.changed(id, change);
     else if (said === 'view') update = { view: printable(text.slice(0, 1_000)) };
+    else if (said === 'own') update = withOwnValue(node, printable(text.slice(0, 1_000)));
     else if (message !== null && kind === 'deliver') update = counted(node, message);
     else if (message?.kind === 'pre-vote-request' && kind === 'send' && node.ballots.length > 1) {
       // Only the requests show that a library begins another round.
@@ -133,7 +139,7 @@ export class ClusterHistory {
           ...(change.unreported?.includes('status') === true && { state: 'running' }),
         };
       case 'stop':
-        return { state: change.condition, isPaused: false, view: '' };
+        return { state: change.condition, isPaused: false, ...SILENT };
       case 'fault':
         return faulted(node, change.code);
       case 'goroutine':
@@ -240,8 +246,13 @@ function supersede<Item extends { readonly row: number }>(list: Item[], item: It
   list.push(item);
 }
 
+function withOwnValue({ own }: NodeState, text: string): Update {
+  const [, name = text, value = ''] = /^(\w+) is (.*)/.exec(text) ?? [];
+  return own.size < OWN_MAX || own.has(name) ? { own: new Map(own).set(name, value) } : undefined;
+}
+
 function faulted({ isApplyPaused }: NodeState, code: string): Update {
-  if (code === 'crash') return { state: 'down', isPaused: false, pausedGoroutines: 0, view: '' };
+  if (code === 'crash') return { state: 'down', isPaused: false, pausedGoroutines: 0, ...SILENT };
   if (code === 'wipe') return { ...ABSENT, state: 'wiped', isApplyPaused };
   if (code === 'start') return { state: 'follower' };
   if (code === 'pause') return { isPaused: true };

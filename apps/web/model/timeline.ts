@@ -15,8 +15,8 @@ export interface Events {
   readonly isHeartbeat: Uint8Array;
   /** How many events a row stands for in a list without repetitions; 0 if it is not in that list. */
   readonly times: Int32Array;
-  /** `log` and `view` are the library's own text. */
-  readonly kind: readonly (TraceKind | 'log' | 'view')[];
+  /** `log`, `view` and `own` are the library's own text. */
+  readonly kind: readonly (TraceKind | 'log' | 'view' | 'own')[];
   /** What stands between the node and the text in a sentence, as a position in `JOINTS`. */
   readonly joint: Uint8Array;
   readonly text: readonly string[];
@@ -71,6 +71,8 @@ export interface NodeState {
   readonly membersIndex: number;
   /** How its library describes it; empty if it does not. */
   readonly view: string;
+  /** The values that it reports, by name. */
+  readonly own: ReadonlyMap<string, string>;
 }
 
 /** A stretch in which a node keeps its state and term. It lasts until the next one. */

@@ -34,8 +34,8 @@ export const filtered = computed(() => {
     if (names.length > 0 && !names.includes(endpointName(node[at]))) continue;
     if (!words.every((word) => kind[at] === word || text[at].toLowerCase().includes(word)))
       continue;
-    // The state panel has the views, which change with most messages.
-    if (kind[at] === 'view' && words.length === 0) continue;
+    // The state panel has the views and own values, which may change with most messages.
+    if ((kind[at] === 'view' || kind[at] === 'own') && words.length === 0) continue;
     // A search also finds what is folded.
     if (kind[at] === 'log' && words.length === 0 && !showsLogs.value) continue;
     const isRepeat = times[at] === 0;

@@ -44,6 +44,7 @@ export function StatePanel() {
           ))}
         </tbody>
       </table>
+      <OwnValues />
       {nodes.value.some(({ view }) => view !== '') && <h2>The library’s own view</h2>}
       {nodes.value.map(
         ({ view }, id) =>
@@ -99,6 +100,37 @@ export function StatePanel() {
         </>
       ))}
     </section>
+  );
+}
+
+function OwnValues() {
+  const names = [...new Set(nodes.value.flatMap(({ own }) => [...own.keys()]))];
+  if (names.length === 0) return null;
+  return (
+    <>
+      <h2>Own values</h2>
+      <table class="own">
+        <thead>
+          <tr>
+            <th scope="col">name</th>
+            {nodes.value.map((_, id) => (
+              <th scope="col">n{id}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {names.map((name) => (
+            <tr>
+              <th scope="row">{name}</th>
+              {nodes.value.map(({ own }) => {
+                const value = own.get(name) ?? 'nothing';
+                return <td>{value === 'nothing' ? '-' : <samp>{value}</samp>}</td>;
+              })}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </>
   );
 }
 

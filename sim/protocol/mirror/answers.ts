@@ -1,7 +1,7 @@
 // Writes the answers of a node into its mirror, and what they ask for into the world's output.
 
 import type { LogIndex, Message, Output } from '../../../core/index.ts';
-import { isInFormerName, topFrames } from '../../index.ts';
+import { isInFormerName } from '../../index.ts';
 import { isFormerSoleVoter } from '../former-names.ts';
 import type { AdapterEntry, AdapterMessage, AdapterOutput } from '../messages.ts';
 import { configurationFrom, entryFrom, readRequest } from '../translate.ts';
@@ -13,11 +13,8 @@ import { messageFrom } from './packets.ts';
 import { failureOfPanic } from './panic.ts';
 import { noteResponses } from './responses.ts';
 import { takeCommitIndex, takeProgress, takeStatus } from './status.ts';
+import { takeWords } from './words.ts';
 import { takeMemory, takeWrite } from './writes.ts';
-
-/** The most lines and stacks of one answer that are passed on. */
-const LOG_LINES_MAX = 100;
-const STACKS_MAX = 100;
 
 /** Hands out the answers whose turn has come. `taken`: the message that the node was given. */
 export function handOut(node: MirroredNode, out: Output, taken?: Message): void {
@@ -115,23 +112,6 @@ function withoutCovered(
     else mirror.notify({ kind: 'covered-apply', entry: entryFrom(0, entry, false) });
   }
   return rest;
-}
-
-function takeWords({ mirror }: MirroredNode, { log, view, stacks, paused }: AdapterOutput): void {
-  if (paused !== undefined)
-    for (const goroutine of paused) mirror.notify({ kind: 'paused', goroutine });
-  if (log !== undefined) {
-    for (const text of log.slice(0, LOG_LINES_MAX)) mirror.notify({ kind: 'log', text });
-    const rest = log.length - LOG_LINES_MAX;
-    if (rest > 0)
-      mirror.notify({ kind: 'log', text: `(${rest} more: lower the library’s log level)` });
-  }
-  if (view !== undefined) mirror.notify({ kind: 'view', text: view });
-  if (stacks === undefined) return;
-  for (const { at, frames } of stacks.slice(0, STACKS_MAX)) {
-    if (frames.length > 0)
-      mirror.notify({ kind: 'stack', stack: { at, frames: topFrames(frames) } });
-  }
 }
 
 function send(

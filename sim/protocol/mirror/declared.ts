@@ -7,16 +7,16 @@ import { adapterFault } from '../connection.ts';
 import type { AdapterOutput } from '../messages.ts';
 import { undeclaredIn } from '../reports.ts';
 import type { Mirror, MirroredNode } from './mirror.ts';
+import { withLastLines } from './words.ts';
 
 /** Errors: throws if an answer has a field that is not declared, or says that the adapter has failed. */
-export function checkFields(
-  { id, mirror: { adapter } }: MirroredNode,
-  output: AdapterOutput,
-): void {
+export function checkFields(node: MirroredNode, output: AdapterOutput): void {
+  const { id } = node;
+  const { adapter } = node.mirror;
   const problem = undeclaredIn(output, adapter.hello, adapter.about);
   if (problem !== undefined) throw adapter.fail(adapterFault(`an answer of n${id} ${problem}`));
   if (output.adapterError !== undefined)
-    throw adapter.fail(ownError(`on n${id}`, output.adapterError));
+    throw adapter.fail(withLastLines(ownError(`on n${id}`, output.adapterError), node, output));
 }
 
 /** Takes an answer before the mirror does. Errors: throws if it shows that something is left out. */

@@ -7,6 +7,8 @@ import type { AdapterOutput, Members, Status } from '../messages.ts';
 
 /** One for each cluster. It only grows. */
 export class Extent {
+  /** The names that its nodes have reported in `own`. */
+  readonly ownNames = new Set<string>();
   private lastId: NodeId = 0;
   private lastIndex: LogIndex = 0;
 

@@ -30,6 +30,8 @@ interface WaitingCommit {
   readonly committed: readonly AdapterEntry[];
 }
 
+const NO_VALUES: ReadonlyMap<string, string> = new Map();
+
 /** What a `Node` has no place for. Lists are replaced and never changed, so copies share them. */
 export class Mirror {
   readonly adapter: Adapter;
@@ -69,6 +71,8 @@ export class Mirror {
   /** Only within a call: a request whose answer is handed out at the end. See first-call.ts. */
   postponed: { readonly out: Output; readonly request: Message } | null = null;
   notices: readonly Notice[] = [];
+  /** The values that it has reported in `own`, by name. */
+  own: ReadonlyMap<string, string> = NO_VALUES;
   unheardTicks = 0;
   wantsSnapshot = false;
   /** See `Edition.guessesRejections`. */

@@ -193,7 +193,7 @@ const output = {
   ),
   log: Type.Optional(
     Type.Array(Type.String(), {
-      description: 'Lines that the library logged.',
+      description: 'Lines that the node has logged or printed. They also count beside `panic`.',
     }),
   ),
   view: Type.Optional(text('The library’s own description of its state, if it has changed.')),
@@ -256,6 +256,18 @@ const output = {
       {
         description:
           'The injected storage errors that the library has got. It also counts beside `stopped`.',
+      },
+    ),
+  ),
+  own: Type.Optional(
+    Type.Array(
+      object({
+        name: text('A letter, and then up to 39 letters, digits or underscores.'),
+        value: text('Empty for none. Conditions compare a text such as `12` as a number.'),
+      }),
+      {
+        description:
+          'Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is reported again.',
       },
     ),
   ),

@@ -16,7 +16,7 @@ import {
 import { inFieldTerms, withFinalRequests } from './field-terms.ts';
 import { type Fact, renderFacts } from './facts.ts';
 import { stackLines, stacksOf } from './frames.ts';
-import { allLogs, lastWords, logLine, logsBeside, logText } from './library-lines.ts';
+import { allLogs, briefLogs, lastWords, logsBeside, logText } from './library-lines.ts';
 import { printable } from './printable.ts';
 import { renderState } from './state-table.ts';
 import { PLAIN, type Style } from './style.ts';
@@ -32,7 +32,7 @@ export interface FailureLook {
    * because programs look for them.
    */
   readonly width?: number;
-  /** `brief`: a line each for a stack and a library's logs. `all`: every log line. By default, the logs near the steps. */
+  /** `brief`: one line for a crash's output, and a library's last log lines. `all`: every log line. By default, the logs near the steps. */
   readonly detail?: 'brief' | 'all' | undefined;
 }
 
@@ -163,7 +163,9 @@ export function failureSections(
   // A wrong answer is found at the end, when the nodes have long moved on.
   const isTelling = state.length > 0 && request === undefined;
   const libraryFacts = (): readonly Fact[] => {
-    if (detail !== undefined) return (detail === 'all' ? allLogs : logLine)(failure.events);
+    if (detail === 'all') return allLogs(failure.events);
+    const until = request === undefined ? undefined : way.at(-1)?.tick;
+    if (detail === 'brief') return briefLogs(failure.events, until ?? Infinity);
     return isTelling ? lastWords(failure.events, logs.flat()) : [];
   };
   const sections = [

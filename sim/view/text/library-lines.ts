@@ -1,4 +1,4 @@
-// What a library logged at the steps to a failure, and how it last described its nodes.
+// What a library logged at the steps to a failure, how it last described its nodes, and their own values.
 
 import { endpointName, faultVerb, type Step, type TraceEvent } from '../../index.ts';
 import type { Fact } from './facts.ts';
@@ -7,6 +7,8 @@ import { counted } from './words.ts';
 /** The most log lines beside a step or at the end, and the most views. The trace has the others. */
 const LINES_MAX = 3;
 const VIEWS_MAX = 7;
+/** The most log lines in a brief report, which has none beside its steps. */
+const BRIEF_LINES_MAX = 5;
 
 /** By step: the log lines of its node in its tick that are nearest to it. A second step there gets none. */
 export function logsBeside(
@@ -37,35 +39,56 @@ export function lastWords(
   const views = new Map<number, TraceEvent>();
   for (const event of events) {
     if (event.said === 'view') views.set(event.node, event);
-    else if (faultVerb(event) === 'crash' || event.change?.kind === 'stop')
-      views.delete(event.node);
+    else if (isEnd(event)) views.delete(event.node);
   }
   const logs = events.filter(({ said }) => said === 'log').slice(-LINES_MAX);
+  const viewed = [...views.values()].sort((one, other) => one.node - other.node);
   return [
-    ...logs.filter((line) => !shown.includes(line)),
-    ...[...views.values()].sort((one, other) => one.node - other.node).slice(0, VIEWS_MAX),
-  ].map(({ said, node, tick, text }) => [
-    said === 'log' ? 'last log' : 'own view',
-    `${endpointName(node)}, tick ${tick}: ${text}`,
-  ]);
+    ...logs.filter((line) => !shown.includes(line)).map(factOf('last log')),
+    ...viewed.slice(0, VIEWS_MAX).map(factOf('own view')),
+    ...ownValues(events),
+  ];
+}
+
+function isEnd(event: TraceEvent): boolean {
+  return faultVerb(event) === 'crash' || event.change?.kind === 'stop';
+}
+
+function factOf(label: string): (event: TraceEvent) => Fact {
+  return ({ node, tick, text }) => [label, `${endpointName(node)}, tick ${tick}: ${text}`];
+}
+
+/** The own values of each node that runs. */
+function ownValues(events: readonly TraceEvent[]): readonly Fact[] {
+  const nodes = new Map<number, Map<string, string>>();
+  for (const event of events) {
+    const { node, said, text } = event;
+    if (isEnd(event)) nodes.delete(node);
+    if (said !== 'own') continue;
+    const values = nodes.get(node) ?? new Map<string, string>();
+    nodes.set(node, values.set(text.split(' ', 1)[0], text));
+  }
+  return [...nodes]
+    .sort(([one], [other]) => one - other)
+    .slice(0, VIEWS_MAX)
+    .map(([node, values]) => ['own', `${endpointName(node)}: ${[...values.values()].join(', ')}`]);
 }
 
 /** Every log line, and the last view of each node that runs. */
 export function allLogs(events: readonly TraceEvent[]): readonly Fact[] {
   const logs = events.filter(({ said }) => said === 'log');
-  return [
-    ...logs.map(({ node, tick, text }): Fact => [
-      'log',
-      `${endpointName(node)}, tick ${tick}: ${text}`,
-    ]),
-    ...lastWords(events, logs),
-  ];
+  return [...logs.map(factOf('log')), ...lastWords(events, logs)];
 }
 
-/** How much the library has logged; empty if nothing. */
-export function logLine(events: readonly TraceEvent[]): readonly Fact[] {
-  const { length } = allLogs(events);
-  return length === 0
-    ? []
-    : [['logs', `--verbose shows ${counted(length, 'line')} from the library`]];
+/** The last log lines up to a tick, how many others there are, and the own values. */
+export function briefLogs(events: readonly TraceEvent[], until: number): readonly Fact[] {
+  const logs = events.filter(({ said, tick }) => said === 'log' && tick <= until);
+  const [shown, own] = [logs.slice(-BRIEF_LINES_MAX), ownValues(events)];
+  const more = allLogs(events).length - own.length - shown.length;
+  const rest = counted(more, shown.length === 0 ? 'line' : 'more line');
+  return [
+    ...shown.map(factOf('log')),
+    ...(more === 0 ? [] : [['log', `--verbose shows ${rest} from the library`] as const]),
+    ...own,
+  ];
 }

@@ -1,5 +1,6 @@
 // How the report of one failure starts: what happened, where, and what changed tests have shown.
 
+import { harmless } from '../../index.ts';
 import type { Fact } from './facts.ts';
 import { factsOf, type FailureLook, type ShownFailure, symptomOf } from './failure.ts';
 import { printable } from './printable.ts';
@@ -29,6 +30,7 @@ export function openingOf(failure: ShownFailure, { detail }: FailureLook): Openi
     if (label === 'expected' && finding?.rule === 'crash' && isBrief) return [];
     // The story is about the same two requests.
     if (isBrief && story !== undefined && (label === 'observed' || label === 'why')) return [];
+    if (label === 'observed' && isBrief && endsInLog(failure)) return [];
     if (label !== 'observed' || !hasOutput || !observed.includes('\n')) return [[label, text]];
     return isBrief ? [['output', stackLine(text)]] : [[label, text]];
   });
@@ -49,6 +51,12 @@ export function openingOf(failure: ShownFailure, { detail }: FailureLook): Openi
       ...searched,
     ],
   };
+}
+
+/** Whether an adapter wrote nothing to standard error after the node's last log line, which the report shows anyway. */
+function endsInLog({ observed, events }: ShownFailure): boolean {
+  const last = events.findLast(({ said }) => said === 'log');
+  return last?.text === harmless(observed.slice(observed.lastIndexOf('\n') + 1));
 }
 
 function isOfSearch(label: string, { cause }: ShownFailure): boolean {

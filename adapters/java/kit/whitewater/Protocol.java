@@ -1221,6 +1221,8 @@ public final class Protocol {
     }
   }
 
+  public record OwnValue(String name, String value) {}
+
   /** The library's output. Omit empty fields. */
   public static final class Output {
     /** Set by the kit. */
@@ -1286,7 +1288,7 @@ public final class Protocol {
      */
     public String stopped;
 
-    /** Lines that the library logged. */
+    /** Lines that the node has logged or printed. They also count beside {@code panic}. */
     public List<String> log;
 
     /** The library's own description of its state, if it has changed. */
@@ -1328,6 +1330,12 @@ public final class Protocol {
      * The injected storage errors that the library has got. It also counts beside {@code stopped}.
      */
     public List<Raised> raised;
+
+    /**
+     * Version 5: values that conditions read as {@code NODE.own.NAME}. Each holds until its name
+     * is reported again.
+     */
+    public List<OwnValue> own;
 
     public Output() {}
   }
