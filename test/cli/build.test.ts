@@ -132,7 +132,7 @@ describe('a failed build', () => {
     const ended = await whitewater(builtProject({ build: './no-compiler' }), line.split(' '));
     expect(ended).toMatchObject({ status: 2, out: '' });
     expect(ended.err).toContain('there is no program ./no-compiler');
-    expect(ADAPTERS.open).not.toHaveBeenCalled();
+    expect(vi.spyOn(ADAPTERS, 'open')).not.toHaveBeenCalled();
   });
 
   test('shows the compiler’s output each time, and never starts the old program', async () => {
@@ -150,7 +150,7 @@ describe('a failed build', () => {
       "
     `);
     expect(await run(folder)).toEqual(ended);
-    expect(ADAPTERS.open).toHaveBeenCalledOnce();
+    expect(vi.spyOn(ADAPTERS, 'open')).toHaveBeenCalledOnce();
   });
 });
 
@@ -174,6 +174,6 @@ describe('a mistake', () => {
     const ended = await run(folder);
     expect(ended).toMatchObject({ status: 2, out: '' });
     expect(ended.err).toMatchSnapshot();
-    expect(ADAPTERS.open).not.toHaveBeenCalled();
+    expect(vi.spyOn(ADAPTERS, 'open')).not.toHaveBeenCalled();
   });
 });

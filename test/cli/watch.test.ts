@@ -34,7 +34,7 @@ function watching(folder: string, ...words: string[]) {
   return { next, host };
 }
 
-const adapters = (): unknown[] => vi.mocked(ADAPTERS.open).mock.calls.map(([one]) => one.adapter);
+const adapters = (): unknown[] => vi.spyOn(ADAPTERS, 'open').mock.calls.map(([one]) => one.adapter);
 
 test('it builds and starts the adapter again for an edited, a new and a deleted source', async () => {
   const folder = builtProject();

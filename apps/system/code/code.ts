@@ -21,7 +21,7 @@ export interface Code {
 }
 
 /** The project's sources, or else the files that the command names. The built-in Raft has none. */
-export function codeFiles({ adapter, project, bug }: Tested, folder: string): string[] {
+function codeFiles({ adapter, project, bug }: Tested, folder: string): string[] {
   if (project?.sources !== undefined) return sourceFiles(project.sources, folder);
   if (adapter !== undefined) return namedFiles(adapter, folder);
   return bug === undefined ? [] : [join(bug, 'bug.json')];

@@ -40,7 +40,7 @@ async function interrupted(over: object = {}): Promise<string> {
 function storedIn(folder: string) {
   const name = readdirSync(join(folder, 'out')).find((one) => one.endsWith('.progress.json'));
   const { progress } = readProgress(name ? readFileSync(join(folder, 'out', name), 'utf8') : '');
-  return progress && { file: `out/${name}`, progress };
+  return progress && { file: join('out', name ?? ''), progress };
 }
 
 async function continued(folder: string) {
@@ -109,12 +109,17 @@ test('shards of other sources are not merged', async () => {
   const shard = (index: number) =>
     whitewater(folder, [...FUZZ, '--shard', `${index}/2`, '--out', `s${index}`]);
   const merge = () => whitewater(folder, ['merge', 's1', 's2', '--no-cause']);
+  const refused = async (): Promise<void> => {
+    const { status, err } = await merge();
+    expect(err).toContain('other sources');
+    expect(status).toBe(2);
+  };
   await shard(1);
   edit(folder, 'src/raft.txt', 'new');
   await shard(2);
-  expect(await merge()).toMatchObject({ status: 2, err: expect.stringContaining('other sources') });
+  await refused();
   await shard(1);
   expect((await merge()).out).toContain('4 runs');
   edit(folder, 'src/raft.txt', 'newer');
-  expect(await merge()).toMatchObject({ status: 2, err: expect.stringContaining('other sources') });
+  await refused();
 });
