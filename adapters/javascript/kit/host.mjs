@@ -1,10 +1,12 @@
 // The disk and the network of a node whose library uses promises.
 
 /** @import { Entry, Message, Output, Stack, StartCall, Write } from './messages.mjs' */
+/** @import { Change, Saved } from './storage.mjs' */
 
 import timers from 'node:timers';
 import { Mistake } from './errors.mjs';
 import { stackAt } from './stacks.mjs';
+import { Storage } from './storage.mjs';
 
 /**
  * Without `messages` in `reports`, a message needs only `to` and `body`.
@@ -44,20 +46,76 @@ export class Host {
   #requests = 0;
   #start;
   #adapterFiles;
+  #storage;
 
   /**
    * @param {StartCall} start
    * @param {string[]} adapterFiles
+   * @param {boolean} reportsWrites
    */
-  constructor(start, adapterFiles = []) {
+  constructor(start, adapterFiles = [], reportsWrites = true) {
     /** The node's number in the cluster. */
     this.id = start.id;
     this.#start = start;
     this.#adapterFiles = adapterFiles;
+    this.#storage = new Storage(start, reportsWrites);
+  }
+
+  // Storage. Call each function as the Raft changes its memory, even while earlier writes are under
+  // way. Each is one atomic write, and resolves once that and all earlier ones are durable.
+
+  /** What the functions below had made durable when this node started. */
+  load() {
+    return this.#storage.load();
   }
 
   /**
-   * Waits until the disk is free, asks `begin` what to write, and resolves once that is durable.
+   * @param {number} term
+   * @param {number} vote -1 for nobody.
+   */
+  saveState(term, vote) {
+    return this.#save(this.#storage.saveState(term, vote));
+  }
+
+  /**
+   * Replaces the log from the index of the first entry on.
+   * @param {readonly Entry[]} entries
+   */
+  append(entries) {
+    return this.#save(this.#storage.append(entries));
+  }
+
+  /**
+   * Removes the entries from this index on.
+   * @param {number} index
+   */
+  truncate(index) {
+    return this.#save(this.#storage.truncate(index));
+  }
+
+  /**
+   * Replaces the stored snapshot, and removes the entries that it covers. With `writes` in `reports`,
+   * one that is ahead of the applied entries also replaces the state machine, at once.
+   * @param {Saved} snapshot
+   * @param {{ keepsLog?: boolean }} [settings] If false, the later entries are removed too.
+   */
+  saveSnapshot(snapshot, { keepsLog = true } = {}) {
+    return this.#save(...this.#storage.saveSnapshot(snapshot, keepsLog));
+  }
+
+  /** @param {Change[]} changes */
+  #save(...changes) {
+    let durable = Promise.resolve();
+    for (const { write, memory } of changes) {
+      if (memory !== undefined) (this.out.memory ??= []).push(memory);
+      durable = this.store(() => write);
+    }
+    return durable;
+  }
+
+  /**
+   * Instead of the functions above, for an adapter that builds the protocol's writes itself. Waits
+   * until the disk is free, asks `begin` what to write, and resolves once that is durable.
    * @param {() => Write} begin
    * @returns {Promise<void>}
    */
@@ -125,6 +183,7 @@ export class Host {
   apply(entry) {
     this.#noteStack('apply');
     const whole = typeof entry === 'string' ? { index: 0, term: 0, data: entry } : entry;
+    this.#storage.applied = whole.index;
     (this.out.committed ??= []).push(whole);
   }
 

@@ -114,7 +114,7 @@ class Node {
     this.about = about;
     this.files = files;
     this.start = start;
-    this.host = new Host(call, files);
+    this.host = new Host(call, files, isReported(about, 'writes'));
     this.held = new Held(about, call);
     this.random = randomFractions(call.seed);
     this.isVerbose = call.verbose;

@@ -3,8 +3,8 @@
 
 // The kit comes first, because it replaces timers, clocks and random numbers.
 import { adapterFor, type Host, type Library, serve } from '../kit/promises.mjs';
-import type { About, StartCall } from '../kit/messages.mjs';
-import { type Config, Raft, type Request, type Response } from './raft.js';
+import type { About, Entry, StartCall } from '../kit/messages.mjs';
+import { type LogEntry, Raft, type Request, type Response } from './raft.js';
 
 const ABOUT: About = {
   protocol: 5,
@@ -20,26 +20,22 @@ function start(host: Host, call: StartCall): Library {
   const { id, members, options } = call;
   const tick = host.tickMilliseconds;
   const shortest = options.electionTimeoutTicksMin * tick;
-  const stored = JSON.parse(call.state ?? '{ "term": 0, "log": [] }') as Config['stored'];
+  const { term, vote, entries } = host.load();
   const raft = new Raft({
     id,
     peers: members.voters.filter((voter) => voter !== id),
     heartbeatMilliseconds: options.heartbeatTicks * tick,
     // A timer shows at the end of its tick, so the shortest timeout needs the tick before it.
     electionMilliseconds: [shortest - tick + 1, options.electionTimeoutTicksMax * tick],
-    stored,
-    save(term, vote, entries) {
-      if (entries.length > 0) stored.log.splice(entries[0].index - 1, Infinity, ...entries);
-      return host.store(() => ({ state: JSON.stringify({ term, vote, log: stored.log }) }));
-    },
+    stored: { term, vote: vote < 0 ? undefined : vote, log: entries.map(logEntryOf) },
+    saveState: (term, vote) => host.saveState(term, vote ?? -1),
+    saveEntries: (entries) => host.append(entries.map(entryOf)),
     async call(to, request) {
       const message = { to, body: request };
       const response = await host.request(message, 10 * shortest).catch(() => undefined);
       return response as Response | undefined;
     },
-    apply({ command }) {
-      if (command !== undefined) host.apply(command);
-    },
+    apply: (entry) => host.apply(entryOf(entry)),
   });
   return {
     async propose({ data }) {
@@ -49,6 +45,14 @@ function start(host: Host, call: StartCall): Library {
       return { body: await raft.handle(body as Request) };
     },
   };
+}
+
+function entryOf({ index, term, command }: LogEntry): Entry {
+  return command === undefined ? { index, term, kind: 'no-op' } : { index, term, data: command };
+}
+
+function logEntryOf({ index, term, kind, data = '' }: Entry): LogEntry {
+  return kind === 'no-op' ? { index, term } : { index, term, command: data };
 }
 
 await serve(adapterFor(ABOUT, start));

@@ -25,8 +25,9 @@ export interface Config {
   heartbeatMilliseconds: number;
   electionMilliseconds: [least: number, most: number];
   stored: { term: number; vote: number | undefined; log: LogEntry[] };
+  saveState: (term: number, vote: number | undefined) => Promise<void>;
   /** The entries overwrite the log, starting at their first index. */
-  save: (term: number, vote: number | undefined, entries: LogEntry[]) => Promise<void>;
+  saveEntries: (entries: LogEntry[]) => Promise<void>;
   /** Resolves to nothing if there is no response. */
   call: (to: number, request: Request) => Promise<Response | undefined>;
   apply: (entry: LogEntry) => void;
@@ -78,9 +79,13 @@ export class Raft {
     return result;
   }
 
-  private save(entries: LogEntry[] = []): Promise<void> {
-    if (entries.length > 0) this.log.splice(entries[0].index, Infinity, ...entries);
-    return this.config.save(this.term, this.vote, entries);
+  private saveState(): Promise<void> {
+    return this.config.saveState(this.term, this.vote);
+  }
+
+  private saveEntries(entries: LogEntry[]): Promise<void> {
+    this.log.splice(entries[0].index, Infinity, ...entries);
+    return this.config.saveEntries(entries);
   }
 
   /** A server enters a newer term as a follower that has not voted (5.1). */
@@ -88,7 +93,7 @@ export class Raft {
     if (term <= this.term) return;
     if (this.role === 'leader') this.restartElectionTimer();
     [this.term, this.role, this.vote, this.leader] = [term, 'follower', undefined, undefined];
-    await this.save();
+    await this.saveState();
   }
 
   /** Sends a request, and ignores the response if the term has changed. */
@@ -117,7 +122,7 @@ export class Raft {
     if (this.role === 'leader') return;
     const { id, peers } = this.config;
     [this.term, this.role, this.vote, this.leader] = [this.term + 1, 'candidate', id, undefined];
-    await this.save();
+    await this.saveState();
     this.restartElectionTimer();
     const { index, term: logTerm } = this.log[this.log.length - 1];
     let votes = 0;
@@ -140,7 +145,7 @@ export class Raft {
     const isBehind = logTerm < last.term || (logTerm === last.term && index < last.index);
     if (isBehind || (this.vote ?? from) !== from) return false;
     this.vote = from;
-    await this.save();
+    await this.saveState();
     this.restartElectionTimer();
     return true;
   }
@@ -149,7 +154,7 @@ export class Raft {
 
   private async append(content: Pick<LogEntry, 'command'>): Promise<void> {
     const index = this.log.length;
-    await this.save([{ index, term: this.term, ...content }]);
+    await this.saveEntries([{ index, term: this.term, ...content }]);
     this.matched(this.config.id, index);
     this.replicate();
   }
@@ -189,7 +194,7 @@ export class Raft {
     const fits = this.log[index]?.term === logTerm;
     // Only a conflict removes entries, because the log may have grown since the request was sent.
     const news = entries.filter((entry) => this.log[entry.index]?.term !== entry.term);
-    if (fits && news.length > 0) await this.save(news);
+    if (fits && news.length > 0) await this.saveEntries(news);
     if (fits) this.commit(Math.min(commit, index + entries.length));
     this.restartElectionTimer();
     return fits;
