@@ -10,7 +10,8 @@ export function explained(
 ): Pick<Failure, 'why' | 'reasons' | 'about' | 'symptom' | 'unexpected'> {
   const { symptom, unexpected, node = -1 } = problem;
   const given = problem.why ?? (problem.isOfCluster === true ? whyStalled(world) : []);
-  const all = [...(typeof given === 'function' ? given() : given), ...hints];
+  const signs = world.nodes.flatMap(({ adapterSign }) => adapterSign ?? []).slice(0, 1);
+  const all = [...signs, ...(typeof given === 'function' ? given() : given), ...hints];
   const about = problem.about ?? subjectsOf(all.find((each) => typeof each !== 'string') ?? []);
   return {
     why: all.map((each) => (typeof each === 'string' ? each : reasonText(each))),

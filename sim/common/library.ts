@@ -57,6 +57,8 @@ export type Notice =
   /** A library that does not report its writes has loaded a snapshot with these commands. */
   | { readonly kind: 'restored'; readonly entries: readonly Entry[] }
   | { readonly kind: 'wrote'; readonly write: LogWrite }
+  /** What was `seen` suggests a mistake of the adapter, but does not prove one. */
+  | { readonly kind: 'adapter-sign'; readonly seen: string; readonly advice: string }
   | StoredMembers
   | CoveredApply
   /** A `Raft` of a program has found a violation by itself. */

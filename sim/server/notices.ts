@@ -76,6 +76,9 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         server.hasStorageError = true;
         server.disk.errors = afterRaising(server.disk.errors, notice.access);
         break;
+      case 'adapter-sign':
+        server.adapterSign ??= `check the adapter first: in tick ${world.now}, ${notice.seen}; ${notice.advice}`;
+        break;
       case 'stopped':
         return stop(world, server, notice);
       case 'violation':
@@ -104,7 +107,7 @@ function stop(world: World, server: Server, stopped: Stopped): void {
       about: { nodes: [server.id] },
       message: `${server.name} stops, although it ${state} and had no error of its storage: ${why}`,
       expected:
-        'a member keeps running; if a removed node cannot come back, declare `contract.ids` as `never-reused`',
+        'a member keeps running; if a removed node cannot come back, declare `contract.ids` as `never-reused`, but first rule out a bug that looks the same: a node may take its old removal in the log for a new one',
       observed: why,
     });
   }

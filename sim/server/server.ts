@@ -162,6 +162,8 @@ export class Server {
   backlog: Travelling[] = [];
   /** The bodies of its messages that were lost since its last tick. Replaced, never changed. */
   lostBodies: readonly unknown[] = [];
+  /** The first sign that its adapter reports wrongly, which any later failure mentions. */
+  adapterSign: string | undefined = undefined;
   /** Crash when the next write would become durable. */
   crashesBeforeSync = false;
   /** Whether its library was told of a storage error since it started. It may meet that at any time. */

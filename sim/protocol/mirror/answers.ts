@@ -11,6 +11,7 @@ import type { MirroredNode } from './mirror.ts';
 import { commandFrom, numbered, takeRestored, withoutLog } from './opaque.ts';
 import { messageFrom } from './packets.ts';
 import { failureOfPanic } from './panic.ts';
+import { watchEntries, watchTerm } from './queue-signs.ts';
 import { noteResponses } from './responses.ts';
 import { takeCommitIndex, takeProgress, takeStatus } from './status.ts';
 import { takeWords } from './words.ts';
@@ -69,7 +70,9 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   if (write?.snapshot !== undefined && write.diskOnly !== true) covered = write.snapshot.index;
   if (output.storedMembers !== undefined) takeStoredMembers(node, output.storedMembers, out);
   if (status !== undefined) takeStatus(node, status, out);
+  watchEntries(node, output);
   if (write !== undefined) {
+    watchTerm(node, write);
     const { term = node.currentTerm, vote = node.votedFor, state = mirror.stored.state } = write;
     mirror.stored = mirror.hasLog
       ? { currentTerm: term, votedFor: vote, state }

@@ -11,7 +11,7 @@ import {
 } from '../../../core/index.ts';
 import { isReported, type Notice, type Stored } from '../../index.ts';
 import type { Adapter } from '../adapter.ts';
-import type { AdapterEntry } from '../messages.ts';
+import type { AdapterEntry, AdapterOutput } from '../messages.ts';
 import type { RemoteNode } from '../remote-node.ts';
 import type { Extent } from './extent.ts';
 import type { WrittenLog } from './written-log.ts';
@@ -45,6 +45,7 @@ export class Mirror {
   written: WrittenLog | undefined = undefined;
   /** The entry of the configuration that it has from `storedMembers`. Earlier ones take no effect. */
   storedMembersIndex: LogIndex = 0;
+  lastWrite: AdapterOutput['write'] = undefined;
   /** How many writes it has asked for, and how many of them are durable. */
   writesAsked = 0;
   writesDurable = 0;

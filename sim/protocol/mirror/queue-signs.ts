@@ -1,0 +1,38 @@
+// Signs that an adapter reports queued writes wrongly. A bug of the library could give the same answers, so
+// they change no verdict: a later failure only points at the adapter first.
+
+import type { AdapterOutput } from '../messages.ts';
+import { IMPLIED_TERM_ADVICE, LATE_ENTRIES_ADVICE, takesBack } from '../queued-writes.ts';
+import type { MirroredNode } from './mirror.ts';
+
+/** Takes a write before the mirror has stored its term and vote. */
+export function watchTerm(node: MirroredNode, write: NonNullable<AdapterOutput['write']>): void {
+  const { id, mirror } = node;
+  const { lastWrite } = mirror;
+  mirror.lastWrite = write;
+  if (lastWrite === undefined || !mirror.hasLog) return;
+  const stored = { term: mirror.stored.currentTerm, vote: mirror.stored.votedFor };
+  const { term = node.currentTerm, vote = node.votedFor } = write;
+  // If the status itself has gone back, the library has.
+  const isOld = term < node.currentTerm || vote !== node.votedFor;
+  if (!isOld || !takesBack(lastWrite, stored, { term, vote })) return;
+  mirror.notify({
+    kind: 'adapter-sign',
+    seen: `n${id} began to write an older term or vote than its write before, which had none and so stored that of the status`,
+    advice: IMPLIED_TERM_ADVICE,
+  });
+}
+
+/** Takes an answer after the mirror has its changes of the log. */
+export function watchEntries({ id, mirror, log }: MirroredNode, output: AdapterOutput): void {
+  if (!mirror.hasLog || mirror.writesAsked === mirror.writesDurable) return;
+  let last = output.committed?.at(-1)?.index ?? 0;
+  for (const { kind, index = 0, entries = 0 } of output.messages ?? [])
+    if (kind === 'append-request') last = Math.max(last, index + entries);
+  if (last <= log.lastIndex) return;
+  mirror.notify({
+    kind: 'adapter-sign',
+    seen: `n${id} used entry ${last} during a write, when the adapter had reported its log only up to ${log.lastIndex}`,
+    advice: LATE_ENTRIES_ADVICE,
+  });
+}
