@@ -12,7 +12,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'What is drawn:': 'from to around margin heartbeats title width',
   'What fails:': 'strict fail-on waive known update-known coverage check-determinism',
   'Reports and saved files:': 'json reporter output no-cause no-shrink shrink-runs',
-  'Debugging:': 'trace-form trace-out request repl-on-failure',
+  'Debugging:': 'trace-form trace-out request repl-on-failure debugger',
   'Long fuzz sessions:': 'jobs seconds fresh shard queue queue-timeout',
   'Rarely needed:': 'edition anyway adapter-timeout stderr-out calls-out memory worlds bug',
 };

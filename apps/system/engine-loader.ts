@@ -29,6 +29,8 @@ import { withOptions } from './with-options.ts';
 export interface EngineOptions extends Tested {
   /** False for `--no-cause`. */
   readonly cause?: boolean | undefined;
+  /** Whether a debugger may hold the adapter. */
+  readonly debugger?: true | undefined;
   /** Files for the adapter's standard error, and for the calls of a run. */
   readonly stderrOut?: string | undefined;
   readonly callsOut?: string | undefined;
@@ -46,6 +48,8 @@ export interface RunSettings {
   /** For tests without a `seed` line. */
   readonly seed: string;
   readonly trace: boolean;
+  /** Whether the first run keeps the trace for a failure's report, so that no second one is needed. */
+  readonly runsOnce?: boolean | undefined;
   /** See `RunOptions.staysInModel`. */
   readonly staysInModel?: boolean | undefined;
   /** What to test in other threads. The engine knows it already. */
@@ -224,7 +228,10 @@ async function modulesOf(
     };
     if (adapter === undefined) return real;
     const options = { adapter, adapterTimeout, stderrPath, sharesCore, project: tested.project };
-    return { ...real, raft: await ADAPTERS.open(options, isStopped) };
+    return {
+      ...real,
+      raft: await ADAPTERS.open({ ...options, isDebugged: tested.debugger }, isStopped),
+    };
   }
   const bug = resolve(folder, typedBug);
   const { bugHint, loadBug, plantBug } = await loadPlanting();

@@ -39,6 +39,7 @@ export async function executeTest(
     await breathe();
     return signal.aborted ? { ...rest, verdict: 'interrupted' } : result;
   };
+  if (settings.runsOnce === true) return runOnce(true);
   const result = await runOnce(settings.trace);
   const { failure } = result;
   const hasEvents = settings.trace || failure === undefined || failure.events.length > 0;

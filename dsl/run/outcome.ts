@@ -40,7 +40,7 @@ import { firstUnreportedValue, unreportedValueIn } from './unreported-values.ts'
 
 const OF_ADAPTER = 'this is a fault of the adapter, and says nothing about the library';
 const SILENT =
-  'if it loops or waits for ever, --calls-out calls.jsonl saves its calls for a debugger; if it is only slow, raise --adapter-timeout';
+  'if it loops or waits for ever, `run --debugger` lets a debugger hold it; if it is only slow, raise --adapter-timeout';
 
 /** A request of a client, its statement, and all requests before it. */
 interface Requested {

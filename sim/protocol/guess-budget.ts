@@ -7,6 +7,8 @@ const CALLS_PER_REPEAT = 4;
 
 /** It decides how many round trips a run takes, and nothing about the run. */
 export class GuessBudget {
+  /** False for a debugger, whose breakpoints must meet each call once, and in its turn. */
+  allowsGuesses = true;
   /** In new calls. */
   private credit = 0;
   /** Repeats that are set aside for guesses whose fate is still open. */

@@ -29,7 +29,7 @@ export function askTick(adapter: Adapter, remote: RemoteNode): void {
 
 /** Lets one node take ticks until it has output, ahead of their turn. Errors: throws an `AdapterFailure`. */
 export function askTicks(adapter: Adapter, remote: RemoteNode, count: number): void {
-  if (remote.recall('tick', 1, null)) return;
+  if (!adapter.budget.allowsGuesses || remote.recall('tick', 1, null)) return;
   adapter.ask((connection) => {
     const nodes = [remote.wake(connection)];
     const answer = connection.call({ call: 'tick', nodes, count });
@@ -62,7 +62,7 @@ export class RoundTrip {
 
   /** Whether one more thing may be guessed for a node. Any but the first depends on an answer. */
   takes(remote: RemoteNode, turn: Turn, isInDoubt = false): boolean {
-    if (this.closed.includes(remote)) return false;
+    if (!this.adapter.budget.allowsGuesses || this.closed.includes(remote)) return false;
     const isFirst = !this.begun.includes(remote);
     const isCertain = isFirst && this.isCalm && !isInDoubt && !this.adapter.budget.isInDebt;
     const isWorthIt = this.isCalm || (isFirst && turn === 'tick') || remote.age <= RESTLESS_AGE_MAX;

@@ -136,7 +136,7 @@ test.runIf(IS_LONG)('run gives up on an adapter that loops', async () => {
   expect(lastLines(out)).toMatchInlineSnapshot(
     `"0 passed, 3 stalled, 2 not run on odd 1  (1 file, default seed 1, <time>)"`,
   );
-  expect(out).toContain('--calls-out');
+  expect(out).toContain('--debugger');
   expect(err).toMatchInlineSnapshot(`
     "stopped early, because the adapter did not answer in 3 runs in a row
     "

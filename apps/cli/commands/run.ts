@@ -132,6 +132,7 @@ function withRunOptions(command: Command<[string[]]>) {
         'reporter',
       ]),
     )
+    .addOption(debuggerOption())
     .addOption(editionOption())
     .addOption(adapterTimeoutOption())
     .addOption(bugOption())
@@ -142,6 +143,19 @@ function withRunOptions(command: Command<[string[]]>) {
     .addOption(updateKnownOption().conflicts(['update', 'watch', 'trace', 'traceForm', 'traceOut']))
     .addOption(stderrOption())
     .addOption(callsOption());
+}
+
+/** It excludes all that would run a test twice, or in another process. */
+function debuggerOption() {
+  return new Option(
+    '--debugger',
+    'run each test once, with no timeout and the adapter’s stderr shown',
+  )
+    .implies({ bail: true, cause: false, jobs: 1 })
+    .conflicts([
+      ...['seeds', 'jobs', 'update', 'watch', 'strict', 'checkDeterminism', 'replOnFailure'],
+      ...['html', 'adapterTimeout', 'updateKnown', 'callsOut'],
+    ]);
 }
 
 function seedRange(text: string): SeedRange {

@@ -39,6 +39,8 @@ export async function runCommand(
   if (paths.includes('-') && fileOption !== undefined) {
     throw new UsageError(`${fileOption} needs a file, not standard input`, 'save the test first');
   }
+  if (options.debugger && options.adapter === undefined)
+    throw new UsageError('--debugger is for an adapter', 'name it with --adapter');
   requestOf(options);
   // Refuses a useless --calls-out before anything is watched.
   callSaver(options, host);
@@ -89,7 +91,8 @@ async function runOnce(
     return shrinkFailure(test, seed, { modules, host, tested: options });
   };
   const keepPage = await pageKeeper(options, engine, host);
-  const progress = await createProgress(host);
+  // Time at a breakpoint is no reason to show progress.
+  const progress = await createProgress(options.debugger ? { ...host, now: () => 0 } : host);
   const overviews = [];
   if (options.html !== undefined) {
     const { OverviewReporter } = await import('../overview/of-tests.ts');
@@ -109,7 +112,8 @@ async function runOnce(
     shrink,
     keepPage,
     lastFailures,
-    known: modules.known,
+    // Its bugs still count. But verifying them would lead other runs past the breakpoints.
+    known: options.debugger ? undefined : modules.known,
     raft: modules.raft,
     commandWith: (tested: Tested) => commandLine(paths, options, tested),
     secondRun: runInFreshThread,

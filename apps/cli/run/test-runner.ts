@@ -70,7 +70,8 @@ export class TestRunner {
       failOn: options.failOn,
       waive: options.waive,
     };
-    this.settings = { seed, trace: isTraced, staysInModel: options.isSuite, tested };
+    const { debugger: runsOnce, isSuite: staysInModel } = options;
+    this.settings = { seed, trace: isTraced, runsOnce, staysInModel, tested };
   }
 
   /** Runs a test with every seed that was asked for. */

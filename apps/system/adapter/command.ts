@@ -8,6 +8,7 @@ import { Adapter, AdapterFailure } from '../../../sim/protocol/index.ts';
 import type { Project } from '../../../sim/view/index.ts';
 import { UsageError } from '../exit.ts';
 import { mistakeAt } from '../project-file.ts';
+import { debuggable } from './debugger.ts';
 import { AdapterProcess, type Taps } from './process.ts';
 
 /** Seconds that an adapter may take for an answer. */
@@ -43,15 +44,19 @@ function start(
   { adapter, adapterTimeout = TIMEOUT_SECONDS, project, ...taps }: AdapterOptions & Taps,
   isStopped?: () => boolean,
 ): Adapter {
-  const command = typeof adapter === 'string' ? wordsOf(adapter) : adapter;
+  const words = typeof adapter === 'string' ? wordsOf(adapter) : adapter;
+  const { isDebugged = false } = taps;
+  const command = isDebugged ? debuggable(words) : words;
+  const silenceMs = isDebugged ? Infinity : adapterTimeout * 1000;
   try {
     const opened = new Adapter(
       () =>
-        new AdapterProcess(command, adapterTimeout * 1000, isStopped, {
+        new AdapterProcess(command, silenceMs, isStopped, {
           onWarning: warnOnce,
           ...taps,
         }),
     );
+    opened.budget.allowsGuesses = !isDebugged;
     if (adapters.length === 0) process.once('exit', () => adapters.forEach((one) => one.end()));
     adapters.push(opened);
     return opened;

@@ -6,7 +6,8 @@
 // A last line says how the adapter ended. Both end in a NUL, which no line of JSON has.
 
 import * as processes from 'node:child_process';
-import { appendFileSync, write, writeSync } from 'node:fs';
+import * as fs from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setInterval, setTimeout } from 'node:timers';
 import { linux, SameCore } from './same-core.js';
@@ -21,10 +22,20 @@ const KEPT = 200_000;
 /** Characters of standard error from which the user is warned, and from which its file stops growing. */
 const LOUD = 2 ** 21;
 const LOGGED_MAX = 2 ** 30;
+/** Bytes from which the file of printed text is emptied. Only a call that does not end gets there. */
+const PRINTED_MAX = 2 ** 26;
 
 const isWindows = process.platform === 'win32';
 // There, Node finds and starts only .exe files, and no scripts such as npx.cmd.
 const { spawn } = isWindows ? (await import('cross-spawn')).default : processes;
+
+// See `guardEnvironment` in pipes.ts.
+const isDebugged = process.env.WHITEWATER_DEBUGGER === '1';
+// A kit in a compiled language collects a traced node's output in this file, and passes it on after each call.
+// A crash leaves it there. A debugger's user must see it at once, so then there is no file.
+const printed = isDebugged
+  ? ''
+  : join(tmpdir(), `whitewater-${process.pid}-${Math.random().toString(36).slice(2)}`);
 
 const [interval, grace, log, thread, program, ...parameters] = process.argv.slice(2);
 let said = '';
@@ -48,6 +59,9 @@ process.stdin.on('close', () => setTimeout(endAll, Number(grace)));
 // See `guardEnvironment` in pipes.ts.
 const { WHITEWATER_ADAPTER_CERTS: certificates, ...env } = process.env;
 if (certificates !== undefined) env.NODE_EXTRA_CA_CERTS = certificates;
+env.WHITEWATER_PRINTED = printed;
+// Otherwise the kit for Python would start its program again, behind the debugger's back.
+if (isDebugged) env.PYTHONHASHSEED ??= '0';
 // Windows has no groups of processes.
 const adapter = spawn(program, parameters, { stdio: [3, 1, 'pipe'], detached: !isWindows, env });
 adapter.stderr.setEncoding('utf8').on('data', keep);
@@ -65,17 +79,20 @@ if (thread !== '') {
 setInterval(() => {
   if (isBusy) return;
   isBusy = true;
+  limitPrinted();
   const text = (warning ?? interruption) ? JSON.stringify({ warning, interruption }) : '';
   warning = undefined;
   interruption = undefined;
-  write(1, `\0${text}\0\n`, () => {
+  fs.write(1, `\0${text}\0\n`, () => {
     isBusy = false;
   });
 }, Number(interval));
 
 /** @param {string} text */
 function keep(text) {
-  said += text;
+  if (isDebugged) process.stderr.write(text);
+  // Node's last line under a debugger would hide the adapter's.
+  said += isDebugged ? text.replace('Waiting for the debugger to disconnect...\n', '') : text;
   if (said.length > 2 * KEPT) said = said.slice(-KEPT);
   if (log === '' && written < LOUD && written + text.length >= LOUD) {
     warning =
@@ -85,10 +102,28 @@ function keep(text) {
   if (!isLogging) return;
   try {
     if (written > LOGGED_MAX) throw new Error('it has 1 GB; lower the log level of the adapter');
-    appendFileSync(log, text);
+    fs.appendFileSync(log, text);
   } catch (error) {
     isLogging = false;
     warning = `the file of --stderr-out is incomplete: ${error instanceof Error ? error.message : ''}`;
+  }
+}
+
+function limitPrinted() {
+  try {
+    if (fs.statSync(printed).size > PRINTED_MAX) fs.truncateSync(printed);
+  } catch {
+    // Most adapters make no such file.
+  }
+}
+
+function keepPrinted() {
+  try {
+    const text = fs.readFileSync(printed, 'utf8');
+    fs.unlinkSync(printed);
+    keep(text);
+  } catch {
+    // As above.
   }
 }
 
@@ -114,9 +149,13 @@ function report(how) {
   // A long line is written in pieces, and nothing may come between them.
   if (isBusy) return void setTimeout(report, 1, how);
   sameCore.release();
+  keepPrinted();
   const last = said.slice(-KEPT);
   try {
-    writeSync(1, `\0${JSON.stringify({ ...how, warning, said: last, isCut: written > KEPT })}\0\n`);
+    fs.writeSync(
+      1,
+      `\0${JSON.stringify({ ...how, warning, said: last, isCut: written > KEPT })}\0\n`,
+    );
   } catch {
     // The simulator does not read any more.
   }

@@ -29,7 +29,7 @@ export interface Pipes {
 }
 
 /** Starts guard.js on named pipes. Null if this system has none that will do. */
-export function namedPipes(guardWords: readonly string[]): Pipes | null {
+export function namedPipes(guardWords: readonly string[], isDebugged: boolean): Pipes | null {
   if (process.platform !== 'linux') return null;
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
   try {
@@ -38,8 +38,8 @@ export function namedPipes(guardWords: readonly string[]): Pipes | null {
     const [stdin, to] = openPipe(input, constants.O_NONBLOCK);
     const [from, stdout] = openPipe(output);
     const guard = spawn(process.execPath, guardWords, {
-      stdio: ['pipe', stdout, 'ignore', stdin],
-      env: guardEnvironment(),
+      stdio: ['pipe', stdout, isDebugged ? 'inherit' : 'ignore', stdin],
+      env: guardEnvironment(isDebugged),
     });
     guard.unref();
     (guard.stdin as Socket).unref();
@@ -57,10 +57,12 @@ export function namedPipes(guardWords: readonly string[]): Pipes | null {
   }
 }
 
-/** Node reads extra certificates as it starts, which can triple the time for that. Only the adapter may need them. */
-function guardEnvironment(): NodeJS.ProcessEnv {
+/** The adapter gets it too, so that its kit can turn off a watchdog for a debugger. */
+function guardEnvironment(isDebugged: boolean): NodeJS.ProcessEnv {
+  // Node reads extra certificates as it starts, which can triple the time for that. Only the adapter may need them.
   const { NODE_EXTRA_CA_CERTS, ...rest } = process.env;
-  return { ...rest, WHITEWATER_ADAPTER_CERTS: NODE_EXTRA_CA_CERTS };
+  const WHITEWATER_DEBUGGER = isDebugged ? '1' : undefined;
+  return { ...rest, WHITEWATER_ADAPTER_CERTS: NODE_EXTRA_CA_CERTS, WHITEWATER_DEBUGGER };
 }
 
 /** Both ends of a named pipe: the one to read from, and the one to write to. */
@@ -76,11 +78,12 @@ function openPipe(path: string, flags = 0): [number, number] {
 }
 
 /** Starts guard.js from a thread, which is relay.js. */
-export function relayedPipes(guardWords: readonly string[]): Pipes {
+export function relayedPipes(guardWords: readonly string[], isDebugged: boolean): Pipes {
   const cells = new Int32Array(new SharedArrayBuffer(8));
   const { port1: port, port2: theirs } = new MessageChannel();
   new Worker(new URL('./relay.js', import.meta.url), {
     workerData: { guardWords, cells, port: theirs, unreadMax: UNREAD_MAX },
+    env: guardEnvironment(isDebugged),
     transferList: [theirs],
     execArgv: [],
   }).unref();

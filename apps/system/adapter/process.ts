@@ -10,6 +10,7 @@ import {
   type Connection,
 } from '../../../sim/protocol/index.ts';
 import { counted } from '../../../sim/view/index.ts';
+import { repetitionNotes } from './debugger.ts';
 import { GRACE_MS } from './grace.ts';
 import { answerIn, lineOf } from './lines.ts';
 import { namedPipes, type Pipes, relayedPipes } from './pipes.ts';
@@ -65,6 +66,8 @@ export interface Taps {
   readonly onCalls?: ((bytes: Uint8Array, areFirst: boolean) => void) | undefined;
   /** Whether this thread may be bound to a core. Threads and processes that it starts would be, too. */
   readonly sharesCore?: boolean;
+  /** Whether a debugger may hold it. Its standard error is shown then. */
+  readonly isDebugged?: boolean | undefined;
   /** Hears a sentence for the user. */
   readonly onWarning?: (warning: string) => void;
 }
@@ -114,9 +117,10 @@ export class AdapterProcess implements Connection {
     const file = fileURLToPath(new URL('./guard.js', import.meta.url));
     const intervalMs = Math.min(INTERVAL_MS, silenceMs / 4);
     const guard = [file, String(intervalMs), String(GRACE_MS), taps.stderrPath ?? ''];
+    const { isDebugged = false } = taps;
     this.pipes =
-      namedPipes([...guard, taps.sharesCore ? thisThread() : '', ...command]) ??
-      relayedPipes([...guard, '', ...command]);
+      namedPipes([...guard, taps.sharesCore ? thisThread() : '', ...command], isDebugged) ??
+      relayedPipes([...guard, '', ...command], isDebugged);
   }
 
   call<C extends Call>(call: C): AnswerTo<C['call']> {
@@ -140,8 +144,13 @@ export class AdapterProcess implements Connection {
   }
 
   repeat(calls: readonly Call[]): void {
+    const notes = this.taps.isDebugged === true ? repetitionNotes(calls) : undefined;
+    if (notes !== undefined) process.stderr.write(notes[0]);
     this.ignored += calls.length;
     for (const call of calls) this.queue(call);
+    if (notes === undefined) return;
+    this.exchange();
+    process.stderr.write(notes[1]);
   }
 
   end(): string {
@@ -276,7 +285,9 @@ export class AdapterProcess implements Connection {
     const how = howItEnded(this.program, ending);
     const failure = new AdapterFailure('exited', how, crashWordsIn(ending.said));
     failure.isKilled = !this.isGivenUp && wasKilled(ending);
-    if (failure.isKilled) this.taps.onWarning?.(`${how}; ${KILLED}`);
+    // Whoever ends it from a debugger wants no new one.
+    if (failure.isKilled && this.taps.isDebugged === true) failure.isStopped = true;
+    else if (failure.isKilled) this.taps.onWarning?.(`${how}; ${KILLED}`);
     return failure;
   }
 

@@ -9,7 +9,8 @@ const [POSTED, UNREAD] = [0, 1];
 /** @type {{ guardWords: string[], cells: Int32Array, port: import('node:worker_threads').MessagePort, unreadMax: number }} */
 const { guardWords, cells, port, unreadMax } = workerData;
 
-const guard = spawn(process.execPath, guardWords, { stdio: ['pipe', 'pipe', 'ignore', 'pipe'] });
+const errors = process.env.WHITEWATER_DEBUGGER === '1' ? 2 : 'ignore';
+const guard = spawn(process.execPath, guardWords, { stdio: ['pipe', 'pipe', errors, 'pipe'] });
 const [lifeline, output, , input] = /** @type {import('node:stream').Duplex[]} */ (guard.stdio);
 
 // The guard's last line says why a pipe broke.

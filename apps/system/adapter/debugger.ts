@@ -1,0 +1,23 @@
+// `--debugger`: how the adapter is started, and what its author is told.
+
+import { basename } from 'node:path';
+import type { Call } from '../../../sim/protocol/index.ts';
+import { counted } from '../../../sim/view/index.ts';
+
+/** Makes Node wait for a debugger, unless the command has its own flag for that. Other commands stay as they are. */
+export function debuggable(command: readonly string[]): readonly string[] {
+  const [program = '', ...words] = command;
+  const isNode = /^node(?:js|\.exe)?$/i.test(basename(program));
+  if (!isNode || words.some((word) => word.startsWith('--inspect'))) return command;
+  return [program, '--inspect-brk', ...words];
+}
+
+/** Said before and after calls that a node has had before, because they reach its breakpoints again. */
+export function repetitionNotes(calls: readonly Call[]): readonly [string, string] | undefined {
+  const start = calls.find((call) => call.call === 'start');
+  if (start === undefined) return undefined;
+  return [
+    `whitewater: a check has tried something on a copy of the cluster, so n${start.id} repeats ${counted(calls.length, 'call')} from its start; skip breakpoints until it has caught up\n`,
+    `whitewater: n${start.id} has caught up\n`,
+  ];
+}
