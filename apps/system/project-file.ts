@@ -39,8 +39,17 @@ export function hasProjectFile(folder: string): boolean {
   return lstatSync(join(folder, PROJECT_FILE), { throwIfNoEntry: false }) !== undefined;
 }
 
-export function projectFileText(adapter: string): string {
-  return `${JSON.stringify({ adapter }, null, 2)}\n`;
+/** With a line for each key. */
+export function projectFileText(
+  values: Readonly<Partial<Record<Key, string | readonly string[] | undefined>>>,
+): string {
+  const lines = KEYS.flatMap((key) => {
+    const json = JSON.stringify(values[key], null, 1) as string | undefined;
+    return json === undefined
+      ? []
+      : `  "${key}": ${json.replace(/(,?)\n */g, (_, comma: string) => comma && ', ')}`;
+  });
+  return `{\n${lines.join(',\n')}\n}\n`;
 }
 
 /** `needsKnown`: whether the list of known bugs must exist. Errors: a `UsageError` with the line. */

@@ -58,7 +58,7 @@ export async function lintWorkflows(shell: Shell): Promise<void> {
 export async function checkAction(shell: Shell): Promise<void> {
   const project = shell.in('project');
   const said = await project.run('whitewater init javascript . --config');
-  project.write(PROJECT_FILE, projectFileText(ADAPTER));
+  project.write(PROJECT_FILE, projectFileText({ adapter: ADAPTER }));
   await project.run(/npm pack .*/.exec(said)?.[0] ?? 'false');
   const [push, nightly] = WORKFLOWS.map((file) =>
     workflowIn(readFileSync(project.path(file), 'utf8')),

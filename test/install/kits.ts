@@ -53,7 +53,7 @@ interface Written {
 }
 
 async function initIn(shell: Shell, language: string): Promise<Written & { project: Shell }> {
-  const said = await shell.run(`whitewater init ${language} --json`);
+  const said = await shell.run(`whitewater init ${language} --config --json`);
   return { ...(JSON.parse(said) as Written), project: shell.in('whitewater-adapter') };
 }
 

@@ -1,6 +1,6 @@
 // `whitewater init`, as far as Node alone can test it. test/install/ builds the projects.
 
-import { chmodSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
@@ -9,7 +9,6 @@ import { REPORTS } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { workflowIn } from '../install/runner.ts';
 import { afterStep } from '../install/steps.ts';
-import { CAN_LINK } from '../platform.ts';
 import { lastLines } from '../excerpts.ts';
 
 afterEach(() => vi.unstubAllEnvs());
@@ -104,7 +103,16 @@ test('only --config writes the project file, which then names the adapter for al
 
   const { out } = await whitewater(folder, ['init', 'go', 'new', '--config']);
   expect(out).toContain(' && whitewater check-adapter\n');
-  expect(textOf('new/whitewater.config.json')).toBe('{\n  "adapter": "bin/adapter"\n}\n');
+  expect(out).toContain('"edition"');
+  expect(textOf('new/whitewater.config.json')).toMatchInlineSnapshot(`
+    "{
+      "adapter": "bin/adapter",
+      "build": "go build -o bin/adapter",
+      "sources": ["**/*.go", "**/go.{mod,sum,work}", "!**/*_test.go"],
+      "edition": "0.9"
+    }
+    "
+  `);
   expect(textOf('new/WHITEWATER.md')).toContain('$ whitewater suite\n');
   for (const file of [PUSH_WORKFLOW, NIGHTLY_WORKFLOW])
     expect(workflowIn(textOf(`new/${file}`)).action.with).not.toHaveProperty('adapter');
@@ -113,26 +121,6 @@ test('only --config writes the project file, which then names the adapter for al
   expect((await whitewater(folder, ['init', 'go', 'plain', '--config'])).status).toBe(0);
   expect(textOf('plain/whitewater.config.json')).toBe(textOf('new/whitewater.config.json'));
   expect((await whitewater(folder, ['init', '--config'])).status).toBe(2);
-});
-
-test('if a file is in the way, nothing is written', async () => {
-  const folder = folderWith({ 'go.mod': 'mine', 'whitewater-adapter/x': '' });
-  const refused = await whitewater(folder, ['init', 'go', '.']);
-  expect(refused).toMatchObject({ status: 2, out: '' });
-  expect(refused.err).toMatchInlineSnapshot(`
-    "whitewater: this folder already has go.mod, so nothing was written
-    hint: name a new folder: whitewater init go whitewater-adapter-2
-    "
-  `);
-  expect(readdirSync(folder)).toEqual(['go.mod', 'whitewater-adapter']);
-  expect(readFileSync(join(folder, 'go.mod'), 'utf8')).toBe('mine');
-});
-
-test.runIf(CAN_LINK)('a link that leads nowhere is in the way, too', async () => {
-  const folder = folderWith({});
-  symlinkSync('elsewhere', join(folder, 'main.go'));
-  expect((await whitewater(folder, ['init', 'go', '.'])).status).toBe(2);
-  expect(readdirSync(folder)).toEqual(['main.go']);
 });
 
 test('other files stay, and a second init changes nothing', async () => {
@@ -144,7 +132,7 @@ test('other files stay, and a second init changes nothing', async () => {
   expect(readFileSync(join(folder, 'whitewater-adapter/notes.txt'), 'utf8')).toBe('mine');
 });
 
-test.each(['lab', 'lab/below', '.'])('a file where a folder belongs: %s', async (name) => {
+test.each(['lab', 'lab/below'])('a file where a folder belongs: %s', async (name) => {
   const folder = folderWith({ lab: 'mine' });
   const { status, err } = await whitewater(folder, ['init', 'go', name]);
   expect(status).toBe(2);

@@ -3,13 +3,15 @@
 import { adapterTimeoutOption, nonEmpty, type Setting } from '../commander.ts';
 
 const INIT_HELP = `
-The project includes a small example Raft, so it runs without changes. If one of
-its files already exists, nothing is written. The exit status is 1 if a tool
+The project includes a small example Raft, so it runs without changes. In a folder
+of your own, no file is changed: \`init\` prints what to add to them, and puts the
+kit into a subfolder if your code is in its way. The exit status is 1 if a tool
 that the project needs is missing or too old.
 
 Examples:
   whitewater init
   whitewater init go --config
+  whitewater init rust . --config
   whitewater init python test/raft-adapter --config`;
 
 export function addInit({ program, host, onStatus }: Setting): void {
@@ -22,7 +24,10 @@ export function addInit({ program, host, onStatus }: Setting): void {
     .summary('write a first test, or an adapter for your Raft implementation')
     .argument('[language]', 'go, rust, java, python, typescript or c')
     .argument('[folder]', 'where to write it', nonEmpty, 'whitewater-adapter')
-    .option('--config', 'also write whitewater.config.json, so that commands need no --adapter')
+    .option(
+      '--config',
+      'also write whitewater.config.json, so that commands build and test the adapter',
+    )
     .option('--json', 'print one JSON object')
     .addHelpText('after', INIT_HELP)
     .action(async (language, folder, typed) => {

@@ -1,18 +1,27 @@
 // `whitewater init`: writes a first test, or a project with a kit, an adapter and a small Raft.
 
 import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join, posix, resolve } from 'node:path';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { type Host, writeJson } from '../../system/host.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
+import { ADAPTER_FOLDER } from '../../system/project-search.ts';
 import { commandIn } from '../../system/started.ts';
 import { packageRoot } from '../../system/version.ts';
 import { commandName, printable, quoted } from '../../../sim/view/index.ts';
 import { paintFor } from '../paint.ts';
-import { ALIASES, type Language, languageOn, LANGUAGES } from './languages.ts';
-import { checksOf, FIRST_TEST, firstFiles, projectFiles } from './project.ts';
+import {
+  type Addition,
+  additionsFor,
+  EDITION_NOTE,
+  linkToLibrary,
+  olderTestsNote,
+} from './additions.ts';
+import { ALIASES, languageBelow, languageOn, LANGUAGES } from './languages.ts';
+import { layoutIn } from './layout.ts';
+import { checksOf, FIRST_TEST, firstFiles, GUIDE, projectFiles, stepsBefore } from './project.ts';
 import { checkTool } from './toolchain.ts';
-import { hasText, writeProject } from './write.ts';
+import { hasText, isTaken, writeProject } from './write.ts';
 
 interface InitOptions {
   readonly config?: true | undefined;
@@ -58,9 +67,18 @@ export function initCommand(
   host: Host,
 ): ExitStatus {
   const name = nameOf(typed);
-  const language = languageOn(process.platform, LANGUAGES[name]);
   const path = resolve(host.folder, folder);
-  const files = config ? filesWithConfig(LANGUAGES[name], path) : projectFiles(LANGUAGES[name]);
+  const layout = layoutIn(path, LANGUAGES[name]);
+  const { below } = layout;
+  const language = languageBelow(below, languageOn(process.platform, LANGUAGES[name]));
+  const all = projectFiles(LANGUAGES[name], process.platform, config, layout);
+  const isKept = (file: string): boolean =>
+    existsSync(join(path, file)) && !hasText(join(path, file), all.get(file) ?? '');
+  const kept = [...all.keys()].filter(isKept);
+  const files = new Map([...all].filter(([file]) => !kept.includes(file)));
+  const additions = additionsFor(path, all, language, layout);
+  const isNewConfig = config === true && !isTaken(join(path, PROJECT_FILE));
+  const notes = isNewConfig ? olderTestsNote(path, all) : [];
   const hint = `name a new folder: ${commandName()} init ${name} ${freeName(host.folder)}${config ? ' --config' : ''}`;
   writeProject({ path, shown: path === host.folder ? 'this folder' : folder }, files, hint);
 
@@ -68,56 +86,71 @@ export function initCommand(
   const problems = tools.flatMap(({ problem }) => problem ?? []);
   const status = problems.length === 0 ? EXIT.ok : EXIT.failed;
   const { programs } = language;
+  const isBuilt = files.has(PROJECT_FILE);
   const next = [
     path === host.folder ? [] : `cd ${quoted(folder.startsWith('-') ? `./${folder}` : folder)}`,
-    programs[0].build ?? [],
-    `${host.script === undefined ? commandName() : commandIn(path, host.script)} ${checksOf(programs[0], config)[0]}`,
+    stepsBefore(language, 0, isBuilt, below),
+    `${host.script === undefined ? commandName() : commandIn(path, host.script)} ${checksOf(programs[0], isBuilt)[0]}`,
   ]
     .flat()
     .join(' && ');
   const pack = `npm pack --silent ${quoted(packageRoot())}`;
   if (json) {
-    const project = { language: name, folder: path, files: [...files.keys()].sort() };
+    const project = {
+      language: name,
+      folder: path,
+      files: [...files.keys()].sort(),
+      kept,
+      additions,
+    };
     writeJson(host.out, { type: 'project', ...project, programs, tools, next, pack, status });
     return status;
   }
   const style = paintFor(host.out);
   const rows = [
     ...programs.map((program) => [program.edit, `the adapter for ${program.for}`]),
-    ...(config ? [[PROJECT_FILE, 'the adapter that commands in this folder test']] : []),
+    ...(config ? [[PROJECT_FILE, 'the adapter that commands in this folder build and test']] : []),
     [FIRST_TEST, 'a first test'],
-    ['README.md', 'how to replace the example with your library'],
-    ['WHITEWATER.md', 'the commands to run, and the CI workflows'],
+    [posix.join(below, layout.readme), 'how to replace the example with your library'],
+    [GUIDE, 'the commands to run, and the CI workflows'],
   ];
   const width = Math.max(...rows.map(([file]) => file.length));
+  const where = printable(folder === '.' ? 'this folder' : folder);
+  const addition = ({ file, lines, note }: Addition, purpose = 'Add'): string[] => [
+    `${purpose} to ${file}:`,
+    ...lines.map((line) => `  ${style.strong(printable(line))}`),
+    ...(note === undefined ? [] : [note]),
+    '',
+  ];
   const lines = [
-    `Wrote ${files.size} files to ${printable(folder)}, with a small example Raft and its adapter.`,
+    layout.isEdited === true
+      ? `The kit is already in ${where}, and stays as it is.`
+      : `Wrote ${files.size} files to ${where}, with a small example Raft and its adapter.`,
+    ...(below === '' ? [] : [`The kit and the example are in ${below}, apart from your own code.`]),
     '',
     ...rows.map(([file, what]) => `  ${file.padEnd(width)}  ${style.faint(what)}`),
     '',
+    ...(isBuilt ? [EDITION_NOTE, ...notes.map(printable), ''] : []),
+    ...(kept.length === 0 ? [] : [`Left as they were: ${kept.join(', ')}`, '']),
+    ...additions.flatMap((one) => addition(one)),
     problems.length === 0 ? 'To try it:' : 'Once the tools below are installed, try it:',
     `  ${style.strong(next)}`,
     '',
-    'The CI workflows install Whitewater from a file. Create it in the new folder, and commit it:',
+    ...(below === ''
+      ? []
+      : addition(linkToLibrary(path, language, below), 'To use your library, add')),
+    'The CI workflows install Whitewater from a file. Create it in the project’s folder, and commit it:',
     `  ${style.strong(pack)}`,
     ...(config
       ? []
       : [
           '',
-          `With --config, init also writes ${PROJECT_FILE}, so that commands need no --adapter.`,
+          `With --config, init also writes ${PROJECT_FILE}, so that commands need no --adapter and no build.`,
         ]),
   ];
   host.out.write(`${lines.join('\n')}\n`);
   for (const problem of problems) host.err.write(`whitewater: ${problem}\n`);
   return status;
-}
-
-/** What `init` without `--config` has written into the folder stays. */
-function filesWithConfig(language: Language, folder: string): Map<string, string> {
-  const kept = [...projectFiles(language)].filter(([file, text]) =>
-    hasText(join(folder, file), text),
-  );
-  return new Map([...projectFiles(language, process.platform, true), ...kept]);
 }
 
 function nameOf(typed: string): string {
@@ -133,7 +166,7 @@ function nameOf(typed: string): string {
 
 function freeName(parent: string): string {
   for (let count = 1; ; count++) {
-    const name = count === 1 ? 'whitewater-adapter' : `whitewater-adapter-${count}`;
+    const name = count === 1 ? ADAPTER_FOLDER : `${ADAPTER_FOLDER}-${count}`;
     if (!existsSync(join(parent, name))) return name;
   }
 }

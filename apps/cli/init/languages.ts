@@ -1,5 +1,7 @@
 // The projects that `init` writes. Each is a copy of a folder in adapters/, where it builds as it is.
 
+import { posix } from 'node:path';
+
 /** A program that must be installed. */
 export interface Tool {
   readonly name: string;
@@ -20,12 +22,27 @@ export interface Program {
   readonly adapter: string;
 }
 
+interface Commands {
+  /** Needed once, before the first build. */
+  readonly install?: string;
+  readonly build?: string;
+  readonly adapter: string;
+}
+
 export interface Language {
   /** In adapters/. */
   readonly folder: string;
   readonly tools: readonly Tool[];
   /** The first one is a black box. The workflows, the next command and the README's steps use it. */
   readonly programs: readonly [Program, ...Program[]];
+  /** The commands of the first program for the project file, which has no shell. `below` is the kit's folder, or empty. */
+  readonly commands: (below: string) => Commands;
+  /** For the project file. They also cover a library around the kit's folder. */
+  readonly sources: readonly string[];
+  /** Shows that a folder has this kit. */
+  readonly kitFile: string;
+  /** Files of a project that the kit would disturb without replacing them: another build, or a module's name. */
+  readonly clashes?: readonly string[];
   /** What the builds write. */
   readonly ignored: readonly string[];
   /** The step of the workflow that installs the tools. */
@@ -48,6 +65,12 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
         adapter: 'bin/lab',
       },
     ],
+    commands: (below) => ({
+      build: `go build ${below && `-C ${below} `}-o bin/adapter`,
+      adapter: posix.join(below, 'bin/adapter'),
+    }),
+    sources: ['**/*.go', '**/go.{mod,sum,work}', '!**/*_test.go'],
+    kitFile: 'protocol/run.go',
     ignored: ['bin/'],
     setUp: "uses: actions/setup-go@v6\n  with: { go-version: '1.26', cache: false }",
   },
@@ -64,6 +87,12 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
         adapter: 'target/release/whitewater-adapter',
       },
     ],
+    commands: (below) => ({
+      build: `cargo build --release${below && ` --manifest-path ${below}/Cargo.toml`}`,
+      adapter: posix.join(below, 'target/release/whitewater-adapter'),
+    }),
+    sources: ['**/*.rs', '**/Cargo.{toml,lock}', '!**/target'],
+    kitFile: 'kit/src/serve.rs',
     ignored: ['target/'],
     setUp: 'run: rustup default 1.95',
   },
@@ -81,6 +110,13 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
         adapter: 'java -jar target/adapter.jar',
       },
     ],
+    commands: (below) => ({
+      build: `mvn -q ${below && `-f ${below} `}package`,
+      adapter: `java -jar ${posix.join(below, 'target/adapter.jar')}`,
+    }),
+    sources: ['**/*.java', '**/pom.xml', '!**/target'],
+    kitFile: 'kit/whitewater/Protocol.java',
+    clashes: ['build.gradle', 'build.gradle.kts', 'build.sbt'],
     ignored: ['target/'],
     setUp: 'uses: actions/setup-java@v5\n  with: { distribution: temurin, java-version: 17 }',
   },
@@ -107,6 +143,10 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
         adapter: 'python3 asyncio_adapter.py',
       },
     ],
+    commands: (below) => ({ adapter: `python3 ${posix.join(below, 'adapter.py')}` }),
+    sources: ['**/*.py', '!**/site-packages'],
+    kitFile: 'kit/plain.py',
+    clashes: ['pyproject.toml', 'setup.py', 'raft', 'adapter'],
     ignored: ['__pycache__/'],
     setUp: "uses: actions/setup-python@v6\n  with: { python-version: '3.11' }",
   },
@@ -124,6 +164,14 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
       },
       { for: PLAIN, edit: 'adapter.mjs', adapter: 'node main.mjs' },
     ],
+    commands: (below) => {
+      const npm = `npm${below && ` --prefix ${below}`}`;
+      // In a subfolder, `dist` mirrors the whole project.
+      const adapter = `node ${posix.join(below, 'dist', below, 'src/adapter.js')}`;
+      return { install: `${npm} install`, build: `${npm} run build`, adapter };
+    },
+    sources: ['**/*.{ts,mts,cts,js,mjs,cjs}', '**/{package,tsconfig}*.json', '!**/dist'],
+    kitFile: 'kit/plain.mjs',
     ignored: ['node_modules/', 'dist/'],
   },
   c: {
@@ -140,6 +188,13 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
         adapter: 'build/adapter',
       },
     ],
+    commands: (below) => ({
+      build: `cmake -P ${posix.join(below, 'build.cmake')}`,
+      adapter: posix.join(below, 'build/adapter'),
+    }),
+    sources: ['**/*.{c,h,cc,cpp,hpp,cmake}', '**/CMakeLists.txt', '!**/build'],
+    kitFile: 'kit/whitewater.h',
+    clashes: ['Makefile', 'meson.build', 'configure.ac'],
     ignored: ['build/'],
     setUp: 'run: sudo apt-get update && sudo apt-get install libjansson-dev',
   },
@@ -150,10 +205,10 @@ export function languageOn(platform: NodeJS.Platform, language: Language): Langu
   if (platform !== 'win32') return language;
   const fitted = (command: string): string =>
     command.replace(/\bbin\/\w+/, '$&.exe').replace(/^python3\b/, 'python');
-  const programOn = ({ build, adapter, ...rest }: Program): Program => ({
-    ...rest,
-    ...(build !== undefined && { build: fitted(build) }),
-    adapter: fitted(adapter),
+  const programOn = <Some extends Commands>(some: Some): Some => ({
+    ...some,
+    ...(some.build !== undefined && { build: fitted(some.build) }),
+    adapter: fitted(some.adapter),
   });
   const [first, ...others] = language.programs;
   return {
@@ -163,6 +218,19 @@ export function languageOn(platform: NodeJS.Platform, language: Language): Langu
       return { ...tool, command: [fitted(program), ...words] };
     }),
     programs: [programOn(first), ...others.map(programOn)],
+    commands: (below) => programOn(language.commands(below)),
+  };
+}
+
+/** The language as seen from the folder above its kit. Only the first program has commands from there. */
+export function languageBelow(below: string, language: Language): Language {
+  if (below === '') return language;
+  const { install, build, adapter } = language.commands(below);
+  const [first] = language.programs;
+  const steps = build === undefined ? {} : { build: [install ?? [], build].flat().join(' && ') };
+  return {
+    ...language,
+    programs: [{ ...first, edit: `${below}/${first.edit}`, ...steps, adapter }],
   };
 }
 

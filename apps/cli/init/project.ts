@@ -4,8 +4,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
 import { PROJECT_FILE, projectFileText } from '../../system/project-file.ts';
 import { packageRoot } from '../../system/version.ts';
+import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { quoted } from '../../../sim/view/index.ts';
-import { type Language, languageOn, type Program } from './languages.ts';
+import { type Language, languageBelow, languageOn, type Program } from './languages.ts';
 import { NIGHTLY_WORKFLOW, packageFile, PUSH_WORKFLOW, workflows } from './workflows.ts';
 
 /** What builds leave behind, the kits' own tests and linters, and a name from 0.5.0. */
@@ -14,24 +15,78 @@ const LEFT_OUT =
 
 export const FIRST_TEST = 'scenarios/first.raft';
 
+export const GUIDE = 'WHITEWATER.md';
+
+/** Where the kit and its example are. */
+export interface Layout {
+  /** Their subfolder, or empty. */
+  readonly below: string;
+  /** The name of their README there. */
+  readonly readme: string;
+  /** Whether they are there from an earlier `init`, and may have been changed since. */
+  readonly isEdited?: boolean;
+}
+
+export const ALONE: Layout = { below: '', readme: 'README.md' };
+
 /** The text of each file, by its path in the project. The workflows are for Linux on every platform. */
 export function projectFiles(
   language: Language,
   platform = process.platform,
   hasConfig = false,
+  layout = ALONE,
 ): Map<string, string> {
+  const { below } = layout;
   const here = languageOn(platform, language);
-  const { adapter } = here.programs[0];
-  const adapters = join(packageRoot(), 'adapters');
-  const ignored = [...language.ignored, 'whitewater-out/', 'whitewater-pages/'];
+  const { install, build, adapter } = here.commands(below);
+  const [onLinux] = languageBelow(below, language).programs;
+  const config = { adapter, build, sources: language.sources, edition: NEWEST_EDITION };
+  const ignored = [
+    ...(below === '' ? language.ignored : []),
+    'whitewater-out/',
+    'whitewater-pages/',
+  ];
   return new Map([
-    ...copies(join(adapters, language.folder), ''),
+    // A kit of an earlier release may lack the script that `build` names.
+    ...placed(kitFiles(language), language, layout).filter(
+      ([file]) => layout.isEdited !== true || build?.endsWith(` ${file}`),
+    ),
     ['.gitignore', `${ignored.join('\n')}\n`],
-    ...workflows(language, !hasConfig || adapter !== language.programs[0].adapter),
+    ...workflows(language, hasConfig && adapter === onLinux.adapter ? { build: install } : onLinux),
     ...firstFiles(),
-    ['WHITEWATER.md', guide(here, hasConfig)],
-    ...(hasConfig ? [[PROJECT_FILE, projectFileText(adapter)] as const] : []),
+    [GUIDE, guide(languageBelow(below, here), hasConfig, layout)],
+    ...(hasConfig ? [[PROJECT_FILE, projectFileText(config)] as const] : []),
   ]);
+}
+
+/** The kit and its example, by their paths in their own folder. */
+export function kitFiles({ folder }: Language): Map<string, string> {
+  return new Map(copies(join(packageRoot(), 'adapters', folder), ''));
+}
+
+function placed(
+  kit: Map<string, string>,
+  { ignored }: Language,
+  { below, readme }: Layout,
+): [path: string, text: string][] {
+  if (below !== '') kit.set('.gitignore', `${ignored.join('\n')}\n`);
+  return [...kit].map(([file, text]) => [
+    posix.join(below, file === 'README.md' ? readme : file),
+    file === 'tsconfig.json' && below !== ''
+      ? reachingUp(text)
+      : text.replaceAll('](../README.md', `](../${readme}`),
+  ]);
+}
+
+/**
+ * Lets the adapter import the sources in the folder above. Both package.json files are copied to `dist`, so that each
+ * compiled file stays the kind of module that it was.
+ */
+function reachingUp(tsconfig: string): string {
+  return tsconfig
+    .replace('"rootDir": "."', '"rootDir": ".."')
+    .replace('"checkJs": true', '"resolveJsonModule": true')
+    .replace('  "include"', '  "files": ["package.json", "../package.json"],\n$&');
 }
 
 /** What a project without an adapter has. */
@@ -73,22 +128,39 @@ export function checksOf({ adapter }: Program, hasConfig = false): string[] {
   ];
 }
 
-function guide({ programs }: Language, hasConfig: boolean): string {
+/** What to type before the checks. With a project file, Whitewater builds the first program. */
+export function stepsBefore(
+  language: Language,
+  at: number,
+  hasConfig: boolean,
+  below: string,
+): string[] {
+  const step =
+    hasConfig && at === 0 ? language.commands(below).install : language.programs[at].build;
+  return step === undefined ? [] : [step];
+}
+
+function guide(language: Language, hasConfig: boolean, layout: Layout): string {
+  const { programs } = language;
+  const readme = posix.join(layout.below, layout.readme);
   const [named, accept] = hasConfig
     ? [
-        `[${PROJECT_FILE}](${PROJECT_FILE}) names the first adapter below, so commands in this\nfolder need no \`--adapter\`. To use another adapter, put its command there.\n\n`,
+        `[${PROJECT_FILE}](${PROJECT_FILE}) names the first adapter below, so commands in this\nfolder need no \`--adapter\`. They run its \`build\`, if it has one, when a file of \`sources\` has changed.\nIts \`edition\` keeps the meaning of your tests and the runs of \`fuzz\` when you upgrade Whitewater.\nTo use another adapter, put its commands there.\n\n`,
         `add \`"known": "known.json"\` to \`${PROJECT_FILE}\`.\nThen add \`--update-known\``,
       ]
     : ['', 'add `--known known.json --update-known`'];
   const sections = programs.map((program, at) => {
     const checks = checksOf(program, hasConfig && at === 0);
-    const commands = [program.build ?? [], checks.map((one) => `whitewater ${one}`)];
+    const commands = [
+      stepsBefore(language, at, hasConfig, layout.below),
+      checks.map((one) => `whitewater ${one}`),
+    ];
     const lines = commands.flat().map((command) => `$ ${command}\n`);
     return `## For ${program.for}\n\nThe adapter is \`${program.edit}\`.\n\n\`\`\`console\n${lines.join('')}\`\`\`\n`;
   });
   return `# Test your Raft with Whitewater
 
-This project works as it is, on a small example Raft. [README.md](README.md) explains how to replace
+This project works as it is, on a small example Raft. [${readme}](${readme}) explains how to replace
 that Raft with yours. The guide is \`docs/testing-your-library.md\` in Whitewater's package, which is
 usually in \`node_modules/whitewater\`.
 

@@ -6,11 +6,13 @@ import type { Language } from './languages.ts';
 export const PUSH_WORKFLOW = '.github/workflows/whitewater.yml';
 export const NIGHTLY_WORKFLOW = '.github/workflows/whitewater-nightly.yml';
 
-/** `namesAdapter` is false if the project file does that. */
-export function workflows(
-  language: Language,
-  namesAdapter: boolean,
-): [path: string, text: string][] {
+/** The inputs of the action that the project file does not stand for. */
+interface Named {
+  readonly build?: string | undefined;
+  readonly adapter?: string;
+}
+
+export function workflows(language: Language, named: Named): [path: string, text: string][] {
   const push = `# A commit always gets the same result. The nightly workflow searches for rarer bugs.
 name: Whitewater
 on: { push: {}, pull_request: {} }
@@ -18,7 +20,7 @@ jobs:
   raft:
     runs-on: ubuntu-latest
     steps:
-${steps(language, namesAdapter, [
+${steps(language, named, [
   'seed: 1',
   'runs: 200',
   'minutes: 360 # as long as a job can take, so that a slow machine makes all runs too',
@@ -32,7 +34,7 @@ jobs:
   search:
     runs-on: ubuntu-latest
     steps:
-${steps(language, namesAdapter, ['minutes: 30'])}
+${steps(language, named, ['minutes: 30'])}
 `;
   return [
     [PUSH_WORKFLOW, push],
@@ -45,17 +47,13 @@ export function packageFile(): string {
 }
 
 /** They use the action in the installed package, so the action and the command have the same version. */
-function steps(
-  { programs: [{ build, adapter }], setUp }: Language,
-  namesAdapter: boolean,
-  search: string[],
-): string {
+function steps({ setUp }: Language, { build, adapter }: Named, search: string[]): string {
   const inputs = [
     '# If the project is a folder of your repository, name it here, and move this file and',
     '# the package to the top.',
     'working-directory: .',
     build === undefined ? [] : `build: ${build}`,
-    namesAdapter ? `adapter: ${adapter}` : [],
+    adapter === undefined ? [] : `adapter: ${adapter}`,
     search,
   ].flat();
   return [

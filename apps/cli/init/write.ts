@@ -4,6 +4,7 @@ import { lstatSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { systemReason, UsageError } from '../../system/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
+import { readText } from '../../system/files/read.ts';
 
 /**
  * Writes all files or none. Those that are already there with the same text stay.
@@ -37,6 +38,22 @@ export function writeProject(
     for (const path of written) rmSync(path);
     if (error instanceof UsageError) throw error;
     throw new UsageError(`cannot write to ${folder.shown}: ${systemReason(error, 'write')}`, hint);
+  }
+}
+
+/** Undefined if there is no file that can be read. */
+export function textAt(path: string): string | undefined {
+  const read = readText(path, path);
+  return read.ok ? read.text : undefined;
+}
+
+/** Also if it is a link that leads nowhere, or if a file is where one of its folders belongs. */
+export function isTaken(path: string): boolean {
+  try {
+    lstatSync(path);
+    return true;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'ENOTDIR';
   }
 }
 

@@ -1,0 +1,160 @@
+// What a user has to add to the files that were there before `init`, which never changes them.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { DEFAULT_EDITION, NEWEST_EDITION } from '../../../sim/index.ts';
+import { quoted } from '../../../sim/view/index.ts';
+import { PROJECT_FILE } from '../../system/project-file.ts';
+import type { Language } from './languages.ts';
+import type { Layout } from './project.ts';
+import { hasText, textAt } from './write.ts';
+
+export interface Addition {
+  readonly file: string;
+  readonly lines: readonly string[];
+  /** What they are for, or how else to add them. */
+  readonly note?: string;
+}
+
+type Json = Readonly<Record<string, unknown>>;
+
+/** `files` is what `init` would write into an empty folder. */
+export function additionsFor(
+  folder: string,
+  files: ReadonlyMap<string, string>,
+  language: Language,
+  { below }: Layout,
+): Addition[] {
+  const compared = Object.entries(COMPARED).flatMap(([file, compare]) => {
+    const [theirs, ours] = [textAt(join(folder, file)), files.get(file)];
+    return theirs === undefined || ours === undefined ? [] : { file, ...compare(theirs, ours) };
+  });
+  const beside = below === '' ? [] : besideKit(folder, language, below);
+  return [...compared, ...beside].filter(({ lines }) => lines.length > 0);
+}
+
+const COMPARED: Record<string, (theirs: string, ours: string) => Omit<Addition, 'file'>> = {
+  '.gitignore': (theirs, ours) => {
+    const plain = (line: string): string => line.trim().replace(/^(\*\*)?\/|\/\**$/g, '');
+    const ignored = theirs.split('\n').map(plain);
+    return { lines: ours.split('\n').filter((line) => line && !ignored.includes(plain(line))) };
+  },
+  'package.json': (theirs, ours) => {
+    const [has, needs] = [objectIn(theirs), objectIn(ours)];
+    const present = (key: string): Json => ({
+      ...(has[key] as Json),
+      ...(key === 'devDependencies' && (has.dependencies as Json)),
+    });
+    const groups = ['scripts', 'devDependencies'].flatMap((key) => {
+      const lacking = Object.entries(needs[key] as Json).filter(
+        ([name]) => !(name in present(key)),
+      );
+      return lacking.length === 0 ? [] : { key, lacking };
+    });
+    const isModule = has.type === 'module';
+    const settings = groups.flatMap(({ key, lacking }) =>
+      lacking.map(([name, value]) => quoted(`${key}.${name}=${String(value)}`)),
+    );
+    return {
+      lines: [
+        ...(isModule ? [] : [keyLine('type', 'module')]),
+        ...groups.map(({ key, lacking }) => keyLine(key, Object.fromEntries(lacking))),
+      ],
+      note: `This does it: npm pkg set ${[...(isModule ? [] : ['type=module']), ...settings].join(' ')}`,
+    };
+  },
+  [PROJECT_FILE]: (theirs, ours) => {
+    const [has, needs] = [objectIn(theirs), objectIn(ours)];
+    // How another adapter is built is not known.
+    const keys = has.adapter === needs.adapter ? Object.keys(needs) : ['edition'];
+    const lacking = keys.filter((key) => !(key in has));
+    return {
+      lines: lacking.map((key) => keyLine(key, needs[key])),
+      ...(lacking.includes('edition') && { note: `${EDITION_NOTE}\n${OLDER_TESTS}` }),
+    };
+  },
+};
+
+export const EDITION_NOTE =
+  'The project file’s "edition" keeps the meaning of your tests and the runs of `fuzz` after an upgrade.';
+const OLDER_TESTS = `A test without an \`edition\` line then has edition ${NEWEST_EDITION}; \`edition ${DEFAULT_EDITION}\` in its first line keeps its meaning.`;
+
+/** What a new project file does to the tests that were there before it. */
+export function olderTestsNote(cwd: string, files: ReadonlyMap<string, string>): string[] {
+  const older = globSync('**/*.raft', { cwd, ignore: ['**/node_modules', '**/whitewater-out'] })
+    .filter((file) => !hasText(join(cwd, file), files.get(file) ?? ''))
+    .find((file) => !/^\s*(edition|plan)\b/im.test(textAt(join(cwd, file)) ?? 'plan'));
+  return older === undefined ? [] : [OLDER_TESTS, `That concerns ${older}, for example.`];
+}
+
+/** Keeps the project's own build away from the kit's folder. */
+function besideKit(folder: string, { folder: language }: Language, below: string): Addition[] {
+  const unless = (file: string, needless: (text: string) => boolean, line: string): Addition[] => {
+    const text = textAt(join(folder, file));
+    const isDone = text === undefined || text.includes(below) || needless(text);
+    return isDone ? [] : [{ file, lines: [line] }];
+  };
+  if (language === 'go') return unless('go.work', () => false, `use ./${below}`);
+  if (language === 'rust') {
+    const lists = (text: string): boolean => !/members\s*=\s*\[[^\]]*"\*"/.test(text);
+    return unless('Cargo.toml', lists, `exclude = ["${below}"]  # under [workspace]`);
+  }
+  if (language !== 'javascript') return [];
+  const lists = (text: string): boolean => /"(include|files)"\s*:\s*\[(?!\s*"\*)/.test(text);
+  return unless('tsconfig.json', lists, keyLine('exclude', ['node_modules', below]));
+}
+
+/** How an adapter in a subfolder reaches the project's library. The files are new, but the example needs no library. */
+export function linkToLibrary(folder: string, language: Language, below: string): Addition {
+  const nameIn = (file: string, pattern: RegExp, otherwise: string): string =>
+    pattern.exec(textAt(join(folder, file)) ?? '')?.[1] ?? otherwise;
+  const add = (file: string, lines: string[], note?: string): Addition => ({
+    file: `${below}/${file}`,
+    lines,
+    ...(note !== undefined && { note }),
+  });
+  switch (language.folder) {
+    case 'go': {
+      const module = nameIn('go.mod', /^module\s+"?([^\s"]+)/m, 'YOUR-MODULE');
+      const note = `Import your package in main.go, and run \`go mod tidy\` in ${below}.`;
+      return add('go.mod', [`replace ${module} => ../`], note);
+    }
+    case 'rust': {
+      const name = nameIn('Cargo.toml', /^\[package\][^[]*?^name\s*=\s*"([^"]+)"/m, '');
+      const line = name === '' ? 'CRATE = { path = "../CRATE" }' : `${name} = { path = ".." }`;
+      return add('Cargo.toml', [`${line}  # under [dependencies]`]);
+    }
+    case 'java': {
+      const note = 'It belongs in <compileSourceRoots>. Add your dependencies too.';
+      return add('pom.xml', ['<root>${project.basedir}/../src/main/java</root>'], note);
+    }
+    case 'python': {
+      const root = existsSync(join(folder, 'src')) ? 'src' : '.';
+      const note = 'It belongs above the import of your library.';
+      return add('adapter.py', [`import sys; sys.path.insert(0, "${root}")`], note);
+    }
+    case 'c': {
+      const lines = existsSync(join(folder, 'CMakeLists.txt'))
+        ? ['add_subdirectory(.. library)', 'target_link_libraries(adapter PRIVATE YOUR-TARGET)']
+        : ['target_sources(adapter PRIVATE ../YOUR-FILE.c)'];
+      return add('CMakeLists.txt', lines);
+    }
+    default:
+      return add('src/adapter.ts', ["import { YourRaft } from '../../src/YOUR-FILE.js';"]);
+  }
+}
+
+function keyLine(key: string, value: unknown): string {
+  return `"${key}": ${JSON.stringify(value, null, 1)
+    .replace(/(?<=\[)\n *|\n(?=])/g, '')
+    .replace(/\n */g, ' ')}`;
+}
+
+function objectIn(text: string): Json {
+  try {
+    return { ...(JSON.parse(text) as Json) };
+  } catch {
+    return {};
+  }
+}

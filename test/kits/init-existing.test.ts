@@ -1,0 +1,140 @@
+// `whitewater init` in a folder that has files of its own, and the project file that it writes.
+
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readlinkSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Addition } from '../../apps/cli/init/additions.ts';
+import { LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { wordsOf } from '../../apps/system/adapter/command.ts';
+import { checkSources, sourceFiles } from '../../apps/system/code/sources.ts';
+import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
+import { NEWEST_EDITION } from '../../sim/index.ts';
+import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { CAN_LINK } from '../platform.ts';
+
+// No tool is asked for its version.
+beforeEach(() => void vi.stubEnv('PATH', folderWith({})));
+afterEach(() => vi.unstubAllEnvs());
+
+type Files = Readonly<Record<string, string>>;
+
+/** Also asserts that the files that were there have not changed. */
+async function init(language: string, own: Files, folder = folderWith(own)) {
+  const { out, err } = await whitewater(folder, ['init', language, '.', '--config', '--json']);
+  expect(out, err).not.toBe('');
+  for (const [file, text] of Object.entries(own))
+    expect(readFileSync(join(folder, file), 'utf8')).toBe(text);
+  return JSON.parse(out) as { folder: string; files: string[]; additions: Addition[] };
+}
+
+/** For each language: a build file, a source, and what a build leaves behind. */
+const PROJECTS: Readonly<Record<string, readonly [string, string, string]>> = {
+  go: ['go.mod', 'raft/raft.go', 'bin/adapter'],
+  rust: ['Cargo.toml', 'src/lib.rs', 'target/release/build/out.rs'],
+  java: ['build.gradle', 'src/main/java/my/Raft.java', 'target/generated-sources/A.java'],
+  python: ['pyproject.toml', 'my/raft.py', '__pycache__/raft.pyc'],
+  typescript: ['package.json', 'src/raft.js', 'dist/src/adapter.js'],
+  c: ['Makefile', 'raft.c', 'build/CMakeFiles/test.c'],
+};
+
+test.each(
+  Object.keys(LANGUAGES).flatMap((name) => [
+    [name, ''],
+    [name, 'whitewater-adapter/'],
+  ]),
+)(
+  'the project file for %s covers the code and no output, with the kit in "%s"',
+  async (name, below) => {
+    const [manifest, source, output] = PROJECTS[name];
+    const own = below === '' ? {} : { [manifest]: '{}', [source]: 'mine', 'README.md': 'mine' };
+    const { folder, files } = await init(name, own);
+    mkdirSync(dirname(join(folder, below + output)), { recursive: true });
+    writeFileSync(join(folder, below + output), '');
+    const { adapter, build, edition, sources = [] } = readProjectFile(folder, false);
+    expect(edition?.value).toBe(NEWEST_EDITION);
+    expect(adapter).toContain(below);
+    expect(wordsOf(build?.value ?? adapter).join(' ')).toContain(below.slice(0, -1));
+    checkSources(sources, folder);
+    const isCode = (file: string) =>
+      !/\.(md|raft|yml)$|\.gitignore$|config\.json$|rustfmt/.test(file);
+    const code = [...files.filter(isCode), ...(below === '' ? [] : [source])];
+    expect(code).toContain(below + LANGUAGES[name].kitFile);
+    const covered = sourceFiles(sources, folder);
+    expect(code.filter((file) => !covered.includes(file))).toEqual([]);
+    expect(covered).not.toContain(below + output);
+  },
+);
+
+test('it prints what to add, and how to reach the library', async () => {
+  const own = {
+    'go.mod': 'module a.example/raft\n',
+    'go.work': 'use .\n',
+    '.gitignore': '/whitewater-out\r\n',
+  };
+  const older = { 'scenarios/mine.raft': 'cluster of 3\n' };
+  const { out } = await whitewater(folderWith({ ...own, ...older }), [
+    'init',
+    'go',
+    '.',
+    '--config',
+  ]);
+  expect(out.slice(out.indexOf('The project file'), out.indexOf('The CI'))).toMatchSnapshot();
+});
+
+test('a package without code gets the example itself, and keeps its README', async () => {
+  const manifest = '{ "type": "commonjs", "dependencies": { "typescript": "5" } }';
+  const { files, additions } = await init('ts', { 'package.json': manifest, 'README.md': 'mine' });
+  expect(files).toEqual(expect.arrayContaining(['src/adapter.ts', 'ADAPTER.md']));
+  expect(
+    additions.map(({ file, lines }) => [
+      file,
+      ...lines.map((line) => line.replace(/\d[\d.]+/, 'N')),
+    ]),
+  ).toEqual([
+    [
+      'package.json',
+      '"type": "module"',
+      '"scripts": { "build": "tsc" }',
+      '"devDependencies": { "@types/node": "N" }',
+    ],
+  ]);
+});
+
+test.each([
+  ['bin/adapter', ['build', 'sources', 'edition']],
+  ['./another', ['edition']],
+])('a project file for %s gains nothing by itself', async (adapter, keys) => {
+  const { additions } = await init('go', { [PROJECT_FILE]: JSON.stringify({ adapter }) });
+  expect(additions.map(({ file }) => file)).toEqual([PROJECT_FILE]);
+  expect(additions[0].lines.map((line) => line.split('"')[1])).toEqual(keys);
+  expect(additions[0].note).toContain('`edition 0.5`');
+});
+
+test.each([{}, { 'go.mod': 'mine' }])('a second init keeps an edited kit: %j', async (own) => {
+  const { folder, files } = await init('go', own);
+  const adapter = files.find((file) => /^(whitewater-adapter\/)?main\.go$/.test(file))!;
+  writeFileSync(join(folder, adapter), 'edited');
+  const again = await init('go', { ...own, [adapter]: 'edited' }, folder);
+  expect(again.additions).toEqual([]);
+  expect(again.files.filter((file) => file.endsWith('.go') || !files.includes(file))).toEqual([]);
+});
+
+test('a subfolder of that name stays as it is', async () => {
+  const { files } = await init('go', { lab: 'mine', 'whitewater-adapter/x': '' });
+  expect(files).toContain('whitewater-adapter-2/main.go');
+});
+
+test.runIf(CAN_LINK)('nothing is written through a link that leads nowhere', async () => {
+  const folder = folderWith({});
+  symlinkSync('elsewhere', join(folder, 'main.go'));
+  expect((await init('go', {}, folder)).files).toContain('whitewater-adapter/main.go');
+  expect(readlinkSync(join(folder, 'main.go'))).toBe('elsewhere');
+  expect(existsSync(join(folder, 'elsewhere'))).toBe(false);
+});
