@@ -70,6 +70,7 @@ const DEFAULTS = {
   adapter: undefined,
   failOn: undefined,
   waive: undefined,
+  stage: undefined,
 } satisfies { [Name in keyof ScenarioOptions]-?: ScenarioOptions[Name] | undefined };
 
 /** The result of a scenario. */
@@ -114,6 +115,7 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
       raft,
       failOn: options.failOn,
       waive: options.waive,
+      stage: options.stage,
     };
     const plain = withCause(test, runTest(test, run), run);
     const result = options.strict ? finish(strictResult(test, parsed.tests, plain, run)) : plain;

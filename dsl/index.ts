@@ -3,7 +3,7 @@
 // the list that help, completion and the language's pages come from.
 
 export { currentName, OLD_NAMES } from './run/old-names.ts';
-export { departureOf } from './run/departures.ts';
+export { causes, departureOf } from './run/departures.ts';
 export { reachable } from './syntax/each-statement.ts';
 export { explores } from './run/shows.ts';
 export { gapsWithoutLacks, lackForStatement, lacksFor, withoutLacks } from './run/requirements.ts';
@@ -56,8 +56,10 @@ export { withValues } from './run/with-values.ts';
 export {
   joinedStrictness,
   recordedStrictness,
+  stageMistake,
   strictnessLines,
   strictnessProblems,
+  usualFailOn,
   waiverMistake,
 } from './run/strictness.ts';
 export { type CauseOptions, findCause, TRACED_TICKS_MAX, withCause } from './cause/search.ts';

@@ -272,7 +272,26 @@ export {
   isNewer,
   NEWEST_EDITION,
 } from './common/edition.ts';
-export { type Stage, STAGES } from './common/stage.ts';
+export {
+  atStage,
+  isBeyond,
+  isEarlierStage,
+  isStage,
+  isStageLack,
+  laterStageLack,
+  leavesOut,
+  type Stage,
+  stageGap,
+  stageLack,
+  STAGES,
+  type StageSuggestion,
+  type StageTopic,
+  suggestionText,
+  topicOfCapability,
+  withStageName,
+} from './common/stage.ts';
+export { withDeclaration } from './common/declarations.ts';
+export { topicOfRule } from './checks/stages.ts';
 export { entryText } from './common/describe-entry.ts';
 export { rpcTicksOf } from './checks/design.ts';
 export { reportOverrun, catchUpDeliveries } from './bounds.ts';

@@ -12,6 +12,7 @@ import type { Raft } from './common/raft.ts';
 import type { EvidenceKind } from './common/strictness.ts';
 import type { MachineDefinition } from './server/custom-state-machine.ts';
 import { PROPERTIES, type PropertyId } from './common/properties.ts';
+import { isStage, type Stage, STAGES } from './common/stage.ts';
 
 /** Settings of the world that scenarios may change; none of them is a fault. */
 export interface Settings {
@@ -86,6 +87,8 @@ export interface WorldSetup {
   readonly known?: readonly FindingPattern[] | undefined;
   /** The weakest evidence that halts the world. Default: what the implementation asks for. */
   readonly failOn?: EvidenceKind | undefined;
+  /** How far the Raft is tested. Default: everything is. */
+  readonly stage?: Stage | undefined;
   /** A property that the test expects to break. That halts the world, whatever the evidence. */
   readonly expected?: PropertyId | undefined;
   /** Codes of rules that do not apply, besides those that the adapter waives. */
@@ -104,6 +107,8 @@ export function setupProblems(setup: WorldSetup): readonly string[] {
   const problems = [...editionProblems(setup.edition)];
   const strictness = [failOnProblem(setup.failOn), ...(setup.waive ?? []).map(waiverProblem)];
   problems.push(...strictness.filter((problem) => problem !== undefined));
+  if (setup.stage !== undefined && !isStage(setup.stage))
+    problems.push(`stage must be one of ${STAGES.join(', ')} (got ${gotten(setup.stage)})`);
   const whole = (name: string, value: number, least: number, most: number): void => {
     if (Number.isSafeInteger(value) && value >= least && value <= most) return;
     const range = most === Infinity ? `from ${least} on` : `from ${least} to ${most}`;

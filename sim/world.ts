@@ -36,6 +36,7 @@ import { IS_PLANTED } from './common/planted.ts';
 import { propertyOf, type PropertyId } from './common/properties.ts';
 import { CORE, type Raft } from './common/raft.ts';
 import { Shuffle } from './common/shuffle.ts';
+import { raftAtStage } from './common/stage.ts';
 import type { EvidenceKind, RuleWarning } from './common/strictness.ts';
 import type { ReportViolation, Violation } from './common/violation.ts';
 import { CoverageWatch } from './coverage/watch.ts';
@@ -196,7 +197,7 @@ export class World implements WorldView {
     this.setup = setup;
     this.edition = EDITIONS[setup.edition ?? DEFAULT_EDITION];
     this.isLenient = setup.lenient === true;
-    this.raft = setup.raft ?? CORE;
+    this.raft = original?.raft ?? raftAtStage(setup.raft ?? CORE, setup.stage);
     this.failOn = setup.failOn ?? this.raft.about.failOn ?? 'convention';
     this.eventsPerTick = Math.max(setup.eventsPerTick ?? EVENTS_PER_TICK, 4 * count * count);
     this.initialConfiguration = configurationOf(ids.slice(0, voters), ids.slice(voters));

@@ -58,6 +58,8 @@ export function* findCause(
   const isUnmet = first?.span.line === test.expectedViolation?.span.line;
   const isOfRun = (verdict === 'failed' && !isUnmet) || first?.property !== undefined;
   if (first === undefined || first.difference !== undefined || !isOfRun) return result;
+  // No line of a test is the cause of that.
+  if (first.suggestedStage?.stage === 'elections') return result;
   // Each changed test would search again, and a finding has no line to spare.
   if (explores(test)) return result;
   const options = { ...given, seed: result.seed, trace: false };

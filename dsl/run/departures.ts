@@ -15,10 +15,14 @@ const CAUSED_BY: Partial<Record<ExcludableFault, RegExp>> = {
 /** How a statement, or the one after its colon, leaves the model of an implementation. Undefined if it does not. */
 export function departureOf(action: Action, about: Implementation): ExcludableFault | undefined {
   if (about.model?.excludes === undefined) return undefined;
-  if ('statement' in action) return departureOf(action.statement.action, about);
-  const name = nameOf(action);
   const faults = Object.keys(CAUSED_BY) as ExcludableFault[];
-  return faults.find((fault) => isOutside(about, fault) && CAUSED_BY[fault]?.test(name));
+  return faults.find((fault) => isOutside(about, fault) && causes(action, fault));
+}
+
+/** Whether a statement, or the one after its colon, is such a fault. */
+export function causes(action: Action, fault: ExcludableFault): boolean {
+  if ('statement' in action) return causes(action.statement.action, fault);
+  return CAUSED_BY[fault]?.test(nameOf(action)) === true;
 }
 
 /** The kind of a statement, unless that does not tell what it does. */

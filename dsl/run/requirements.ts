@@ -8,6 +8,7 @@ import {
   findProperty,
   type Gap,
   type Implementation,
+  isStageLack,
   type Lack,
   lackOf,
   lackOfSetting,
@@ -17,6 +18,7 @@ import {
   reportsLess,
   type Requirement,
   skipGap,
+  stageLack,
   withReport,
   type World,
 } from '../../sim/index.ts';
@@ -31,6 +33,7 @@ import { nodeIndex } from '../syntax/vocabulary.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { reportsNeeded } from './reports-needed.ts';
 import { type ClusterSetup, clusterSetup } from './setup.ts';
+import { stageLackOfAction, stageLackOfTest } from './stage-lacks.ts';
 
 type Edition = World['edition'];
 
@@ -47,6 +50,7 @@ export function* lacksFor(
   const missing = (needs: readonly Requirement[]) => needs.map((need) => lackOf([need], about));
   const at = ({ line }: Span, lacks: readonly (Lack | undefined)[]) =>
     lacks.flatMap((lack) => (lack === undefined ? [] : { ...lack, line }));
+  yield* at(test.clusterSpan, [stageLackOfTest(test, about)]);
   for (const { text, span } of test.needs)
     yield* at(span, missing([text.toLowerCase() as Requirement]));
   if (isPlan) {
@@ -73,11 +77,20 @@ export function* lacksFor(
       (need) => need !== 'changing-options' || !mayBeDown,
     );
     yield* at(span, [
+      stageLackOfAction(action, about, mayBeDown),
       ...missing(needs).map((lack) => withAdvice(lack, action)),
       lackOfTerms(action, about),
       ...missing(assumptions[offset]),
     ]);
   }
+}
+
+/** The one to report. What the stage leaves out comes first, because no change of the adapter would help. */
+export function firstLackFor(...given: Parameters<typeof lacksFor>) {
+  const lacks = lacksFor(...given);
+  if (given[1].stage === undefined) return lacks.next().value;
+  const all = [...lacks];
+  return all.find(isStageLack) ?? all.at(0);
 }
 
 function editionOf({ edition }: TestCase): Edition {
@@ -166,7 +179,10 @@ export function lackForStatement(
   mayBeDown = false,
 ): Lack | undefined {
   const needs = needsOf(action, about, edition);
-  return lackOf(mayBeDown ? needs.filter((need) => need !== 'changing-options') : needs, about);
+  return (
+    stageLackOfAction(action, about, mayBeDown) ??
+    lackOf(mayBeDown ? needs.filter((need) => need !== 'changing-options') : needs, about)
+  );
 }
 
 function needsOf(action: Action, about: Implementation, edition: Edition): readonly Requirement[] {
@@ -191,6 +207,7 @@ function lackOfSetup(setup: ClusterSetup, about: Implementation, scales = true):
   return (
     lackOf(learners > 0 ? ['learners'] : [], about) ??
     lackOfOption(options, about, scales) ??
+    stageLack(about, logs.length > 0 ? 'restarts' : undefined) ??
     lackOf(logs.length > 0 ? ['given-logs'] : [], about) ??
     lackOf(setup.hasDurableMachines === true ? ['durable-state-machine'] : [], about) ??
     [...(setup.ownSettings ?? [])]

@@ -13,6 +13,8 @@ import type {
   Reason,
   Report,
   RuleWarning,
+  Stage,
+  StageSuggestion,
   StateRow,
   Step,
   Subjects,
@@ -116,6 +118,8 @@ export interface Failure {
   readonly difference?: readonly string[];
   /** The error of a refused operation, as `expect error` names it; absent for other failures. */
   readonly refusal?: string;
+  /** Present if the run suggests that the Raft is not written this far. */
+  readonly suggestedStage?: StageSuggestion;
   /** The kind of warning that failed a strict run; absent for other failures. */
   readonly doubt?: Warning['kind'];
   /** The state of all nodes when the test failed. */
@@ -231,6 +235,8 @@ export interface TestResult {
   readonly ticks: number;
   /** A hash of everything that happened, 16 hex digits. */
   readonly hash: string;
+  /** Absent if everything was tested. */
+  readonly stage?: Stage;
   readonly failure?: Failure;
   /** The known rules and expectations that the run went on past; absent if there are none. */
   readonly tolerated?: readonly Tolerated[];

@@ -7,6 +7,7 @@ import type {
   FindingPattern,
   MachineDefinition,
   RaftFactory,
+  Stage,
   World,
 } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
@@ -42,6 +43,8 @@ export interface RunOptions {
   readonly failOn?: EvidenceKind | undefined;
   /** Codes of rules that do not apply. Outcomes cannot be waived. */
   readonly waive?: readonly string[] | undefined;
+  /** How far the Raft is written. A test that needs more is skipped. Default: everything is tested. */
+  readonly stage?: Stage | undefined;
   /** Run the test as if it had no `expect violation` line. */
   readonly ignoreExpectedViolation?: boolean;
   /** Skip statements that cannot be carried out, as a `plan` line does. */

@@ -22,7 +22,7 @@ import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { departureOf } from './departures.ts';
-import { lackForStatement, lacksFor, setupFor, stepFor } from './requirements.ts';
+import { firstLackFor, lackForStatement, setupFor, stepFor } from './requirements.ts';
 import { type Frame, frameOf, FrameStack, type Place } from './frames.ts';
 import { Outcome } from './outcome.ts';
 import type { Recording } from './recording.ts';
@@ -114,7 +114,7 @@ export class TestRun {
     };
     if (copied !== undefined) return;
     const { raft, edition, startFailure } = this.state.world;
-    const lack = lacksFor(test, raft.about, this.state.isPlan, edition).next().value;
+    const lack = firstLackFor(test, raft.about, this.state.isPlan, edition);
     if (lack !== undefined)
       this.outcome.skip(lack, stepFor(test, raft.about, this.state.isPlan, edition));
     else if (startFailure !== null) this.outcome.breakDown(startFailure);
@@ -383,7 +383,7 @@ export class TestRun {
     if (!PASSIVE.has(kind?.family)) outcome.operations.lastAction = place.statement;
     const mayBeSkipped = state.isPlan || state.options.open || place.isGenerated;
     const lack =
-      mayBeSkipped === true && state.options.raft !== undefined
+      mayBeSkipped === true && (state.options.raft ?? state.world.setup.stage) !== undefined
         ? lackForStatement(
             action,
             state.world.raft.about,
@@ -510,7 +510,7 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
       ? { known: options.known, ...joinedStrictness(options, test) }
       : {
           expected: findProperty(expected)?.id,
-          ...joinedStrictness(test, { failOn: options.failOn }),
+          ...joinedStrictness(test, { failOn: options.failOn, stage: options.stage }),
         }),
     eventsPerTick: test.limits.eventsPerTick,
     staysInModel: options.staysInModel,

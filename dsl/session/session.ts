@@ -40,6 +40,7 @@ export interface SessionSettings extends Pick<
   | 'trace'
   | 'failOn'
   | 'waive'
+  | 'stage'
 > {
   /** The path that errors and failures name. */
   readonly name: string;
@@ -361,9 +362,10 @@ export class Session {
     const next = this.entries.findIndex(({ begins }, other) => other > at && begins > 0);
     const own = this.entries.slice(at, next < 0 ? last : next);
     const needsPlan = own.some(({ standIn }) => standIn?.needsPlan === true);
-    const { failOn, waive } = recordedStrictness(this.settings, this.settings.raft?.about);
+    const { failOn, waive, stage } = recordedStrictness(this.settings, this.settings.raft?.about);
     return [
       ...strictnessLines({
+        stage: test?.stage === undefined ? stage : undefined,
         failOn: test?.failOn === undefined ? failOn : undefined,
         waive: waive?.filter((rule) => test?.waive?.includes(rule) !== true),
       }),
@@ -543,7 +545,9 @@ function countsForUndo({ statements }: Piece): boolean {
 
 /** Whether a statement describes the next `cluster of` and means nothing without it. */
 function isWaiting({ action }: Statement): boolean {
-  return ['edition', 'test', 'seed', 'for', 'plan', 'failOn', 'waive'].includes(action.kind);
+  return ['edition', 'test', 'seed', 'for', 'plan', 'failOn', 'waive', 'stage'].includes(
+    action.kind,
+  );
 }
 
 /** The ticks of a plain `tick N`; infinite for everything else. */

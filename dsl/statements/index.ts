@@ -95,6 +95,7 @@ export { shutDown } from './shut-down.ts';
 export { shuffle } from './shuffle.ts';
 export { snapshot } from './snapshot.ts';
 export { source } from './source.ts';
+export { stage } from './stage.ts';
 export { stepDown } from './step-down.ts';
 export { test } from './test.ts';
 export { tick, tickNode, tickTo, tickUntil } from './tick.ts';

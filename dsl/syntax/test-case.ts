@@ -9,6 +9,7 @@ import {
   type EvidenceKind,
   type FindingPattern,
   grouped,
+  type Stage,
   type Strictness,
 } from '../../sim/index.ts';
 import type { Limits } from './limits.ts';
@@ -65,6 +66,8 @@ export interface TestCase extends Omit<TestTemplate, 'number' | 'loops'> {
   readonly limits: Limits;
   /** The warnings about its lines with several meanings, if it has any. A strict run fails on them. */
   readonly ambiguities?: readonly Diagnostic[] | undefined;
+  /** @internal Whether it is a saved failure, whose `stage` line is missing only if it was found without a stage. */
+  readonly isSaved?: true;
   /** Present if it runs as a test of the suite. `knownLines` are its failed lines in a list of known findings. */
   readonly suite?: { readonly knownLines: readonly FindingPattern[] } | undefined;
 }
@@ -87,6 +90,7 @@ class Header {
   readonly needs: Name[] = [];
   failOn: EvidenceKind | undefined;
   readonly waive: string[] = [];
+  stage: Stage | undefined;
   /** Statements such as `no host help`, with which the test begins. */
   readonly settings: Statement[] = [];
   /** The places of `test`, `seed` and `plan`, which say nothing inside a test. */

@@ -11,8 +11,10 @@ import {
 import {
   type ExcludableFault,
   type Implementation,
-  isOutside,
   lackOf,
+  leavesOut,
+  stageLack,
+  topicOfCapability,
   type World,
 } from '../../sim/index.ts';
 import {
@@ -146,10 +148,13 @@ export function canDoFault(
   return typeof needs === 'function' ? needs(about, edition) : lackOf(needs, about) === undefined;
 }
 
-/** Whether the model of an implementation has room for a kind of fault. */
+/** Whether the model and the stage of an implementation have room for a kind of fault. */
 export function isInModel(about: Implementation, fault: RandomFault): boolean {
-  const { family, causes = CAUSED_BY_FAMILY[family] ?? [] } = FAULT_RECORDS[fault];
-  return !causes.some((caused) => isOutside(about, caused));
+  const { family, causes = CAUSED_BY_FAMILY[family] ?? [], needs = [] } = FAULT_RECORDS[fault];
+  const isLater = (need: string): boolean =>
+    stageLack(about, topicOfCapability(need)) !== undefined;
+  if (about.stage !== undefined && typeof needs !== 'function' && needs.some(isLater)) return false;
+  return !causes.some((caused) => leavesOut(about, caused));
 }
 
 const CAUSED_BY_FAMILY: Partial<Record<FaultFamily, readonly ExcludableFault[]>> = {

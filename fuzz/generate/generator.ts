@@ -126,7 +126,7 @@ export class Generator implements RandomStream {
           this.profile.avoidsInvalidRequests === true ? validPartOf(drawn, world) : drawn;
         if (statement === null) continue;
         if (isUnreported(statement, world, this.order.words)) continue;
-        if (isLeftOut(statement, world.raft.about, this.order.words)) continue;
+        if (isLeftOut(statement, world, this.order.words)) continue;
         return this.profile.keepsOrder ? keepingOrder(statement) : statement;
       } else if (typeof step === 'function') {
         this.laterDecisions += 1;

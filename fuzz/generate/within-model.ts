@@ -1,7 +1,19 @@
-// Keeps a random run within the faults that a library is made to bear.
+// Keeps a random run within the faults that a library is made to bear, and within its stage.
 
-import { departureOf, RANDOM_PROFILES, type Statement } from '../../dsl/index.ts';
-import { type Implementation, isOutside } from '../../sim/index.ts';
+import {
+  causes,
+  departureOf,
+  lackForStatement,
+  RANDOM_PROFILES,
+  type Statement,
+} from '../../dsl/index.ts';
+import {
+  type Implementation,
+  isBeyond,
+  isOutside,
+  isStageLack,
+  type World,
+} from '../../sim/index.ts';
 import { isInModel } from './fault-kinds.ts';
 import type { Profile } from './profile.ts';
 import { statementOf } from './statements.ts';
@@ -19,14 +31,19 @@ export function profileWithin(
   return { ...profile, faults, keepsOrder: isOutside(about, 'reordering') && !isAsked };
 }
 
-/** Whether a step of a fault sequence leaves the model. If `words` name faults, all steps are carried out. */
-export function isLeftOut(
-  { action }: Statement,
-  about: Implementation,
-  words: readonly string[],
-): boolean {
+/** Whether a step of a fault sequence leaves the stage or the model. If `words` name faults, the model does not count. */
+export function isLeftOut({ action }: Statement, world: World, words: readonly string[]): boolean {
+  const { about } = world.raft;
+  if (isBeyondStage(action, world)) return true;
   if (departureOf(action, about) === undefined) return false;
   return words.every((word) => RANDOM_PROFILES.some((profile) => profile === word));
+}
+
+/** Crashes count too, because the nodes would stay down. */
+function isBeyondStage(action: Statement['action'], { raft: { about }, edition }: World): boolean {
+  if (about.stage === undefined) return false;
+  if (causes(action, 'crashes') && isBeyond(about, 'restarts')) return true;
+  return isStageLack(lackForStatement(action, about, edition));
 }
 
 /** A link that keeps its order holds and delivers its messages whatever their kind is. */

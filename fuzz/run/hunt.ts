@@ -137,9 +137,9 @@ export class Hunt {
       ...(edition !== undefined && { edition }),
     } as const;
     this.runs += 1;
-    const { failOn, waive } = this.options;
+    const { failOn, waive, stage } = this.options;
     const lenient = clean !== undefined && !assertions;
-    return new this.engine.RandomRun(spec, { lenient, failOn, waive });
+    return new this.engine.RandomRun(spec, { lenient, failOn, waive, stage });
   }
 }
 

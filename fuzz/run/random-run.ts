@@ -23,7 +23,7 @@ import { currentSpec, type GivenSpec, type RunSpec, specText } from './spec.ts';
 import { withinReports } from '../generate/unreported.ts';
 
 export class RandomRun {
-  /** With the `failOn` and `waive` that are in effect, so that its replay id has them. */
+  /** With the `failOn`, `waive` and `stage` that are in effect, so that its replay id has them. */
   readonly spec: RunSpec;
   readonly test: TestCase;
   /** The kinds of faults and operations so far. */
@@ -34,7 +34,7 @@ export class RandomRun {
     const problems = [options, given].flatMap(strictnessProblems);
     if (problems.length > 0) throw new RangeError(problems.join('; '));
     const strictness = recordedStrictness(joinedStrictness(options, given), options.raft?.about);
-    const { failOn: _failOn, waive: _waive, ...rest } = currentSpec(given);
+    const { failOn: _failOn, waive: _waive, stage: _stage, ...rest } = currentSpec(given);
     const spec = { ...rest, ...strictness };
     this.spec = spec;
     const test = testOf(specText(spec, options.raft?.about));

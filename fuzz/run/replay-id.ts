@@ -1,6 +1,6 @@
 // A replay id names one random run: `0.5.0:everything:4711:nodes=5:5b2e`. It ends in a checksum, which
 // reveals whether it was cut off or mistyped. Its version selects its edition, unless it names one.
-// Without `fail-on=`, it means `convention`, whatever the adapter asks for.
+// Without `fail-on=`, it means `convention`, whatever the adapter asks for. Without `stage=`, it has no stage.
 
 import { currentName, joinedStrictness, RANDOM_PROFILES, suggestion } from '../../dsl/index.ts';
 import {
@@ -10,6 +10,8 @@ import {
   failOnProblem,
   foldText,
   isEdition,
+  isStage,
+  type Stage,
   waiverProblem,
 } from '../../sim/index.ts';
 import {
@@ -57,7 +59,8 @@ export function ticketOf(
   const { seed, profile, overrides, edition = DEFAULT_EDITION } = currentSpec(spec);
   const parts = [version, profile, seed, ...overrideParts(overrides)];
   if (edition !== editionOfVersion(version)) parts.push(`edition=${edition}`);
-  const { failOn = 'convention', waive = [] } = joinedStrictness(spec);
+  const { failOn = 'convention', waive = [], stage } = joinedStrictness(spec);
+  if (stage !== undefined) parts.push(`stage=${stage}`);
   if (failOn !== 'convention') parts.push(`fail-on=${failOn}`);
   parts.push(...waive.map((rule) => `waive=${rule}`));
   if (implementation !== undefined) parts.push(`on=${wordOf(implementation)}`);
@@ -121,12 +124,14 @@ function readParts([version = '', named = '', seed = '', ...rest]: readonly stri
   const tested: { implementation?: string; bug?: string } = {};
   let edition = editionOfVersion(version);
   let failOn: EvidenceKind | undefined;
+  let stage: Stage | undefined;
   const waive: string[] = [];
   for (const part of rest) {
     const [name, value = ''] = part.split('=');
     if (name === 'on') tested.implementation = value;
     else if (name === 'bug') tested.bug = value;
     else if (name === 'edition' && isEdition(value)) edition = value;
+    else if (name === 'stage' && isStage(value)) stage = value;
     else if (name === 'fail-on' && failOnProblem(value) === undefined)
       failOn = value as EvidenceKind;
     else if (name === 'waive' && waiverProblem(value) === undefined) waive.push(value);
@@ -143,7 +148,7 @@ function readParts([version = '', named = '', seed = '', ...rest]: readonly stri
   return {
     ok: true,
     version,
-    spec: { ...spec, ...joinedStrictness({ failOn, waive }) },
+    spec: { ...spec, ...joinedStrictness({ failOn, waive, stage }) },
     ...tested,
   };
 }

@@ -11,12 +11,15 @@ import {
   strictnessLines,
 } from '../../dsl/index.ts';
 import {
+  atStage,
+  CORE,
   DEFAULT_EDITION,
   type EditionName,
   EDITIONS,
   type ExcludableFault,
   type Implementation,
-  isOutside,
+  isBeyond,
+  leavesOut,
   type Strictness,
 } from '../../sim/index.ts';
 import { type Streams, streamsOf } from '../generate/dice.ts';
@@ -104,18 +107,19 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const ticks = pace === 'stepwise' ? STEPWISE_TICKS : STEADY_TICKS;
   const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
   const { fitsClusters, variesHosts } = EDITIONS[edition ?? DEFAULT_EDITION];
-  const excludes = (fault: ExcludableFault): boolean => !!about && isOutside(about, fault);
+  const staged = atStage(about ?? CORE.about, spec.stage);
+  const excludes = (fault: ExcludableFault): boolean => leavesOut(staged, fault);
   const delays = about?.model?.electionTimeoutTicksMin ?? 0;
   const timing = excludes('timing-faults')
     ? { ...USUAL_TIMING, shortest: delays }
     : drawTiming(dice, isFixed && fitsClusters, excludes('disk-faults'), delays);
   const options = [
-    ...learnersOption(dice, overrides.learners),
+    ...learnersOption(dice, overrides.learners ?? (isBeyond(spec, 'changes') ? 0 : undefined)),
     ...paperOptions(dice),
     ...sizeOptions(dice),
     ...(excludes('crashes') || excludes('clients') ? [] : logsOption(dice, profile, size)),
     ...timing.options,
-    ...(variesHosts ? hostOptions(dice, about) : []),
+    ...(variesHosts ? hostOptions(dice, staged) : []),
   ];
   const lines = [
     ...(edition === undefined ? [] : [`edition ${edition}`]),
@@ -124,7 +128,8 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     `cluster of ${size}${options.length === 0 ? '' : ` with ${options.join(', ')}`}`,
     ...timing.lines,
     ...(excludes('mixed-options') ? [] : oddOptions(dice, size, timing)),
-    ...settings(dice),
+    ...(isBeyond(spec, 'snapshots') ? [] : snapshotSettings(dice)),
+    ...clientSettings(dice),
     ...randomLines(
       profile,
       overrides.ticks ?? dice('ticks').weighted(ticks),
@@ -194,13 +199,14 @@ function sizeOptions(dice: Streams): string[] {
 }
 
 /** A durable state machine, and other values for some of the library's own settings. */
-function hostOptions(dice: Streams, about: Implementation | undefined): string[] {
-  const chosen = (about?.settings ?? []).flatMap((setting) => {
+function hostOptions(dice: Streams, about: Implementation): string[] {
+  const chosen = (about.settings ?? []).flatMap((setting) => {
     const own = dice(`setting ${setting.name}`);
     const value = own.chance(60) ? drawSettingValue(own, setting) : setting.usual;
     return value === setting.usual ? [] : `setting ${setting.name} ${value}`;
   });
-  return dice('durable').chance(25) ? ['durable state machine', ...chosen] : chosen;
+  const isDurable = dice('durable').chance(25) && !isBeyond(about, 'restarts');
+  return isDurable ? ['durable state machine', ...chosen] : chosen;
 }
 
 function logsOption(dice: Streams, profile: RandomProfile, size: number): string[] {
@@ -284,15 +290,19 @@ function oddOptions(dice: Streams, size: number, { heartbeat, shortest }: Timing
   return lines;
 }
 
-function settings(dice: Streams): string[] {
+function snapshotSettings(dice: Streams): string[] {
   const lines: string[] = [];
   if (dice('snapshots').chance(30)) {
     lines.push(`set snapshot.every to ${dice('snapshot distance').pick([2, 4, 8, 15])}`);
     if (dice('keep').chance(50)) lines.push(`set snapshot.keep to ${dice('kept').between(1, 4)}`);
   }
-  if (dice('client timing').chance(20)) {
-    lines.push(`set client.timeout to ${dice('client timeout').pick([15, 40, 100])}`);
-    lines.push(`set client.retry to ${dice('client retry').pick([3, 8, 15])}`);
-  }
   return lines;
+}
+
+function clientSettings(dice: Streams): string[] {
+  if (!dice('client timing').chance(20)) return [];
+  return [
+    `set client.timeout to ${dice('client timeout').pick([15, 40, 100])}`,
+    `set client.retry to ${dice('client retry').pick([3, 8, 15])}`,
+  ];
 }

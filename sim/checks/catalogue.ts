@@ -10,6 +10,8 @@ import type { Rule } from './rule.ts';
 import * as declared from './rules/index.ts';
 import type { Exemption } from './waivers.ts';
 import { type Report, REPORTS } from '../common/model.ts';
+import { stageLack } from '../common/stage.ts';
+import { topicOfRule } from './stages.ts';
 
 type Declared = (typeof declared)[keyof typeof declared];
 type IdsOf<One> = One extends Rule ? `${One['code']}/${keyof One['exemptions'] & string}` : never;
@@ -72,7 +74,8 @@ export function needsOf({ property, needs = [] }: Rule): readonly Need[] {
 
 /** Why a rule is off on an implementation; undefined if it is on. */
 export function whyOff(rule: Rule, about: Implementation): string | undefined {
-  return lackOfNeeds([...reportsOf(rule), ...needsOf(rule)], about);
+  const later = stageLack(about, topicOfRule(rule));
+  return later?.reason ?? lackOfNeeds([...reportsOf(rule), ...needsOf(rule)], about);
 }
 
 /** What an adapter must report for a rule. */

@@ -13,6 +13,9 @@ import {
 import { PROPERTIES, type Property } from '../common/properties.ts';
 import { reportsOf, RULES, whyOff } from './catalogue.ts';
 import { DESIGNS, lackOfNeeds, type Need } from './design.ts';
+import { stageLack } from '../common/stage.ts';
+import { topicOfRule } from './stages.ts';
+import type { Rule } from './rule.ts';
 
 /** What an adapter would gain by one more report. */
 export interface NextStep {
@@ -44,7 +47,7 @@ const CONDITIONAL = RULES.flatMap((rule) =>
 /** The rules that are not checked on an implementation, apart from whole properties. */
 export function uncheckedRules(about: Implementation): readonly Gap[] {
   const single = CONDITIONAL.flatMap(({ rule, need }): Gap[] => {
-    const reason = lackOfNeeds([need], about);
+    const reason = isInStage(rule, about) ? lackOfNeeds([need], about) : undefined;
     if (reason === undefined || reportsOf(rule).some((one) => !isReported(about, one))) return [];
     const text = `the rule \`${rule.code}\`: ${reason}`;
     return [{ kind: 'unchecked', code: `${rule.code}/needs-${need}`, text }];
@@ -53,10 +56,16 @@ export function uncheckedRules(about: Implementation): readonly Gap[] {
   return unreported === undefined ? single : [unreported, ...single];
 }
 
+function isInStage(rule: Rule, about: Implementation): boolean {
+  return stageLack(about, topicOfRule(rule)) === undefined;
+}
+
 /** Undefined if everything is reported. */
 function unreportedRules(about: Implementation): Gap | undefined {
   if (!reportsLess(about)) return undefined;
-  const { length } = RULES.filter((rule) => reportsOf(rule).some((one) => !isReported(about, one)));
+  const { length } = RULES.filter(
+    (rule) => isInStage(rule, about) && reportsOf(rule).some((one) => !isReported(about, one)),
+  );
   const missing = missingReports(about);
   const names = missing.map((report) => `\`${report}\``).join(', ');
   return {
@@ -66,15 +75,20 @@ function unreportedRules(about: Implementation): Gap | undefined {
   };
 }
 
-/** `uncheckedOn`, with the properties of which the missing reports leave no rule. */
+/** `uncheckedOn`, with the properties of which the missing reports or the stage leave no rule. */
 export function uncheckedProperties(about: Implementation): readonly Property[] {
   const lacking = uncheckedOn(about);
   const isSeen = ({ id }: Property): boolean =>
     RULES.some(
-      (rule) => rule.property === id && reportsOf(rule).every((one) => isReported(about, one)),
+      (rule) =>
+        rule.property === id &&
+        isInStage(rule, about) &&
+        reportsOf(rule).every((one) => isReported(about, one)),
     );
   return PROPERTIES.filter(
-    (property) => lacking.includes(property) || (reportsLess(about) && !isSeen(property)),
+    (property) =>
+      lacking.includes(property) ||
+      ((reportsLess(about) || about.stage !== undefined) && !isSeen(property)),
   );
 }
 

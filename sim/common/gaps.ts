@@ -10,6 +10,7 @@ import {
 import { OutsideModel, reportFor } from './model.ts';
 import { PROPERTIES, type Property, type PropertyId, propertyOf } from './properties.ts';
 import { isReported, type Report, REPORT_TEXTS, REPORTS } from './model.ts';
+import { isStageLack, stageGap, stageLack, topicOfCapability } from './stage.ts';
 
 /** Something that a run did not test. */
 export interface Gap {
@@ -123,6 +124,10 @@ export type Requirement = Capability | Report;
 
 /** The first of `needs` that an implementation cannot do, or that its adapter does not report. */
 export function lackOf(needs: readonly Requirement[], about: Implementation): Lack | undefined {
+  if (about.stage !== undefined) {
+    const later = needs.map((need) => stageLack(about, topicOfCapability(need))).find(Boolean);
+    if (later !== undefined) return later;
+  }
   const missing = needs.find(
     (need) => !(isReport(need) ? isReported(about, need) : about.can.has(need)),
   );
@@ -206,10 +211,11 @@ export function uncheckedOn(about: Implementation): readonly Property[] {
 export function gapsOf(about: Implementation, met: readonly Gap[]): readonly Gap[] {
   const always = PROPERTIES.flatMap(({ id, name, needs }): Gap[] => {
     const lack = lackOf(needs, about);
-    // One gap counts all rules that need another report.
-    if (lack === undefined || isReport(lack.code.slice('needs-'.length))) return [];
+    // One gap counts all rules that need another report, and one all that a stage leaves out.
+    if (lack === undefined || isStageLack(lack) || isReport(lack.code.slice('needs-'.length)))
+      return [];
     return [{ kind: 'unchecked', code: `${id}/${lack.code}`, text: `${name}: ${lack.reason}` }];
   });
-  const all = [...always, ...met];
+  const all = [...(about.stage === undefined ? [] : [stageGap(about.stage)]), ...always, ...met];
   return all.filter(({ code }, offset) => all.findIndex((gap) => gap.code === code) === offset);
 }

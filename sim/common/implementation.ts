@@ -7,6 +7,7 @@ import type { FaultModel, Report } from './model.ts';
 import type { OwnSetting } from './own-settings.ts';
 import type { Place } from './places.ts';
 import type { Panic } from './stack.ts';
+import type { Stage } from './stage.ts';
 import type { EvidenceKind, RuleWaiver } from './strictness.ts';
 
 /**
@@ -104,6 +105,8 @@ export interface Implementation {
   /** @internal Set before protocol 5, where a rejected write that is applied is only a warning. */
   readonly warnsOfRejectedWrites?: true | undefined;
   readonly model?: FaultModel;
+  /** How far it is tested in one run. The user says that, and not the adapter. Default: everything. */
+  readonly stage?: Stage;
   /** Where a test can pause its goroutines. */
   readonly places?: readonly Place[];
 }

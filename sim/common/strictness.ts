@@ -1,6 +1,7 @@
 // How strong the evidence of a finding is, and which findings fail a run.
 
 import type { PropertyId } from './properties.ts';
+import type { Stage } from './stage.ts';
 
 /**
  * The strongest first. `outcome`: an application or operator sees it. `act`: a node sent, stored or applied
@@ -44,4 +45,6 @@ export interface Strictness {
   readonly failOn?: EvidenceKind | undefined;
   /** Codes of rules that do not apply. Outcomes cannot be waived. */
   readonly waive?: readonly string[] | undefined;
+  /** How far the Raft is written. What comes later is not tested. Default: everything is. */
+  readonly stage?: Stage | undefined;
 }

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { WORLD } from '../common/endpoint.ts';
+import { isBeyond } from '../common/stage.ts';
 import { resumeGoroutines } from './goroutines.ts';
 import { resumeApply } from './hosts.ts';
 import { endLinkFaults } from './links.ts';
@@ -11,7 +12,8 @@ import type { World } from '../world.ts';
 
 /**
  * Clears all faults and restarts crashed nodes, as at the end of a random run. Wiped and corrupt
- * nodes do not rejoin. With `among`, only these nodes are mended and started; links and chances
+ * nodes do not rejoin, nor does any at a stage without restarts.
+ * With `among`, only these nodes are mended and started; links and chances
  * heal everywhere.
  */
 export function clearFaults(world: World, among: readonly NodeId[] | null = null): void {
@@ -35,6 +37,7 @@ export function clearFaults(world: World, among: readonly NodeId[] | null = null
     resumeGoroutines(world, server.id);
     // The operator has given up the nodes that a recovery left out.
     if (server.generation < world.generation) continue;
+    if (isBeyond(world.raft.about, 'restarts')) continue;
     if (server.core === null && (server.condition === 'down' || server.disk.wiped))
       restart(world, server.id);
   }

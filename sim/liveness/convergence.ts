@@ -33,7 +33,8 @@ import { countExcuse, exemptionFor } from './excused.ts';
 import { arePeersUpToDate } from './read-only-peers.ts';
 import { retimedCopy, takeOutcome, unlessCrashed } from './trials.ts';
 import { unrecoverable } from './unrecoverable.ts';
-import { isOutside, isReported } from '../common/model.ts';
+import { isReported } from '../common/model.ts';
+import { leavesOut } from '../common/stage.ts';
 import { presumedLeader } from '../server/presumed-leader.ts';
 
 /**
@@ -395,7 +396,7 @@ export class Convergence {
     return this.world.checks.rules.firstFailure('stalled', {
       leader,
       idleBehind: this.catchUp?.behind ?? [],
-      hasWritten: this.target > 0 || isOutside(this.world.raft.about, 'clients'),
+      hasWritten: this.target > 0 || leavesOut(this.world.raft.about, 'clients'),
       unpromoted: leader === undefined ? [] : this.stagedMembers(leader),
       arePeersUpToDate: arePeersUpToDate(this.world, this.servers, this.target),
       read: this.hasEqualLogs() ? this.unread : undefined,
@@ -421,7 +422,7 @@ export class Convergence {
 
   private hasConverged(): boolean {
     const { world, among } = this;
-    if (isOutside(world.raft.about, 'clients')) return this.hasEqualLogs();
+    if (leavesOut(world.raft.about, 'clients')) return this.hasEqualLogs();
     if (world.checks.commands !== null) return this.hasAppliedAll();
     const leader = world.currentLeader();
     if (leader === undefined || this.beginsCatchUp() || this.beginsIdleJoint(leader.core))
@@ -496,7 +497,7 @@ export class Convergence {
   /** Whether reads are answered. Failed reads are repeated after the longest election timeout. */
   private servesReads(): boolean {
     const { world, longestTimeout: longest } = this;
-    if (isOutside(world.raft.about, 'clients')) return true;
+    if (leavesOut(world.raft.about, 'clients')) return true;
     if (world.now < this.readAt) return false;
     this.readAt = world.now + longest;
     this.unread = missingReads(world, READ_TIMEOUTS * longest + READ_TRIPS * tripTicks(world));

@@ -17,6 +17,7 @@ export { NOTHING } from './past.ts';
 export {
   type ConformanceResult,
   type Exchange,
+  Abilities,
   checkConformance,
   transcript,
   votersFor,

@@ -52,6 +52,7 @@ const SPEC: Required<RunSpec> = {
   edition: '0.6',
   failOn: 'outcome',
   waive: ['vote-cleared'],
+  stage: 'replication',
 };
 
 describe('a ticket', () => {

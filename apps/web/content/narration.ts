@@ -38,7 +38,7 @@ interface Comment {
 const TASK = 'Now you:';
 const GOAL = /^\s*# goal:(.*)/;
 const CLUSTER = /^\s*cluster\s/i;
-const HEADER = /^\s*(edition|test|seed|for|needs|source|plan|fail on|waive|cluster)\b/i;
+const HEADER = /^\s*(edition|test|seed|for|needs|source|plan|fail on|waive|stage|cluster)\b/i;
 const SILENT: Narration = { captions: [], goal: null };
 
 /** Runs a scenario to place its captions and to check its goal. */

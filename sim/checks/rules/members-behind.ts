@@ -1,5 +1,6 @@
 import { excuses } from '../excuses.ts';
 import { reportMissing, rule } from '../rule.ts';
+import { leavesOut } from '../../common/stage.ts';
 
 export const staysJoint = rule({
   property: 'convergence',
@@ -37,6 +38,8 @@ export const memberBehind = rule({
   on: {
     // It is the last in the list, and names every stall that no other rule does.
     stalled(check) {
+      if (leavesOut(check.world.raft.about, 'clients'))
+        return reportMissing(check, 'not all members follow the leader in its term');
       const hasLogs = check.world.checks.commands === null;
       reportMissing(
         check,

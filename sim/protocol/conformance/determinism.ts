@@ -84,13 +84,16 @@ function replaceLeader(cluster: ConformanceHost): void {
   const { can } = cluster.hello;
   for (const id of cluster.members.voters) cluster.start(id);
   const first = nextLeader(cluster);
-  propose(cluster, first, '1.1 a');
-  if (can.includes('reads')) cluster.call(first.id, { call: 'read', request: '2.1' });
+  const hasClients = cluster.has('clients');
+  if (hasClients) propose(cluster, first, '1.1 a');
+  if (hasClients && can.includes('reads')) cluster.call(first.id, { call: 'read', request: '2.1' });
   cluster.run(2 * cluster.options.electionTimeoutTicksMin);
-  if (can.includes('snapshots') && cluster.reports('writes')) cluster.offerSnapshot(first);
+  if (cluster.has('snapshots') && can.includes('snapshots') && cluster.reports('writes'))
+    cluster.offerSnapshot(first);
   const disk = cluster.stop(first.id);
-  propose(cluster, nextLeader(cluster), '1.2 b');
-  cluster.start(first.id, disk, { seed: 99 });
+  const second = nextLeader(cluster);
+  if (hasClients) propose(cluster, second, '1.2 b');
+  if (cluster.has('restarts')) cluster.start(first.id, disk, { seed: 99 });
   cluster.run(3 * cluster.options.electionTimeoutTicksMin);
 }
 
@@ -98,6 +101,7 @@ function replaceLeader(cluster: ConformanceHost): void {
 function useAllFeatures(cluster: ConformanceHost): void {
   const { can } = cluster.hello;
   replaceLeader(cluster);
+  if (cluster.stage !== undefined) return;
   try {
     const { leader } = cluster;
     const late = cluster.members.voters.find((id) => id !== leader?.id);

@@ -1,7 +1,15 @@
 // A small host for an adapter. It stores what nodes write and delivers what they send, as the
 // simulator does, so that `check-adapter` can ask for one thing at a time.
 
-import { HELLO_DEFAULTS, isReported, type Report, REPORTS } from '../../index.ts';
+import {
+  HELLO_DEFAULTS,
+  isBeyond,
+  isReported,
+  type Report,
+  REPORTS,
+  type Stage,
+  type StageTopic,
+} from '../../index.ts';
 import type { Connection } from '../connection.ts';
 import { contractOf } from '../hello.ts';
 import type {
@@ -18,6 +26,7 @@ import { ownSettingsOf } from '../start.ts';
 import { withLookalike } from './declared/lookalikes.ts';
 import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
 import { diskAfter, EMPTY_DISK, ConformanceNode, type StoredState } from './node.ts';
+import { BeyondStage, topicOfCall } from './stages.ts';
 
 export const OPTIONS = {
   electionTimeoutTicksMin: 10,
@@ -94,6 +103,8 @@ export class ConformanceHost {
   private readonly wantingSnapshot = new Set<ConformanceNode>();
   private readonly connection: Pick<Connection, 'call'>;
   private readonly takeNumber: (id: number) => number;
+  /** How far the Raft is tested. */
+  stage: Stage | undefined;
 
   constructor(
     connection: Pick<Connection, 'call'>,
@@ -125,6 +136,16 @@ export class ConformanceHost {
     return isReported(this.about, report);
   }
 
+  /** Whether the stage has a topic. */
+  has(topic: StageTopic): boolean {
+    return !isBeyond(this, topic);
+  }
+
+  /** Errors: `BeyondStage`. */
+  private require(topic: StageTopic | undefined): void {
+    if (topic !== undefined && !this.has(topic)) throw new BeyondStage();
+  }
+
   /** The leader of the highest term. */
   get leader(): ConformanceNode | undefined {
     if (!this.reports('status')) return this.presumedLeader;
@@ -154,6 +175,7 @@ export class ConformanceHost {
       applied,
     }: Starting = {},
   ): ConformanceNode {
+    if (Object.keys(disk).length > 0) this.require('restarts');
     const node = new ConformanceNode(id, this.takeNumber(id), { ...EMPTY_DISK, ...disk });
     const { snapshot, entries, state, ...stored } = node.disk;
     const covered = this.leavesSnapshotsToLibrary ? 0 : (snapshot?.index ?? 0);
@@ -204,6 +226,8 @@ export class ConformanceHost {
   /** Makes a call and does what the node wants done. */
   call(id: number, call: OneNodeCall): AdapterOutput {
     const node = this.node(id);
+    this.require(topicOfCall(call));
+    if (this.slowDisks.size > 0) this.require('disks');
     const output = this.ask(node, call);
     this.serve(node);
     return output;

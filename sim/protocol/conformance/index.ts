@@ -1,7 +1,7 @@
 // The conformance checks of an adapter, from the simplest to the hardest. Each is about one duty of an
 // adapter, because that is where most of them go wrong.
 
-import { fails, findRule } from '../../index.ts';
+import { fails, findRule, type Stage as RaftStage } from '../../index.ts';
 import { AdapterFailure, type Connection } from '../connection.ts';
 import { implementationOf } from '../hello.ts';
 import { type AnswerTo, type Call, type HelloAnswer, PROTOCOL } from '../messages.ts';
@@ -25,8 +25,10 @@ import { type Skip, skipOf, votersFor } from './skipping.ts';
 import { SNAPSHOTS } from './snapshots.ts';
 import type { Exchange } from './transcript.ts';
 import { VOTES } from './votes.ts';
+import { BeyondStage } from './stages.ts';
 
 export { votersFor } from './skipping.ts';
+export { Abilities } from './stages.ts';
 export { type Exchange, transcript } from './transcript.ts';
 
 /** How a conformance check went. */
@@ -74,6 +76,7 @@ export function* checkConformance(
   text = '',
   pause: (milliseconds: number) => void = () => undefined,
   open?: () => Connection,
+  stage?: RaftStage,
 ): Generator<ConformanceResult> {
   const hello = connection.call({ call: 'hello', protocol: PROTOCOL });
   // The last digit of a node's number is its id, so that people can read the calls.
@@ -83,8 +86,14 @@ export function* checkConformance(
   const clusterFor = (voters: number, through: Pick<Connection, 'call'>): ConformanceHost => {
     const members = { voters: Array.from({ length: voters }, (_, id) => id) };
     const host = new ConformanceHost(through, hello, members, takeNumber);
+    host.stage = stage;
     hosts.push(host);
     return host;
+  };
+  const stopNodes = (): void => {
+    for (const { nodes } of hosts.splice(0)) {
+      for (const { number } of nodes.values()) connection.call({ call: 'stop', node: number });
+    }
   };
   // Adapters of version 1 were never asked whether a follower catches up while its clock stands still.
   let pulls = hello.protocol === 1 ? false : undefined;
@@ -95,7 +104,7 @@ export function* checkConformance(
     if (check === NEW_PROCESS && open === undefined) continue;
     const exchanges: Exchange[] = [];
     const about = { name, required, section, exchanges };
-    const skip = skipOf(check, hello);
+    const skip = skipOf(check, hello, stage);
     if (skip !== undefined) {
       yield { ...about, outcome: 'skipped', ...skip };
       continue;
@@ -132,6 +141,11 @@ export function* checkConformance(
         yield { ...about, outcome: 'failed', answered: error.message, failure: error };
         return;
       }
+      if (error instanceof BeyondStage && stage !== undefined) {
+        yield { ...about, outcome: 'skipped', beyond: stage };
+        stopNodes();
+        continue;
+      }
       if (!(error instanceof Mismatch)) throw error;
       const { message: answered, advice, correction } = error;
       const noteReason = noteReasonOf(check, error, hello);
@@ -152,9 +166,7 @@ export function* checkConformance(
       }
       if (step !== undefined) failedSteps.add(step);
     }
-    for (const { nodes } of hosts.splice(0)) {
-      for (const { number } of nodes.values()) connection.call({ call: 'stop', node: number });
-    }
+    stopNodes();
   }
 }
 

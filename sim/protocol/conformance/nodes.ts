@@ -14,7 +14,7 @@ export const NODE_STARTS: ConformanceCheck = {
   run(cluster) {
     // From version 2 on, a library may keep its vote in `state`, which only it can write.
     const given = { term: 3, vote: cluster.hello.protocol === 1 ? 2 : -1 };
-    const isGiven = cluster.reports('writes') && takesGivenLogs(cluster);
+    const isGiven = cluster.has('restarts') && cluster.reports('writes') && takesGivenLogs(cluster);
     const { status, disk, answers } = cluster.start(0, isGiven ? given : {});
     if (!cluster.reports('status')) return;
     const { term, vote } = isGiven ? given : disk;

@@ -34,11 +34,11 @@ export const DECLARED_REPORTS: readonly ConformanceCheck[] = [
     voters: 'any',
     concerns: canChoose,
     run: withLeader((cluster, leader) => {
-      offer(cluster, leader, '1.1 a');
+      if (cluster.has('clients')) offer(cluster, leader, '1.1 a');
       for (const kind of ['vote-request', 'vote-response', 'append-request', 'append-response']) {
         ensure(
           cluster.runUntil(() => cluster.sent.some((message) => message.kind === kind)),
-          `n${leader.id} was elected and took a command, but no message was of the kind \`${kind}\``,
+          `n${leader.id} was elected${cluster.has('clients') ? ' and took a command' : ''}, but no message was of the kind \`${kind}\``,
           orTakeOut('messages'),
         );
       }

@@ -1,8 +1,9 @@
 // Why a conformance check cannot be made with an adapter.
 
-import type { Report } from '../../index.ts';
+import type { Report, Stage } from '../../index.ts';
 import type { Capability, HelloAnswer } from '../messages.ts';
 import type { ConformanceCheck } from './check.ts';
+import { isLaterCheck } from './stages.ts';
 
 /** One of these is given. */
 export interface Skip {
@@ -12,13 +13,20 @@ export interface Skip {
   readonly unreported?: Report;
   /** What `model` rules out: a fault, or a number of voters. */
   readonly excluded?: string;
+  /** The stage, which leaves out what it needs. */
+  readonly beyond?: Stage;
   /** The rule in `waivers`. */
   readonly waived?: string;
   /** The step that it needs, and at which an earlier check has failed. */
   readonly waitsFor?: string;
 }
 
-export function skipOf(check: ConformanceCheck, hello: HelloAnswer): Skip | undefined {
+export function skipOf(
+  check: ConformanceCheck,
+  hello: HelloAnswer,
+  stage?: Stage,
+): Skip | undefined {
+  if (stage !== undefined && isLaterCheck(check, stage)) return { beyond: stage };
   const { needs = [], reports = [], faults = [], rules = [] } = check;
   const unreported = reports.find((report) => hello.reports?.includes(report) === false);
   if (unreported !== undefined) return { unreported };

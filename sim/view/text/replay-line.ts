@@ -6,6 +6,7 @@ import {
   nameOf,
   type Stage,
   type Strictness,
+  withStageName,
 } from '../../index.ts';
 import { commandName, commandShell } from './command-name.ts';
 import { PLAIN } from './style.ts';
@@ -110,8 +111,9 @@ export function replayLine(replay: Replay): string {
 export function reproduceLine(replay: Replay, command?: string): string {
   const { tested, ticket, program = commandName() } = replay;
   if (ticket === undefined) return runLine(replay, command);
-  // A replay id of the built-in Raft selects it by itself.
-  const options = testedOptions(ticket.includes(':on=') ? tested : { ...tested, builtIn: false });
+  // A replay id of the built-in Raft selects it by itself, and every replay id its stage.
+  const own = { ...tested, stage: undefined };
+  const options = testedOptions(ticket.includes(':on=') ? own : { ...own, builtIn: false });
   return `${program} ${command ?? 'replay'} ${quoted(ticket)}${options}`;
 }
 
@@ -138,7 +140,8 @@ function runLine(replay: Replay, command = 'run'): string {
 
 /** What is tested, without other options. */
 export function testedIn(tested: Tested): Tested {
-  const { bug, adapter, adapterTimeout, edition, known, failOn, waive, project, builtIn } = tested;
+  const { bug, adapter, adapterTimeout, edition, known, failOn, waive, stage, project, builtIn } =
+    tested;
   const { projectEdition } = tested;
   return {
     projectEdition,
@@ -149,6 +152,7 @@ export function testedIn(tested: Tested): Tested {
     known,
     failOn,
     waive,
+    stage,
     project,
     builtIn,
   };
@@ -161,13 +165,15 @@ export function withoutImplied(options: Tested): Tested {
     return builtIn === true && typed.bug === undefined ? { ...typed, builtIn } : typed;
   if (typed.adapter !== project?.adapter) return typed;
   const known = typed.known === project.known ? undefined : typed.known;
-  return { ...typed, adapter: undefined, known };
+  const stage = typed.stage === project.stage?.value ? undefined : typed.stage;
+  return { ...typed, adapter: undefined, stage, known };
 }
 
 /** The command that checks the adapter. */
 export function checkAdapterLine(tested: Tested): string {
-  const { adapter } = withoutImplied(tested);
-  return `${commandName()} check-adapter${adapter === undefined ? '' : ` ${quoted(adapter)}`}`;
+  const { adapter, stage } = withoutImplied(tested);
+  const named = adapter === undefined ? '' : ` ${quoted(adapter)}`;
+  return `${commandName()} check-adapter${named}${stage === undefined ? '' : ` --stage ${stage}`}`;
 }
 
 /** What is tested, in words. Null for what ships. `about` is what an adapter says of itself. */
@@ -176,10 +182,10 @@ export function testedName({ bug }: Tested = {}, about?: Implementation): string
   return bug === undefined ? null : `planted bug ${bug.match(/[^\\/]+/g)?.at(-1) ?? bug}`;
 }
 
-/** The Raft that ran, for a summary: `etcd raft 3.7.0`, `the built-in Raft` or `the planted bug NAME`. */
+/** The Raft that ran, for a summary: `etcd raft 3.7.0`, `the built-in Raft` or `the planted bug NAME`, with its stage. */
 export function raftName(tested: Tested, about: Implementation | undefined): string {
-  if (about !== undefined) return nameOf(about);
-  return `the ${testedName(tested) ?? 'built-in Raft'}`;
+  const name = about === undefined ? `the ${testedName(tested) ?? 'built-in Raft'}` : nameOf(about);
+  return withStageName(name, tested.stage);
 }
 
 /** The options that test the same again, with a space before each. Empty for what ships. */
@@ -192,6 +198,7 @@ export function testedOptions(tested: Tested = {}): string {
     ...(adapter === undefined ? [] : [` --adapter ${quoted(adapter)}`]),
     ...(adapterTimeout === undefined ? [] : [` --adapter-timeout ${adapterTimeout}`]),
     ...(edition === undefined ? [] : [` --edition ${edition}`]),
+    ...(typed.stage === undefined ? [] : [` --stage ${typed.stage}`]),
     ...(known === undefined ? [] : [` --known ${quoted(known)}`]),
     ...(failOn === undefined ? [] : [` --fail-on ${failOn}`]),
     ...waive.map((rule) => ` --waive ${rule}`),

@@ -1,0 +1,43 @@
+// What an adapter's answer to `hello` must say so that a test is no longer skipped for a capability.
+
+import { CAPABILITIES, type Capability } from './implementation.ts';
+
+/** The capabilities that are not simply named in `can`. Null if only the built-in Raft can have it. */
+const DECLARED_BY: Partial<Record<Capability, string | null>> = {
+  'pre-vote': '`preVote` in `options` or `fixed`',
+  'check-quorum': '`checkQuorum` in `options` or `fixed`',
+  'no-op': '`noOp` in `options` or `fixed`',
+  'single-changes': '`changes` in `can`, and `jointConsensus` in `options`',
+  'reads-beside-leases': '`lease-reads` in `can`',
+  'members-on-append': 'another `contract.configuration`',
+  'plain-terms': 'another `contract.terms`',
+  'given-logs': 'another `contract.firstEntry`',
+  'reused-ids': 'another `contract.ids`',
+  demotions: 'another `contract.demotions`',
+  'telling-removed': 'another `contract.removedNodes`',
+  'automatic-promotion': null,
+  'damaged-memory': null,
+  'late-pre-votes': null,
+  'read-only-peers': null,
+  recovery: null,
+  'transfer-to-candidates': null,
+  'inner-state': null,
+  core: null,
+};
+
+/** Such as "`timeouts` in `can`". Undefined if no adapter can declare it. */
+export function declarationOf(capability: Capability): string | undefined {
+  const declared = DECLARED_BY[capability];
+  return declared === undefined ? `\`${capability}\` in \`can\`` : (declared ?? undefined);
+}
+
+/** The reason for a skip, with what to declare. `code` is that of its lack or its gap. */
+export function withDeclaration(reason: string, code: string): string {
+  const name = /(?:^|\/)needs-(.*)/.exec(code)?.[1] ?? '';
+  if (!Object.hasOwn(CAPABILITIES, name)) return reason;
+  const [cannot, declared] = [
+    `cannot ${CAPABILITIES[name as Capability]}`,
+    declarationOf(name as Capability),
+  ];
+  return declared === undefined ? reason : reason.replace(cannot, `$&: declare ${declared}`);
+}

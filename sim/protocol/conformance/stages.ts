@@ -1,0 +1,73 @@
+// Conformance checks at a stage. A check is skipped as soon as it does something that the stage leaves out.
+
+import {
+  findRule,
+  isBeyond,
+  type Stage,
+  type StageSuggestion,
+  type StageTopic,
+  topicOfCapability,
+  topicOfRule,
+} from '../../index.ts';
+import type { AdapterOutput, Call, TickAnswer } from '../messages.ts';
+import type { ConformanceCheck } from './check.ts';
+import type { Exchange } from './transcript.ts';
+
+/** Ends a conformance check as skipped. */
+export class BeyondStage extends Error {}
+
+const TOPIC_OF_CALL: Partial<Record<Call['call'], StageTopic>> = {
+  propose: 'clients',
+  read: 'clients',
+  snapshot: 'snapshots',
+  compact: 'snapshots',
+  change: 'changes',
+};
+
+export function topicOfCall({ call }: Pick<Call, 'call'>): StageTopic | undefined {
+  return TOPIC_OF_CALL[call];
+}
+
+/** Whether what a check declares shows that it comes after a stage. */
+export function isLaterCheck(
+  { needs = [], rules = [] }: ConformanceCheck,
+  stage: Stage | undefined,
+): boolean {
+  const topics = [
+    ...needs.map(topicOfCapability),
+    ...rules.flatMap((code) => findRule(code) ?? []).map(topicOfRule),
+  ];
+  return topics.some((topic) => topic !== undefined && isBeyond({ stage }, topic));
+}
+
+/** What all conformance checks have seen of a Raft. */
+export class Abilities {
+  private hasLed = false;
+  private wasAsked = false;
+  private hasApplied = false;
+  private hasStored = false;
+
+  see(exchanges: readonly Exchange[]): void {
+    for (const { call, answer = {} } of exchanges) {
+      this.wasAsked ||= call.call === 'propose';
+      const { outputs = [answer] } = answer as TickAnswer;
+      for (const output of outputs as readonly AdapterOutput[]) {
+        const { status = output.statusAfterWrite, applied = [], committed = [], write } = output;
+        this.hasLed ||= status?.role === 'leader';
+        this.hasApplied ||= applied.length > 0 || committed.some(({ kind }) => kind === undefined);
+        this.hasStored ||= (write?.state ?? write?.term) !== undefined;
+      }
+    }
+  }
+
+  /** An earlier stage than that of the checks, if one would fit. */
+  suggestion(stage: Stage | undefined): StageSuggestion | undefined {
+    if (this.hasLed && this.wasAsked && !this.hasApplied)
+      return {
+        stage: 'elections',
+        observed: 'a leader was elected, but no write was ever applied',
+      };
+    if (!this.hasApplied || this.hasStored || isBeyond({ stage }, 'durability')) return undefined;
+    return { stage: 'replication', observed: 'no node has ever stored its term or state' };
+  }
+}
