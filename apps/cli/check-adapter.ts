@@ -1,19 +1,29 @@
 // `whitewater check-adapter`: asks an adapter for one thing at a time, and says what it did instead.
 
 import {
-  type Connection,
-  type ConformanceResult,
+  Abilities,
   checkConformance,
+  type ConformanceResult,
+  type Connection,
   transcript,
 } from '../../sim/protocol/index.ts';
 import { hintFor, openAdapter, TIMEOUT_SECONDS, wordsOf } from '../system/adapter/command.ts';
 import { AdapterProcess } from '../system/adapter/process.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import { breathe, type Host, sentenceWidth, writeJson } from '../system/host.ts';
-import { printable, quoted, type Style, type Tested, wrapped } from '../../sim/view/index.ts';
+import {
+  checkAdapterLine,
+  printable,
+  quoted,
+  type Style,
+  type Tested,
+  wrapped,
+} from '../../sim/view/index.ts';
 import { nextStep, summaryOf } from './conformance-summary.ts';
 import { paintFor } from './paint.ts';
 import { checkPlantedFault, PLANTED_FAULT } from './planted-fault.ts';
+import { isBeyond, type Stage, withStageName } from '../../sim/index.ts';
+import { stageAdvice, stageLines } from './report/suggested-stage.ts';
 
 /** Options as they were typed. */
 export interface TypedCheckOptions {
@@ -36,6 +46,7 @@ export async function checkAdapterCommand(
 ): Promise<ExitStatus> {
   const { adapterTimeout = TIMEOUT_SECONDS, grep = '', trace = false, json = false } = typed;
   const { out, interrupted } = host;
+  const { stage } = tested;
   const adapter = openAdapter({ ...tested, adapterTimeout });
   const { name, version } = adapter.about;
   adapter.end();
@@ -44,12 +55,14 @@ export async function checkAdapterCommand(
   const style = paintFor(out);
   const width = sentenceWidth(out);
   if (json) writeJson(out, { type: 'adapter', name, version });
-  else out.write(`${style.strong(printable(`${name} ${version}`))}\n\n`);
+  else out.write(`${style.strong(printable(withStageName(`${name} ${version}`, stage)))}\n\n`);
 
   const counts = { passed: 0, failed: 0, skipped: 0 };
   const results: ConformanceResult[] = [];
   let firstFailure: ConformanceResult | undefined;
-  for (const result of allResults(open, grep)) {
+  const abilities = new Abilities();
+  for (const result of allResults(open, grep, stage)) {
+    abilities.see(result.exchanges);
     counts[result.outcome] += 1;
     results.push({ ...result, exchanges: [] });
     const isFirstFailure = result.outcome === 'failed' && firstFailure === undefined;
@@ -71,20 +84,29 @@ export async function checkAdapterCommand(
     );
   }
   const status = counts.passed === 0 || firstFailure !== undefined ? EXIT.failed : EXIT.ok;
+  const suggested = firstFailure && abilities.suggestion(stage);
+  const suggestedStage = stageAdvice(suggested, tested, checkAdapterLine);
   if (json) {
-    writeJson(out, { type: 'summary', ...counts, status });
+    writeJson(out, { type: 'summary', ...counts, status, stage, suggestedStage });
   } else {
     const next = nextStep(tested, adapter.about, results, grep === '', style);
-    out.write(`\n${summaryOf(results, style)}\n\n${next}\n`);
+    const advice = stageLines(suggestedStage, style, width);
+    out.write(
+      `\n${[summaryOf(results, style, stage), '', next, ...(advice.length > 0 ? ['', ...advice.slice(0, -1)] : [])].join('\n')}\n`,
+    );
   }
   return status;
 }
 
 /** The conformance checks and, if none of them failed, the planted fault. */
-function* allResults(open: () => Connection, grep: string): Generator<ConformanceResult> {
+function* allResults(
+  open: () => Connection,
+  grep: string,
+  stage: Stage | undefined,
+): Generator<ConformanceResult> {
   const connection = open();
   let isSound = PLANTED_FAULT.name.includes(grep);
-  for (const result of checkConformance(connection, grep, pause, open)) {
+  for (const result of checkConformance(connection, grep, pause, open, stage)) {
     const { outcome, failure } = result;
     if (outcome === 'failed') isSound = false;
     if (failure !== undefined) failure.lastOutput = connection.end();
@@ -92,7 +114,9 @@ function* allResults(open: () => Connection, grep: string): Generator<Conformanc
     if (failure !== undefined) return;
   }
   connection.end();
-  if (isSound) yield checkPlantedFault(open);
+  if (!isSound) return;
+  if (stage === undefined || !isBeyond({ stage }, 'restarts')) yield checkPlantedFault(open);
+  else yield { ...PLANTED_FAULT, outcome: 'skipped', beyond: stage, exchanges: [] };
 }
 
 function pause(milliseconds: number): void {

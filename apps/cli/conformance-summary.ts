@@ -1,6 +1,12 @@
 // The last lines of `check-adapter`: what was checked, what was left out, and what to type next.
 
-import { type Implementation, isReported, REPORTS } from '../../sim/index.ts';
+import {
+  type Implementation,
+  isReported,
+  REPORTS,
+  type Stage,
+  withStageName,
+} from '../../sim/index.ts';
 import type { ConformanceResult } from '../../sim/protocol/index.ts';
 import {
   checkAdapterLine,
@@ -14,6 +20,7 @@ import {
 
 /** Each reason for a skip, with the words before the names that it gives. */
 const REASONS = [
+  ['beyond', 'they come after the stage'],
   ['unreported', '`reports` does not have'],
   ['lacks', '`can` does not have'],
   ['excluded', '`model` excludes'],
@@ -21,11 +28,15 @@ const REASONS = [
   ['waitsFor', 'an earlier check did not get'],
 ] as const;
 
-export function summaryOf(results: readonly ConformanceResult[], style: Style): string {
+export function summaryOf(
+  results: readonly ConformanceResult[],
+  style: Style,
+  stage?: Stage,
+): string {
   const [passed, failed, skipped] = (['passed', 'failed', 'skipped'] as const).map(
     (counted) => results.filter(({ outcome }) => outcome === counted).length,
   );
-  const parts = [style.good(`${grouped(passed)} passed`)];
+  const parts = [withStageName(style.good(`${grouped(passed)} passed`), stage)];
   if (failed > 0) parts.push(style.bad(`${grouped(failed)} failed`));
   if (skipped > 0) parts.push(style.remark(`${grouped(skipped)} skipped`));
   const reasons = REASONS.flatMap(([field, words]) => {
@@ -73,7 +84,9 @@ export function nextStep(
   }
   if (!isComplete) return step('To make all checks:', check);
   const missing = REPORTS.find((report) => !isReported(about, report));
-  if (missing === undefined) return step('Now the adapter can run scenarios:', suite);
+  // Most tests of the first stage need only the status.
+  if (missing === undefined || (tested.stage === 'elections' && missing !== 'status'))
+    return step('Now the adapter can run scenarios:', suite);
   // Most tests of the suite need more than such an adapter reports.
   return step(
     `Later, report \`${missing}\` to have more checked (docs/testing-your-library.md). Now test the library with random runs:`,

@@ -1,7 +1,7 @@
 // `whitewater fuzz`: makes random runs by the thousand, and saves, shrinks and shows what fails.
 
 import { randomUUID } from 'node:crypto';
-import { joinedStrictness } from '../../dsl/index.ts';
+import { joinedStrictness, usualFailOn } from '../../dsl/index.ts';
 import { codeOf } from '../system/code/code.ts';
 import { engineOf } from '../system/engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
@@ -71,10 +71,11 @@ async function fuzzOn(
   const { seed, profile, overrides, coverage = false, jobs, shard, queue } = options;
   const audit = options.checkDeterminism ?? false;
   const { modules, tested } = subject;
-  const { failOn = modules.raft?.about.failOn, waive } = options;
+  const { stage, failOn = usualFailOn(modules.raft?.about, stage), waive } = options;
   const strictness = joinedStrictness({
     failOn: failOn === 'convention' ? undefined : failOn,
     waive,
+    stage,
   });
   const settings = { seed, profile, overrides, coverage, audit, ...subject.names, ...strictness };
   const share = shard && { ...shard, runs: options.runs };
@@ -146,7 +147,8 @@ async function fuzzOn(
       reporter,
       examiner,
       command,
-      commandWith: ({ waive }: Tested) => commandWith({ ...usual, waive, updateKnown: undefined }),
+      commandWith: ({ waive, stage }: Tested) =>
+        commandWith({ ...usual, waive, stage, updateKnown: undefined }),
     };
     // Loaded only now, so that a plain fuzz session starts without them.
     fleet =

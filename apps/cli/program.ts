@@ -6,7 +6,7 @@ import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
 import { checkEdition, nameAsStarted, newProgram, runProgram } from './commander.ts';
-import { checkWaivers } from './shared-options.ts';
+import { checkStage, checkWaivers } from './shared-options.ts';
 import { addCheckAdapter, addInit } from './commands/adapter.ts';
 import { addFuzz, addMerge, addWorker } from './commands/fuzz.ts';
 import { addHistory } from './commands/history.ts';
@@ -104,6 +104,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .hook('preAction', async () => void (await nameAsStarted(host)))
     .hook('preAction', (_, command) => checkEdition(command.getOptionValue('edition')))
     .hook('preAction', (_, command) => checkWaivers(command.getOptionValue('waive')))
+    .hook('preAction', (_, command) => checkStage(command.getOptionValue('stage')))
     .hook('preAction', async (_, command) => {
       if (!command.options.some(({ long }) => long === '--adapter')) return;
       const { useProjectFile } = await import('./project-options.ts');

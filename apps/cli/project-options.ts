@@ -6,6 +6,7 @@ import { UsageError } from '../system/exit.ts';
 import { PROJECT_FILE, readProjectFile } from '../system/project-file.ts';
 import { nearProject, outsideProject } from '../system/project-search.ts';
 import { looksLikeReplayId } from './replay-id.ts';
+import { useProjectStage } from './project-stage.ts';
 
 type Typed = Tested & { readonly anyway?: boolean; readonly updateKnown?: boolean };
 
@@ -42,6 +43,7 @@ function useAdapter(command: CommandUnknownOpts, typed: Typed, folder: string): 
   const usesKnown = takesKnown && typed.known === undefined;
   const project = readProjectFile(folder, usesKnown && typed.updateKnown !== true);
   command.setOptionValue('adapter', project.adapter).setOptionValue('project', project);
+  useProjectStage(command, project, folder);
   if (!usesKnown) return;
   if (project.known === undefined && typed.updateKnown === true) {
     const hint = `add "known": "known.json" to ${PROJECT_FILE}`;

@@ -39,6 +39,10 @@ export function openReplayId(
   if ((tested.edition ?? edition) !== edition) {
     throw new UsageError(`this replay id names a run of edition ${edition}`, 'leave out --edition');
   }
+  if ((tested.stage ?? spec.stage) !== spec.stage) {
+    const which = spec.stage === undefined ? 'without a stage' : `at the stage ${spec.stage}`;
+    throw new UsageError(`this replay id names a run ${which}`, 'leave out --stage');
+  }
   const used = raft === undefined ? undefined : wordOf(nameOf(raft.about));
   if (made !== undefined && used === undefined && tested.anyway !== true) {
     const replay = `${commandName()} replay ${quoted(replayId.trim())}`;

@@ -1,7 +1,7 @@
 // Options that several commands have.
 
 import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import type { EvidenceKind } from '../../sim/index.ts';
+import type { EvidenceKind, Stage } from '../../sim/index.ts';
 import { UsageError } from '../system/exit.ts';
 import { nonEmpty, wholeNumber } from './commander.ts';
 
@@ -43,6 +43,20 @@ export function failOnOption(usual = 'what the adapter asks for, or convention')
       'Use outcome (only user-visible failures), act (also unsafe messages and writes) or convention (every rule).',
     );
   });
+}
+
+/** `checkStage` checks its value. */
+export function stageOption() {
+  const help =
+    'how far the Raft is written: elections, replication (also writes and reads) or persistence (also restarts); default: test everything';
+  return new Option('--stage <name>', help).argParser((typed) => typed as Stage);
+}
+
+/** Runs before a command, like `checkWaivers`. */
+export async function checkStage(typed: unknown): Promise<void> {
+  if (typed === undefined) return;
+  const mistake = (await import('../../dsl/index.ts')).stageMistake(typed);
+  if (mistake !== undefined) throw new UsageError(`--stage: ${mistake.message}`, ...mistake.hints);
 }
 
 /** `checkWaivers` checks its values. */

@@ -10,7 +10,7 @@ type Arguments<Name extends 'TestRun' | 'RandomRun' | 'Shrinker' | 'Session'> =
 /** `shared` is asked at the start of each run, with its test if that is from a file. */
 export function withOptions(
   modules: Modules,
-  shared: (test?: TestCase) => Pick<RunOptions, 'known' | 'failOn' | 'waive'>,
+  shared: (test?: TestCase) => Pick<RunOptions, 'known' | 'failOn' | 'waive' | 'stage'>,
 ): Modules {
   const completed = <Options>(
     options: Options,

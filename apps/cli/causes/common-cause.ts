@@ -1,7 +1,13 @@
 // Looks for one cause behind many of the failures of `run`, `suite` or `fuzz`.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { type EvidenceKind, type Finding, findRule, type RaftFactory } from '../../../sim/index.ts';
+import {
+  type EvidenceKind,
+  type Finding,
+  findRule,
+  type RaftFactory,
+  type StageSuggestion,
+} from '../../../sim/index.ts';
 import { checkAdapterLine, type Tested } from '../../../sim/view/index.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 
@@ -16,6 +22,7 @@ export interface Case {
   readonly message: string;
   readonly finding?: Finding | undefined;
   readonly evidence?: EvidenceKind | undefined;
+  readonly suggestedStage?: StageSuggestion | undefined;
   /** Runs it on another implementation. Undefined if it has no scenario. */
   readonly runOn: (raft: RaftFactory) => Promise<TestResult | undefined>;
 }
@@ -49,7 +56,11 @@ export async function findCommonCause<One extends Case>(
   if (!isMany(cases)) return undefined;
   const { adapterOf, tryDeclarations } = await import('./declarations.ts');
   const adapter = adapterOf(raft);
-  const tried = adapter && searches ? await tryDeclarations(adapter, cases, signal) : undefined;
+  const isUnfinished = cases[0].suggestedStage?.stage === 'elections';
+  const tried =
+    adapter && searches && !isUnfinished
+      ? await tryDeclarations(adapter, cases, signal)
+      : undefined;
   if (tried !== undefined && isMany(tried.cured)) {
     const { cured, ...facts } = tried;
     const { message } = cured[0];
@@ -59,9 +70,13 @@ export async function findCommonCause<One extends Case>(
     .map((name) => cases.filter(({ group }) => group === name))
     .sort((one, other) => countOf(other) - countOf(one));
   if (!isMany(largest)) return undefined;
-  const [{ message, finding, evidence }] = largest;
+  const [{ message, finding, evidence, suggestedStage }] = largest;
   const rule = findRule(finding?.rule)?.code;
-  const remedy = remedyFor(finding, adapter?.hello.protocol, circumstances);
+  const command =
+    suggestedStage && circumstances.commandWith({ ...tested, stage: suggestedStage.stage });
+  const remedy = suggestedStage
+    ? { suggestedStage, command }
+    : remedyFor(finding, adapter?.hello.protocol, circumstances);
   const cause = { count: countOf(largest), total, unit, message, rule, evidence, ...remedy };
   return { cases: largest, cause };
 }

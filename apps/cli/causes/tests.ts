@@ -47,10 +47,10 @@ export class TestCauses {
                 signal,
                 {},
               );
-        const { finding, evidence } = failure ?? {};
+        const { finding, evidence, suggestedStage } = failure ?? {};
         const message = messageOf(failure ?? unreached);
         const { group = '' } = outcome;
-        return { outcome, group, count: 1, finding, evidence, message, runOn };
+        return { outcome, group, count: 1, finding, evidence, suggestedStage, message, runOn };
       });
     const found = await findCommonCause(cases, circumstances);
     if (found === undefined) return undefined;

@@ -20,6 +20,7 @@ import {
   queueOption,
   queueTimeoutOption,
   RUNS_MAX,
+  stageOption,
   stderrOption,
   updateKnownOption,
   verboseOption,
@@ -94,6 +95,7 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
     .addOption(new Option('--json', 'print one JSON object per line').conflicts('reporter'))
     .addOption(new Option('--reporter <name>', 'format of the report').choices(FUZZ_REPORTERS))
     .addOption(causeOption())
+    .addOption(stageOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
     .addOption(knownOption())

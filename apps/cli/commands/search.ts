@@ -20,6 +20,7 @@ import {
   htmlOption,
   knownOption,
   RUNS_MAX,
+  stageOption,
   stderrOption,
   traceFile,
   verboseOption,
@@ -64,6 +65,7 @@ export function addReplay({ program, host, onStatus }: Setting): void {
     .addOption(causeOption())
     .addOption(failOnOption('as for `fuzz`, or as recorded in the replay id'))
     .addOption(waiveOption())
+    .addOption(stageOption())
     .addOption(knownOption())
     .addOption(stderrOption())
     .addOption(callsOption())
@@ -103,6 +105,7 @@ export function addShrink({ program, host, onStatus }: Setting): void {
     .option('--json', 'print one JSON object per line')
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(stageOption())
     .addOption(knownOption())
     .addHelpText('after', SHRINK_HELP)
     .action(async (file, typed) => {
@@ -143,6 +146,7 @@ export function addExplore({ program, host, onStatus }: Setting): void {
     .addOption(causeOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(stageOption())
     .addHelpText('after', EXPLORE_HELP)
     .action(async (file, typed) => {
       const { exploreCommand } = await import('../explore.ts');

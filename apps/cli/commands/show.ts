@@ -17,6 +17,7 @@ import {
   failOnOption,
   htmlFile,
   knownOption,
+  stageOption,
   waiveOption,
 } from '../shared-options.ts';
 
@@ -55,6 +56,7 @@ export function addView({ program, host, onStatus }: Setting): void {
     .addOption(causeOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(stageOption())
     .addOption(knownOption())
     .addHelpText('after', VIEW_HELP)
     .action(async (file, options) => {
@@ -145,6 +147,7 @@ export function addDiagram({ program, host, onStatus }: Setting): void {
     .addOption(bugOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(stageOption())
     .addOption(knownOption())
     .addHelpText('after', DIAGRAM_HELP)
     .action(async (file, options) => {

@@ -8,7 +8,7 @@ import {
   editionOption,
   type Setting,
 } from '../commander.ts';
-import { failOnOption, knownOption, waiveOption } from '../shared-options.ts';
+import { failOnOption, knownOption, stageOption, waiveOption } from '../shared-options.ts';
 
 const REPL_HELP = `
 With FILE, it first runs the last test of the file; with FILE:LINE, the test at
@@ -35,6 +35,7 @@ export function addRepl({ program, host, onStatus }: Setting): void {
     .addOption(bugOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(stageOption())
     .addOption(knownOption())
     .addHelpText('after', REPL_HELP)
     .action(async (file, options) => {

@@ -1,6 +1,6 @@
 // What a fuzz session asks the implementation besides its runs: what saved scenarios come to, and what is known.
 
-import type { RaftFactory } from '../../../sim/index.ts';
+import { atStage, CORE, type RaftFactory } from '../../../sim/index.ts';
 import { type Engine, engineOf } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import type { Rates } from '../../system/known/format.ts';
@@ -66,7 +66,7 @@ export async function localExaminer(
   const run = (file: string, more?: SavedOptions): Promise<SavedRun> =>
     runSaved(file, { modules, workers, host, tested: options, ...more });
   return {
-    reach: reachOf(raft?.about, session.edition),
+    reach: reachOf(atStage(raft?.about ?? CORE.about, session.stage), session.edition),
     engine: engineOf(modules),
     raft,
     run,

@@ -13,7 +13,7 @@ import {
 import { optionsIn, statementLines, statementsIn } from '../../system/failures/statements.ts';
 import { asReady, Triage } from '../../system/failures/triage.ts';
 import { type Progress as Bar, whileShowing } from '../../system/progress.ts';
-import { shortFormOf } from '../../../sim/view/index.ts';
+import { shortFormOf, testedIn } from '../../../sim/view/index.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import { commonCauseOfRuns } from './common-cause.ts';
 import type { EarlierFiles } from './earlier-files.ts';
@@ -23,6 +23,8 @@ import type { SavedOutcome } from './saved.ts';
 import type { Bug, FailedRun, Progress, Small, Totals } from './schemas.ts';
 import { filesOf, searchText } from './session.ts';
 import { groupIn, groupOf } from './totals.ts';
+import type { StageSuggestion } from '../../../sim/index.ts';
+import { stageAdvice } from '../report/suggested-stage.ts';
 
 /** An earlier file shows the bug, so it gets none of its own. */
 const UNSAVED = { plan: null, shrunk: null, text: null, outcome: null } as const;
@@ -181,12 +183,28 @@ export class Findings {
     const isOther = rule !== undefined && failure !== undefined && failure.finding?.rule !== rule;
     const file = isOther ? report.plan : (report.shrunk ?? report.plan ?? report.known);
     const statements = statementLines(folder.textOf(file) ?? '');
+    const { suggestedStage } = failure ?? {};
+    const advice = stageAdvice(
+      suggestedStage,
+      testedIn(this.tools.options),
+      this.tools.commandWith,
+    );
     this.commonCause = {
       ...cause,
+      ...(advice && { suggestedStage, command: advice.command, hello: undefined }),
       message: isOther ? message : (failure?.message ?? message),
       smallest: { place: file ?? report.smallest.ticket, statements },
     };
     reporter.commonCause?.(this.commonCause);
+  }
+
+  /** The first that a bug has. */
+  get suggestedStage(): StageSuggestion | undefined {
+    const outcomes = this.reports.map(
+      ({ outcome, smallest, signature }) =>
+        outcome ?? this.earlier.showing(groupIn(this.tools.session, { ...smallest, signature })),
+    );
+    return outcomes.map((outcome) => outcome?.result.failure?.suggestedStage).find(Boolean);
   }
 
   private async showFamily(all: readonly BugReport[], earlier: readonly string[]): Promise<void> {

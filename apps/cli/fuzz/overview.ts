@@ -54,6 +54,7 @@ function overviewOf(
     title: titleOf(summary),
     facts: [
       tested ?? 'the built-in Raft',
+      ...(session.stage ? [`stage ${session.stage}`] : []),
       ...(options.shard ? [`shard ${shardText(options.shard)}`] : []),
       `profile ${session.profile}`,
       `seed ${session.seed}`,

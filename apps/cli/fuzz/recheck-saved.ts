@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import { joinedStrictness, type TestResult } from '../../../dsl/index.ts';
-import { bugKeyOf, RULES } from '../../../sim/index.ts';
+import { bugKeyOf, isEarlierStage, RULES } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
 import { filesNamed, isRecordedRun, stemOf } from '../../system/failures/folder.ts';
 import { keyOf } from '../../system/failures/grouping.ts';
@@ -25,6 +25,10 @@ export function recheckSaved(
   const { file } = outcome.test;
   const reason = otherLibraryNote({ file, sources: outcome.sources }, examiner.raft?.about);
   if (reason !== undefined) return Promise.resolve({ answer: 'cannot-tell', reason });
+  if (isEarlierStage(session.stage, outcome.test.stage)) {
+    const later = `it was found beyond the stage \`${session.stage ?? ''}\``;
+    return Promise.resolve({ answer: 'cannot-tell', reason: later });
+  }
   const text = outcome.sources.get(file) ?? '';
   const { key, rate } = remarksIn(text);
   const checks = {

@@ -2,7 +2,7 @@
 // that shape a run, it stands for a replay id.
 
 import { basename, resolve } from 'node:path';
-import { joinedStrictness } from '../../../dsl/index.ts';
+import { joinedStrictness, usualFailOn } from '../../../dsl/index.ts';
 import { type RunSpec, ticketOf } from '../../../fuzz/index.ts';
 import { nameOf, NEWEST_EDITION, type RaftFactory } from '../../../sim/index.ts';
 import {
@@ -37,11 +37,15 @@ export function specOfSeed(seed: string, typed: TypedShape & Tested): RunSpec {
 /** The replay id of a run on what is tested now. */
 export function replayIdOf(
   spec: RunSpec,
-  { bug, failOn, waive }: Tested,
+  { bug, failOn, waive, stage }: Tested,
   raft: RaftFactory | undefined,
   folder: string,
 ): string {
-  const strictness = joinedStrictness({ failOn: failOn ?? raft?.about.failOn, waive });
+  const strictness = joinedStrictness({
+    failOn: failOn ?? (raft && usualFailOn(raft.about, stage)),
+    waive,
+    stage,
+  });
   return ticketOf(
     packageVersion(),
     { ...spec, ...strictness },

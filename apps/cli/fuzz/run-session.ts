@@ -9,6 +9,7 @@ import {
   counted,
   grouped,
   type Tested,
+  testedIn,
   usedWaivers,
 } from '../../../sim/view/index.ts';
 import { type ShownWarning, shownWarning } from '../report/warnings.ts';
@@ -25,6 +26,7 @@ import { risesOf, unratedIn } from './rises.ts';
 import { makeRuns, type Runner } from './runs.ts';
 import { isLast, joined } from './summary.ts';
 import { groupOf } from './totals.ts';
+import { stageAdvice } from '../report/suggested-stage.ts';
 
 /** What a fuzz session works with. */
 export interface Tools {
@@ -100,6 +102,12 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     gaps: totals.gaps,
     rules: rulesIn(totals, examiner.reach),
     failOn: session.failOn ?? 'convention',
+    stage: session.stage,
+    suggestedStage: stageAdvice(
+      findings.suggestedStage,
+      testedIn(tools.options),
+      tools.commandWith,
+    ),
     ruleWarnings: warningsIn(totals, tools),
     waivers: usedWaivers(totals.waived ?? {}, examiner.reach.waivers),
     nextStep: examiner.reach.nextStep,

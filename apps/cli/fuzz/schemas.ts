@@ -16,8 +16,9 @@ import {
   type Finding,
   type Level,
   PROPERTIES,
-  type RuleWarning,
   RULES,
+  type RuleWarning,
+  STAGES,
   waiverProblem,
 } from '../../../sim/index.ts';
 import type { Code } from '../../system/code/code.ts';
@@ -88,6 +89,8 @@ const FuzzSessionSchema = closed({
   failOn: optional(oneOf(EVIDENCE_KINDS)),
   /** The rules of `--waive`, sorted. */
   waive: optional(Type.Array(oneOf(WAIVABLE))),
+  /** Absent if everything is tested. */
+  stage: optional(oneOf(STAGES)),
 });
 
 /** What decides the runs of a fuzz session and what is known of them; how many there are does not. */

@@ -16,8 +16,8 @@ import { NOTHING } from './totals.ts';
 
 /** The run of a fuzz session with a number, from 0. */
 export function specOf(session: FuzzSession, index: number): RunSpec {
-  const { seed, profile, overrides, edition, failOn = 'convention', waive } = session;
-  return { seed: `${seed}.${index}`, profile, overrides, edition, failOn, waive };
+  const { seed, profile, overrides, edition, failOn = 'convention', waive, stage } = session;
+  return { seed: `${seed}.${index}`, profile, overrides, edition, failOn, waive, stage };
 }
 
 /** The replay id of that run. */
@@ -32,8 +32,15 @@ export function replayIdIn(session: FuzzSession, index: number): string {
 }
 
 /** The options that shape the runs of a fuzz session, and so decide how often a bug occurs. */
-export function searchText({ edition, profile, overrides, failOn, waive }: FuzzSession): string {
-  return typedLine('fuzz', { edition, profile, ...overrides, failOn, waive });
+export function searchText({
+  edition,
+  profile,
+  overrides,
+  failOn,
+  waive,
+  stage,
+}: FuzzSession): string {
+  return typedLine('fuzz', { edition, profile, ...overrides, failOn, waive, stage });
 }
 
 /** What tells fuzz sessions in one folder apart. A fuzz session keeps its file when Whitewater is upgraded. */
@@ -59,10 +66,10 @@ export class FuzzSessionFolder extends FailureFolder {
     // Fuzz sessions with other settings have files of their own, so they do not get in each other's way.
     // These fields, in this order, are part of the format. Version 0.5.0 put itself before them.
     const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
-    const { failOn, waive } = settings;
+    const { failOn, waive, stage } = settings;
     const key = {
       ...{ seed, profile, overrides, coverage, audit, bug, implementation, known, share },
-      ...{ failOn, waive },
+      ...{ failOn, waive, stage },
     };
     const part = share === undefined ? '' : `-shard-${share.index}-of-${share.count}`;
     const [stem, oldStem] = [key, { version: '0.5.0', ...key }].map(

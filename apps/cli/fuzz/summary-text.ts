@@ -17,6 +17,7 @@ import {
   accountLines,
   type CountedGap,
   exemptionLines,
+  isOfStage,
   isWholeTest,
   nextStepLine,
 } from '../report/account.ts';
@@ -27,6 +28,7 @@ import { shardText } from './shard.ts';
 import type { FuzzSessionHead, FuzzSessionSummary } from './report.ts';
 import { subjectName } from './subject-name.ts';
 import { hashText, heldIn } from './totals.ts';
+import { stageLines } from '../report/suggested-stage.ts';
 
 /** Lines of a fuzz session without failures, warnings and known findings. */
 const CLEAN_LINES_MAX = 3;
@@ -66,6 +68,7 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
     ...(printed > SCREEN_LINES || head.verbose === true
       ? commonCauseReminder(commonCause, style, width)
       : []),
+    ...(commonCause?.suggestedStage ? [] : stageLines(summary.suggestedStage, style, width)),
   ];
   const notes = [
     ...(head.verbose === true ? [] : briefAccount(summary, context)),
@@ -128,11 +131,12 @@ function briefAccount(summary: FuzzSessionSummary, { saved }: SummaryContext): s
   const { gaps, waivers = [], nextStep, status, overview } = summary;
   const skip = gaps.find(isWholeTest);
   const rules = [...new Set(waivers.map(({ rule }) => rule))];
-  const untested = gapsText(gaps.filter((gap) => !isWholeTest(gap)));
+  const untested = gapsText(gaps.filter((gap) => !isWholeTest(gap) && !isOfStage(gap)));
   const hasDetails =
     untested.length + rules.length + saved.waived + saved.skipped > 0 || status === EXIT.failed;
   const html = status === EXIT.failed && overview === undefined ? ' or --html FOLDER' : '';
   const sentences = [
+    ...gaps.filter(isOfStage).map(({ text }) => `not checked: ${text.replace(/.*: /, '')}`),
     ...(rules.length === 0 ? [] : [`waived: ${rules.join(', ')}`]),
     ...untested,
     ...(hasDetails ? [`for details, add --verbose${html}`] : []),

@@ -104,6 +104,7 @@ export class OverviewReporter implements Reporter {
       title: titleOf(counts, summary),
       facts: [
         testedName(options, engine.implementation) ?? 'the built-in Raft',
+        ...(summary.stage ? [`stage ${summary.stage}`] : []),
         counted(summary.files, 'file'),
         seeds ? `seeds ${seeds.first}..${seeds.last}` : `default seed ${options.seed}`,
         ...(failOn === 'convention' ? [] : [`--fail-on ${failOn}`]),

@@ -2,12 +2,21 @@
 // up. All reporters of `run` and `fuzz` print the same sentences.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import type { EvidenceKind, Gap, NextStep, RuleCounts, RuleCoverage } from '../../../sim/index.ts';
+import {
+  type EvidenceKind,
+  type Gap,
+  type NextStep,
+  type RuleCounts,
+  type RuleCoverage,
+  type Stage,
+  withDeclaration,
+} from '../../../sim/index.ts';
 import type { KnownSummary } from '../../system/known/summary.ts';
 import { counted, type UsedWaiver, waiverText } from '../../../sim/view/index.ts';
 import { type CommonCause, commonCauseSentences } from './common-cause.ts';
 import { knownLines } from './known-lines.ts';
 import { type ShownWarning, warningSentences } from './warnings.ts';
+import { type StageAdvice, stageSentences } from './suggested-stage.ts';
 
 export const GAP_LABELS = {
   skipped: 'skipped',
@@ -28,6 +37,9 @@ export interface Account {
   readonly rules?: readonly RuleCoverage[] | undefined;
   /** The weakest evidence that failed a run, unless its file said otherwise. */
   readonly failOn?: EvidenceKind;
+  /** Absent if everything was tested, or if tests had different stages, which `gaps` then has. */
+  readonly stage?: Stage | undefined;
+  readonly suggestedStage?: StageAdvice | undefined;
   readonly ruleWarnings?: readonly ShownWarning[];
   readonly waivers?: readonly UsedWaiver[];
   readonly commonCause?: CommonCause | undefined;
@@ -40,6 +52,11 @@ export interface Account {
 /** Whether a gap says that a whole test was skipped. */
 export function isWholeTest({ code }: Pick<Gap, 'code'>): boolean {
   return code.startsWith('test/');
+}
+
+/** Whether a gap says what a stage leaves out. */
+export function isOfStage({ code }: Pick<Gap, 'code'>): boolean {
+  return code.startsWith('stage/');
 }
 
 /** The gaps of one run. Of a skipped one, only the reason counts. */
@@ -84,6 +101,7 @@ export function joinedWaivers(
 /** All of an account as sentences, for reports that have no sections. */
 export function accountSentences(account: Account): string[] {
   return [
+    ...stageSentences(account.suggestedStage),
     ...commonCauseSentences(account.commonCause),
     ...warningSentences(account.ruleWarnings),
     ...accountLines(account),
@@ -95,7 +113,8 @@ export function accountLines({ gaps, waivers = [], knownFindings, nextStep }: Ac
   return [
     ...waivers.map((one) => `waived in ${counted(one.runs, 'run')}: ${waiverText(one)}`),
     ...gaps.map(
-      ({ kind, runs, text }) => `${GAP_LABELS[kind]} in ${counted(runs, 'run')}: ${text}`,
+      ({ kind, code, runs, text }) =>
+        `${GAP_LABELS[kind]} in ${counted(runs, 'run')}: ${kind === 'skipped' ? withDeclaration(text, code) : text}`,
     ),
     ...(knownFindings === undefined ? [] : knownLines(knownFindings)),
     ...(nextStep === undefined ? [] : [nextStepLine(nextStep)]),
@@ -115,7 +134,8 @@ export function exemptionLines({ rules = [] }: Account): string[] {
 
 /** `accountLines` with one line for the waivers, one for what was not checked, and one for what was skipped. */
 export function briefAccountLines(account: Account): string[] {
-  const { gaps, waivers = [] } = account;
+  const { waivers = [] } = account;
+  const gaps = account.gaps.filter((gap) => !isOfStage(gap));
   const [skipped, unchecked] = [true, false].map((is) =>
     gaps.filter(({ kind }) => (kind === 'skipped') === is),
   );
@@ -137,6 +157,7 @@ export function briefAccountLines(account: Account): string[] {
       { gaps: [], waivers },
       waivers.map(({ rule }) => rule),
     ),
+    ...accountLines({ gaps: account.gaps.filter(isOfStage) }),
     ...line(`not checked ${inRuns(unchecked)}`, { gaps: unchecked }, subjects(unchecked)),
     ...line(`skipped ${inRuns(skipped)}`, { gaps: skipped }, subjects(skipped)),
     ...accountLines({ ...account, gaps: [], waivers: [] }),

@@ -24,6 +24,8 @@ export function announceAndExplain(
   const { interrupted } = host;
   if (failure === undefined || engine.findCause === undefined || interrupted.aborted)
     return Promise.resolve(result);
+  // The search leaves such a failure as it is.
+  if (failure.suggestedStage?.stage === 'elections') return Promise.resolve(result);
   let due = host.now() + (engine.implementation === undefined ? BUILT_IN_DELAY_MS : 0);
   const announceIfDue = (): void => {
     if (host.now() < due) return;

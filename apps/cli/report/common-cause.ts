@@ -1,7 +1,12 @@
 // One cause behind many failures, and what to do about it. On a new library, that is often a rule that does not fit, or a
 // field that its adapter leaves out.
 
-import { type EvidenceKind, type Finding, waiverProblem } from '../../../sim/index.ts';
+import {
+  type EvidenceKind,
+  type Finding,
+  type StageSuggestion,
+  waiverProblem,
+} from '../../../sim/index.ts';
 import {
   counted,
   grouped,
@@ -10,6 +15,7 @@ import {
   printable,
   type Style,
 } from '../../../sim/view/index.ts';
+import { stageSentence } from './suggested-stage.ts';
 
 /** Statements of the smallest case that fit on the first screen. */
 const STATEMENTS_MAX = 8;
@@ -35,7 +41,8 @@ export interface CommonCause {
   readonly checked?: { readonly cases: number; readonly passed: number; readonly skipped: number };
   /** The fields to add to the answer to `hello`, as JSON. */
   readonly hello?: string | undefined;
-  /** What to type next: the same command with `--waive`, or `check-adapter`. */
+  readonly suggestedStage?: StageSuggestion | undefined;
+  /** What to type next: the same command with `--stage` or `--waive`, or `check-adapter`. */
   readonly command?: string | undefined;
 }
 
@@ -129,6 +136,7 @@ export function remediesOf(cause: CommonCause): (readonly [advice: string, line:
   const { rule, evidence, hello, command, declarations } = cause;
   const offer = (advice: string, line?: string) =>
     line === undefined ? [] : [[advice, line] as const];
+  if (cause.suggestedStage) return offer(stageSentence(cause.suggestedStage), command);
   if (declarations !== undefined) {
     const bugs = declarations.flatMap(({ lookalike }) =>
       lookalike === undefined

@@ -4,10 +4,11 @@ import { type Failure, isInconclusive } from '../../../dsl/index.ts';
 import {
   endpointName,
   findProperty,
-  uncheckedProperties,
   requestName,
   type RequestPath,
   type StateRow,
+  uncheckedProperties,
+  withStageName,
 } from '../../../sim/index.ts';
 import { type Output, writeJson } from '../../system/host.ts';
 import {
@@ -45,7 +46,8 @@ export function createJsonReporter(out: Output): Reporter {
       writeJson(out, events.map(eventObject));
     },
     tested: (outcome) => line(testObject(outcome)),
-    end: ({ verdicts, ...rest }) => line({ type: 'summary', ...verdicts, ...rest, raft }),
+    end: ({ verdicts, ...rest }) =>
+      line({ type: 'summary', ...verdicts, ...rest, raft: withStageName(raft, rest.stage) }),
   };
 }
 
@@ -71,6 +73,7 @@ function testObject(outcome: TestOutcome): object {
     line,
     ...outcome.suite,
     seed,
+    stage: result.stage,
     verdict: isUndecided(outcome) ? 'inconclusive' : verdict,
     ...(isInconclusive(result) && { inconclusive: result.unreached }),
     ...(property === undefined ? {} : { property }),

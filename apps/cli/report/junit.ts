@@ -108,6 +108,7 @@ export class JunitReporter implements Reporter {
       `<testsuites name="whitewater" ${countsOf(all)} time="${secondsOf(summary.milliseconds)}">`,
     ];
     const account = accountSentences(summary).map(printable);
+    const stage = summary.stage ? `<property name="stage" value="${summary.stage}"/>` : '';
     for (const [id, [file, { began, cases }]] of [...this.suites].entries()) {
       const time = cases.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
       const names = `name="${attribute(file)}" package="whitewater" id="${id}" hostname="localhost"`;
@@ -120,7 +121,7 @@ export class JunitReporter implements Reporter {
         said.push(['in all files:', ...account].join('\n'));
       lines.push(
         `  <testsuite ${names} ${countsOf(cases)} ${times}>`,
-        `    <properties><property name="implementation" value="${attribute(this.implementation)}"/></properties>`,
+        `    <properties><property name="implementation" value="${attribute(this.implementation)}"/>${stage}</properties>`,
         ...cases.flatMap((item) => caseLines(file, item)),
         `    <system-out>${escaped(said.join('\n\n'))}</system-out>`,
         '    <system-err/>',

@@ -1,7 +1,7 @@
 // The report for the summary of a job, in Markdown: at most 15 lines, and a folded account. They say what went wrong in the
 // first test that failed, so that someone who does not know the test can follow it.
 
-import type { Step } from '../../../sim/index.ts';
+import { type Step, withStageName } from '../../../sim/index.ts';
 import { EXIT } from '../../system/exit.ts';
 import type { Host, Output } from '../../system/host.ts';
 import {
@@ -28,7 +28,7 @@ export function createMarkdownReporter(out: Output, host: Host): Reporter {
   let tested = '';
   return {
     begin: (header) => {
-      tested = ` on ${escaped(raftName(header, header.implementation))}`;
+      tested = ` on ${escaped(raftName({ bug: header.bug }, header.implementation))}`;
     },
     unreadable: (file, problem) => problems.push(`${file}: ${problem}`),
     diagnosed: ({ diagnostics }) => {
@@ -43,7 +43,7 @@ export function createMarkdownReporter(out: Output, host: Host): Reporter {
     end: (summary) => {
       const [first, ...others] = failed;
       const [problem] = problems;
-      const title = `${titleOf(summary, failed.length)}${tested}`;
+      const title = withStageName(`${titleOf(summary, failed.length)}${tested}`, summary.stage);
       const blocks = [
         ...(problem === undefined ? [] : ['', escaped(problem)]),
         ...(first === undefined ? [] : storyOf(first)),

@@ -2,7 +2,7 @@
 // they come, then one `end`, also when the run was interrupted.
 
 import type { ParsedFile, TestResult, Verdict } from '../../../dsl/index.ts';
-import type { Implementation, Level, RequestPath, TraceEvent } from '../../../sim/index.ts';
+import type { Implementation, Level, RequestPath, Stage, TraceEvent } from '../../../sim/index.ts';
 import type { ExitStatus } from '../../system/exit.ts';
 import type { KnownMatch } from '../../system/known/list.ts';
 import { LEVELS, type Replay, type TraceStart } from '../../../sim/view/index.ts';
@@ -20,6 +20,8 @@ export interface RunHeader {
   readonly implementation?: Implementation | undefined;
   /** The folder of a planted bug. */
   readonly bug?: string | undefined;
+  /** Of the command. A test can have an earlier one. */
+  readonly stage?: Stage | undefined;
 }
 
 /** Two runs of one test that differ: our worst failure. */

@@ -1,5 +1,6 @@
 // The summary of the suite for people. It fits a screen: topics, failures, and what would run more tests.
 
+import { withDeclaration } from '../../../sim/index.ts';
 import {
   type Column,
   counted,
@@ -97,7 +98,7 @@ function skipLine({ lacks }: SuiteSummary): string[] {
 }
 
 function lackText({ code, reason, tests, unlocks }: SuiteSummary['lacks'][number]): string {
-  const name = code.replace(/^needs-/, '').replace(/^(option|event)-/, '$1 ');
+  const name = code.replace(/^needs-/, '').replace(/^(option|event|stage)-/, '$1 ');
   const more = tests > unlocks ? `, and ${tests - unlocks} with other features` : '';
-  return `${name}: ${counted(unlocks, 'test')}${more} (${reason})`;
+  return `${name}: ${counted(unlocks, 'test')}${more} (${withDeclaration(reason, code)})`;
 }

@@ -32,9 +32,9 @@ export class TapReporter implements Reporter {
     this.out = out;
   }
 
-  begin({ implementation, bug }: RunHeader): void {
+  begin({ implementation, bug, stage }: RunHeader): void {
     this.write('TAP version 13');
-    this.write(`# implementation: ${escaped(raftName({ bug }, implementation))}`);
+    this.write(`# implementation: ${escaped(raftName({ bug, stage }, implementation))}`);
   }
 
   unreadable(file: string, problem: string): void {

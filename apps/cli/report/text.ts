@@ -9,6 +9,7 @@ import {
   type RequestPath,
   type TraceEvent,
   uncheckedProperties,
+  withStageName,
 } from '../../../sim/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
 import { EXIT } from '../../system/exit.ts';
@@ -53,6 +54,7 @@ import { suiteLines } from './suite.ts';
 import { summaryLines } from './summary-line.ts';
 import { testLines } from './test-line.ts';
 import { warningLines } from './warnings.ts';
+import { stageLines } from './suggested-stage.ts';
 
 /** What `createTextReporter` needs. */
 export interface TextReporterOptions {
@@ -91,7 +93,7 @@ export class TextReporter implements Reporter {
 
   begin(header: RunHeader): void {
     this.seed = printable(header.seed);
-    this.raft = printable(raftName(header, header.implementation));
+    this.raft = printable(raftName({ bug: header.bug }, header.implementation));
     this.implementation = header.implementation;
     if (header.implementation !== undefined) {
       const unchecked = uncheckedProperties(header.implementation).map(({ name }) => name);
@@ -100,7 +102,7 @@ export class TextReporter implements Reporter {
           ? `${unchecked.length} of ${PROPERTIES.length} properties`
           : unchecked.join(', ');
       const rest = unchecked.length === 0 ? '' : `; not checked: ${names}`;
-      const what = `tests ${printable(nameOf(header.implementation))}${rest}`;
+      const what = `tests ${printable(raftName(header, header.implementation))}${rest}`;
       this.print(hanging(what, this.width));
     }
     if (header.drawn) this.print(hanging(`seed ${this.seed}, drawn for this run`, this.width));
@@ -211,9 +213,17 @@ export class TextReporter implements Reporter {
     for (const file of summary.updated) {
       lines.push(...hanging(`rewrote the golden lines of ${printable(file)}`, this.width));
     }
+    lines.push(...stageLines(summary.suggestedStage, style, this.width));
     if (summary.nextStep !== undefined)
       lines.push(...hanging(nextStepLine(summary.nextStep), this.width));
-    lines.push(...summaryLines(summary, { seed: this.seed, raft: this.raft }, style, this.width));
+    lines.push(
+      ...summaryLines(
+        summary,
+        { seed: this.seed, raft: withStageName(this.raft, summary.stage) },
+        style,
+        this.width,
+      ),
+    );
     this.print(lines);
   }
 

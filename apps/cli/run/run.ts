@@ -20,6 +20,8 @@ import { Tally } from './tally.ts';
 import { TestRunner } from './test-runner.ts';
 import type { RunTools } from './tools.ts';
 import { rewriteGolden, withUnshown } from './update.ts';
+import { atStage, CORE } from '../../../sim/index.ts';
+import { stageAdvice } from '../report/suggested-stage.ts';
 
 /** Rounds of running and rewriting after which `--update` gives up: a failing check may hide a `show`. */
 const UPDATE_ROUNDS_MAX = 100;
@@ -86,7 +88,7 @@ class Run {
     this.tools = tools;
     this.tally = new Tally(tools.host);
     this.causes = new TestCauses(tools.engine);
-    this.score = new Score(tools.engine.implementation);
+    this.score = new Score(this.aboutAt(options.stage));
     this.lookahead = new Lookahead(options, tools, () => this.allTests());
     this.runner = new TestRunner(options, tools, this.tally, this.lookahead, files.length);
   }
@@ -95,7 +97,14 @@ class Run {
     const { reporter, progress, known } = this.tools;
     const { seed, isDrawn = false, bug } = this.options;
     const { implementation } = this.tools.engine;
-    reporter.begin({ files: this.files.length, seed, drawn: isDrawn, implementation, bug });
+    reporter.begin({
+      files: this.files.length,
+      seed,
+      drawn: isDrawn,
+      implementation: implementation && this.aboutAt(this.options.stage),
+      bug,
+      stage: this.options.stage,
+    });
     let mistake: UsageError | undefined;
     let commonCause: CommonCause | undefined;
     let status: ExitStatus = EXIT.usage;
@@ -117,12 +126,17 @@ class Run {
       if (status === EXIT.ok && tooManyInconclusive(suite) !== undefined) status = EXIT.failed;
       const runTwice = this.options.checkDeterminism ?? false;
       const { seeds } = this.options;
+      const stage = this.tally.stage ?? this.options.stage;
+      const staged = this.aboutAt(stage);
+      const tested = testedIn(this.options);
       reporter.end({
         ...counts,
-        rules: this.tally.rulesOn(implementation),
-        failOn: this.options.failOn ?? implementation?.failOn ?? 'convention',
+        stage,
+        suggestedStage: stageAdvice(this.tally.suggestedStage, tested, this.tools.commandWith),
+        rules: this.tally.rulesOn(staged),
+        failOn: this.options.failOn ?? staged.failOn ?? 'convention',
         ...this.tally.toleratedOn(implementation),
-        nextStep: this.tally.nextStepOn(implementation),
+        nextStep: this.tally.nextStepOn(staged),
         commonCause,
         knownFindings: known?.summary(this.tally.seen),
         ...(seeds && { seeds: { ...seeds, ...this.runner.swept } }),
@@ -181,6 +195,10 @@ class Run {
     const ran = this.tally.tests - this.tally.verdicts.skipped;
     for await (const [outcome, test] of this.runner.later?.explained(ran) ?? [])
       this.tools.reporter.tested(this.causes.add(outcome, test));
+  }
+
+  private aboutAt(stage: RunOptions['stage']) {
+    return atStage(this.tools.engine.implementation ?? CORE.about, stage);
   }
 
   /** Saves the list of known findings if that is wanted, and reports its scenarios that have come to fail. */

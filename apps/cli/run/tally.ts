@@ -6,9 +6,11 @@ import {
   nextStepOf,
   type Report,
   type RuleCounts,
-  ruleCoverage,
   type RuleCoverage,
+  ruleCoverage,
   rulesOff,
+  type Stage,
+  type StageSuggestion,
 } from '../../../sim/index.ts';
 import { type Replay, usedWaivers } from '../../../sim/view/index.ts';
 import { EXIT, type ExitStatus } from '../../system/exit.ts';
@@ -50,6 +52,10 @@ export class Tally {
   /** Runs that were not skipped. */
   private runs = 0;
   private accepted = 0;
+  /** Of all runs. A test can have a stage of its own. */
+  private readonly stages = new Set<Stage | undefined>();
+  /** The first that a failure has. */
+  suggestedStage: StageSuggestion | undefined;
   /** By report: the skipped tests that need only that. */
   private readonly unlocked: Partial<Record<Report, number>> = {};
   /** Tests of the suite that are inconclusive, and do not fail by that. */
@@ -76,6 +82,8 @@ export class Tally {
     this.gaps = joinedGaps(this.gaps, countedGaps(result));
     this.waived = joinedWaivers(this.waived, countedWaivers(result));
     if (result.skipped === undefined) this.runs += 1;
+    this.stages.add(result.stage);
+    this.suggestedStage ??= result.failure?.suggestedStage;
     for (const entry of known?.entries ?? []) this.seen[entry] = (this.seen[entry] ?? 0) + 1;
   }
 
@@ -97,6 +105,11 @@ export class Tally {
   get tests(): number {
     const others = this.accepted + this.inconclusive;
     return Object.values(this.verdicts).reduce((sum, count) => sum + count, others);
+  }
+
+  /** The stage of all runs, if they have the same. */
+  get stage(): Stage | undefined {
+    return this.stages.size === 1 ? [...this.stages][0] : undefined;
   }
 
   get failures(): number {

@@ -64,10 +64,10 @@ export async function gatherShards(
 
 /** The options of `fuzz` that made a fuzz session, except those that name programs and files. */
 export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: Whole) {
-  const { profile, seed, overrides, edition, coverage, audit, failOn, waive } = session;
+  const { profile, seed, overrides, edition, coverage, audit, failOn, waive, stage } = session;
   const { pace, unrestricted, branches: _branches, ...numbers } = overrides;
   return {
-    ...{ profile, seed, runs, edition, pace, unrestricted },
+    ...{ profile, seed, runs, edition, stage, pace, unrestricted },
     // Without the option, an adapter decides.
     failOn: failOn ?? (session.implementation === undefined ? undefined : ('convention' as const)),
     waive,

@@ -35,7 +35,7 @@ export async function mergeCommand(
   const gathered = await gatherShards(paths, host, typed);
   const { whole, shards, all, warnings } = gathered;
   refuseOtherStrictness(whole, typed);
-  const subject = await loadSubject(typed, host, setup);
+  const subject = await loadSubject({ ...typed, stage: whole.campaign.stage }, host, setup);
   refuseOtherSources(all, subject);
   const lacking = await lackingFor(whole, subject, typed);
   const { edition, ...options } = readFuzzOptions({

@@ -2,7 +2,7 @@
 
 /** Whether a line is neither comment, title nor blank, nor says how its scenario is run: as a plan, in which edition, and what fails. */
 export function isStatement(line: string): boolean {
-  return !/^\s*(#|$|plan$|edition \d+\.|fail on |waive |test ")/.test(line);
+  return !/^\s*(#|$|plan$|edition \d+\.|fail on |waive |stage |test ")/.test(line);
 }
 
 export function statementLines(text: string): string[] {

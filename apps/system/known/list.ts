@@ -57,6 +57,8 @@ export class KnownFindings {
   private readonly versionRead: number;
   /** The reports that the list may rely on, and the adapter lacks. */
   private readonly lost: readonly Report[];
+  /** A run at a stage cannot meet every bug, so it neither changes the list nor has its rates. */
+  private readonly isStaged: boolean;
   private readonly whyUnchanged: string | undefined;
   private readonly met = new Map<string, Finding>();
   private inexact: Inexact[] = [];
@@ -65,7 +67,7 @@ export class KnownFindings {
 
   /** Reads a list. Errors: a `UsageError` if it is damaged, or for another implementation. */
   constructor(shown: string, options: EngineOptions, modules: Modules, folder: string) {
-    const { updateKnown: isUpdated = false, failOn } = options;
+    const { updateKnown: isUpdated = false, failOn, stage } = options;
     const about = modules.raft?.about;
     this.shown = shown;
     this.folder = resolve(folder);
@@ -91,11 +93,18 @@ export class KnownFindings {
     const lack = `the adapter does not report ${this.lost.map((one) => `\`${one}\``).join(', ')}`;
     const doubt = this.lost.length === 0 ? undefined : `${lack}, which the list may rely on`;
     this.scenarios = new Scenarios(this.path, this.folder, modules);
+    const staged = stage && `the stage \`${stage}\` leaves checks out`;
+    this.isStaged = stage !== undefined;
     const checks = { implementation: about, ...(failOn && { failOn }) };
-    this.verifier = new Verifier(this.file, this.scenarios, checks, doubt);
+    this.verifier = new Verifier(this.file, this.scenarios, checks, staged ?? doubt);
     const looser = `--fail-on ${failOn ?? ''} lets some of its rules only warn; leave that option out`;
     const less = `${doubt ?? lack}; use the adapter that wrote it, or start a new list`;
-    const why = reliesOn(this.file, this.lost) ? less : this.verifier.isLooser ? looser : undefined;
+    const other = reliesOn(this.file, this.lost)
+      ? less
+      : this.verifier.isLooser
+        ? looser
+        : undefined;
+    const why = staged === undefined ? other : `${staged}; update the list without a stage`;
     this.whyUnchanged = isUpdated ? why : undefined;
     if (isUpdated && why === undefined) {
       delete this.file.reports;
@@ -241,13 +250,14 @@ export class KnownFindings {
 
   /** The rates that the list had, when it was read, for the runs of a fuzz session. */
   ratesFor(runs: Pick<Sample, 'edition' | 'options'>): Rates | undefined {
-    return this.lost.length > 0 ? undefined : ratesFor(this.read?.rates, runs);
+    return this.lost.length > 0 || this.isStaged ? undefined : ratesFor(this.read?.rates, runs);
   }
 
   /** Why `ratesFor` has none, unless the list has nothing that random runs can show. */
   whyUnrated(runs: Pick<Sample, 'edition' | 'options'>): string | undefined {
     const { findings = [], rates } = this.read ?? {};
-    if (this.ratesFor(runs) || findings.flatMap(signaturesOf).length === 0) return undefined;
+    if (this.isStaged || this.ratesFor(runs) || findings.flatMap(signaturesOf).length === 0)
+      return undefined;
     if (this.lost.length > 0) return 'it may rely on reports that this adapter lacks';
     return whyNoneApply(rates, runs);
   }
@@ -273,6 +283,7 @@ export class KnownFindings {
 
   /** Takes the rates of a fuzz session for `save`, unless they say less than those that the list has. */
   record(sample: Sample, failures: readonly NewFailure[]): void {
+    if (this.isStaged) return;
     const undecided = [...this.verifier.answers]
       .filter(([, { answer }]) => answer === 'cannot-tell')
       .map(([entry]) => signaturesOf(this.file.findings[entry]))

@@ -81,10 +81,15 @@ export async function carriedRun(
   };
 }
 
-/** The text of a file, with the lines that make its test end as it did with `--fail-on` and `--waive`. */
-function withStrictness(text: string, test: TestCase, { failOn, waive = [] }: Tested = {}): string {
+/** The text of a file, with the lines that make its test end as it did with `--fail-on`, `--waive` and `--stage`. */
+function withStrictness(
+  text: string,
+  test: TestCase,
+  { failOn, waive = [], stage }: Tested = {},
+): string {
   const isOther = failOn !== undefined && failOn !== (test.failOn ?? 'convention');
   const added = strictnessLines({
+    stage: test.stage === undefined ? stage : undefined,
     failOn: isOther ? failOn : undefined,
     waive: waive.filter((rule) => test.waive?.includes(rule) !== true),
   });

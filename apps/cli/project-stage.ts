@@ -1,0 +1,28 @@
+// The project file's `stage`, as the default of `--stage`.
+
+import { resolve } from 'node:path';
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import type { Project } from '../../sim/view/index.ts';
+import { readText } from '../system/files/read.ts';
+import { isSealed } from '../system/files/seal.ts';
+import { looksLikeReplayId } from './replay-id.ts';
+
+/** A replay id or a saved failure that is named by itself keeps the stage at which it was found. */
+export function useProjectStage(
+  command: CommandUnknownOpts,
+  project: Project,
+  folder: string,
+): void {
+  const takesStage = command.options.some(({ long }) => long === '--stage');
+  if (!takesStage || project.stage === undefined || command.getOptionValue('stage')) return;
+  const { args } = command;
+  if (args.length > 0 && args.every((word) => hasOwnStage(word.trim(), folder))) return;
+  command.setOptionValue('stage', project.stage.value);
+}
+
+function hasOwnStage(word: string, folder: string): boolean {
+  if (looksLikeReplayId(word)) return true;
+  const file = /^(.*\.raft)(:\d+)?$/i.exec(word)?.[1];
+  const read = file === undefined ? undefined : readText(resolve(folder, file), file);
+  return read?.ok === true && isSealed(read.text);
+}

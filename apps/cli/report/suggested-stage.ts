@@ -1,0 +1,44 @@
+// What a report says if the Raft seems not to be written as far as it was tested.
+
+import { type StageSuggestion, suggestionText } from '../../../sim/index.ts';
+import { hanging, type Style, type Tested } from '../../../sim/view/index.ts';
+import { PROJECT_FILE } from '../../system/project-file.ts';
+
+export interface StageAdvice extends StageSuggestion {
+  /** The same command at that stage. */
+  readonly command: string;
+  /** Whether the adapter is that of a project file. */
+  readonly hasProject: boolean;
+}
+
+export function stageAdvice(
+  suggested: StageSuggestion | undefined,
+  tested: Tested,
+  commandWith: ((tested: Tested) => string) | undefined,
+): StageAdvice | undefined {
+  if (suggested === undefined || commandWith === undefined) return undefined;
+  const command = commandWith({ ...tested, stage: suggested.stage });
+  return { ...suggested, command, hasProject: tested.project !== undefined };
+}
+
+/** The sentence before the command. */
+export function stageSentence(suggested: StageSuggestion): string {
+  return suggestionText(suggested).replace(/^./, (letter) => letter.toUpperCase());
+}
+
+/** For the summary. Ends with an empty line. */
+export function stageLines(advice: StageAdvice | undefined, style: Style, width: number): string[] {
+  if (advice === undefined) return [];
+  const keep = `To stay at that stage, set "stage": "${advice.stage}" in ${PROJECT_FILE}.`;
+  return [
+    ...hanging(stageSentence(advice), width),
+    `  ${style.strong(advice.command)}`,
+    ...(advice.hasProject ? hanging(keep, width) : []),
+    '',
+  ];
+}
+
+/** For reports that have no sections. */
+export function stageSentences(advice: StageAdvice | undefined): string[] {
+  return advice === undefined ? [] : [`${suggestionText(advice)} ${advice.command}`];
+}
