@@ -157,9 +157,10 @@ export async function loadModules(
   isStopped?: () => boolean,
   signal?: AbortSignal,
 ): Promise<Modules> {
-  const { failOn, waive } = options;
+  const { failOn, waive, stage } = options;
   let modules = await modulesOf(options, folder, isStopped);
   if (failOn !== undefined) modules = withOptions(modules, () => ({ failOn }));
+  if (stage !== undefined) modules = withOptions(modules, () => ({ stage }));
   modules = await knowing(modules, options, folder, signal);
   // Only now, because a known finding is not fixed by a waiver.
   if (waive !== undefined) modules = withOptions(modules, () => ({ waive }));
@@ -170,7 +171,8 @@ export async function loadModules(
     const usual = failOn ?? modules.raft?.about.failOn ?? 'convention';
     const saved =
       usual !== 'convention' && isSealed(file.text) && ({ failOn: 'convention' } as const);
-    return { ...file, tests: file.tests.map((test) => ({ ...saved, ...test })) };
+    const isSaved = stage !== undefined && isSealed(file.text) && ({ isSaved: true } as const);
+    return { ...file, tests: file.tests.map((test) => ({ ...saved, ...test, ...isSaved })) };
   };
   return { ...modules, parseFile, skipsCause: options.cause === false };
 }

@@ -19,8 +19,10 @@ import {
   type Report,
   skipGap,
   stateRows,
+  suggestionText,
   Unsupported,
   type Violation,
+  withDeclaration,
   type World,
 } from '../../sim/index.ts';
 import { noteOf } from '../warnings/warning.ts';
@@ -37,6 +39,7 @@ import type { RunState } from './run.ts';
 import { goldenShows } from './shows.ts';
 import { consequenceOf, isOfClaim, unreachedText, warnOfClaim } from './suite-lines.ts';
 import { firstUnreportedValue, unreportedValueIn } from './unreported-values.ts';
+import { suggestedStage } from './suggested-stage.ts';
 
 const OF_ADAPTER = 'this is a fault of the adapter, and says nothing about the library';
 const SILENT =
@@ -172,7 +175,11 @@ export class Outcome {
       this.fail('broken', null, this.lackProblem(lack.reason));
       return;
     }
-    this.skipped = { reason: lack.reason, line: lack.line, ...(runsWith && { runsWith }) };
+    this.skipped = {
+      reason: withDeclaration(lack.reason, lack.code),
+      line: lack.line,
+      ...(runsWith && { runsWith }),
+    };
     this.unreached = undefined;
     this.state.world.noteGap(skipGap('test', lack));
     this.verdict = 'skipped';
@@ -371,6 +378,7 @@ export class Outcome {
     const gaps = gapsOf(world.raft.about, world.gaps);
     const { waived } = world.checks.rules;
     const { unreached } = this;
+    const suggested = this.failure?.suggestedStage;
     const verdict = unreached && this.verdict === 'passed' ? 'skipped' : this.verdict;
     const warnings = verdict === 'passed' ? this.warnings.list() : [];
     const noted = [...warnings, ...this.warnings.listNotes(verdict, warnings)];
@@ -382,6 +390,7 @@ export class Outcome {
       verdict,
       ticks: world.now,
       hash: world.hash.toString(),
+      ...(world.setup.stage && { stage: world.setup.stage }),
       ...(this.failure === null ? {} : { failure: this.failure }),
       ...(tolerated.length === 0 ? {} : { tolerated }),
       ...(warned.length === 0 ? {} : { warnings: warned }),
@@ -398,6 +407,7 @@ export class Outcome {
       notes: [
         ...world.notes,
         ...this.hostNotes(),
+        ...(suggested ? [`${suggestionText(suggested)} --stage ${suggested.stage}`] : []),
         ...noted.map((warning) => noteOf(warning, test)),
       ],
     };
@@ -487,6 +497,8 @@ export class Outcome {
       ...(stacks.length > 0 && { stacks }),
       events: options.trace === true ? [...(world.trace?.events ?? [])] : [],
     };
+    const suggested = suggestedStage(world, this.failure);
+    if (suggested !== undefined) this.failure = { ...this.failure, suggestedStage: suggested };
   }
 
   /** The statement of the request that a violation is about. */

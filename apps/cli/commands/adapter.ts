@@ -1,6 +1,7 @@
 // The commands that connect a library.
 
 import { adapterTimeoutOption, nonEmpty, type Setting } from '../commander.ts';
+import { stageOption } from '../shared-options.ts';
 
 const INIT_HELP = `
 The project includes a small example Raft, so it runs without changes. In a folder
@@ -60,6 +61,7 @@ export function addCheckAdapter({ program, host, onStatus }: Setting): void {
     )
     .option('-g, --grep <text>', 'run only checks whose name contains this text', nonEmpty)
     .option('--trace', 'print every call and answer')
+    .addOption(stageOption())
     .addOption(adapterTimeoutOption())
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', CHECK_ADAPTER_HELP)
@@ -67,8 +69,10 @@ export function addCheckAdapter({ program, host, onStatus }: Setting): void {
       const { checkAdapterCommand } = await import('../check-adapter.ts');
       const { projectAdapter } = await import('../project-options.ts');
       const tested = command === undefined ? projectAdapter(host.folder) : { adapter: command };
-      if ('project' in tested && tested.project !== undefined)
-        await (await import('../../system/code/build.ts')).buildProject(tested.project, host);
-      onStatus(await checkAdapterCommand(tested, typed, host));
+      const project = 'project' in tested ? tested.project : undefined;
+      const stage = typed.stage ?? project?.stage?.value;
+      if (project !== undefined)
+        await (await import('../../system/code/build.ts')).buildProject(project, host);
+      onStatus(await checkAdapterCommand({ ...tested, stage }, typed, host));
     });
 }

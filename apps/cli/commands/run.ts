@@ -18,6 +18,7 @@ import {
   failOnOption,
   htmlOption,
   knownOption,
+  stageOption,
   stderrOption,
   traceFile,
   updateKnownOption,
@@ -139,6 +140,7 @@ function withRunOptions(command: Command<[string[]]>) {
     .addOption(causeOption())
     .addOption(failOnOption())
     .addOption(waiveOption())
+    .addOption(stageOption())
     .addOption(knownOption())
     .addOption(updateKnownOption().conflicts(['update', 'watch', 'trace', 'traceForm', 'traceOut']))
     .addOption(stderrOption())

@@ -69,6 +69,7 @@ export class TestRunner {
       projectEdition: options.projectEdition,
       failOn: options.failOn,
       waive: options.waive,
+      stage: options.stage,
     };
     const { debugger: runsOnce, isSuite: staysInModel } = options;
     this.settings = { seed, trace: isTraced, runsOnce, staysInModel, tested };
