@@ -25,7 +25,9 @@ export function watchTerm(node: MirroredNode, write: NonNullable<AdapterOutput['
 
 /** Takes an answer after the mirror has its changes of the log. */
 export function watchEntries({ id, mirror, log }: MirroredNode, output: AdapterOutput): void {
-  if (!mirror.hasLog || mirror.writesAsked === mirror.writesDurable) return;
+  // What comes with a write may have been sent before that shortened the log.
+  const isWaiting = output.write === undefined && mirror.writesAsked > mirror.writesDurable;
+  if (!mirror.hasLog || !isWaiting) return;
   let last = output.committed?.at(-1)?.index ?? 0;
   for (const { kind, index = 0, entries = 0 } of output.messages ?? [])
     if (kind === 'append-request') last = Math.max(last, index + entries);
