@@ -16,7 +16,7 @@ export async function checkGuide(empty: Shell, packed: string): Promise<void> {
       shell.write('src/adapter.ts', patched(textOf('src/adapter.ts'), text, PAGE));
     } else if (word === 'forgetful') {
       const file = 'dist/src/forgetful.js';
-      shell.write(file, textOf('dist/src/adapter.js').replace('log: stored.log', 'log: []'));
+      shell.write(file, textOf('dist/src/adapter.js').replace('entries.map(logEntryOf)', '[]'));
       const line = `whitewater check-adapter "node ${file}" --grep "a restart"`;
       assertShown(`…\n${text}…`, await shell.run(line, 1));
     } else {
