@@ -48,7 +48,7 @@ const CURED = 'with one more write, the cluster recovers';
 const RETIMED =
   'the timing of this test does not explain the stall: this report shows a copy of the cluster with a better timing, such as fast messages and writes, which stalls too';
 const NO_OP_ASSUMED =
-  'this assumes that a new leader appends an empty entry; if the library does not, declare `fixed.noOp: false` in `hello`';
+  'this assumes that a new leader appends an empty entry; if the library does not, declare `fixed.noOp: false` in `hello`, but first rule out a bug that looks the same: a new leader may forget its no-op';
 
 /** `impossible`: a fault took away what a convergence needs, so it is not checked. */
 export type ConvergenceState = 'running' | 'converged' | 'stalled' | 'impossible';
