@@ -80,6 +80,7 @@ export {
   commandText,
   decodeCommand,
   encodeCommand,
+  isReadCommand,
   readCommand,
 } from './common/command.ts';
 export { Convergence, type ConvergenceState } from './liveness/convergence.ts';
@@ -225,6 +226,7 @@ export {
   CORE,
   type Raft,
   type RaftFactory,
+  type Survival,
   UNPLACED,
 } from './common/raft.ts';
 export {

@@ -7,7 +7,7 @@ import {
   type Statement,
   type TestCase,
 } from '../../dsl/index.ts';
-import type { RaftFactory, World } from '../../sim/index.ts';
+import type { RaftFactory, Survival, World } from '../../sim/index.ts';
 import { type Draft, draftText } from './draft.ts';
 import { BUDGET_RUNS, type Engine, type ShrinkOptions } from './options.ts';
 import { type Ending, type Target, targetOf } from './target.ts';
@@ -86,6 +86,10 @@ export class Reproducer {
   private raft: RaftFactory | undefined;
   /** Whether a stall or an endless exchange counts after a fraction of its deadline, which is most of the work of a candidate that has one. */
   private isImpatient = false;
+  /** Set while candidates share a process, even after a panic. Each check of that process gets a new one. */
+  private survival: Survival | undefined;
+  private hasOutlivedPanic = false;
+  private hasSeenDamage = false;
 
   constructor(engine: Engine, original: TestCase, options: ShrinkOptions) {
     this.engine = engine;
@@ -111,6 +115,16 @@ export class Reproducer {
   /** Whether a draft may fail here, and pass in `verify`. */
   get takesShortcuts(): boolean {
     return this.raft !== this.options.raft || this.isImpatient;
+  }
+
+  /** Whether a panic may have damaged the process in which later candidates ran, so that none of them counts. */
+  get isMisled(): boolean {
+    return this.hasSeenDamage || this.survival?.hasEnded === true;
+  }
+
+  /** From now on, a candidate that panics costs no new process. Work is counted as if it did, so results stay the same. */
+  outlivePanics(): void {
+    this.survival = { hasPanicked: false, hasEnded: false };
   }
 
   /** Whether a share of the runs or of the work is spent, or would be after `more` work. */
@@ -198,15 +212,40 @@ export class Reproducer {
     return this.hitIn(ending)?.isFaithful ?? false;
   }
 
-  /** Runs a draft without remembered answers, and with the whole deadline. That is work, but no run of the search. */
+  /**
+   * Runs a draft without remembered answers, with the whole deadline, and in a process that has not panicked. That is work,
+   * but no run of the search. A process that has outlived a panic must show the same failure.
+   */
   verify(draft: Draft, asPlan: boolean): Finished {
-    const { raft, runs, isPlan, bounds, isImpatient } = this;
+    const { survival, work, breakdowns } = this;
+    const used = survival?.hasPanicked === true ? this.runExactly(draft, asPlan, survival) : null;
+    if (used !== null) {
+      Object.assign(this, { work, breakdowns, hasOutlivedPanic: true });
+      this.hasSeenDamage = this.isMisled || !this.isSameFailure(used);
+      this.outlivePanics();
+    }
+    const fresh = this.runExactly(draft, asPlan);
+    const isConfirmed =
+      this.isSameFailure(fresh) && (used ?? fresh).result.hash === fresh.result.hash;
+    this.hasSeenDamage ||= this.hasOutlivedPanic && !isConfirmed;
+    return fresh;
+  }
+
+  /** Makes sure that no panic since the last `verify` has done damage. `draft` has been verified. */
+  checkProcess(draft: Draft, asPlan: boolean): void {
+    const { survival, work } = this;
+    if (survival?.hasPanicked === true) this.verify(draft, asPlan);
+    this.work = work;
+  }
+
+  private runExactly(draft: Draft, asPlan: boolean, within?: Survival): Finished {
+    const { raft, runs, isPlan, bounds, isImpatient, survival } = this;
     const exact = { raft: this.options.raft, isImpatient: false, bounds: this.widest };
-    Object.assign(this, { ...exact, isPlan: asPlan });
+    Object.assign(this, { ...exact, isPlan: asPlan, survival: within });
     try {
       return this.run(draft, { trace: this.isFailedCheck });
     } finally {
-      Object.assign(this, { raft, runs, isPlan, bounds, isImpatient });
+      Object.assign(this, { raft, runs, isPlan, bounds, isImpatient, survival });
     }
   }
 
@@ -214,6 +253,7 @@ export class Reproducer {
   forget(): void {
     this.isImpatient = false;
     this.raft = this.options.raft;
+    this.survival = undefined;
     this.known.clear();
     this.boundBy(this.first);
   }
@@ -290,7 +330,8 @@ export class Reproducer {
       recoveryFrom = meter.work;
       meter.most = Math.min(meter.most, meter.work + bounds.recovery);
     };
-    const { raft, isPlan: plan } = this;
+    const { isPlan: plan } = this;
+    const raft = this.raft && surviving(this.raft, this.survival);
     const given = { ...options, raft, known: this.options.known, plan, seed: draft.seed };
     const run = new engine.TestRun(this.testOf(draft, bounds.ticks), {
       ...given,
@@ -332,6 +373,11 @@ export class Reproducer {
       },
     };
   }
+}
+
+function surviving(raft: RaftFactory, survival: Survival | undefined): RaftFactory {
+  if (survival === undefined) return raft;
+  return { about: raft.about, begin: () => raft.begin(survival), end: () => raft.end() };
 }
 
 /** A statement, and those after its colon or in its block, moved to a line. */

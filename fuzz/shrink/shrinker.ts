@@ -57,10 +57,13 @@ export class Shrinker {
   private readonly header: Header;
   private readonly options: ShrinkOptions;
   private readonly language: Language;
-  private readonly reproducer: Reproducer;
-  private readonly stage: Stage = { phase: 'remove statements', isCut: false };
-  private readonly steps: Steps<void> | null;
+  private readonly test: TestCase;
+  private reproducer: Reproducer;
+  private stage = firstStage();
+  private steps: Steps<void> | null;
   private shrunk: Shrunk;
+  /** What `shrunk` was when the search started again. It serves a caller that stops early. */
+  private earlier: Shrunk | undefined;
   /** What `shrunk` is made from. */
   private confirmed: Best | null = null;
   /** The last draft that ran without remembered answers, what that cost, and all work up to then. */
@@ -83,12 +86,13 @@ export class Shrinker {
     this.header = { edition, strictness, library, expect: options.expect ?? false };
     this.language = new Language(engine, edition);
     const { failOn = options.failOn ?? test.failOn, waive } = strictness;
-    this.reproducer = new Reproducer(engine, { ...test, failOn, waive }, options);
+    this.test = { ...test, failOn, waive };
+    this.reproducer = new Reproducer(engine, this.test, options);
     this.shrunk = { text, statements: 0, needsSeed: false };
-    const draft = flatten(test, this.language, options.seed ?? DEFAULT_SEED);
-    const first = draft && this.start(draft, test);
+    const first = this.start();
     this.steps = first && this.searches(first);
     this.isDone = first === null;
+    this.reproducer.outlivePanics();
   }
 
   /** Whether the test fails at all. If not, there is nothing to do. */
@@ -100,8 +104,9 @@ export class Shrinker {
   advance(runs: number): boolean {
     const { reproducer } = this;
     const until = reproducer.runs + runs;
-    while (!this.isOver && (reproducer.runs < until || reproducer.isSpent))
+    while (!this.isOver && !reproducer.isMisled && (reproducer.runs < until || reproducer.isSpent))
       this.isOver = this.steps?.next().done ?? true;
+    if (reproducer.isMisled) this.startAgain();
     return this.isOver;
   }
 
@@ -123,12 +128,30 @@ export class Shrinker {
 
   /** The smallest test that has failed without remembered answers, as a file. It makes no run. */
   get best(): Shrunk {
-    return this.shrunk;
+    const { shrunk, earlier = shrunk } = this;
+    return !this.isOver && earlier.statements < shrunk.statements ? earlier : shrunk;
+  }
+
+  /**
+   * Begins with a new process after each panic. When damage shows depends on what the adapter ran before, so nothing is
+   * kept, and the budget is whole again: the result is then the same with any number of threads.
+   */
+  private startAgain(): void {
+    this.earlier = this.shrunk;
+    this.reproducer = new Reproducer(this.engine, this.test, this.options);
+    this.stage = firstStage();
+    this.breakdown = undefined;
+    this.isDone = false;
+    const first = this.start();
+    this.isOver = first === null;
+    if (first !== null) this.steps = this.searches(first);
   }
 
   /** The original test, as a plan if it fails as one; null if it does not fail. */
-  private start(draft: Draft, test: TestCase): Best | null {
-    const { reproducer } = this;
+  private start(): Best | null {
+    const { reproducer, test } = this;
+    const draft = flatten(test, this.language, this.options.seed ?? DEFAULT_SEED);
+    if (draft === null) return null;
     // A plan skips a statement that cannot be carried out, and may then fail in another way.
     reproducer.isPlan = false;
     const failsAsFile = !test.plan && reproducer.learn(draft) !== null;
@@ -152,7 +175,11 @@ export class Shrinker {
 
   /** Searches again without shortcuts if they turn out to mislead. */
   private *searches(first: Best): Steps<void> {
-    if (yield* this.search(first)) return;
+    if (yield* this.search(first)) {
+      const best = this.confirmed ?? first;
+      return this.reproducer.checkProcess(verifiedDraft(best), !best.isFile);
+    }
+    if (this.reproducer.isMisled) return;
     this.reproducer.forget();
     yield* this.search(this.confirmed ?? first);
   }
@@ -185,8 +212,7 @@ export class Shrinker {
   /** Returns false if a draft has failed only with shortcuts. */
   private confirm(best: Best): boolean {
     const { reproducer } = this;
-    const seed = best.sample?.isReliable === true ? DEFAULT_SEED : best.draft.seed;
-    const ending = reproducer.verify({ ...best.draft, seed }, !best.isFile);
+    const ending = reproducer.verify(verifiedDraft(best), !best.isFile);
     this.verified = { best, cost: ending.work, work: reproducer.work };
     if (!reproducer.isSameFailure(ending)) return !reproducer.takesShortcuts;
     this.keep(best, ending);
@@ -207,4 +233,13 @@ export class Shrinker {
     const shrunk = render(best, ending, this.header);
     if (this.engine.parseFile('test.raft', shrunk.text).tests.length === 1) this.shrunk = shrunk;
   }
+}
+
+function firstStage(): Stage {
+  return { phase: 'remove statements', isCut: false };
+}
+
+/** The draft with the seed that its file will have. */
+function verifiedDraft({ draft, sample }: Best): Draft {
+  return sample?.isReliable === true ? { ...draft, seed: DEFAULT_SEED } : draft;
 }

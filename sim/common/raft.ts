@@ -118,11 +118,21 @@ export interface Raft extends Pick<
   damageEntry(node: core.Node, damaged: core.Entry): void;
 }
 
+/** What became of a process that goes on after panics. The implementation sets both fields. */
+export interface Survival {
+  hasPanicked: boolean;
+  /** Whether it has ended since. */
+  hasEnded: boolean;
+}
+
 /** An implementation that runs the nodes of any number of clusters. */
 export interface RaftFactory {
   readonly about: Implementation;
-  /** What runs the nodes of a new cluster. */
-  begin(): Raft;
+  /**
+   * What runs the nodes of a new cluster. With `survival`, a panic does not end the process, which serves only
+   * clusters with the same `survival` afterwards. A panic can damage global state, so confirm results without it.
+   */
+  begin(survival?: Survival): Raft;
   /**
    * The same for many similar runs: a node is not asked what one with the same past has answered. That
    * hides an implementation that is not deterministic, so confirm results without it.

@@ -1,6 +1,6 @@
 // An adapter for as long as its connection is open: what it runs, and one cluster after the other.
 
-import type { Implementation, Raft, RaftFactory } from '../index.ts';
+import type { Implementation, Raft, RaftFactory, Survival } from '../index.ts';
 import { AdapterRaft } from './adapter-raft.ts';
 import { checkAnswer } from './check-answer.ts';
 import { AdapterFailure, type Connection } from './connection.ts';
@@ -38,6 +38,11 @@ export class Adapter implements RaftFactory {
   private isFirstAttempt = true;
   /** How often the adapter was killed in the present run. */
   private kills = 0;
+  /** That of the present run, and that of the panics which the present process has outlived. */
+  private survival: Survival | undefined;
+  private survived: Survival | undefined;
+  /** False once a process could not stop its nodes after a panic, which may take a whole timeout to find out. */
+  private survivesPanics = true;
 
   /** Asks the adapter what it is. Errors: throws an `AdapterFailure` if it does not say. `amend` changes its answer. */
   constructor(open: () => Connection, amend = (hello: HelloAnswer) => hello) {
@@ -48,17 +53,17 @@ export class Adapter implements RaftFactory {
     this.about = this.attempt(() => implementationOf(this.hello));
   }
 
-  begin(): Raft {
-    return this.beginAt(UNBORN);
+  begin(survival?: Survival): Raft {
+    return this.beginAt(UNBORN, survival);
   }
 
   remembering(): RaftFactory {
     if (!this.isProcess) return this;
     let [root, since] = [new KnownPast(), this.received];
-    const begin = (): Raft => {
+    const begin = (survival?: Survival): Raft => {
       const bytes = root.tree.bytes + this.received - since;
       if (bytes > REMEMBERED_BYTES_MAX) [root, since] = [new KnownPast(), this.received];
-      return this.beginAt(root);
+      return this.beginAt(root, survival);
     };
     return { about: this.about, begin, end: () => this.end() };
   }
@@ -67,19 +72,27 @@ export class Adapter implements RaftFactory {
     return this.receivedBefore + (this.connection?.received ?? 0);
   }
 
-  private beginAt(root: Past): Raft {
-    const calls = [...this.nodes].map((node) => ({ call: 'stop', node }) as const);
-    try {
-      if (calls.length > 0) this.connection?.callAll(calls);
-    } catch {
-      // The new cluster gets another adapter.
-      this.end();
-    }
-    this.nodes.clear();
+  private beginAt(root: Past, survival: Survival | undefined): Raft {
+    if (this.survived !== undefined && this.survived !== survival) this.end();
+    this.survival = this.isProcess ? survival : undefined;
+    this.stopAll();
     this.budget.release();
     this.isFirstAttempt = true;
     this.kills = 0;
     return new AdapterRaft(this, root);
+  }
+
+  /** Returns false if the adapter fails at that. It is then replaced. */
+  private stopAll(): boolean {
+    const calls = [...this.nodes].map((node) => ({ call: 'stop', node }) as const);
+    this.nodes.clear();
+    try {
+      if (calls.length > 0) this.connection?.callAll(calls);
+      return true;
+    } catch {
+      this.end();
+      return false;
+    }
   }
 
   /**
@@ -122,11 +135,26 @@ export class Adapter implements RaftFactory {
     this.receivedBefore = this.received;
     this.connection = null;
     this.nodes.clear();
+    if (this.survived !== undefined) this.survived.hasEnded = true;
+    this.survived = undefined;
     return connection?.end() ?? '';
   }
 
-  /** Ends the adapter because of an error, and adds its last output to that. */
+  /** Ends the adapter because of an error in an answer. Where the run has asked for that, a panic only ends its nodes. */
   fail<Thrown>(error: Thrown): Thrown {
+    const { survival } = this;
+    const isPanic = error instanceof AdapterFailure && error.kind === 'panicked';
+    if (!isPanic || survival === undefined || !this.survivesPanics) return this.abort(error);
+    this.survivesPanics = this.stopAll();
+    if (this.survivesPanics) {
+      this.survived = survival;
+      survival.hasPanicked = true;
+    }
+    return error;
+  }
+
+  /** Ends the adapter, and adds its last output to the error. */
+  private abort<Thrown>(error: Thrown): Thrown {
     const lastOutput = this.end();
     if (error instanceof AdapterFailure) error.lastOutput = lastOutput;
     return error;
@@ -157,7 +185,7 @@ export class Adapter implements RaftFactory {
       }
       return make(this.connection);
     } catch (error) {
-      throw this.fail(error);
+      throw this.abort(error);
     }
   }
 }

@@ -1,0 +1,97 @@
+// Candidates that panic share a process while a test shrinks. That must change no result, even if a panic does damage.
+
+import { expect, test } from 'vitest';
+import * as dsl from '../../dsl/index.ts';
+import { Shrinker } from '../../fuzz/index.ts';
+import type { RaftFactory } from '../../sim/index.ts';
+import { Adapter, type Call, type Connection, connectionTo } from '../../sim/protocol/index.ts';
+
+const PANIC = `cluster of 1\nno convergence\n${'tick 5\n'.repeat(12)}campaign 0\n`;
+const HELLO = { protocol: 1, name: 'still', version: '1', can: ['campaign'], options: [] };
+
+/** What a process answers after its first panic, if that is not the usual answer. */
+type Damage = (call: Call) => object | undefined;
+
+const atCampaign =
+  (answer: object): Damage =>
+  ({ call }) =>
+    call === 'campaign' ? answer : undefined;
+
+const diesAt =
+  (name: Call['call']): Damage =>
+  ({ call }) => {
+    if (call === name) throw new Error('the process has exited');
+    return undefined;
+  };
+
+/** Passes for a process, whose nodes panic if they campaign after seven ticks. */
+function fragile(damage?: Damage) {
+  const counts = { processes: 0 };
+  const open = (): Connection => {
+    counts.processes += 1;
+    const ticks = new Map<number, number>();
+    let hasPanicked = false;
+    const connection = connectionTo(() => (call) => {
+      const damaged = hasPanicked ? damage?.(call) : undefined;
+      if (damaged !== undefined) return damaged;
+      if (call.call === 'hello') return HELLO;
+      if (call.call === 'tick') {
+        for (const node of call.nodes) ticks.set(node, (ticks.get(node) ?? 0) + call.count);
+        return { ticks: call.count };
+      }
+      if (call.call !== 'campaign' || (ticks.get(call.node) ?? 0) < 7) return {};
+      hasPanicked = true;
+      return { panic: 'no' };
+    });
+    return { ...connection, received: 0 };
+  };
+  return { adapter: new Adapter(open), counts };
+}
+
+/** The same adapter with a new process after each panic. */
+function slow(adapter: RaftFactory): RaftFactory {
+  const remembering = () => slow(adapter.remembering?.() ?? adapter);
+  return {
+    about: adapter.about,
+    begin: () => adapter.begin(),
+    remembering,
+    end: () => adapter.end(),
+  };
+}
+
+function shrunk(raft: RaftFactory, portion = 20) {
+  const shrinker = new Shrinker(dsl, PANIC, { raft, budgetRuns: 120 });
+  while (!shrinker.advance(portion)) continue;
+  const { best, progress, isCut, obstacle } = shrinker;
+  return { text: best.text, progress, isCut, obstacle };
+}
+
+const reference = fragile();
+const expected = shrunk(slow(reference.adapter));
+
+test('it takes far fewer processes, for the same result', () => {
+  const { adapter, counts } = fragile();
+  expect(shrunk(adapter)).toEqual(expected);
+  expect(expected.text).toContain('tick 7\n');
+  expect(counts.processes * 3).toBeLessThan(reference.counts.processes);
+});
+
+test.each([
+  ['panics whatever came before', atCampaign({ panic: 'no' })],
+  ['panics no more', atCampaign({})],
+  ['panics in other words', atCampaign({ panic: 'a lock is poisoned' })],
+  ['cannot stop a node', diesAt('stop')],
+  ['cannot start a node', diesAt('start')],
+])('the result is the same if a process that has panicked %s', (_, damage) => {
+  for (const portion of [1, 1000])
+    expect(shrunk(fragile(damage).adapter, portion)).toEqual(expected);
+});
+
+test('no other run gets a process that has panicked', () => {
+  const { adapter } = fragile(atCampaign({ panic: 'no' }));
+  const [harmless] = dsl.parseFile('a.raft', 'cluster of 1\nno convergence\ncampaign 0\n').tests;
+  const shrinker = new Shrinker(dsl, PANIC, { raft: adapter, budgetRuns: 120 });
+  while (!shrinker.advance(3))
+    expect(dsl.runTest(harmless, { raft: adapter }).failure?.message).not.toBe('n0 panics: no');
+  expect(shrinker.best.text).toBe(expected.text);
+});
