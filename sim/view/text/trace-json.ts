@@ -4,6 +4,8 @@
 import {
   decodeCommand,
   endpointName,
+  isReadCommand,
+  readCommand,
   type Packet,
   requestName,
   type TraceEvent,
@@ -83,9 +85,14 @@ function entryObject(
     index,
     term,
     kind,
-    command: kind === 'command' ? decodeCommand(command) : null,
+    command: kind === 'command' ? commandJson(command) : null,
     configuration,
     request: request.sequence > 0 ? requestName(request) : null,
     checksum,
   };
+}
+
+function commandJson(text: string): object {
+  if (!isReadCommand(text)) return decodeCommand(text);
+  return { kind: 'read', key: text.slice(readCommand('').length) };
 }
