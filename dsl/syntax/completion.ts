@@ -1,7 +1,7 @@
 // What may follow the beginning of a line: commands, nodes, properties and values, for prompts. It is read off
 // the tables of commands, properties and words, so that nothing is listed twice.
 
-import { CAPABILITIES, PROPERTIES, RULES, waiverProblem } from '../../sim/index.ts';
+import { CAPABILITIES, PROPERTIES, RULES, STAGES, waiverProblem } from '../../sim/index.ts';
 import { predicates } from '../conditions/condition.ts';
 import { commandsAt, firstWords } from '../statements/kinds.ts';
 import { allForms } from './forms.ts';
@@ -155,6 +155,7 @@ const WORDS_OF_PARTS: ReadonlyMap<string, readonly string[]> = new Map([
   ['ROLES', COUNTED_PLURALS],
   ['STATE', STATES],
   ['EVENT', EVENTS],
+  ['STAGE', STAGES],
   ['ANSWER', ['ok', ...REQUEST_ERRORS]],
 ]);
 

@@ -9,12 +9,12 @@ const DECLARED_BY: Partial<Record<Capability, string | null>> = {
   'no-op': '`noOp` in `options` or `fixed`',
   'single-changes': '`changes` in `can`, and `jointConsensus` in `options`',
   'reads-beside-leases': '`lease-reads` in `can`',
-  'members-on-append': 'another `contract.configuration`',
-  'plain-terms': 'another `contract.terms`',
-  'given-logs': 'another `contract.firstEntry`',
-  'reused-ids': 'another `contract.ids`',
-  demotions: 'another `contract.demotions`',
-  'telling-removed': 'another `contract.removedNodes`',
+  'members-on-append': '`contract.configuration`',
+  'plain-terms': '`contract.terms`',
+  'given-logs': '`contract.firstEntry`',
+  'reused-ids': '`contract.ids`',
+  demotions: '`contract.demotions`',
+  'telling-removed': '`contract.removedNodes`',
   'automatic-promotion': null,
   'damaged-memory': null,
   'late-pre-votes': null,
@@ -39,5 +39,7 @@ export function withDeclaration(reason: string, code: string): string {
     `cannot ${CAPABILITIES[name as Capability]}`,
     declarationOf(name as Capability),
   ];
-  return declared === undefined ? reason : reason.replace(cannot, `$&: declare ${declared}`);
+  return declared === undefined
+    ? reason
+    : reason.replace(cannot, `$& (to declare it: ${declared})`);
 }

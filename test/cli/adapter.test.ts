@@ -60,7 +60,7 @@ test('reports for programs name the implementation and what was skipped', async 
   const junit = await tested(['run', 'a.raft', 'b.raft', '--reporter', 'junit']);
   expect(junit.out).toContain('<property name="implementation" value="still raft 1.2"/>');
   expect(linesWith(junit.out, '<skipped ')).toMatchInlineSnapshot(
-    `"      <skipped message="line 2: it cannot start an election when told to"/>"`,
+    `"      <skipped message="line 2: it cannot start an election when told to (to declare it: \`campaign\` in \`can\`)"/>"`,
   );
 });
 

@@ -33,7 +33,7 @@ test('an older edition skips it, and names the edition that does not', () => {
 
 test('`by index` still needs ReadIndex', () => {
   expect(run('0.9', 'client 1 reads x by index').skipped?.reason).toBe(
-    'it cannot serve ReadIndex reads',
+    'it cannot serve ReadIndex reads (to declare it: `reads` in `can`)',
   );
 });
 

@@ -93,7 +93,7 @@ test('five files add a call, which only adapters get that declare it', async () 
     const raft = new Adapter(() => connectionTo(() => declaring));
     return runTest(parse('a.raft', 'cluster of 3\nevict 1').tests[0], { raft });
   };
-  expect(runWith([]).skipped?.reason).toBe('it cannot empty its caches');
+  expect(runWith([]).skipped?.reason).toContain('it cannot empty its caches');
   expect(calls).not.toContain('evict');
   expect(runWith(['eviction']).verdict).toBe('passed');
   expect(calls).toContain('evict');

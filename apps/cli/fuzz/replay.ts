@@ -143,7 +143,9 @@ export async function replayCommand(
   }
   if (typed.json !== true) {
     const id = replayId === given ? '' : ` Replay id, for bug reports: ${replayId}`;
-    host.out.write(`Ran on ${printable(raftName(typed, implementation))}.${id}\n`);
+    host.out.write(
+      `Ran on ${printable(raftName({ ...typed, stage: spec.stage }, implementation))}.${id}\n`,
+    );
   }
   if (typed.save !== undefined && target !== null && !interrupted.aborted) {
     const text = plan();

@@ -1,0 +1,182 @@
+// What each stage tests: an unfinished Raft passes, and its bugs still fail.
+
+import { describe, expect, it } from 'vitest';
+import { isInSuite } from '../../apps/cli/suite/score.ts';
+import { parseFile, type TestCase, type TestResult, TestRun } from '../../dsl/index.ts';
+import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
+import { declarationOf } from '../../sim/common/declarations.ts';
+import {
+  atStage,
+  CAPABILITIES,
+  type Capability,
+  CORE,
+  type RaftFactory,
+  rulesOff,
+  type Stage,
+  STAGES,
+} from '../../sim/index.ts';
+import { Abilities, checkConformance, connectionTo } from '../../sim/protocol/index.ts';
+import { CAPABILITIES as DECLARABLE } from '../../sim/protocol/schema/hello.ts';
+import { type Youth, youngAnswerer, youngRaft } from '../cli/young-raft.ts';
+import { scenarios } from './scenarios.ts';
+
+const SUITE = scenarios.flatMap(({ tests }) => tests).filter(isInSuite);
+
+function resultOf(test: TestCase, stage: Stage, raft?: RaftFactory): TestResult {
+  const run = new TestRun(test, { raft, stage, random: createRandomPort(), staysInModel: true });
+  while (!run.advance(10_000));
+  return run.result();
+}
+
+function runText(text: string, stage: Stage, raft?: RaftFactory): TestResult {
+  return resultOf(parseFile('a.raft', text.replaceAll('; ', '\n')).tests[0], stage, raft);
+}
+
+function inSuite(test: TestCase, stage: Stage, raft: RaftFactory): TestResult {
+  return resultOf({ ...test, suite: { knownLines: [] } }, stage, raft);
+}
+
+describe('the suite', () => {
+  it('has at least 20 tests for a Raft that only elects, and reports only its status', () => {
+    const raft = youngRaft();
+    const results = SUITE.map((test) => inSuite(test, 'elections', raft));
+    expect(results.filter(({ failure }) => failure).map(({ test }) => test)).toEqual([]);
+    const passed = results.filter(({ verdict }) => verdict === 'passed');
+    expect(new Set(passed.map(({ file }) => file)).size).toBeGreaterThanOrEqual(20);
+  });
+
+  it.each([
+    ['elections', 'votes-twice', 'two candidates ask the same voter'],
+    ['elections', 'never-steps-down', 'an isolated leader is replaced, and steps down'],
+    ['elections', 'no-heartbeats', 'heartbeats prevent elections'],
+    ['elections', 'half-is-enough', 'half of the votes elect nobody'],
+    ['elections', 'counts-answers', 'repeated answers make no majority'],
+    ['elections', 'counts-old-votes', 'answers to an earlier campaign elect nobody'],
+    ['elections', 'keeps-its-vote', 'minorities elect nobody'],
+    ['elections', 'obeys-old-leaders', 'a follower ignores the leader of an earlier term'],
+    ['elections', 'campaigns-once', 'a candidate tries again after its requests are lost'],
+  ] as const)('at the stage %s, fails with the bug %s', (stage, bug, name) => {
+    const test = SUITE.find((one) => one.name === name)!;
+    expect(inSuite(test, stage, youngRaft({ bug })).failure).toBeDefined();
+  });
+});
+
+describe('random runs', () => {
+  const runOf = (index: number, stage: Stage, raft?: RaftFactory): RandomRun => {
+    const overrides = { pace: 'stepwise' } as const;
+    const spec = { seed: `1.${index}`, profile: 'everything', overrides, edition: '0.9' } as const;
+    const run = new RandomRun({ ...spec, stage }, { raft });
+    while (!run.advance(10_000));
+    return run;
+  };
+  const LATER = /^(snapshot|compact|add|remove|reconfigure|promote|attach|recover) |learner/m;
+  const DISK = /^(crash|restart|shut down|wipe|disk|chaos) |disk\.latency| logs \[/m;
+  const BEYOND = { elections: [LATER, DISK, /^(client|keep) /m], replication: [LATER, DISK] };
+
+  it.each(STAGES)('stay within the stage %s', (stage) => {
+    const plans = Array.from({ length: 12 }, (_, index) => {
+      const run = runOf(index, stage);
+      expect(run.result().verdict).toBe('passed');
+      return run.planText().replace(/#.*/g, '');
+    }).join('');
+    for (const beyond of stage === 'persistence' ? [LATER] : BEYOND[stage])
+      expect(plans).not.toMatch(beyond);
+    expect(plans).toMatch(
+      { elections: /^isolate /m, replication: /^client /m, persistence: DISK }[stage],
+    );
+  });
+
+  it.each([
+    ['elections', { bug: 'votes-twice' }],
+    ['replication', { replicates: true, bug: 'commits-alone' }],
+    ['replication', { replicates: true, bug: 'ignores-logs' }],
+    ['persistence', { replicates: true }],
+  ] as const)('at the stage %s, fail with %o', (stage, youth) => {
+    const raft = youngRaft(youth);
+    const indexes = Array.from({ length: 60 }, (_, index) => index);
+    expect(indexes.some((index) => runOf(index, stage, raft).result().failure)).toBe(true);
+  });
+});
+
+describe('a test', () => {
+  it.each([
+    ['client a', 'elections', 'replication'],
+    ['when one leader: client 1 reads x', 'elections', 'replication'],
+    ['crash 0; restart 0', 'replication', 'persistence'],
+    ['crash 0 for 5', 'replication', 'persistence'],
+    ['crash 0; calm', 'replication', 'persistence'],
+    ['set disk.latency to 2', 'replication', 'persistence'],
+    ['snapshot 0', 'persistence', 'none'],
+    ['remove 2', 'persistence', 'none'],
+  ] as const)('with `%s` is skipped at the stage %s', (lines, stage, needed) => {
+    const { verdict, gaps } = runText(`cluster of 3; ${lines}`, stage);
+    expect(verdict).toBe('skipped');
+    expect(gaps?.map(({ code }) => code)).toContain(`test/stage-${needed}`);
+  });
+
+  it('may crash a node before persistence, which then stays down', () => {
+    const text = 'cluster of 3; client a; tick until all has applied a; crash leader';
+    const raft = youngRaft({ replicates: true });
+    expect(runText(text, 'replication', raft)).toMatchObject({ verdict: 'passed' });
+    const { gaps } = runText('cluster of 3; crash 0 1', 'replication', raft);
+    expect(gaps?.map(({ code }) => code)).toContain('convergence/no-majority');
+  });
+
+  it('does not pass at the stage elections if nothing shows a leader', () => {
+    const raft = youngRaft({ declares: { reports: [] } });
+    expect(runText('cluster of 3', 'elections', raft).skipped?.reason).toContain('`status`');
+  });
+
+  it('of the requirements runs at its stage, or names the capability that it needs', () => {
+    const tests = SUITE.filter(({ file }) => file.includes('requirements'));
+    const verdicts = (stage: Stage, youth: Youth) =>
+      tests
+        .map((test) => resultOf(test, stage, youngRaft(youth)))
+        .map(({ verdict, skipped }) => skipped?.reason ?? verdict);
+    const declares = { can: ['timeouts' as const] };
+    expect(verdicts('replication', { replicates: true, declares })).toEqual(
+      Array(3).fill('passed'),
+    );
+    expect(verdicts('elections', { declares }).filter((one) => one === 'passed')).toHaveLength(2);
+    expect(verdicts('elections', {}).join()).toContain('`timeouts` in `can`');
+  });
+});
+
+it('a skip names a word for `can` only if the protocol has it', () => {
+  for (const name of Object.keys(CAPABILITIES) as Capability[])
+    expect(declarationOf(name) === `\`${name}\` in \`can\``, name).toBe(name in DECLARABLE);
+});
+
+it('durability is checked only from persistence on, and votes at every stage', () => {
+  const isOff = (rule: string) =>
+    STAGES.map((stage) => rule in rulesOff(atStage(CORE.about, stage)));
+  expect(isOff('vote-not-durable')).toEqual([true, true, false]);
+  expect(isOff('entry-removed')).toEqual([true, false, false]);
+  expect(isOff('two-votes')).toEqual([false, false, false]);
+});
+
+it.each([
+  ['elections', {}],
+  ['replication', { replicates: true }],
+] as const)('conformance checks suggest the stage %s, and pass at it', (stage, youth) => {
+  const resultsAt = (at?: Stage) => [
+    ...checkConformance(
+      connectionTo(() => youngAnswerer(youth)),
+      '',
+      undefined,
+      undefined,
+      at,
+    ),
+  ];
+  const abilities = new Abilities();
+  for (const { exchanges } of resultsAt()) abilities.see(exchanges);
+  expect(abilities.suggestion(undefined)?.stage).toBe(stage);
+  const results = resultsAt(stage);
+  expect(results.filter(({ outcome }) => outcome === 'failed')).toEqual([]);
+  const outcomes = Object.fromEntries(results.map(({ name, outcome }) => [name, outcome]));
+  expect(outcomes).toMatchObject({
+    'the same history twice': 'passed',
+    commands: stage === 'elections' ? 'skipped' : 'passed',
+    'a restart': 'skipped',
+  });
+});
