@@ -58,8 +58,11 @@ export function jointOf(from: Configuration, to: Members): Configuration {
     from.outgoing.join(' '),
   );
   const { voters, learners, staged } = configurationOf(to.voters, to.learners, to.staged);
-  const joint = { voters, outgoing: from.voters, learners, staged };
-  return to.joint === 'stay' ? { ...joint, staysJoint: true } : joint;
+  const outgoing = from.voters;
+  // A spread with a further field would give each result a hidden class of its own, and slow down every reader.
+  return to.joint === 'stay'
+    ? { voters, outgoing, learners, staged, staysJoint: true }
+    : { voters, outgoing, learners, staged };
 }
 
 /** C-new: the configuration that ends a joint one. */

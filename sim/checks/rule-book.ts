@@ -12,7 +12,7 @@ import type { Breach, Check, Rule } from './rule.ts';
 
 export type RuleBook = Book & RuleEvents;
 
-/** What the rules remember, in the order of `Book.stateful`. */
+/** What the rules remember, in the order of `RULES`. */
 export type RuleStates = readonly object[];
 
 type Failure = Omit<Violation, 'tick'> & { readonly rule: string };
@@ -25,8 +25,8 @@ class RuleInWorld implements Check<object, string> {
   readonly ledger: SafetyChecker;
   readonly rule: Rule;
 
-  constructor(rule: Rule, world: World, ledger: SafetyChecker) {
-    this.state = rule.state?.() ?? NO_STATE;
+  constructor(rule: Rule, world: World, ledger: SafetyChecker, state = rule.state?.() ?? NO_STATE) {
+    this.state = state;
     this.world = world;
     this.ledger = ledger;
     this.rule = rule;
@@ -59,27 +59,43 @@ class RuleInWorld implements Check<object, string> {
   }
 }
 
+const NONE_OPEN: readonly undefined[] = Array.from(RULES, () => undefined);
+const PLACES = new Map<string, number>(RULES.map(({ code }, at) => [code, at]));
+const STATEFUL = [...RULES.keys()].filter((at) => RULES[at].state !== undefined);
+
 class Book {
-  /** In the order of `RULES`. Undefined for a rule that is off. */
-  checks: readonly (RuleInWorld | undefined)[];
+  /** In the order of `RULES`. A rule is opened at its first event, because most copies of a world meet few events. */
+  readonly opened: (RuleInWorld | undefined)[] = NONE_OPEN.slice();
   /** Each waiver that was used, as `rule/waiver`. Replaced, never changed. */
   waived: readonly string[] = [];
   /** Takes the failures instead of the world, during `firstFailure`. */
   collected: Failure[] | null = null;
-  private stateful: readonly RuleInWorld[];
+  private isOn: readonly boolean[];
+  private readonly world: World;
+  private readonly ledger: SafetyChecker;
 
   constructor(world: World, ledger: SafetyChecker) {
-    const isOn = rulesOn(world.raft.about);
-    this.checks = RULES.map((rule, at) =>
-      isOn[at] ? new RuleInWorld(rule, world, ledger) : undefined,
-    );
-    this.stateful = statefulOf(this.checks);
+    this.isOn = rulesOn(world.raft.about);
+    this.world = world;
+    this.ledger = ledger;
+  }
+
+  /** The rule at a place of `RULES`. Undefined if it is off. */
+  open(at: number): RuleInWorld | undefined {
+    if (!this.isOn[at]) return undefined;
+    return (this.opened[at] ??= new RuleInWorld(RULES[at], this.world, this.ledger));
+  }
+
+  /** Undefined if the rule is off. */
+  named(code: string): Check<object, string> | undefined {
+    const at = PLACES.get(code);
+    return at === undefined ? undefined : this.open(at);
   }
 
   /** `Check.waive`, for the facts, the mirror and the final check. Does nothing if the rule is off. */
   waive(id: ExemptionId): void {
     const [code, waiver] = id.split('/');
-    this.checks.find((check) => check?.rule.code === code)?.waive(waiver);
+    this.named(code)?.waive(waiver);
   }
 
   noteWaiver(code: string, waiver: string): void {
@@ -102,22 +118,28 @@ class Book {
 
   /** Turns off the rules that listen to an event which a search over nodes and disks leaves out. */
   limitToCoreSearch(): void {
-    this.checks = this.checks.map((check) =>
-      check && isInCoreSearch(check.rule) ? check : undefined,
-    );
-    this.stateful = statefulOf(this.checks);
+    this.isOn = RULES.map((rule, at) => this.isOn[at] && isInCoreSearch(rule));
+    this.opened.forEach((_, at) => (this.opened[at] = this.open(at)));
   }
 
   get states(): RuleStates {
-    return this.stateful.map(({ state }) => state);
+    return STATEFUL.flatMap((at) => this.open(at)?.state ?? []);
   }
 
   set states(states: RuleStates) {
-    for (let at = 0; at < states.length; at++) this.stateful[at].state = states[at];
+    let taken = 0;
+    for (const at of STATEFUL) {
+      const check = this.open(at);
+      if (check !== undefined) check.state = states[taken++];
+    }
   }
 
   takeOver(other: Book): void {
-    this.states = copyOfStates(other.states);
+    for (const at of STATEFUL) {
+      const state = other.opened[at]?.state;
+      this.opened[at] =
+        state && new RuleInWorld(RULES[at], this.world, this.ledger, copyOfState(state));
+    }
     this.waived = other.waived;
   }
 }
@@ -133,11 +155,13 @@ export function isInCoreSearch({ on }: Rule): boolean {
 }
 
 export function copyOfStates(states: RuleStates): RuleStates {
-  return states.map((state) => {
-    const copy: Record<string, unknown> = { ...state };
-    for (const field of Object.keys(copy)) copy[field] = copyOf(copy[field]);
-    return copy;
-  });
+  return states.map(copyOfState);
+}
+
+function copyOfState(state: object): object {
+  const copy: Record<string, unknown> = {};
+  for (const [field, value] of Object.entries(state)) copy[field] = copyOf(value);
+  return copy;
 }
 
 function copyOf(value: unknown): unknown {
@@ -147,10 +171,6 @@ function copyOf(value: unknown): unknown {
   const copy = new Map<unknown, unknown>();
   for (const [key, item] of value) copy.set(key, copyOf(item));
   return copy;
-}
-
-function statefulOf(checks: Book['checks']): readonly RuleInWorld[] {
-  return checks.filter((check): check is RuleInWorld => check?.rule.state !== undefined);
 }
 
 /** Worlds are copied by the thousand, so this is worked out once for each implementation. */
@@ -187,14 +207,14 @@ function routeTo(places: readonly number[], event: RuleEvent): Route {
   const [first, second] = places.map((at) => RULES[at].on[event] as Handler);
   if (places.length === 1) {
     return function (a, b, c, d) {
-      const check = this.checks[one];
+      const check = this.opened[one] ?? this.open(one);
       if (check !== undefined) first(check, a, b, c, d);
     };
   }
   return function (a, b, c, d) {
-    const check = this.checks[one];
+    const check = this.opened[one] ?? this.open(one);
     if (check !== undefined) first(check, a, b, c, d);
-    const next = this.checks[other];
+    const next = this.opened[other] ?? this.open(other);
     if (next !== undefined) second(next, a, b, c, d);
   };
 }

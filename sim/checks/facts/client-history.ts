@@ -125,13 +125,6 @@ function merged(earlier: Asked, later: Asked): Asked {
   return { ...decisive, sentAt: earlier.sentAt, operation };
 }
 
-const WITHOUT_OUTCOME = {
-  returnedAt: Infinity,
-  outcome: 'unknown',
-  result: null,
-  stale: false,
-} as const;
-
 function openOf(world: World): Asked[] {
   const open: Asked[] = [];
   for (const client of world.clients.values()) {
@@ -141,8 +134,16 @@ function openOf(world: World): Asked[] {
     const call = callOf(asked.ask);
     if (call === undefined || call.call.kind === 'read') continue;
     const sending = world.history.sendings.get(client.number) ?? { tick: world.now, order: 0 };
-    const process = clientName(client.number);
-    const operation = { ...call, process, invokedAt: sending.order, ...WITHOUT_OUTCOME };
+    const operation: HistoryOperation = {
+      key: call.key,
+      call: call.call,
+      process: clientName(client.number),
+      invokedAt: sending.order,
+      returnedAt: Infinity,
+      outcome: 'unknown',
+      result: null,
+      stale: false,
+    };
     open.push({ operation, request, sentAt: sending.tick, answer: null });
   }
   return open;

@@ -42,6 +42,6 @@ export function judgeDeferred(checker: SafetyChecker): void {
   for (const one of deferred) {
     if (checker.deferred.includes(one) || world.nodes[one.id].core?.currentTerm !== one.term)
       continue;
-    rules.checks.find((check) => check?.rule.code === one.code)?.fail(one.id, one.breach);
+    rules.named(one.code)?.fail(one.id, one.breach);
   }
 }
