@@ -349,7 +349,10 @@ export class Disk {
     const copy = Object.assign(new Disk(), this);
     copy.damage = this.damage.copy();
     copy.entries = this.entries.slice();
-    copy.pending = this.pending.map((write) => ({ ...write, waiting: write.waiting.slice() }));
+    // Optimized code makes another kind of array in `map`, which would slow down every reader.
+    copy.pending = this.pending.slice();
+    for (const [at, write] of this.pending.entries())
+      copy.pending[at] = { ...write, waiting: write.waiting.slice() };
     return copy;
   }
 

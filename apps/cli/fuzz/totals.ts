@@ -66,9 +66,6 @@ export function groupIn({ edition }: FuzzSession, symptom: Symptom): string {
 export function sumOf(one: Totals, other: Totals): Totals {
   const [a, b] = one.digest;
   const [c, d] = other.digest;
-  const faults = RANDOM_FAULTS.map((fault) => {
-    return [fault, (one.faults[fault] ?? 0) + (other.faults[fault] ?? 0)] as const;
-  });
   const seen = { ...one.seen };
   for (const [entry, runs] of Object.entries(other.seen)) seen[entry] = (seen[entry] ?? 0) + runs;
   const warnings = joinedWarnings([...(one.warnings ?? []), ...(other.warnings ?? [])]);
@@ -98,8 +95,18 @@ export function sumOf(one: Totals, other: Totals): Totals {
     ...([one, other].every(({ runs, firstReached }) => runs === 0 || firstReached) && {
       firstReached: earliest(one.firstReached, other.firstReached),
     }),
-    faults: Object.fromEntries(faults.filter(([, runs]) => runs > 0)),
+    faults: joinedFaults(one.faults, other.faults),
   };
+}
+
+/** In the order of `RANDOM_FAULTS`, so that a report does not depend on the order of the sums. */
+function joinedFaults(one: Totals['faults'], other: Totals['faults']): Totals['faults'] {
+  const sum: Record<string, number> = {};
+  for (const fault of RANDOM_FAULTS) {
+    const runs = (one[fault] ?? 0) + (other[fault] ?? 0);
+    if (runs > 0) sum[fault] = runs;
+  }
+  return sum;
 }
 
 /** The lower run for each coverage point. */

@@ -3,7 +3,7 @@
 import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
-import { Piscina } from 'piscina';
+import type { Piscina } from 'piscina';
 import { type Envelope, Heartbeat } from './heartbeat.ts';
 import { BRIEF_V8_FLAGS, V8_FLAGS } from './v8-flags.ts';
 
@@ -55,7 +55,9 @@ export class WorkerPool<Order, Answer> {
     this.graceMs = options.graceMs ?? 0;
     for (const flag of [...V8_FLAGS, ...(isBrief === true ? BRIEF_V8_FLAGS : [])])
       setFlagsFromString(flag);
-    this.threads = new Piscina({
+    // The threads import this file too, and do not need the library.
+    const library = createRequire(import.meta.url)('piscina') as { Piscina: typeof Piscina };
+    this.threads = new library.Piscina({
       filename: worker.href,
       minThreads: 1,
       maxThreads: jobs,

@@ -131,9 +131,9 @@ export class Leaderships {
   tickEnded(): void {
     for (const server of this.world.nodes) {
       const { core, id } = server;
-      if (core?.role.kind === 'leader') this.noteDisk(server, core);
-      if (core?.role.kind === 'leader' && core.options.checkQuorum && server.isLive)
-        this.look(server, core);
+      const leads = core?.role.kind === 'leader';
+      if (leads) this.noteDisk(server, core);
+      if (leads && core.options.checkQuorum && server.isLive) this.look(server, core);
       else this.leaderships[id] = undefined;
     }
   }

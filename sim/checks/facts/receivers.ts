@@ -62,7 +62,7 @@ export class Receivers {
   }
 
   faultNoted(endpoint: Endpoint, fault: Fault): void {
-    if (!(endpoint in this.patience)) return;
+    if (endpoint < 0 || endpoint >= this.patience.length) return;
     const { world } = this;
     const patience = this.patience[endpoint];
     const { core, ownTicks, timeoutGiven } = world.nodes[endpoint];
