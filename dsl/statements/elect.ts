@@ -4,7 +4,7 @@ import {
   faults,
   grouped,
   hasMajority,
-  isOutside,
+  leavesOut,
   mayVote,
   type Server,
   type World,
@@ -137,7 +137,7 @@ function whyNotDeposed({ raft: { about } }: World, deposes: boolean): readonly s
   const needed = 'the leader’s vote is needed';
   if (!deposes)
     return [`${needed}; before edition 0.9, \`elect\` deposes a leader only without \`within\``];
-  if (about.can.has('step-down') || !isOutside(about, 'crashes')) return [needed];
+  if (about.can.has('step-down') || !leavesOut(about, 'crashes')) return [needed];
   return [`${needed}, and \`elect\` can neither make it step down nor restart it`];
 }
 

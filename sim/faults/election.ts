@@ -7,7 +7,8 @@ import { hasMajority, mayVote } from '../common/majority.ts';
 import type { PacketFilter } from '../network/network.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { isOutside, isReported } from '../common/model.ts';
+import { isReported } from '../common/model.ts';
+import { leavesOut } from '../common/stage.ts';
 import { stepDown } from './node-commands.ts';
 import { crash, restart } from './nodes.ts';
 
@@ -124,7 +125,7 @@ function depose(world: World, { id, core }: RunningServer): void {
   const { about } = world.raft;
   if (core.options.checkQuorum) return;
   if (about.can.has('step-down')) stepDown(world, id);
-  else if (!isOutside(about, 'crashes')) {
+  else if (!leavesOut(about, 'crashes')) {
     crash(world, id, '`elect` needs its vote, which it rejects while it leads');
     restart(world, id);
   }

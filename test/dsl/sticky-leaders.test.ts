@@ -37,8 +37,12 @@ test.each(['0.5', '0.9'])('edition %s: with pre-vote, it steps down or restarts'
   expect(run(edition, lines, sticky()).verdict).toBe('passed');
 });
 
-test('a library whose model has no crashes is not restarted', () => {
-  const { failure } = run('0.9', `cluster of 3 with preVote on; ${TAKEOVER}`, sticky(['crashes']));
+test.each([
+  ['model', '', ['crashes']],
+  ['stage', 'stage elections; ', []],
+] as const)('a Raft whose %s has no restarts is not restarted', (_, stage, excludes) => {
+  const lines = `${stage}cluster of 3 with preVote on; ${TAKEOVER}`;
+  const { failure } = run('0.9', lines, sticky([...excludes]));
   expect(failure?.why).toContainEqual(expect.stringContaining('nor restart it'));
 });
 
