@@ -29,6 +29,8 @@ export function checkAnswer<C extends Call>({ call }: C, answer: unknown): Answe
     tick: TypeCompiler.Compile(TickAnswerSchema),
     other: TypeCompiler.Compile(OutputSchema),
   };
+  // It would pass for an empty output.
+  if (isPromise(answer)) throw needsProcess(call);
   const check =
     call === 'hello' ? compiled.hello : call === 'tick' ? compiled.tick : compiled.other;
   if (check.Check(answer)) return answer as AnswerTo<C['call']>;
@@ -37,6 +39,18 @@ export function checkAnswer<C extends Call>({ call }: C, answer: unknown): Answe
   const meant = withoutNulls(check.Schema(), answer);
   if (!check.Check(meant)) throw new AdapterFailure('unclear', problemOf(call, check, meant));
   return meant as AnswerTo<C['call']>;
+}
+
+function isPromise(answer: unknown): boolean {
+  return typeof (answer as { readonly then?: unknown } | null | undefined)?.then === 'function';
+}
+
+function needsProcess(call: string): AdapterFailure {
+  return new AdapterFailure(
+    'unclear',
+    `the adapter answers \`${call}\` with a promise, and such an adapter needs a process of its own: ` +
+      'give its command to `startAdapter` of whitewater/node, and pass the result as `adapter`',
+  );
 }
 
 /** What the field `adapterError` says. */
