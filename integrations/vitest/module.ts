@@ -62,9 +62,9 @@ function importsOf({ path, sources }: ParsedFile, folder: string): Line[] {
     .map((used) => ({ code: `import ${literal(`${used}${USED}`)};`, line: null }));
 }
 
-/** The module of a file that cannot be read: a failing test that says why. */
-export function unreadableModule(path: string, problem: string): TestModule {
-  const place = { file: path, span: { line: 1, column: 1 }, message: problem };
+/** The module of a file that cannot be read or run: a failing test that says why. */
+export function unreadableModule(path: string, problem: string, hint?: string): TestModule {
+  const place = { file: path, span: { line: 1, column: 1 }, message: problem, hint };
   return assembled(path, '', [
     { code: `import { test } from 'vitest';`, line: null },
     { code: `import { mistake } from ${literal(RUNTIME)};`, line: null },

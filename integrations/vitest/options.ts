@@ -6,11 +6,13 @@ import { PAGES_FOLDER } from '../../apps/system/page/write.ts';
 
 /** Options of `whitewater()`. */
 export interface WhitewaterOptions extends Strictness {
-  /** The adapter of the Raft to test: a program with its arguments, as for `--adapter`. Default: the built-in Raft. */
+  /** The adapter of the Raft to test: a program with its arguments, as for `--adapter`. Default: that of a project file with an edition, or else the built-in Raft. */
   readonly adapter?: string;
+  /** Tests the built-in Raft, whatever the project file names. */
+  readonly builtIn?: boolean;
   /** The seed of tests without a `seed` line: a number or any word. Default 1. */
   readonly seed?: number | string;
-  /** The edition of tests without an `edition` line. Default '0.5'. */
+  /** The edition of tests without an `edition` line. Default: the project's, or else '0.5'. */
   readonly edition?: EditionName;
   /** Globs of the test files, relative to the project's root. Default: all `.raft` files. Those in `whitewater-out` count only if a glob names that folder. */
   readonly include?: readonly string[];
@@ -23,6 +25,7 @@ export interface WhitewaterOptions extends Strictness {
 /** The options with their defaults. */
 export interface CheckedOptions extends Strictness {
   readonly adapter?: string | undefined;
+  readonly builtIn: boolean;
   readonly seed: string;
   readonly edition?: EditionName | undefined;
   readonly include: readonly string[];
@@ -34,6 +37,7 @@ export interface CheckedOptions extends Strictness {
 export function checkOptions(options: WhitewaterOptions): CheckedOptions {
   const {
     adapter,
+    builtIn = false,
     seed = 1,
     edition,
     include = ['**/*.raft'],
@@ -41,12 +45,15 @@ export function checkOptions(options: WhitewaterOptions): CheckedOptions {
     html = PAGES_FOLDER,
     failOn,
     waive,
+    stage,
     ...others
   } = options;
   const mistakes = [
     ...(adapter === undefined || (typeof adapter === 'string' && adapter.trim() !== '')
       ? []
       : ['adapter must be a command, such as "node adapter.js"']),
+    ...(typeof builtIn === 'boolean' ? [] : ['builtIn must be true or false']),
+    ...(builtIn && adapter !== undefined ? ['give either adapter or builtIn'] : []),
     ...seedMistakes(seed),
     ...editionProblems(edition),
     ...strictnessProblems(options),
@@ -57,12 +64,13 @@ export function checkOptions(options: WhitewaterOptions): CheckedOptions {
       : ['html must be a folder, such as "pages", or false']),
     ...Object.keys(others).map(
       (name) =>
-        `there is no option ${name}; use adapter, seed, include, limits, html, edition, failOn, waive`,
+        `there is no option ${name}; use adapter, builtIn, seed, include, limits, html, edition, stage, failOn, waive`,
     ),
   ];
   if (mistakes.length === 0)
     return {
       adapter,
+      builtIn,
       seed: String(seed),
       edition,
       include,
@@ -70,6 +78,7 @@ export function checkOptions(options: WhitewaterOptions): CheckedOptions {
       html: html || undefined,
       failOn,
       waive,
+      stage,
     };
   throw new Error(`whitewater() in the configuration of vitest: ${mistakes.join('; ')}`);
 }

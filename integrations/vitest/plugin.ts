@@ -1,18 +1,22 @@
 // The plugin: which files are tests, the test module of each file, and which tests run again when a file changes.
 
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 // Adds what vitest configures to the type of a plugin.
 import type {} from 'vitest/config';
 import type { Vite } from 'vitest/node';
 import { parseFile } from '../../dsl/index.ts';
+import { UsageError } from '../../apps/system/exit.ts';
 import { portFor, shownPath } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
-import { hasProjectFile } from '../../apps/system/project-file.ts';
+import { isSealed } from '../../apps/system/files/seal.ts';
+import { hasProjectFile, PROJECT_FILE } from '../../apps/system/project-file.ts';
+import { editionFor } from '../../apps/system/project-search.ts';
 import { commandIn } from '../../apps/system/started.ts';
 import { packageRoot } from '../../apps/system/version.ts';
 import { RUNTIME, type TestModule, testModule, unreadableModule, USED } from './module.ts';
 import { type CheckedOptions, checkOptions, type WhitewaterOptions } from './options.ts';
+import { type ProjectUse, projectUse } from './project.ts';
 import { UseGraph } from './use-graph.ts';
 
 export type { WhitewaterOptions };
@@ -28,6 +32,7 @@ const OUT_FOLDER = 'whitewater-out';
 export function whitewater(options: WhitewaterOptions = {}): Vite.Plugin {
   const checked = checkOptions(options);
   const uses = new UseGraph();
+  const warned = new Set<string>();
   let isVitest = false;
   return {
     name: 'whitewater',
@@ -52,8 +57,13 @@ export function whitewater(options: WhitewaterOptions = {}): Vite.Plugin {
     load(id) {
       if (id.endsWith(USED)) return 'export {};';
       if (!isVitest || !SCENARIO.test(id)) return null;
-      const { module, asked } = moduleOf(id, checked);
-      for (const path of asked) this.addWatchFile(path);
+      const { module, asked = new Set(), sources = [], warning } = moduleOf(id, checked);
+      if (warning !== undefined && !warned.has(warning)) {
+        warned.add(warning);
+        console.warn(`whitewater: warning: ${warning}`);
+      }
+      const project = hasProjectFile('.') ? [resolve(PROJECT_FILE)] : [];
+      for (const path of [...asked, ...sources, ...project]) this.addWatchFile(path);
       uses.set(id, asked);
       return module;
     },
@@ -66,19 +76,32 @@ function runtimePath(): string {
   return fileURLToPath(new URL(file, import.meta.url));
 }
 
-function moduleOf(
-  path: string,
-  { adapter, seed, edition, limits, html, failOn, waive }: CheckedOptions,
-): { readonly module: TestModule; readonly asked: ReadonlySet<string> } {
+interface Loaded extends Partial<Pick<ProjectUse, 'sources' | 'warning'>> {
+  readonly module: TestModule;
+  /** The scenario files that it uses. */
+  readonly asked?: ReadonlySet<string>;
+}
+
+function moduleOf(path: string, options: CheckedOptions): Loaded {
   const folder = process.cwd();
   const shown = shownPath(path, folder);
   const read = readText(path, shown);
-  if (!read.ok) return { module: unreadableModule(path, read.problem), asked: new Set() };
-  const port = portFor({ path }, folder);
-  const parsed = parseFile(shown, read.text, port, limits);
-  const { asked, refusals } = port;
+  if (!read.ok) return { module: unreadableModule(path, read.problem) };
+  let use: ProjectUse;
+  try {
+    use = projectUse(path, folder, options);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return { module: unreadableModule(path, error.message, error.hint.join('; ')) };
+  }
+  const { include: _include, ...given } = options;
   const command = commandIn(folder, join(packageRoot(), 'bin/whitewater.js'));
-  const builtIn = hasProjectFile(folder);
-  const setup = { folder, adapter, builtIn, seed, edition, limits, html, command, failOn, waive };
-  return { module: testModule({ path, parsed, refusals, setup }), asked };
+  // A saved failure keeps the stage at which it was found.
+  const stage = given.stage ?? (isSealed(read.text) ? undefined : use.tested.project?.stage?.value);
+  const setup = { ...given, ...use.tested, stage, folder, command };
+  const port = portFor({ path }, folder);
+  const edition = editionFor(setup, path, read.text);
+  const parsed = parseFile(shown, read.text, port, setup.limits, undefined, edition);
+  const { asked, refusals } = port;
+  return { ...use, module: testModule({ path, parsed, refusals, setup }), asked };
 }

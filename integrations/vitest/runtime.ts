@@ -1,42 +1,50 @@
 // Runs the tests of a scenario file in a worker of vitest, in the same way as the command.
 
+import { resolve } from 'node:path';
 import type { TaskMeta } from 'vitest';
 import {
   type Limits,
   parseFile,
   type TestCase,
+  type TestResult,
   TestRun,
   withCause,
   type Verdict,
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import type { EditionName, Gap, Level, RuleWarning, Strictness } from '../../sim/index.ts';
-import { engineOf, loadModules, type Modules } from '../../apps/system/engine-loader.ts';
+import type { Gap, Level, RuleWarning } from '../../sim/index.ts';
+import { buildProject } from '../../apps/system/code/build.ts';
+import { engineOf, knownIn, loadModules, type Modules } from '../../apps/system/engine-loader.ts';
 import { UsageError } from '../../apps/system/exit.ts';
 import { isSealed } from '../../apps/system/files/seal.ts';
 import { withOtherLibraryNote } from '../../apps/system/other-library.ts';
 import type { Finished } from '../../apps/system/page/carry.ts';
 import { pageKeeper } from '../../apps/system/page/keep.ts';
+import { editionFor } from '../../apps/system/project-search.ts';
 import { inert } from '../../apps/system/inert.ts';
-import { raftName, type Replay, replayOf, ruleNotes, visible } from '../../sim/view/index.ts';
+import {
+  raftName,
+  type Replay,
+  replayOf,
+  ruleNotes,
+  type Tested,
+  testedIn,
+  visible,
+} from '../../sim/view/index.ts';
 import { errorAt, failureError } from './failure.ts';
 
 /** Ticks after which the worker handles messages of vitest, and Ctrl-C. */
 const PIECE_TICKS = 256;
 
 /** Everything that the tests of a file depend on. Plain data. */
-export interface FileSetup extends Strictness {
+export interface FileSetup extends Tested {
   /** Its path in reports. */
   readonly path: string;
   /** The text of the file and of all it uses, by path. */
   readonly sources: readonly (readonly [path: string, text: string])[];
   /** Absolute path of the folder of the run. */
   readonly folder: string;
-  readonly adapter?: string | undefined;
-  /** Whether a command in `folder` must ask for the built-in Raft. */
-  readonly builtIn?: boolean;
   readonly seed: string;
-  readonly edition?: EditionName | undefined;
   readonly limits: Partial<Limits>;
   /** The folder for the pages of failures, if they are kept. */
   readonly html?: string | undefined;
@@ -101,8 +109,10 @@ export interface RaftFile {
 export function raftFile(setup: FileSetup): RaftFile {
   let parsed: readonly TestCase[] | undefined;
   const tests = (): readonly TestCase[] => (parsed ??= testsOf(setup));
+  let built: Promise<void> | undefined;
   return {
     async run(index, task, signal, skip) {
+      await (built ??= build(setup));
       const modules = await modulesFor(setup);
       try {
         await play(tests(), index, { setup, modules, task, signal, skip });
@@ -128,32 +138,43 @@ export function mistake({ file, span, message, hint, refusals }: Mistake, folder
   throw errorAt('RaftMistake', lines.join('\n'), [{ file, ...span }], folder);
 }
 
-/** Starts the adapter, if there is one. */
-async function modulesFor({ adapter, folder, failOn, waive }: FileSetup): Promise<Modules> {
+/** Files run side by side, but only one of them builds at a time. */
+async function build({ project, folder }: FileSetup): Promise<void> {
+  if (project === undefined) return;
+  let output = '';
+  const err = { write: (text: string) => void (output += text) };
   try {
-    return await loadModules({ adapter, failOn, waive }, folder);
+    await buildProject(project, { folder, err, interrupted: new AbortController().signal });
   } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    throw errorAt(
-      'RaftMistake',
-      [error.message, ...error.hint].map(visible).join('\n'),
-      [],
-      folder,
-    );
+    throw explained(error, folder, output);
   }
 }
 
-function testsOf({ path, sources, limits, edition }: FileSetup): readonly TestCase[] {
+/** Starts the adapter, if there is one. */
+async function modulesFor(setup: FileSetup): Promise<Modules> {
+  try {
+    return await loadModules({ ...testedIn(setup), verifiesLater: true }, setup.folder);
+  } catch (error) {
+    throw explained(error, setup.folder);
+  }
+}
+
+function explained(error: unknown, folder: string, output = ''): unknown {
+  if (!(error instanceof UsageError)) return error;
+  const lines = [error.message, ...error.hint].map(visible);
+  return errorAt('RaftMistake', [...lines, output].join('\n').trimEnd(), [], folder);
+}
+
+function testsOf(setup: FileSetup): readonly TestCase[] {
+  const { path, sources, limits, folder } = setup;
   const texts = new Map(sources);
-  const { tests } = parseFile(
-    path,
-    texts.get(path) ?? '',
-    { read: (used) => texts.get(used) },
-    limits,
-  );
+  const text = texts.get(path) ?? '';
+  const edition = editionFor(setup, resolve(folder, path), text);
+  const files = { read: (used: string) => texts.get(used) };
+  const { tests } = parseFile(path, text, files, limits, undefined, edition);
   // A failure that was saved without `fail on` was found with `convention`.
-  const saved = isSealed(texts.get(path) ?? '') && ({ failOn: 'convention' } as const);
-  return tests.map((test) => ({ ...saved, ...test, edition: test.edition ?? edition }));
+  const saved = isSealed(text) && ({ failOn: 'convention' } as const);
+  return tests.map((test) => ({ ...saved, ...test }));
 }
 
 interface Play {
@@ -167,21 +188,30 @@ interface Play {
 async function play(tests: readonly TestCase[], index: number, from: Play): Promise<void> {
   const {
     setup,
-    modules: { raft },
+    modules: { raft, known, patterns },
     task,
     signal,
     skip,
   } = from;
   const test = tests[index];
   if (test === undefined) throw new Error(`${setup.path} has no test ${index}`);
-  const { adapter, builtIn, edition, failOn, waive } = setup;
-  const options = { seed: setup.seed, random: createRandomPort(), failOn, waive, raft };
-  const run = new TestRun(test, options);
-  while (signal?.aborted !== true && !run.advance(PIECE_TICKS)) {
-    await new Promise<void>((resolve) => setImmediate(resolve));
-  }
-  if (signal?.aborted === true) run.interrupt();
-  const result = withOtherLibraryNote(withCause(test, run.result(), options), test, raft?.about);
+  const { failOn, waive, stage } = setup;
+  const shared = { seed: setup.seed, random: createRandomPort(), failOn, waive, stage, raft };
+  // Which known bugs count can change with a run.
+  const options = () => ({ ...shared, known: patterns && knownIn(patterns, setup.folder, test) });
+  const runOnce = async (): Promise<TestResult> => {
+    const run = new TestRun(test, options());
+    while (signal?.aborted !== true && !run.advance(PIECE_TICKS)) {
+      await new Promise<void>((resume) => setImmediate(resume));
+    }
+    if (signal?.aborted === true) run.interrupt();
+    return run.result();
+  };
+  const ended = await (known?.settled(runOnce, signal ?? new AbortController().signal) ??
+    runOnce());
+  const { isAccepted = false, reasons = [] } = known?.match(ended) ?? {};
+  const examined = isAccepted ? ended : withCause(test, ended, options());
+  const result = withOtherLibraryNote(examined, test, raft?.about);
   const { seed, verdict, ticks, hash, output, notes, gaps, warnings } = result;
   const level = result.failure?.level;
   task.meta.whitewater = {
@@ -189,7 +219,7 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
     verdict,
     ticks,
     hash,
-    raft: raftName({}, raft?.about),
+    raft: raftName({ stage }, raft?.about),
     ...(level && { level }),
     ...(gaps && { gaps }),
     ...(warnings && { warnings }),
@@ -198,10 +228,11 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   for (const note of notes) print(`note: ${visible(note)}`);
   for (const { kind, text } of gaps ?? []) print(`${kind}: ${visible(text)}`);
   for (const note of ruleNotes(result)) print(visible(note));
-  if (verdict === 'passed') return;
+  if (isAccepted) print(`known bug: ${visible(reasons.at(-1) ?? '')}`);
+  if (verdict === 'passed' || isAccepted) return;
   if (result.skipped !== undefined && skip !== undefined)
     return skip(visible(result.skipped.reason));
-  const again = replayOf(result, test, tests, { adapter, builtIn, edition, failOn, waive });
+  const again = replayOf(result, test, tests, testedIn(setup));
   const replay = await withPage(
     { test, result, replay: { ...again, program: setup.command } },
     from,

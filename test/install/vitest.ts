@@ -131,7 +131,7 @@ async function checkLineFilters(project: Shell): Promise<void> {
   for (const { location } of tests) assert.equal(location?.line, 12);
 }
 
-/** The plugin starts an adapter, and takes saved failures only if `include` names their folder. */
+/** The plugin starts its own adapter or the project's, and takes saved failures only if `include` names their folder. */
 async function checkAdapter(project: Shell): Promise<void> {
   const own = project.in('own');
   const adapter = 'node ../node_modules/whitewater/adapters/javascript/main.mjs';
@@ -151,6 +151,8 @@ async function checkAdapter(project: Shell): Promise<void> {
   };
   assert.deepEqual(await run({}), ['skipped: skipped', 'written: passed']);
   assert.deepEqual(await run({ include: ['whitewater-out/*.raft'] }), ['saved: passed']);
+  own.write('whitewater.config.json', JSON.stringify({ adapter, edition: '0.9' }));
+  assert.deepEqual(await run({ adapter: undefined }), ['skipped: skipped', 'written: passed']);
 }
 
 /** The package has the page ready-built, for the plugin and for programs. */

@@ -296,6 +296,8 @@ describe('files', () => {
 test.each([
   { seed: 'random' },
   { seed: 1.5 },
+  { adapter: './a', builtIn: true },
+  { stage: 'election' },
   { adapter: ' ' },
   { seed: '--trace' },
   { include: '*.raft' },

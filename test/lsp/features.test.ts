@@ -258,6 +258,24 @@ describe('definitions', () => {
   });
 });
 
+test('a file has the edition of the project around it, and follows its changes', async () => {
+  const config = 'project/whitewater.config.json';
+  const { file, diagnostics } = await open(
+    'cluster of 5; crash 2; check 2 are down',
+    'project/tests/a.raft',
+  );
+  expect(diagnostics).toMatchObject([{ code: 'ambiguous', severity: 2 }]);
+  const withEdition = async (edition: string) => {
+    save(config, JSON.stringify({ adapter: './never-started', edition }));
+    const changes = [{ uri: client.uriOf(config), type: 2 }];
+    await client.connection.sendNotification('workspace/didChangeWatchedFiles', { changes });
+    await client.hints(file);
+    return client.diagnostics(file);
+  };
+  expect(await withEdition('0.9')).toMatchObject([{ code: 'ambiguous', severity: 1 }]);
+  expect(marked(await withEdition('0.9.0'))).toContain('1 edition');
+});
+
 test.each([
   ['CLUSTER  of 3\nrepeat 2 times\ntick\nend', 'cluster of 3\nrepeat 2 times\n  tick\nend\n'],
   ['cluster of 3\r\ntick  5\r\n', 'cluster of 3\r\ntick 5\r\n'],

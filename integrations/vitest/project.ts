@@ -1,0 +1,40 @@
+// What the project file means for the tests of a file. The plugin uses it only if it has an edition, because it was once ignored.
+
+import { resolve } from 'node:path';
+import { sourceFiles } from '../../apps/system/code/sources.ts';
+import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
+import { nearProject, outsideProject } from '../../apps/system/project-search.ts';
+import { NEWEST_EDITION } from '../../sim/index.ts';
+import type { Tested } from '../../sim/view/index.ts';
+import type { CheckedOptions } from './options.ts';
+
+const CHOOSE = 'pass `builtIn: true` to whitewater()';
+
+export interface ProjectUse {
+  /** Takes the place of the plugin's options. */
+  readonly tested: Pick<Tested, 'adapter' | 'builtIn' | 'known' | 'project' | 'projectEdition'>;
+  /** The absolute paths of the adapter's sources. */
+  readonly sources: readonly string[];
+  readonly warning?: string | undefined;
+}
+
+/** Errors: a `UsageError` for a mistake in the project file, or if vitest runs outside its folder. */
+export function projectUse(path: string, folder: string, options: CheckedOptions): ProjectUse {
+  const near = nearProject(folder, [path]);
+  const projectEdition = near?.edition();
+  // The printed commands must test the same Raft.
+  const ignoring = { tested: { projectEdition, builtIn: near !== undefined }, sources: [] };
+  if (options.adapter !== undefined || options.builtIn) return ignoring;
+  if (near?.folder !== '') return { ...ignoring, warning: outsideProject(near, folder, CHOOSE) };
+  if (projectEdition === undefined) {
+    const warning = `this tests the built-in Raft, not the one in ${PROJECT_FILE}, which has no "edition"
+hint: add "edition": "${NEWEST_EDITION}" there (see docs/reference/upgrading.md); to test the built-in Raft, ${CHOOSE}`;
+    return { ...ignoring, warning };
+  }
+  const project = readProjectFile(folder, true);
+  const { adapter, known, sources = [] } = project;
+  return {
+    tested: { adapter, known, project, projectEdition },
+    sources: sourceFiles(sources, folder).map((file) => resolve(folder, file)),
+  };
+}

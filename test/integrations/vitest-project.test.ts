@@ -1,0 +1,75 @@
+// The vitest plugin in a project with whitewater.config.json.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { TaskMeta } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { ADAPTERS } from '../../apps/system/engine-loader.ts';
+import { PROJECT_FILE } from '../../apps/system/project-file.ts';
+import { checkOptions, type WhitewaterOptions } from '../../integrations/vitest/options.ts';
+import { projectUse } from '../../integrations/vitest/project.ts';
+import { raftFile } from '../../integrations/vitest/runtime.ts';
+import { useOddLibrary } from '../cli/odd-library.ts';
+import { folderWith, whitewater } from '../cli/surroundings.ts';
+
+/** Only the library fails it. */
+const VOTE = 'cluster of 3\nelect 0\n';
+
+function project(keys: object): string {
+  useOddLibrary('hides-vote', { name: 'odd', version: '1' });
+  const config = JSON.stringify({ adapter: 'odd', ...keys });
+  return folderWith({ [PROJECT_FILE]: config, 'tests/a.raft': VOTE, 'raft.js': '' });
+}
+
+function use(folder: string, options: WhitewaterOptions = {}) {
+  return projectUse(join(folder, 'tests/a.raft'), folder, checkOptions(options));
+}
+
+async function run(folder: string): Promise<TaskMeta['whitewater']> {
+  const task = { meta: {} as TaskMeta };
+  const file = { path: 'tests/a.raft', sources: [['tests/a.raft', VOTE] as const] };
+  await raftFile({ ...use(folder).tested, ...file, folder, seed: '1', limits: {} }).run(0, task);
+  return task.meta.whitewater;
+}
+
+test('with an edition, it builds and tests the project’s Raft', async () => {
+  const build = `node -e "fs.writeFileSync('built', '')"`;
+  const folder = project({ edition: '0.9', build, sources: ['*.js'] });
+  expect(use(folder)).toMatchObject({ sources: [join(folder, 'raft.js')] });
+  await expect(run(folder)).rejects.toThrow(/whitewater run tests\/a\.raft --seed 1 --trace$/m);
+  expect(existsSync(join(folder, 'built'))).toBe(true);
+});
+
+test('a failed build fails the test with its output, and starts no adapter', async () => {
+  const build = `node -e "console.log(6 * 7), process.exit(1)"`;
+  await expect(run(project({ edition: '0.9', build }))).rejects.toThrow(/build failed[^]*\n42$/);
+  expect(vi.mocked(ADAPTERS).open).not.toHaveBeenCalled();
+});
+
+test('a known bug of the project does not fail', async () => {
+  const folder = project({ edition: '0.9', known: 'known.json' });
+  await whitewater(folder, ['run', 'tests', '--no-cause', '--update-known']);
+  const printed = vi.spyOn(console, 'log').mockReturnValue();
+  expect(await run(folder)).toMatchObject({ raft: 'odd 1' });
+  expect(printed).toHaveBeenLastCalledWith(expect.stringMatching(/^known bug: /));
+  printed.mockRestore();
+});
+
+test('without an edition, it warns and tests the built-in Raft', async () => {
+  const folder = project({});
+  expect(use(folder).warning).toContain(PROJECT_FILE);
+  expect(await run(folder)).toMatchObject({ raft: 'the built-in Raft' });
+});
+
+test('in a subfolder, it stops', () => {
+  expect(() => use(join(project({ edition: '0.9' }), 'tests'))).toThrow(`../${PROJECT_FILE}`);
+});
+
+test.each([{ builtIn: true }, { adapter: './other' }])('%j takes only the edition', (options) => {
+  for (const edition of [undefined, '0.8']) {
+    expect(use(join(project({ edition }), 'tests'), options)).toEqual({
+      tested: { projectEdition: edition, builtIn: true },
+      sources: [],
+    });
+  }
+});
