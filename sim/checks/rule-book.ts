@@ -87,7 +87,7 @@ class Book {
   }
 
   /** Undefined if the rule is off. */
-  named(code: string): Check<object, string> | undefined {
+  named(code: string): RuleInWorld | undefined {
     const at = PLACES.get(code);
     return at === undefined ? undefined : this.open(at);
   }

@@ -10,6 +10,7 @@ import {
   type Events,
   type NodeView,
   type PropertyId,
+  RULES,
   SafetyChecker,
   World,
   type WorldView,
@@ -188,8 +189,8 @@ function watchOf(world: World, name: Name): unknown {
   const facts = (
     watch.facts === undefined ? {} : Reflect.get(world.checks, watch.facts)
   ) as Methods;
-  const checks = world.checks.rules.checks.flatMap((check) =>
-    check && watch.rules?.includes(check.rule.code) ? check : [],
+  const checks = RULES.flatMap(({ code }) =>
+    watch.rules?.includes(code) ? (world.checks.rules.named(code) ?? []) : [],
   );
   const methods = watch.events.map(
     (event) =>
@@ -286,8 +287,7 @@ declare module '../../../sim/checks/facts/checker.ts' {
 }
 
 function lingeringOf({ rules }: SafetyChecker): { since: Map<NodeId, number> } {
-  const check = rules.checks.find((one) => one?.rule.code === 'removed-leader-leads');
-  return check?.state as ReturnType<typeof lingeringOf>;
+  return rules.named('removed-leader-leads')?.state as ReturnType<typeof lingeringOf>;
 }
 
 addMembers(SafetyChecker, {
