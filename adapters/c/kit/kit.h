@@ -78,6 +78,8 @@ typedef struct ww_node {
   ww_status status;
   int64_t stored_term;
   int64_t stored_vote;
+  // The values of `ww_own`, by name.
+  json_t *own;
 
   // The current turn's call, or NULL.
   const ww_call *call;
@@ -116,6 +118,12 @@ void ww_merge(json_t **output, json_t *later);
 void ww_note_stack(ww_stack_at at);
 // Holds the rest of a turn's output, and adds the status to the outputs from `first` on.
 void ww_end_output(ww_node *node, size_t first, bool has_waited);
+
+// remarks.c
+// Says whether what is printed from now on is wanted.
+void ww_listen(bool is_verbose);
+// Adds what the node has printed in this call, and its changed values. The answer may be NULL.
+json_t *ww_with_remarks(json_t *answer);
 
 // timers.c
 void ww_run_timers(ww_node *node, int64_t until);

@@ -48,7 +48,7 @@ static json_t *tick(const json_t *call) {
   for (; ticks < count && json_array_size(outputs) == 0; ticks++) {
     for (size_t i = 0; i < json_array_size(handles); i++) {
       json_t *handle = json_array_get(handles, i);
-      json_t *output = ww_take_tick(node_named(json_integer_value(handle)));
+      json_t *output = ww_with_remarks(ww_take_tick(node_named(json_integer_value(handle))));
       if (!output) continue;
       json_object_set(output, "node", handle);
       json_array_append_new(outputs, output);
@@ -83,7 +83,7 @@ static json_t *answer_to(json_t *json) {
   case WW_CALL_START: {
     ww_node *node = ww_new_node((const ww_call *)ww_decode(&ww_call_type, json));
     LIST_INSERT_HEAD(&nodes, node, link);
-    return ww_take_call(node, json);
+    return ww_with_remarks(ww_take_call(node, json));
   }
   case WW_CALL_STOP: {
     ww_node *node = node_named(call.node);
@@ -92,9 +92,9 @@ static json_t *answer_to(json_t *json) {
     return NULL;
   }
   case WW_CALL_WRITTEN:
-    return ww_take_written(node_named(call.node));
+    return ww_with_remarks(ww_take_written(node_named(call.node)));
   default:
-    return ww_take_call(node_named(call.node), json);
+    return ww_with_remarks(ww_take_call(node_named(call.node), json));
   }
 }
 

@@ -25,6 +25,7 @@ ww_node *ww_new_node(const ww_call *start) {
   node->stored_term = start->term;
   node->stored_vote = start->vote;
   node->served = json_object();
+  node->own = json_object();
   node->held = json_array();
   STAILQ_INIT(&node->unsent_writes);
   STAILQ_INIT(&node->sent_writes);
@@ -43,7 +44,9 @@ static ww_turn next_turn(ww_node *node) {
 
 void ww_free_node(ww_node *node) {
   // A real crash runs no code of the library, so a failure in here is none of the library's.
+  ww_listen(false);
   if (!node->is_dead) json_decref(ww_guard(node, ww_the_adapter->stop, node->library));
+  json_decref(ww_with_remarks(NULL));
   while (!STAILQ_EMPTY(&node->waiting)) {
     json_decref(next_turn(node).call);
   }
@@ -56,6 +59,7 @@ void ww_free_node(ww_node *node) {
   ww_free_timers(node);
   ww_free_requests(node);
   json_decref(node->served);
+  json_decref(node->own);
   json_decref(node->held);
   json_decref(node->output);
   free(node);
@@ -116,6 +120,7 @@ static json_t *play(ww_node *node, const ww_turn *turn, bool has_waited) {
   node->refusal = NULL;
   node->has_failed_access = false;
   started_turn started = {turn, has_waited};
+  ww_listen(node->is_verbose);
   json_t *failure = ww_guard(node, run_turn, &started);
   if (failure) {
     node->is_dead = true;

@@ -11,7 +11,7 @@ import (
 )
 
 // Library is one node of your library. With "status" in About.Reports, it also has the method
-// `Status() protocol.Status`, which is asked only between calls.
+// `Status() protocol.Status`, which is asked only between calls. It may be a protocol.Owner.
 type Library interface {
 	// Do makes the call `tick`, `step` or `propose`, or one that About.Can allows. An error means
 	// that the library rejects the call.
@@ -104,5 +104,6 @@ func (n *node) Take(out *protocol.Output) {
 		status := library.Status()
 		n.host.Out.Status = &status
 	}
+	n.host.Out.Own = protocol.OwnValues(n.library)
 	*out, n.host.Out = n.host.Out, protocol.Output{}
 }

@@ -85,6 +85,7 @@ func (n *node) answer(call *protocol.Call) {
 	n.current = nil
 	if n.library != nil {
 		n.library.Report(&n.host.Out)
+		n.host.Out.Own = protocol.OwnValues(n.library)
 	} else if call.Call == "start" && n.host.Out.Refused == "" {
 		n.fail(protocol.Mistake("the adapter's Start blocks: move what waits for time, the disk or a peer into a goroutine"))
 	}

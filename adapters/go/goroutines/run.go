@@ -15,7 +15,7 @@ import (
 	"whitewater/protocol"
 )
 
-// Library is one node of your library.
+// Library is one node of your library. It may be a protocol.Owner, whose Own has the limits of Report.
 type Library interface {
 	// Do makes a call such as `propose`, in a goroutine of its own, and may block. An error says
 	// that the call never takes effect, so return nil if its outcome is unknown.
@@ -35,7 +35,6 @@ type Start func(host *Host, call *protocol.Call) (Library, error)
 func Run(about protocol.About, start Start) {
 	takeOverRuntime()
 	input, output := protocol.Pipes()
-	os.Stdout = os.Stderr // for what the library prints
 	serve(input, output, about, start)
 }
 
@@ -73,7 +72,9 @@ func takeOverRuntime() {
 	debug.SetMemoryLimit(math.MaxInt64)
 	sim.start(int64(CallTimeMax), callBytesMax)
 	cryptorand.Reader = seeded{}
-	go watch()
+	if os.Getenv("WHITEWATER_DEBUGGER") == "" {
+		go watch()
+	}
 }
 
 type seeded struct{}

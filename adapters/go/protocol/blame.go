@@ -41,6 +41,7 @@ func Recovered(cause any, why string) Output {
 	if out.Panic == "" {
 		return out
 	}
+	listen(false) // the stack is not for the log
 	debug.PrintStack()
 	out.Stacks = StackAt("panic")
 	frames := userFrames()

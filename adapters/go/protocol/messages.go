@@ -386,5 +386,8 @@ type Output struct {
 	// This needs "start-errors" in About.Can.
 	Raised []Raised `json:"raised,omitempty"`
 
+	// The kit fills it in if the node is an Owner.
+	Own []OwnValue `json:"own,omitempty"`
+
 	earlier []Output // what came before each StoreSync, with its write
 }

@@ -105,7 +105,7 @@ func (o *Output) isEmpty() bool {
 		o.Refused == "" && o.View == "" && !o.hasEnded() && !o.TransferAborted && o.Restored == nil &&
 		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads) == 0 &&
 		len(o.Failed)+len(o.Progress)+len(o.Log)+len(o.Applied)+len(o.Stacks)+len(o.Paused) == 0 &&
-		len(o.Memory)+len(o.Raised) == 0 && o.StoredMembers == nil && o.ShutDown == nil
+		len(o.Memory)+len(o.Raised)+len(o.Own) == 0 && o.StoredMembers == nil && o.ShutDown == nil
 }
 
 func clone[T any](pointer *T) *T {

@@ -2,19 +2,44 @@ package protocol
 
 import (
 	"io"
+	"log"
 	"os"
+	"sync"
 	"syscall"
 	"unsafe"
 )
 
 // Pipes returns standard input and output. They wait without telling Go's scheduler, which would wake
-// other threads for every call. So nothing else is sure to run between two calls.
-func Pipes() (io.Reader, io.Writer) { return pipe{0, os.Stdin}, pipe{1, os.Stdout} }
+// other threads for every call. So nothing else is sure to run between two calls. From then on, what is
+// printed goes to standard error.
+func Pipes() (io.Reader, io.Writer) {
+	leaveOutLogTime()
+	answers := duplicate(1)
+	divert(standardError())
+	return pipe{0}, pipe{answers}
+}
+
+var standardError = sync.OnceValue(func() *os.File { return os.NewFile(duplicate(2), "stderr") })
+
+func duplicate(descriptor uintptr) uintptr {
+	copied, _, err := syscall.RawSyscall(syscall.SYS_FCNTL, descriptor, syscall.F_DUPFD_CLOEXEC, 3)
+	if err != 0 {
+		log.Fatal(err)
+	}
+	return copied
+}
+
+// divert leads standard output and error to a file, also for loggers that have kept one of them.
+func divert(file *os.File) {
+	for _, stream := range []int{1, 2} {
+		if err := syscall.Dup3(int(file.Fd()), stream, 0); err != nil {
+			log.Fatal(err)
+		}
+	}
+}
 
 type pipe struct {
 	descriptor uintptr
-	// Once os.Stdout is replaced, the garbage collector would close a file that nothing else holds.
-	file *os.File
 }
 
 func (p pipe) Read(bytes []byte) (int, error) {

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"log"
-	"os"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -33,7 +32,6 @@ func Run(about About, start func(call *Call) (Node, error)) {
 	debug.SetGCPercent(1000) // there is little to collect, but often
 	runtime.GOMAXPROCS(1)
 	input, output := Pipes()
-	os.Stdout = os.Stderr // for what the library prints
 	Serve(input, output, about, start)
 }
 
@@ -63,9 +61,10 @@ func Serve(input io.Reader, output io.Writer, about About, start func(call *Call
 		case "hello":
 			answer = answer.value("", about)
 		case "start":
-			nodes[call.Node] = &running{start: start, held: held{about: &about, term: call.Term, vote: call.Vote}}
+			nodes[call.Node] = &running{start: start, isVerbose: call.Verbose, held: held{about: &about, term: call.Term, vote: call.Vote}}
 			answer = answer.output(nodes[call.Node].answer(call))
 		case "stop":
+			listen(false)
 			nodes[call.Node].release()
 			delete(nodes, call.Node)
 			answer = answer.output(&Output{})
@@ -103,9 +102,11 @@ func tick(nodes map[int]*running, call *Call) (ticks int, outputs []*Output) {
 
 type running struct {
 	Node
-	start func(call *Call) (Node, error)
-	out   Output
-	held  held
+	start     func(call *Call) (Node, error)
+	out       Output
+	held      held
+	own       ownValues
+	isVerbose bool
 	// What was last reported.
 	status   Status
 	progress []Progress
@@ -125,7 +126,9 @@ func (n *running) release() {
 func (n *running) answer(call *Call) *Output {
 	out := &n.out
 	*out = Output{}
+	listen(n.isVerbose)
 	n.held.answer(call, out, n.run)
+	out.Log, out.Own = append(out.Log, takePrinted()...), n.own.news()
 	out.fit(n.held.about)
 	n.dropUnchanged(out)
 	return out
@@ -151,6 +154,10 @@ func (n *running) run(call *Call, out *Output) {
 		return
 	}
 	n.Take(out)
+	if out.Own == nil {
+		out.Own = OwnValues(n.Node)
+	}
+	n.own.take(out)
 }
 
 // dropUnchanged lets a node report its status, progress and view after every call.

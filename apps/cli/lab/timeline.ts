@@ -68,7 +68,9 @@ export function timelineOf(
         isPrinted,
       };
     });
-  return [...moments, ...lastWords(failure, wording.ms(end), most)];
+  if (failure.panic === undefined) return moments;
+  const text = `${endpointName(failure.panic.node)} fails`;
+  return [...moments, { time: wording.ms(end), text, isPrinted: false }];
 }
 
 function printedText({ text }: TraceEvent): string {
@@ -97,19 +99,6 @@ function lastOfEach(
   if (servers.length === 0) return printed.slice(-most);
   const share = Math.ceil(most / servers.length);
   return servers.flatMap((server) => printed.filter(({ node }) => node === server).slice(-share));
-}
-
-/** A call that panics leaves no events, so the failure has what it has printed. */
-function lastWords({ panic, observed }: Failure, time: string, most: number): Moment[] {
-  if (panic === undefined) return [];
-  const node = endpointName(panic.node);
-  const lines = observed.split('\n').filter((line) => line !== '');
-  return [
-    ...lines
-      .slice(-most)
-      .map((line) => ({ time, text: `${node} prints: ${line}`, isPrinted: true })),
-    { time, text: `${node} fails`, isPrinted: false },
-  ];
 }
 
 /** The first event with each key, of those that have one. */

@@ -5,7 +5,6 @@ package adapter
 import (
 	"errors"
 	"fmt"
-	"os"
 	"runtime"
 	"slices"
 	"time"
@@ -99,10 +98,6 @@ func (n *node) Report(out *protocol.Output) {
 		out.AdapterError = n.Mistake
 	} else if n.Failure != "" {
 		out.Panic, out.Diagnosis, out.Stacks = n.Failure, &n.Diagnosis, n.Stacks
-		// Whitewater shows the last output of a panic, and not the log of its answer.
-		for _, line := range out.AllLog() {
-			fmt.Fprintln(os.Stderr, line)
-		}
 	}
 }
 

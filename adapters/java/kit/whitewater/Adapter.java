@@ -69,8 +69,7 @@ public final class Adapter {
    * That is the class that calls this method, and the packages in {@code own}.
    */
   public static void run(About about, BiFunction<Host, Call, Node> starter, Package... own) {
-    // What a library prints must not get between the answers.
-    System.setOut(System.err);
+    Printed.install();
     Logs.install();
     try {
       serve(

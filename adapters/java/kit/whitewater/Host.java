@@ -341,7 +341,13 @@ public final class Host {
 
   /** Shows a line beside the events of a trace. What is logged with SLF4J arrives here too. */
   public void log(String line) {
-    if (isVerbose && (log == null || log.size() < LOG_LINES_MAX) && isShown.test(line)) {
+    if (isVerbose && (log == null || log.size() < LOG_LINES_MAX)) {
+      keepInLog(line);
+    }
+  }
+
+  void keepInLog(String line) {
+    if (isShown.test(line)) {
       log = with(log, withoutFolders(line));
     }
   }
@@ -409,7 +415,7 @@ public final class Host {
 
   void crash(Throwable failure, String where) {
     if (!scheduler.isStopped()) {
-      failure.printStackTrace();
+      failure.printStackTrace(Printed.unlogged());
       Optional<String> own = isProtocol3 ? blame.onAdapter(failure) : Optional.empty();
       fail(own.orElse(failure + where), own.isPresent(), failure);
     }

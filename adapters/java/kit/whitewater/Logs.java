@@ -95,11 +95,11 @@ public final class Logs implements SLF4JServiceProvider {
       host.log(level + " " + line + (failure == null ? "" : ": " + failure));
       if (failure != null && level == Level.ERROR) {
         if (failure instanceof AssertionError) {
-          System.err.println(line);
+          Printed.unlogged().println(line);
           host.crash(failure);
         } else if (host.printedErrors.add(pattern + failure.getClass())) {
-          System.err.println(line);
-          failure.printStackTrace();
+          Printed.unlogged().println(line);
+          failure.printStackTrace(Printed.unlogged());
         }
       }
     }

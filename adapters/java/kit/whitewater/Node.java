@@ -2,6 +2,7 @@ package whitewater;
 
 import com.google.gson.JsonElement;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import whitewater.Protocol.Members;
 import whitewater.Protocol.Message;
@@ -35,6 +36,11 @@ public interface Node {
   /** The library's own description of its state, or null. Called only in traced runs. */
   default String view() {
     return null;
+  }
+
+  /** Values that conditions read as {@code 0.own.NAME}, from protocol 5 on. Null is none. */
+  default Map<String, ?> own() {
+    return Map.of();
   }
 
   /** A client sends a command. */

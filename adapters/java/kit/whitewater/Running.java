@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import whitewater.Protocol.Call;
 import whitewater.Protocol.Failed;
 import whitewater.Protocol.Output;
+import whitewater.Protocol.OwnValue;
 import whitewater.Protocol.Progress;
 import whitewater.Protocol.Read;
 import whitewater.Protocol.Report;
@@ -44,6 +45,7 @@ final class Running {
   private List<Progress> progress;
   private String view;
   private ShutDown shutDown;
+  private final OwnValues own = new OwnValues();
 
   Running(Host host, BiFunction<Host, Call, Node> starter) {
     this.host = host;
@@ -54,6 +56,7 @@ final class Running {
     current = call;
     refusal = null;
     taskCount = 0;
+    Printed.listen(host.isVerbose());
     if (call.call == Call.Name.STOP) {
       host.scheduler.stop();
     } else if (node != null || call.call == Call.Name.START) {
@@ -96,6 +99,7 @@ final class Running {
       String why = "the function that starts it waits: move that part into a task of an executor";
       host.fail(why, true, new Throwable());
     }
+    Printed.take().forEach(host::keepInLog);
     return host.takeOutput();
   }
 
@@ -233,6 +237,10 @@ final class Running {
     if (newView != null && !newView.equals(view)) {
       view = newView;
       host.out().view = view;
+    }
+    List<OwnValue> changed = host.isStoring() ? List.of() : own.news(node.own());
+    if (!changed.isEmpty()) {
+      host.out().own = changed;
     }
   }
 

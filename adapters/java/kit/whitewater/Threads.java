@@ -75,12 +75,12 @@ final class Threads {
     running.turn.release();
     Runnable seen = null;
     while (!end.copy().completeOnTimeout(false, PATIENCE_SECONDS, TimeUnit.SECONDS).join()) {
-      if (seen != null && seen == step) {
+      if (seen != null && seen == step && System.getenv("WHITEWATER_DEBUGGER") == null) {
         Throwable stuck =
             new IllegalStateException(
                 "a task spins, or waits for a real lock, thread or clock: wait with Host.await");
         stuck.setStackTrace(running.getStackTrace());
-        stuck.printStackTrace();
+        stuck.printStackTrace(Printed.unlogged());
       }
       seen = step;
     }

@@ -5,7 +5,7 @@ use std::panic::{AssertUnwindSafe, PanicHookInfo, catch_unwind, take_hook};
 use std::sync::Once;
 
 use crate::stacks::Taken;
-use crate::{Hello, Outcome, Output, STORAGE_ERROR, Stack};
+use crate::{Hello, Outcome, Output, STORAGE_ERROR, Stack, printed};
 
 /// How the formatted messages of Rust's own checks begin.
 const ACCIDENTS: [&str; 8] = [
@@ -36,6 +36,8 @@ pub fn set_hook() {
     SET_UP.call_once(|| {
         let print = take_hook();
         std::panic::set_hook(Box::new(move |info| {
+            // The message is not for the log.
+            printed::listen(false);
             print(info);
             let text = info.payload_as_str().unwrap_or("a panic without a message");
             FIRST.with_borrow_mut(|first| *first = first.take().or_else(|| Some(text.into())));

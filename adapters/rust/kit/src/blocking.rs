@@ -34,6 +34,11 @@ pub trait Library: Sized {
     fn view(&self) -> String {
         String::new()
     }
+
+    /// Values that conditions read as `0.own.NAME`, from protocol 5 on. An empty one is none.
+    fn own(&self) -> Vec<(&'static str, String)> {
+        vec![]
+    }
 }
 
 /// The disk, the network and the state machine of a node. Call it in the order of the library: no
@@ -114,6 +119,10 @@ impl<L: Library> Node for Blocking<L> {
 
     fn view(&self) -> String {
         self.library.view()
+    }
+
+    fn own(&self) -> Vec<(&'static str, String)> {
+        self.library.own()
     }
 }
 

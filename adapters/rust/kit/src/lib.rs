@@ -7,6 +7,8 @@ pub mod blocking;
 mod held;
 mod node;
 mod output;
+mod own;
+mod printed;
 mod protocol;
 mod random;
 mod serve;

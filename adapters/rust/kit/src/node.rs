@@ -47,6 +47,11 @@ pub trait Node: Sized {
     fn view(&self) -> String {
         String::new()
     }
+
+    /// Values that conditions read as `0.own.NAME`, from protocol 5 on. An empty one is none.
+    fn own(&self) -> Vec<(&'static str, String)> {
+        vec![]
+    }
 }
 
 /// The refusal of a call that the adapter does not have.

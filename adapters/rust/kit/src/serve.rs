@@ -8,6 +8,8 @@ use serde::Serialize;
 
 use crate::blame::{self, guard};
 use crate::held::Held;
+use crate::own::OwnValues;
+use crate::printed;
 use crate::{Call, Hello, Node, Output, Progress, Report, Start, Status, Ticked, is_default};
 
 /// Enough for the calls that arrive together, and for their answers.
@@ -15,7 +17,7 @@ const BUFFER_BYTES: usize = 1 << 16;
 
 /// Answers the calls on standard input until it ends.
 pub fn serve<N: Node>(hello: &Hello) -> io::Result<()> {
-    serve_lines::<N>(hello, io::stdin().lock(), io::stdout().lock())
+    serve_lines::<N>(hello, io::stdin().lock(), printed::take_over()?)
 }
 
 /// The same with any input and output. It is an error if a line is no call of the protocol.
@@ -62,6 +64,7 @@ struct Running<N> {
     is_verbose: bool,
     held: Held,
     reported: Reported,
+    own: OwnValues,
 }
 
 /// What a node reported last.
@@ -79,6 +82,7 @@ impl<'a, N: Node> Nodes<'a, N> {
             Call::Tick { nodes, count } => return Answer::Ticked(self.tick(&nodes, count)),
             Call::Start(start) => self.start(*start),
             Call::Stop { node } => {
+                printed::listen(false);
                 self.running.remove(&node);
                 Output::default()
             }
@@ -121,27 +125,34 @@ impl<'a, N: Node> Nodes<'a, N> {
     }
 
     fn start(&mut self, start: Start) -> Output {
-        guard(|| {
+        printed::listen(start.verbose);
+        let mut output = guard(|| {
             let (number, is_verbose) = (start.node, start.verbose);
             let (held, reported) = (Held::new(self.hello, &start), Reported::default());
             let node = N::start(start)?;
-            self.running.insert(number, Running { node, is_verbose, held, reported });
+            let own = OwnValues::default();
+            self.running.insert(number, Running { node, is_verbose, held, reported, own });
             // This call does nothing to a node, so its answer is what the node did as it started.
             Ok(self.ask(number, Call::Hello { protocol: self.hello.protocol }))
-        })
+        });
+        printed::add_to(&mut output.log);
+        output
     }
 
     /// Makes a call, unless it must wait for a write, and says what the node wants done now.
     fn ask(&mut self, number: u64, call: Call) -> Output {
         // Calls are sent ahead, so some can follow a start that failed.
-        let Some(Running { node, is_verbose, held, reported }) = self.running.get_mut(&number)
+        let Some(Running { node, is_verbose, held, reported, own }) = self.running.get_mut(&number)
         else {
             return Output {
                 panic: Some(format!("node {number} does not run")),
                 ..Output::default()
             };
         };
-        let mut output = held.answer(call, |call| run(node, call, self.hello, *is_verbose));
+        printed::listen(*is_verbose);
+        let mut output = held.answer(call, |call| run(node, call, self.hello, *is_verbose, own));
+        printed::add_to(&mut output.log);
+        output.own = take(&mut own.changed);
         output.fit(self.hello);
         reported.drop_unchanged(&mut output);
         output
@@ -149,7 +160,13 @@ impl<'a, N: Node> Nodes<'a, N> {
 }
 
 /// Makes a call, and collects what the node wants done then.
-fn run(node: &mut impl Node, call: Call, hello: &Hello, is_verbose: bool) -> Output {
+fn run(
+    node: &mut impl Node,
+    call: Call,
+    hello: &Hello,
+    is_verbose: bool,
+    own: &mut OwnValues,
+) -> Output {
     guard(|| {
         match call {
             Call::Hello { .. } => {}
@@ -163,6 +180,7 @@ fn run(node: &mut impl Node, call: Call, hello: &Hello, is_verbose: bool) -> Out
             output.status = Some(node.status()).filter(|status| *status != Status::UNKNOWN);
         }
         output.progress = node.progress();
+        own.take(node.own());
         if is_verbose {
             output.view = node.view();
         }

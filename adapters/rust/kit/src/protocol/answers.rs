@@ -68,6 +68,8 @@ pub struct Output {
     #[serde(default, skip_serializing_if = "is_default")]
     pub view: String,
     #[serde(default, skip_serializing_if = "is_default")]
+    pub own: Vec<OwnValue>,
+    #[serde(default, skip_serializing_if = "is_default")]
     pub node: Option<u64>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub refused: Option<String>,
@@ -84,6 +86,13 @@ pub struct Output {
     #[doc(hidden)]
     #[serde(skip)]
     pub earlier: Vec<Output>,
+}
+
+/// A value of [`crate::Node::own`] that has changed.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct OwnValue {
+    pub name: String,
+    pub value: String,
 }
 
 /// The library's shutdown has returned.

@@ -46,6 +46,11 @@ pub trait Library: Sized + Send + Sync + 'static {
     fn view(&self) -> String {
         String::new()
     }
+
+    /// Values that conditions read as `0.own.NAME`, from protocol 5 on. An empty one is none.
+    fn own(&self) -> Vec<(&'static str, String)> {
+        vec![]
+    }
 }
 
 /// The [`Node`] that runs a [`Library`].
@@ -131,6 +136,10 @@ impl<L: Library> Node for Tasks<L> {
 
     fn view(&self) -> String {
         self.sandbox.look(|| self.library.view())
+    }
+
+    fn own(&self) -> Vec<(&'static str, String)> {
+        self.sandbox.look(|| self.library.own())
     }
 }
 

@@ -1,0 +1,78 @@
+package protocol
+
+// What a node prints. All of it reaches standard error. In a traced run, it passes through a file on
+// its way there, and also goes into the node's Log. Whitewater names that file, and reads what a crash
+// leaves in it.
+
+import (
+	"io"
+	"log"
+	"os"
+	"strings"
+	"sync"
+)
+
+// Of what a node prints in one call, the end is kept.
+const printedBytesMax = 1 << 16
+
+var printed struct {
+	isDiverted bool
+	lines      []string
+}
+
+// printedFile is nil if there can be none.
+var printedFile = sync.OnceValue(func() *os.File {
+	file, _ := os.OpenFile(os.Getenv("WHITEWATER_PRINTED"), os.O_RDWR|os.O_CREATE|os.O_EXCL|os.O_APPEND, 0o600)
+	return file
+})
+
+// leaveOutLogTime spares the lines of the package log the date, because each gets its tick.
+func leaveOutLogTime() {
+	if log.Flags() == log.LstdFlags {
+		log.SetFlags(0)
+	}
+}
+
+// listen says whether what is printed from now on is wanted.
+func listen(isVerbose bool) {
+	if isVerbose == printed.isDiverted || printedFile() == nil {
+		return
+	}
+	collectPrinted()
+	if printed.isDiverted = isVerbose; isVerbose {
+		divert(printedFile())
+	} else {
+		divert(standardError())
+	}
+}
+
+// takePrinted returns the lines since it was called last.
+func takePrinted() (lines []string) {
+	collectPrinted()
+	lines, printed.lines = printed.lines, nil
+	return lines
+}
+
+func collectPrinted() {
+	if !printed.isDiverted {
+		return
+	}
+	file := printedFile()
+	size, _ := file.Seek(0, io.SeekEnd)
+	if size == 0 {
+		return
+	}
+	// An error here loses some text, which must not fail the node.
+	text, _ := io.ReadAll(io.NewSectionReader(file, 0, size))
+	_, _ = standardError().Write(text)
+	_ = file.Truncate(0)
+	if len(text) > printedBytesMax {
+		printed.lines = append(printed.lines, "(the start of a long output is left out)")
+		text = text[len(text)-printedBytesMax:]
+	}
+	for _, line := range strings.Split(string(text), "\n") {
+		if strings.TrimSpace(line) != "" {
+			printed.lines = append(printed.lines, line)
+		}
+	}
+}
