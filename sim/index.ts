@@ -276,6 +276,7 @@ export {
 } from './common/edition.ts';
 export {
   atStage,
+  electionsSuggestion,
   isBeyond,
   isEarlierStage,
   isStage,

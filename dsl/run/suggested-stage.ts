@@ -1,6 +1,7 @@
 // Whether a failure looks like that of a Raft that is not finished: it never accepts a write, or never stores.
 
 import {
+  electionsSuggestion,
   findRule,
   isBeyond,
   isReported,
@@ -18,21 +19,25 @@ export function suggestedStage(world: World, failure: Failure): StageSuggestion 
   const { about, library } = world.raft;
   if (library === undefined) return undefined;
   if (!isBeyond(about, 'clients') && neverWrites(world, failure))
-    return { stage: 'elections', observed: 'a leader was elected, but no write was ever applied' };
+    return electionsSuggestion(isReported(about, 'status'));
   if (isBeyond(about, 'durability') || !needsDisk(world, failure)) return undefined;
   const observed = isReported(about, 'writes')
     ? world.nodes.every(({ disk }) => disk.term === 0) && 'no node has ever stored a term'
     : world.nodes.every(({ disk }) => disk.state === undefined) &&
       'no node has ever stored anything';
   const isWriting = world.nodes.some(({ disk }) => disk.pending.length > 0 || disk.wiped);
-  const hasTerm = world.nodes.some(({ core, termAtCrash }) => core?.currentTerm || termAtCrash > 0);
-  return observed && hasTerm && !isWriting ? { stage: 'replication', observed } : undefined;
+  // Before its first election, even a complete Raft may have stored nothing.
+  const hasBegun =
+    (world.checks.commands?.all.length ?? 0) > 0 ||
+    world.nodes.some(({ core, termAtCrash }) => (core?.currentTerm ?? 0) + termAtCrash > 0);
+  return observed && hasBegun && !isWriting ? { stage: 'replication', observed } : undefined;
 }
 
 function neverWrites(world: World, failure: Failure): boolean {
-  const { checks, clients, network, nodes, now } = world;
+  const { checks, clients, network, nodes, now, raft } = world;
   const leader = world.leader();
-  if (leader === undefined || clients.size === 0) return false;
+  if (clients.size === 0 || (leader === undefined && isReported(raft.about, 'status')))
+    return false;
   const hasCommand =
     checks.commands === null
       ? nodes.some(({ disk }) => disk.lastIndex > 0)
@@ -41,6 +46,7 @@ function neverWrites(world: World, failure: Failure): boolean {
   const rule = failure.finding?.rule;
   if (rule === 'no-write' || failure.refusal === 'refused') return true;
   if (rule === 'crash') return STUB.test(`${failure.message} ${failure.observed}`);
+  if (leader === undefined) return false;
   // A line has waited in vain, although nothing was in the way.
   const calmTicks = now - Math.max(world.lastFaultAt, leader.roleSince);
   return (

@@ -140,6 +140,14 @@ export interface StageSuggestion {
   readonly observed: string;
 }
 
+/** For a Raft that applies no write. Without its status, nothing shows a leader, and that stage cannot test it. */
+export function electionsSuggestion(hasStatus: boolean): StageSuggestion {
+  const observed = hasStatus
+    ? 'a leader was elected, but no write was ever applied'
+    : 'no write was ever applied. To test elections alone, add `status` to the adapter’s `reports`';
+  return { stage: 'elections', observed };
+}
+
 /** Ends with a colon, after which a command or a flag follows. */
 export function suggestionText({ stage, observed }: StageSuggestion): string {
   const state = stage === 'elections' ? 'only elects leaders' : 'keeps its state in memory';

@@ -51,6 +51,15 @@ test.each([
   expect(await summaryOf(command)).toMatchObject({ status: 0, stage });
 });
 
+test('a black box that takes no writes is told what the first stage needs', async () => {
+  useYoungRaft({ declares: { reports: [] } });
+  const { summaryOf } = projectAt(undefined, { 'a.raft': 'cluster of 1\n' });
+  expect((await summaryOf('run')).suggestedStage).toMatchObject({
+    stage: 'elections',
+    observed: expect.stringContaining('`status`') as unknown,
+  });
+});
+
 test('a wrong test or a bug suggests no stage', async () => {
   useYoungRaft({ replicates: true });
   const lost =

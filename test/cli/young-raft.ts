@@ -67,9 +67,10 @@ class YoungNode {
   output(): AdapterOutput {
     const { role, term, vote, leader } = this;
     const status = { role, term, vote, leader, commit: 0 };
+    const hasStatus = this.youth.declares?.reports?.includes('status') ?? true;
     const applied = this.log.slice(this.applied, this.commit).flatMap(({ data }) => data ?? []);
     const output = {
-      ...(JSON.stringify(status) !== this.shown && { status }),
+      ...(JSON.stringify(status) !== this.shown && hasStatus && { status }),
       ...(this.sent.length > 0 && { messages: this.sent }),
       ...(applied.length > 0 && { applied }),
     };

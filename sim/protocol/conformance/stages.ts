@@ -1,6 +1,7 @@
 // Conformance checks at a stage. A check is skipped as soon as it does something that the stage leaves out.
 
 import {
+  electionsSuggestion,
   findRule,
   isBeyond,
   type Stage,
@@ -42,6 +43,7 @@ export function isLaterCheck(
 
 /** What all conformance checks have seen of a Raft. */
 export class Abilities {
+  private hasStatus = false;
   private hasLed = false;
   private wasAsked = false;
   private hasApplied = false;
@@ -53,21 +55,19 @@ export class Abilities {
       const { outputs = [answer] } = answer as TickAnswer;
       for (const output of outputs as readonly AdapterOutput[]) {
         const { status = output.statusAfterWrite, applied = [], committed = [], write } = output;
+        this.hasStatus ||= status !== undefined;
         this.hasLed ||= status?.role === 'leader';
         this.hasApplied ||= applied.length > 0 || committed.some(({ kind }) => kind === undefined);
-        this.hasStored ||= (write?.state ?? write?.term) !== undefined;
+        this.hasStored ||= write !== undefined;
       }
     }
   }
 
   /** An earlier stage than that of the checks, if one would fit. */
   suggestion(stage: Stage | undefined): StageSuggestion | undefined {
-    if (this.hasLed && this.wasAsked && !this.hasApplied)
-      return {
-        stage: 'elections',
-        observed: 'a leader was elected, but no write was ever applied',
-      };
+    if ((this.hasLed || !this.hasStatus) && this.wasAsked && !this.hasApplied)
+      return electionsSuggestion(this.hasStatus);
     if (!this.hasApplied || this.hasStored || isBeyond({ stage }, 'durability')) return undefined;
-    return { stage: 'replication', observed: 'no node has ever stored its term or state' };
+    return { stage: 'replication', observed: 'no node has ever stored anything' };
   }
 }
