@@ -7,5 +7,12 @@ export const V8_FLAGS = [
   '--max-valid-polymorphic-map-count=16',
 ];
 
-/** For threads that end before the compiler's longest work would pay. It costs as much as a few hundred runs. */
-export const BRIEF_V8_FLAGS = ['--max-inlined-bytecode-size-cumulative=200'];
+/**
+ * For threads that end before the compiler's longest work would pay. It costs as much as a few hundred runs.
+ * Nearly every function of such a thread is called often, so none starts in the interpreter.
+ */
+export const BRIEF_V8_FLAGS = [
+  '--max-inlined-bytecode-size-cumulative=200',
+  '--always-sparkplug',
+  '--no-lazy-feedback-allocation',
+];
