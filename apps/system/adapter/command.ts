@@ -64,7 +64,8 @@ function start(
     if (!(error instanceof AdapterFailure)) throw error;
     const missing = project && notBuilt(error, command);
     if (missing !== undefined) {
-      const hint = 'build the adapter, or correct its command in that line';
+      const first = project?.build ? 'start the built adapter by hand' : 'build the adapter';
+      const hint = `${first}, or correct its command in that line`;
       throw new UsageError(`cannot test this adapter: ${missing}`, hint);
     }
     const said = error.lastOutput.split('\n').map((line) => `  ${line}`);
