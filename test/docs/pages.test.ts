@@ -24,8 +24,8 @@ test('protocol.schema.json is up to date; otherwise run `npm run docs`', async (
 const GUIDES = [...read('README.md').matchAll(/^\d\. \[.+?\]\((.+?)\)/gm)].map(([, page]) => page);
 const MANUAL = PAGES.filter((page) => page.startsWith('docs/'));
 
-test('the README lists eight guides, and each leads to the next', () => {
-  expect(GUIDES).toHaveLength(8);
+test('the README lists nine guides, and each leads to the next', () => {
+  expect(GUIDES).toHaveLength(9);
   for (const [at, next] of GUIDES.slice(1).entries()) {
     const lastLine = read(GUIDES[at]).trimEnd().split('\n').at(-1);
     expect(lastLine, GUIDES[at]).toContain(`(${basename(next)})`);

@@ -12,7 +12,7 @@ import { checkLab } from './lab.ts';
 import { checkClone, checkLinks, checkSize, gitUrl, pack } from './package.ts';
 import { checkTap } from './reports.ts';
 import { HOME, programsOf, projectWith, Shell } from './shell.ts';
-import { checkTutorial } from './tutorial.ts';
+import { checkTutorial, checkWritingARaft } from './tutorial.ts';
 import { checkVitest } from './vitest.ts';
 
 const home = new Shell(HOME);
@@ -66,6 +66,7 @@ const PACKAGE: Parts = {
 const ADAPTERS: Parts = {
   action: async () => checkAction(await withCommand('action')),
   guide: () => checkGuide(home.in('guide'), packed.file),
+  writing: () => checkWritingARaft(home.in('writing'), packed.file),
   lab: async () => checkLab(await withCommand('lab'), packed.paths),
   recipe: async () => checkRecipe(await withCommand('recipe'), packed.file),
   ...Object.fromEntries(

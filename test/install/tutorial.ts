@@ -1,4 +1,5 @@
-// Follows the tutorial as a reader would: saves its test, types its commands, and makes its changes.
+// Follows the tutorial and the guide to writing a Raft as a reader would: saves their files, types their commands,
+// and makes their changes.
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -9,24 +10,33 @@ import { runIn } from '../web/carried.ts';
 import type { Shell } from './shell.ts';
 import { patched } from './steps.ts';
 
-const PAGE = 'docs/tutorial.md';
-
 /** `empty` is a folder without a project, and `packed` is the file that `npm pack` made. */
 export async function checkTutorial(empty: Shell, packed: string): Promise<void> {
+  const shell = await follow('docs/tutorial.md', empty, packed);
+  const pages = shell.path('whitewater-out/pages');
+  const [viewed] = readdirSync(pages);
+  assert.equal((await runIn(pages, viewed)).recorded?.result.verdict, 'violated');
+}
+
+export async function checkWritingARaft(empty: Shell, packed: string): Promise<void> {
+  await follow('docs/writing-a-raft.md', empty, packed);
+}
+
+/** Returns the shell in the folder where the page ends. A block of `sh` needs code that the reader writes. */
+async function follow(page: string, empty: Shell, packed: string): Promise<Shell> {
   let shell = empty;
-  for (const { language, word, text } of blocksOf(PAGE)) {
-    if (language === 'raft') {
+  for (const { language, word, text } of blocksOf(page)) {
+    if (language === 'sh') continue;
+    if (language === 'raft' || language === 'python') {
       shell.write(word, text);
     } else if (language === 'diff') {
-      shell.write(word, patched(readFileSync(shell.path(word), 'utf8'), text, PAGE));
+      shell.write(word, patched(readFileSync(shell.path(word), 'utf8'), text, page));
     } else {
       assert.equal(word, 'installed', `nothing runs this block:\n${text}`);
       shell = await typeIn(shell, text.replace('PATH/TO', `'${dirname(packed)}'`));
     }
   }
-  const pages = shell.path('whitewater-out/pages');
-  const [viewed] = readdirSync(pages);
-  assert.equal((await runIn(pages, viewed)).recorded?.result.verdict, 'violated');
+  return shell;
 }
 
 /** Returns the shell in the folder where the commands end. */
