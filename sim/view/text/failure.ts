@@ -18,6 +18,7 @@ import { type Fact, renderFacts } from './facts.ts';
 import { stackLines, stacksOf } from './frames.ts';
 import { allLogs, briefLogs, lastWords, logsBeside, logText } from './library-lines.ts';
 import { printable } from './printable.ts';
+import { quotedStack, withoutStack } from './stack.ts';
 import { renderState } from './state-table.ts';
 import { PLAIN, type Style } from './style.ts';
 import { hanging, indented } from './words.ts';
@@ -94,7 +95,9 @@ export const LEVELS: Readonly<Record<Level, string>> = {
 /** A failure in one line: the place to look at, and the cause if it is known. */
 export function headlineOf({ file, span, message, symptom, refusal, cause }: ShownFailure): string {
   const place = (refusal === undefined ? cause?.lines[0] : undefined) ?? { file, line: span.line };
-  const sentence = printable(withFinalRequests(cause?.sentence ?? symptom ?? message));
+  const sentence = printable(
+    withFinalRequests(cause?.sentence ?? symptom ?? withoutStack(message)),
+  );
   return file === '' ? sentence : `${printable(place.file)}:${place.line}: ${sentence}`;
 }
 
@@ -107,7 +110,7 @@ export function symptomOf({
   unexpected = observed,
 }: ShownFailure): string {
   if (refusal !== undefined && symptom === undefined) return inFieldTerms(message);
-  if (symptom === undefined) return withFinalRequests(message);
+  if (symptom === undefined) return withFinalRequests(withoutStack(message));
   return unexpected === '' || unexpected.includes('\n') ? symptom : unexpected;
 }
 
@@ -155,9 +158,9 @@ export function failureSections(
   const steps = way.flatMap(({ tick, text }, at) =>
     [text, ...logs[at].map(logText)].map((line): Fact => [`tick ${tick}`, line]),
   );
-  const stacks = stacksOf(failure)
-    .flatMap(stackLines)
-    .map((line): Fact => ['stack', line]);
+  const frames = stacksOf(failure).flatMap(stackLines);
+  const stackText = frames.length > 0 ? frames : quotedStack(failure.message);
+  const stacks = stackText.map((line): Fact => ['stack', line]);
   const { state, request, property, statement } = failure;
   const topic = property === undefined ? { statement } : { property: property.name };
   // A wrong answer is found at the end, when the nodes have long moved on.

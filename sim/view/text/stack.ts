@@ -1,4 +1,4 @@
-// What a crashed implementation wrote last, in one line.
+// Stacks in what a crashed implementation said or wrote last.
 
 import { counted } from './words.ts';
 
@@ -7,6 +7,22 @@ const FRAMES_MAX = 2;
 const PLACE = /([\w$-]{1,100}\.(?:go|rs|java|scala|kt|py|[cm]?[jt]s|cc?|cpp|h))(?::|", line )(\d+)/;
 /** Frames of a runtime or a logger, which say how a program crashes, but not where. */
 const PLUMBING = /(?:^|[\s/])runtime\/|\/rustc\/|\bjava\.base\/|\bnode:|\/log(?:ger)?\.go:/;
+
+/** How a stack begins in JavaScript, Java, Go, Python and Rust. */
+const STACK = /\n(?=\s+at |\s*goroutine \d+ \[|Traceback \(|\s+File "|stack backtrace:)/;
+/** The most lines of a stack that a message quotes. */
+const QUOTED_LINES_MAX = 10;
+
+/** A message of a panic up to the stack that some adapters append. */
+export function withoutStack(message: string): string {
+  return message.split(STACK, 1)[0].trimEnd();
+}
+
+/** The first lines of that stack. */
+export function quotedStack(message: string): string[] {
+  const lines = message.slice(withoutStack(message).length).split('\n');
+  return lines.flatMap((line) => line.trim() || []).slice(0, QUOTED_LINES_MAX);
+}
 
 /** The innermost places of a stack, or the last line of any other text. A single line stays as it is. */
 export function stackLine(output: string): string {
