@@ -8,7 +8,7 @@ import {
   type TestResult,
   type Verdict,
 } from '../dsl/index.ts';
-import { failureSections, printable } from '../sim/view/index.ts';
+import { failureSections, printable, withoutStack } from '../sim/view/index.ts';
 
 /** Columns at which texts are wrapped. */
 const COLUMNS = 100;
@@ -58,7 +58,7 @@ export class RaftFailure extends Error {
 /** The report of a failure: what went wrong, why, the state of all nodes, and the events before it. */
 export function failureText({ failure, seed, hash }: FailedRun): string {
   const sections = [
-    [printable(failure.cause?.sentence ?? failure.message)],
+    [printable(failure.cause?.sentence ?? withoutStack(failure.message))],
     ...failureSections(failure, { columns: COLUMNS }),
     [`seed ${seed}, hash ${hash}`],
   ];

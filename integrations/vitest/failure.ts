@@ -9,6 +9,7 @@ import {
   nextCommands,
   type Replay,
   visible,
+  withoutStack,
 } from '../../sim/view/index.ts';
 
 /** Columns at which messages are wrapped. */
@@ -53,7 +54,7 @@ export function failureError(
   const { failure, verdict, seed, ticks, hash } = result;
   const sections = [
     [
-      `${verdict}: ${visible(failure?.cause?.sentence ?? failure?.message ?? 'the run was interrupted')}`,
+      `${verdict}: ${visible(failure?.cause?.sentence ?? withoutStack(failure?.message ?? 'the run was interrupted'))}`,
     ],
     ...(failure === undefined ? [] : failureSections(failure, { columns: COLUMNS })),
     [`seed ${visible(seed)}, ${grouped(ticks)} ticks, hash ${hash}`],

@@ -16,6 +16,7 @@ export {
   reasonsOf,
   stepsOf,
 } from './text/failure.ts';
+export { withoutStack } from './text/stack.ts';
 export { logsBeside, logText } from './text/library-lines.ts';
 export { commandName, nameCommand, quoteFor, type Shell } from './text/command-name.ts';
 export {
