@@ -25,6 +25,13 @@ const BUGS: readonly FaultyTrial[] = [
     lines: `cluster of 3 with preVote off; ${ELECT}; drop all timeout-now; allow error timed-out: transfer leadership to 1; tick 5; cut 0 -> 2; tick 30`,
   },
   {
+    mistake: 'obeys an old TimeoutNow, which only a blocking write of the leader shows',
+    failsBy: 'leader-heeds-candidate',
+    design: 'blocking',
+    edits: [['inputs.ts', 'if (isCurrent) campaign(node, true);', 'campaign(node, true);']],
+    lines: `cluster of 3 with preVote off; ${ELECT}; hold timeout-now; allow error timed-out: transfer leadership to 1; tick 4; crash 0; restart 0; elect 2; tick 3; disk {0 2} slow 4; cut 1 -> 0; release; tick 20`,
+  },
+  {
     mistake: 'has mapped terms, and skips the pre-vote',
     failsBy: 'campaign-without-pre-votes',
     design: 'mapped-terms',

@@ -90,18 +90,10 @@ export class Contacts {
     return orders.wasForced(request) || term === transferTerm || (force && transferTerm >= 0);
   }
 
-  voteConsidered(
-    server: Server,
-    node: NodeView,
-    { from, force }: VoteRequest,
-    before: Before,
-  ): void {
+  voteConsidered(server: Server, node: NodeView, { from }: VoteRequest, before: Before): void {
     const { hearing, world } = this;
     if (hearing === undefined || server.core === null) return;
-    // A voter cannot know that a forced campaign follows an old TimeoutNow, so its write alone is no evidence.
-    const isOrdered = force && world.checker.orders.of(from).oldOrderInTerm >= this.term;
-    const stored =
-      world.out.write.needed && !isOrdered ? world.raft.library?.stored(server.core) : undefined;
+    const stored = world.out.write.needed ? world.raft.library?.stored(server.core) : undefined;
     const term = Math.max(node.currentTerm, stored?.currentTerm ?? 0);
     if (term > before.term)
       this.rules.heedsCandidate(server, node, { candidate: from, term, hearing }, this);
