@@ -207,8 +207,9 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
     if (signal?.aborted === true) run.interrupt();
     return run.result();
   };
-  const ended = await (known?.settled(runOnce, signal ?? new AbortController().signal) ??
-    runOnce());
+  const stop = signal ?? new AbortController().signal;
+  await known?.verifyTest(test, stop);
+  const ended = await (known?.settled(runOnce, stop) ?? runOnce());
   const { isAccepted = false, reasons = [] } = known?.match(ended) ?? {};
   const examined = isAccepted ? ended : withCause(test, ended, options());
   const result = withOtherLibraryNote(examined, test, raft?.about);

@@ -1,6 +1,6 @@
 // The vitest plugin in a project with whitewater.config.json.
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TaskMeta } from 'vitest';
 import { expect, test, vi } from 'vitest';
@@ -15,10 +15,10 @@ import { folderWith, whitewater } from '../cli/surroundings.ts';
 /** Only the library fails it. */
 const VOTE = 'cluster of 3\nelect 0\n';
 
-function project(keys: object): string {
+function project(keys: object, scenario = VOTE): string {
   useOddLibrary('hides-vote', { name: 'odd', version: '1' });
   const config = JSON.stringify({ adapter: 'odd', ...keys });
-  return folderWith({ [PROJECT_FILE]: config, 'tests/a.raft': VOTE, 'raft.js': '' });
+  return folderWith({ [PROJECT_FILE]: config, 'tests/a.raft': scenario, 'raft.js': '' });
 }
 
 function use(folder: string, options: WhitewaterOptions = {}) {
@@ -27,7 +27,8 @@ function use(folder: string, options: WhitewaterOptions = {}) {
 
 async function run(folder: string): Promise<TaskMeta['whitewater']> {
   const task = { meta: {} as TaskMeta };
-  const file = { path: 'tests/a.raft', sources: [['tests/a.raft', VOTE] as const] };
+  const path = 'tests/a.raft';
+  const file = { path, sources: [[path, readFileSync(join(folder, path), 'utf8')] as const] };
   await raftFile({ ...use(folder).tested, ...file, folder, seed: '1', limits: {} }).run(0, task);
   return task.meta.whitewater;
 }
@@ -47,10 +48,10 @@ test('a failed build fails the test with its output, and starts no adapter', asy
 });
 
 test('a known bug of the project does not fail', async () => {
-  const folder = project({ edition: '0.9', known: 'known.json' });
+  const folder = project({ edition: '0.9', known: 'known.json' }, `${VOTE}check 0.term is 99\n`);
   await whitewater(folder, ['run', 'tests', '--no-cause', '--update-known']);
   const printed = vi.spyOn(console, 'log').mockReturnValue();
-  expect(await run(folder)).toMatchObject({ raft: 'odd 1' });
+  expect(await run(folder)).toMatchObject({ raft: 'odd 1', verdict: 'failed' });
   expect(printed).toHaveBeenLastCalledWith(expect.stringMatching(/^known bug: /));
   printed.mockRestore();
 });
