@@ -150,7 +150,9 @@ function isText(value: unknown): value is string {
 
 function textOf({ key, value, line }: Entry): { readonly value: string; readonly line: number } {
   if (isText(value)) return { value, line };
-  throw mistakeAt(line, `"${key}" must be one string that is not empty`, writeIt(key));
+  const isUnset = key !== 'adapter' && (value === null || value === '');
+  const hint = isUnset ? `delete that key, or ${writeIt(key)}` : writeIt(key);
+  throw mistakeAt(line, `"${key}" must be one string that is not empty`, hint);
 }
 
 function patternsOf({ key, value, line, itemLines }: Entry): Project['sources'] {

@@ -240,6 +240,7 @@ describe('a mistake', () => {
     ['{"adapter": "./a",\n"build": ["make"]}', 2],
     ['{"adapter": "./a",\n"sources": "src/**"}', 2],
     ['{"adapter": "./a",\n"sources": []}', 2],
+    ['{"adapter": "./a",\n"stage": null}', 2],
     ['{"adapter": "./a",\n"edition": 0.8}', 2],
     ['{"adapter": "./a",\n"edition": "v0.8.0"}', 2],
     ['{"adapter": "./a",\n"edition": "99.0"}', 2],
