@@ -71,6 +71,8 @@ test('with --debugger, one process gets each call once, and the hash stays', asy
   const [debugged, usual] = [await run('--debugger'), await run('--no-cause')];
   expect(debugged).toMatchObject({ status: 1, out: usual.out });
   expect(readFileSync(join(folder, 'calls'), 'utf8')).toBe('hello start start start ');
+  const suite = ['suite', 'commit/figure-8.raft', '--adapter', adapter, '--debugger'];
+  expect((await whitewater(folder, suite)).status).toBe(0);
   expect((await whitewater(folder, ['run', '--debugger'])).status).toBe(2);
 });
 

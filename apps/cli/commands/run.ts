@@ -153,7 +153,7 @@ function debuggerOption() {
     '--debugger',
     'run each test once, with no timeout and the adapter’s stderr shown',
   )
-    .implies({ bail: true, cause: false, jobs: 1 })
+    .implies({ bail: true, cause: false })
     .conflicts([
       ...['seeds', 'jobs', 'update', 'watch', 'strict', 'checkDeterminism', 'replOnFailure'],
       ...['html', 'adapterTimeout', 'updateKnown', 'callsOut'],

@@ -29,7 +29,7 @@ export async function runCommand(
   host: Host,
   command?: CommandUnknownOpts,
 ): Promise<ExitStatus> {
-  const options = { ...typed, ...drawnSeed(typed.seed) };
+  const options = { ...typed, ...drawnSeed(typed.seed), ...(typed.debugger && { jobs: 1 }) };
   const { update, watch, replOnFailure } = options;
   const fileOption =
     (update && '--update') ??

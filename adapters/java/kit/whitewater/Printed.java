@@ -69,7 +69,8 @@ final class Printed extends OutputStream {
     if (KEPT.size() > limit) {
       byte[] all = KEPT.toByteArray();
       KEPT.reset();
-      KEPT.writeBytes("(the start of a long output is left out)\n".getBytes(StandardCharsets.UTF_8));
+      KEPT.writeBytes(
+          "(the start of a long output is left out)\n".getBytes(StandardCharsets.UTF_8));
       KEPT.write(all, all.length - BYTES_MAX, BYTES_MAX);
     }
   }
