@@ -22,7 +22,7 @@ import {
 import { nextStep, summaryOf } from './conformance-summary.ts';
 import { paintFor } from './paint.ts';
 import { checkPlantedFault, PLANTED_FAULT } from './planted-fault.ts';
-import { isBeyond, type Stage, withStageName } from '../../sim/index.ts';
+import { isBeyond, isOfStub, type Stage, withStageName } from '../../sim/index.ts';
 import { stageAdvice, stageLines } from './report/suggested-stage.ts';
 
 /** Options as they were typed. */
@@ -84,7 +84,10 @@ export async function checkAdapterCommand(
     );
   }
   const status = counts.passed === 0 || firstFailure !== undefined ? EXIT.failed : EXIT.ok;
-  const suggested = firstFailure && abilities.suggestion(stage);
+  // Only all checks together show what a Raft never does.
+  const { failure } = results.at(-1) ?? {};
+  const isWhole = grep === '' && (!failure || isOfStub(`${failure.message} ${failure.lastOutput}`));
+  const suggested = isWhole ? firstFailure && abilities.suggestion(stage) : undefined;
   const suggestedStage = stageAdvice(suggested, tested, checkAdapterLine);
   if (json) {
     writeJson(out, { type: 'summary', ...counts, status, stage, suggestedStage });

@@ -4,15 +4,13 @@ import {
   electionsSuggestion,
   findRule,
   isBeyond,
+  isOfStub,
   isReported,
   type StageSuggestion,
   topicOfRule,
   type World,
 } from '../../sim/index.ts';
 import type { Failure } from './result.ts';
-
-/** How a stub ends in the languages of the kits. */
-const STUB = /not ?(yet )?implemented|unimplemented|\btodo\b|propose is not a function/i;
 
 /** Undefined for the built-in Raft, and if the run has shown that the Raft is further. */
 export function suggestedStage(world: World, failure: Failure): StageSuggestion | undefined {
@@ -45,7 +43,7 @@ function neverWrites(world: World, failure: Failure): boolean {
   if (hasCommand) return false;
   const rule = failure.finding?.rule;
   if (rule === 'no-write' || failure.refusal === 'refused') return true;
-  if (rule === 'crash') return STUB.test(`${failure.message} ${failure.observed}`);
+  if (rule === 'crash') return isOfStub(`${failure.message} ${failure.observed}`);
   if (leader === undefined) return false;
   // A line has waited in vain, although nothing was in the way.
   const calmTicks = now - Math.max(world.lastFaultAt, leader.roleSince);

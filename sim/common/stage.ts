@@ -140,6 +140,11 @@ export interface StageSuggestion {
   readonly observed: string;
 }
 
+/** Whether a crash reads like that of a stub in one of the kits' languages. */
+export function isOfStub(words: string): boolean {
+  return /not ?(yet )?implemented|unimplemented|\btodo\b|propose is not a function/i.test(words);
+}
+
 /** For a Raft that applies no write. Without its status, nothing shows a leader, and that stage cannot test it. */
 export function electionsSuggestion(hasStatus: boolean): StageSuggestion {
   const observed = hasStatus
