@@ -5,7 +5,7 @@ inputs:
     description: The program that runs your implementation, with its arguments (default is the one in `whitewater.config.json`)
     default: ''
   build:
-    description: The command that builds it
+    description: The command that builds it, or that installs what `build` in `whitewater.config.json` needs
     default: 'true'
   tests:
     description: Your own .raft files, folders or globs, separated by spaces (default is `scenarios`, if it exists)

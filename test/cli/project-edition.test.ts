@@ -37,7 +37,7 @@ describe('the edition', () => {
   ])('%s, with `%s`, gives a line its meaning', async (edition, flags, status) => {
     const ended = await typed(project(edition), `run tests --no-cause ${flags}`);
     expect(ended.status, ended.out + ended.err).toBe(status);
-    expect(ended.out).not.toContain(`--edition ${edition}`);
+    expect(ended.out).not.toContain(`--edition ${String(edition)}`);
   });
 
   test('counts for the project’s adapter, and yields to a line of the file', async () => {
@@ -95,7 +95,7 @@ describe('outside the project’s folder', () => {
       const { status, out, err } = await typed(join(project('0.9'), 'tests'), line);
       expect({ status, out }).toEqual({ status: 2, out: '' });
       expect(err).toMatch(/ \.\.\/whitewater\.config\.json[^]*\(cd \.\.\)/);
-      expect(vi.mocked(ADAPTERS).open).not.toHaveBeenCalled();
+      expect(vi.mocked(ADAPTERS).open.mock.calls).toEqual([]);
     },
   );
 

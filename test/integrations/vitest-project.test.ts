@@ -44,7 +44,7 @@ test('with an edition, it builds and tests the project’s Raft', async () => {
 test('a failed build fails the test with its output, and starts no adapter', async () => {
   const build = `node -e "console.log(6 * 7), process.exit(1)"`;
   await expect(run(project({ edition: '0.9', build }))).rejects.toThrow(/build failed[^]*\n42$/);
-  expect(vi.mocked(ADAPTERS).open).not.toHaveBeenCalled();
+  expect(vi.mocked(ADAPTERS).open.mock.calls).toEqual([]);
 });
 
 test('a known bug of the project does not fail', async () => {

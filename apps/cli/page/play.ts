@@ -71,7 +71,7 @@ async function fragmentOf(typed: string, { seed, grep }: PlayOptions, host: Host
 /** The playground knows no project, so the text has to name the edition that its first test has from there. */
 function withEditionLine(text: string, { file, sources, edition }: TestCase): string {
   const alone = parseFile(file, text, { read: (path) => sources.get(path) }).tests.at(0);
-  return alone?.edition === edition ? text : `edition ${edition}\n${text}`;
+  return edition === undefined || alone?.edition === edition ? text : `edition ${edition}\n${text}`;
 }
 
 async function listen(page: PageFiles, port: number | undefined): Promise<Server> {
