@@ -4,7 +4,6 @@ package adapter
 
 import (
 	"errors"
-	"fmt"
 	"runtime"
 	"slices"
 	"time"
