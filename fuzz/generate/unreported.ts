@@ -2,14 +2,7 @@
 // clients busy: commands are all that shows a bug, finds the leader, and makes a library take snapshots.
 
 import { lackForStatement, RANDOM_PROFILES, type Statement } from '../../dsl/index.ts';
-import {
-  type Implementation,
-  isReported,
-  presumedLeader,
-  REPORTS,
-  reportsLess,
-  type World,
-} from '../../sim/index.ts';
+import { isReported, presumedLeader, REPORTS, reportsLess, type World } from '../../sim/index.ts';
 import type { Context, Step } from './context.ts';
 import { canDoFault, FAULT_KINDS } from './fault-kinds.ts';
 import { burst, waitUntil } from './fault-sequences/parts.ts';

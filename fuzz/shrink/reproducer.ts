@@ -62,6 +62,8 @@ const PATIENT_RECOVERY = 800;
 const UNBOUNDED: Cost = { ticks: Infinity, work: Infinity, recovery: Infinity };
 /** A clean engine may pass where the other one fails early. */
 const CLEAN: Cost = { ...UNBOUNDED, ticks: 100_000 };
+/** With these, a shrunk test must run alike before and after a panic. */
+const PROBING_SEEDS = ['2', '3', '4'];
 const STATEMENTS_MAX = 20_000;
 const EVENTS_PER_TICK_MAX = 20_000;
 
@@ -235,7 +237,21 @@ export class Reproducer {
   checkProcess(draft: Draft, asPlan: boolean): void {
     const { survival, work } = this;
     if (survival?.hasPanicked === true) this.verify(draft, asPlan);
+    if (this.hasOutlivedPanic && !this.isMisled)
+      this.hasSeenDamage = this.changesOtherSeeds(draft, asPlan);
     this.work = work;
+  }
+
+  /** Damage can make other seeds fail too, so that a test which needs its seed would lose it. */
+  private changesOtherSeeds(draft: Draft, asPlan: boolean): boolean {
+    const endingsIn = (within?: Survival): string =>
+      PROBING_SEEDS.map((seed) => {
+        const { verdict, hash } = this.runExactly({ ...draft, seed }, asPlan, within).result;
+        return `${verdict} ${hash}`;
+      }).join();
+    const survival = { hasPanicked: false, hasEnded: false };
+    this.runExactly(draft, asPlan, survival);
+    return survival.hasPanicked && endingsIn(survival) !== endingsIn();
   }
 
   private runExactly(draft: Draft, asPlan: boolean, within?: Survival): Finished {

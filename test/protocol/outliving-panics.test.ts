@@ -25,21 +25,24 @@ const diesAt =
   };
 
 /** Passes for a process, whose nodes panic if they campaign after seven ticks. */
-function fragile(damage?: Damage) {
+function fragile(damage?: Damage, isProne = (_seed: unknown) => true) {
   const counts = { processes: 0 };
   const open = (): Connection => {
     counts.processes += 1;
     const ticks = new Map<number, number>();
+    const prone = new Set<number>();
     let hasPanicked = false;
     const connection = connectionTo(() => (call) => {
       const damaged = hasPanicked ? damage?.(call) : undefined;
       if (damaged !== undefined) return damaged;
       if (call.call === 'hello') return HELLO;
+      if (call.call === 'start' && (hasPanicked || isProne(call.seed))) prone.add(call.node);
       if (call.call === 'tick') {
         for (const node of call.nodes) ticks.set(node, (ticks.get(node) ?? 0) + call.count);
         return { ticks: call.count };
       }
       if (call.call !== 'campaign' || (ticks.get(call.node) ?? 0) < 7) return {};
+      if (!prone.has(call.node)) return {};
       hasPanicked = true;
       return { panic: 'no' };
     });
@@ -85,6 +88,14 @@ test.each([
 ])('the result is the same if a process that has panicked %s', (_, damage) => {
   for (const portion of [1, 1000])
     expect(shrunk(fragile(damage).adapter, portion)).toEqual(expected);
+});
+
+test('a test keeps its seed if other seeds panic only after a panic', () => {
+  let first: unknown;
+  const isFirstSeed = (seed: unknown): boolean => (first ??= seed) === seed;
+  const result = shrunk(fragile(undefined, isFirstSeed).adapter);
+  expect(result).toEqual(shrunk(slow(fragile(undefined, isFirstSeed).adapter)));
+  expect(result.text).toContain('seed 1\n');
 });
 
 test('no other run gets a process that has panicked', () => {
