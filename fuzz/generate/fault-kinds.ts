@@ -12,6 +12,7 @@ import {
   type ExcludableFault,
   type Implementation,
   lackOf,
+  isBeyond,
   leavesOut,
   stageLack,
   topicOfCapability,
@@ -154,6 +155,8 @@ export function isInModel(about: Implementation, fault: RandomFault): boolean {
   const isLater = (need: string): boolean =>
     stageLack(about, topicOfCapability(need)) !== undefined;
   if (about.stage !== undefined && typeof needs !== 'function' && needs.some(isLater)) return false;
+  // Options change while a node is down.
+  if (fault === 'other-options' && isBeyond(about, 'restarts')) return false;
   return !causes.some((caused) => leavesOut(about, caused));
 }
 

@@ -1,6 +1,6 @@
 // What a search may do, and the scopes that it refuses before it starts.
 
-import { CORE, grouped, type Server, type World } from '../index.ts';
+import { CORE, grouped, isBeyond, type Server, type World } from '../index.ts';
 import { STATE_BYTES } from './visited.ts';
 
 /** What a scope can limit, each with its singular. */
@@ -40,7 +40,12 @@ export function scopeText(scope: Scope): string {
 export function defaultScope({ nodes, raft }: World): string {
   const isPlain = nodes.every(({ options }) => !options.preVote && !options.checkQuorum);
   const partitions = isPlain && nodes.length <= 3 && raft === CORE ? Infinity : 1;
-  return scopeText({ [isPlain ? 'terms' : 'campaigns']: 2, commands: 1, crashes: 1, partitions });
+  return scopeText({
+    [isPlain ? 'terms' : 'campaigns']: 2,
+    ...(!isBeyond(raft.about, 'clients') && { commands: 1 }),
+    ...(!isBeyond(raft.about, 'restarts') && { crashes: 1 }),
+    partitions,
+  });
 }
 
 /** The memory that a search may use, unless it is given another limit. */

@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { isInSuite } from '../../apps/cli/suite/score.ts';
 import { parseFile, type TestCase, type TestResult, TestRun } from '../../dsl/index.ts';
+import { isInModel } from '../../fuzz/generate/fault-kinds.ts';
 import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
 import { declarationOf } from '../../sim/common/declarations.ts';
 import {
@@ -84,6 +85,11 @@ describe('random runs', () => {
     expect(plans).toMatch(
       { elections: /^isolate /m, replication: /^client /m, persistence: DISK }[stage],
     );
+  });
+
+  it('change no option of a running node', () => {
+    const isDrawn = STAGES.map((stage) => isInModel(atStage(CORE.about, stage), 'other-options'));
+    expect(isDrawn).toEqual([false, false, true]);
   });
 
   it.each([
