@@ -36,7 +36,7 @@ import {
   traceStep,
 } from './trace-step.ts';
 import { type Recorded, TraceLog, type TraceKind } from './trace.ts';
-import { missingReports } from '../common/model.ts';
+import { isReported, missingReports } from '../common/model.ts';
 
 /** The trace of a world. */
 export class Tracer extends TraceLog implements Listener {
@@ -146,8 +146,11 @@ export class Tracer extends TraceLog implements Listener {
       return `${coreEventText(event)}${refused === undefined ? '' : voteRefusalText(refused)}`;
     }
     if (event.kind !== 'append-refused' || core === null) return coreEventText(event);
-    const { arrived } = this;
-    return appendRefusalText(core, event, arrived?.kind === 'append-request' ? arrived : undefined);
+    const { arrived, world } = this;
+    // A mismatch cannot be described without the log.
+    const isKnown = event.reason !== 'log-mismatch' || isReported(world.raft.about, 'writes');
+    const request = isKnown && arrived?.kind === 'append-request' ? arrived : undefined;
+    return appendRefusalText(core, event, request);
   }
 
   writing(server: Server, core: NodeView, write: PendingWrite): void {
