@@ -40,7 +40,9 @@ export function reportsLess({ reports }: Implementation): boolean {
 /** Whether a read is proposed like a command, and answered when that is applied. */
 export function readsThroughLog(about: Implementation, edition: Edition): boolean {
   if (about.can.has('reads')) return false;
-  return edition.fallsBackToLogReads === true || !isReported(about, 'writes');
+  // No run of an older edition has a stage.
+  if (edition.fallsBackToLogReads === true || about.stage !== undefined) return true;
+  return !isReported(about, 'writes');
 }
 
 /** What each report shows, as it reads in "does not report …". */

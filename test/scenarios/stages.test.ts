@@ -19,6 +19,7 @@ import {
 import { Abilities, checkConformance, connectionTo } from '../../sim/protocol/index.ts';
 import { CAPABILITIES as DECLARABLE } from '../../sim/protocol/schema/hello.ts';
 import { type Youth, youngAnswerer, youngRaft } from '../cli/young-raft.ts';
+import { partialAdapter } from '../protocol/partial-adapter.ts';
 import { scenarios } from './scenarios.ts';
 
 const SUITE = scenarios.flatMap(({ tests }) => tests).filter(isInSuite);
@@ -118,6 +119,12 @@ describe('a test', () => {
     const { verdict, gaps } = runText(`cluster of 3; ${lines}`, stage);
     expect(verdict).toBe('skipped');
     expect(gaps?.map(({ code }) => code)).toContain(`test/stage-${needed}`);
+  });
+
+  it('reads through the log at a stage, in any edition', () => {
+    const raft = partialAdapter(['status', 'messages', 'writes']);
+    const text = 'edition 0.5; cluster of 3; client 1 reads x; tick until client 1 is answered';
+    expect(runText(text, 'persistence', raft).verdict).toBe('passed');
   });
 
   it('may crash a node before persistence, which then stays down', () => {
