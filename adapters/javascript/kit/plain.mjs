@@ -5,7 +5,7 @@
 import { fitted, methodOf, Reported } from './answers.mjs';
 import { answerToError } from './errors.mjs';
 import { OwnValues } from './own.mjs';
-import { listen, withPrinted } from './printed.mjs';
+import { endLoading, listen, withPrinted } from './printed.mjs';
 import { adapterFilesOf } from './stacks.mjs';
 
 export { Refusal, StorageError } from './errors.mjs';
@@ -76,7 +76,10 @@ export function adapterFor(about, Node, { adapterFiles = [] } = {}) {
   }
 
   return (call) => {
-    if (call.call === 'hello') return about;
+    if (call.call === 'hello') {
+      endLoading();
+      return about;
+    }
     if (call.call === 'tick') return tick(call);
     if (call.call !== 'stop') return tell(call.node, call);
     nodes.delete(call.node);

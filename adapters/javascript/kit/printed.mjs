@@ -13,7 +13,16 @@ const LENGTH_MAX = 2 ** 16;
 let printed;
 
 // Whitewater sets this for the programs that it starts. A library may print as it is loaded.
-if (process.env.WHITEWATER_PRINTED !== undefined) takeOverPrinting();
+let isLoading = process.env.WHITEWATER_PRINTED !== undefined;
+for (const name of isLoading ? /** @type {const} */ (['log', 'info', 'debug']) : []) {
+  const usual = console[name];
+  console[name] = (...data) => (isLoading ? console.error : usual)(...data);
+}
+
+/** Called at `hello`. A program without `serve` needs its standard output from then on. */
+export function endLoading() {
+  isLoading = false;
+}
 
 /** Keeps standard output free for answers. */
 export function takeOverPrinting() {

@@ -13,7 +13,7 @@ import { idle, switchTo } from './globals.mjs';
 import { Held } from './held.mjs';
 import { Host, NoResponse } from './host.mjs';
 import { OwnValues } from './own.mjs';
-import { listen, withPrinted } from './printed.mjs';
+import { endLoading, listen, withPrinted } from './printed.mjs';
 import { randomFractions } from './random.mjs';
 import { adapterFilesOf } from './stacks.mjs';
 
@@ -69,7 +69,10 @@ export function adapterFor(about, start, { adapterFiles = [] } = {}) {
   const tell = async (node, call) => (await nodes.get(node)?.answer(call)) ?? {};
 
   return async (call) => {
-    if (call.call === 'hello') return hello;
+    if (call.call === 'hello') {
+      endLoading();
+      return hello;
+    }
     if (call.call === 'start') nodes.set(call.node, new Node(hello, files, start, call));
     if (call.call === 'stop') nodes.delete(call.node);
     if (call.call !== 'tick') return tell(call.node, call);
