@@ -62,7 +62,9 @@ function guardEnvironment(isDebugged: boolean): NodeJS.ProcessEnv {
   // Node reads extra certificates as it starts, which can triple the time for that. Only the adapter may need them.
   const { NODE_EXTRA_CA_CERTS, ...rest } = process.env;
   const WHITEWATER_DEBUGGER = isDebugged ? '1' : undefined;
-  return { ...rest, WHITEWATER_ADAPTER_CERTS: NODE_EXTRA_CA_CERTS, WHITEWATER_DEBUGGER };
+  const all = { ...rest, WHITEWATER_ADAPTER_CERTS: NODE_EXTRA_CA_CERTS, WHITEWATER_DEBUGGER };
+  // A thread would get the text "undefined".
+  return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined));
 }
 
 /** Both ends of a named pipe: the one to read from, and the one to write to. */
