@@ -310,9 +310,8 @@ function answerProposal(
   const { packet } = proposal;
   const { index, term } = entry;
   // The place alone proves nothing: another leader may have filled it with another entry.
-  if (proposal.term !== term && packet.ask.kind === 'read') {
-    redirectRead(world, server, packet);
-  } else if (proposal.term !== term) {
+  if (proposal.term !== term) {
+    if (packet.ask.kind === 'read') return redirectRead(world, server, packet);
     server.changes = server.changes.filter(
       (change) => !isSameRequest(change.packet.request, packet.request),
     );

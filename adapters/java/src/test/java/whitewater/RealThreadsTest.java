@@ -174,8 +174,8 @@ class RealThreadsTest {
   }
 
   @Test
-  void aWriteBlocksOnlyItsThreadAndPrintingDoesNoHarm() throws IOException {
-    assertLines("stores");
+  void aWriteBlocksOnlyItsThreadAndPrintingIsLogged() throws IOException {
+    assertLines("stores", "not an answer");
     assertEquals(List.of("stored"), ask("{'call':'written','node':NODE}", Output.class).log);
   }
 
