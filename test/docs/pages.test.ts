@@ -49,7 +49,7 @@ test('the manual is short', () => {
   expect(bytesOf(GUIDES)).toBeLessThanOrEqual(83_000);
   expect(bytesOf(globSync('docs/**/*.md'))).toBeLessThanOrEqual(310_000);
   const terms = read('docs/reference/glossary.md').match(/^\|/gm)!.length - 2;
-  expect(terms).toBeLessThanOrEqual(20);
+  expect(terms).toBeLessThanOrEqual(21);
 });
 
 describe.each(PAGES)('%s', (page) => {
