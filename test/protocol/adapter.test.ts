@@ -129,7 +129,9 @@ test('a plan is skipped for what its `needs` lines name, but not for its stateme
   expect(run(adapter, plan).verdict).toBe('passed');
   const skipped = run(adapter, `needs changes\n${plan}`).skipped;
   expect(skipped?.line).toBe(1);
-  expect(skipped?.reason).toMatchInlineSnapshot(`"it cannot make membership changes (to declare it: \`changes\` in \`can\`)"`);
+  expect(skipped?.reason).toMatchInlineSnapshot(
+    `"it cannot make membership changes (to declare it: \`changes\` in \`can\`)"`,
+  );
 });
 
 test('a node that starts uses the members that it already knows to be committed', () => {
