@@ -95,7 +95,7 @@ export function lookAtClock(world: World, server: Server, count: number): void {
   const { core, disk, lostBodies } = server;
   const isUndisturbed = disk.pending.length === 0 && lostBodies.length === 0;
   if (core !== null && isUndisturbed && world.beforeEvent === null)
-    world.raft.library?.tickAhead(core, count);
+    world.raft.library?.tickAhead?.(core, count);
 }
 
 /** Whether no test can step in between two events, and no rule can run out and let a packet pass. */

@@ -30,7 +30,8 @@ export interface Stored {
 
 /** Something that a library's answer tells its host. */
 export type Notice =
-  | { readonly kind: 'log' | 'view' | 'own'; readonly text: string }
+  | { readonly kind: 'log' | 'view'; readonly text: string }
+  | { readonly kind: 'own'; readonly text: string }
   | { readonly kind: 'stack'; readonly stack: Stack }
   | { readonly kind: 'paused'; readonly goroutine: PausedGoroutine }
   /** A request that was accepted at first will not take effect. */
@@ -133,7 +134,7 @@ export interface Library {
   /** Makes a call that needs no translation, for a `step` with its `packet`. Returns why it was refused. */
   order(node: Node, order: Order, out: Output, packet?: OtherMessage): string | undefined;
   /** Lets a node take its next ticks in one round trip, up to the first with output. It changes no run. */
-  tickAhead(node: Node, most: number): void;
+  tickAhead?(node: Node, most: number): void;
   /** What the node's last write stores. Ask once for each write. */
   stored(node: Node): Stored;
   /** The node's ticks since it started, or since a request of its term's leader reached it. */
