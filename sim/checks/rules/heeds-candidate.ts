@@ -21,8 +21,9 @@ export const leaderHeedsCandidate = rule({
   needs: ['check-quorum'],
   exemptions: { 'during-write': DURING_WRITE },
   on: {
-    heedsCandidate(check, server, node, { candidate, term: currentTerm }, { leader, term }) {
+    heedsCandidate(check, server, node, { candidate, term: currentTerm }, contacts) {
       const { id, name } = server;
+      const { leader, term } = contacts;
       if (id !== leader) return;
       if (reliesOnPreVote(node, currentTerm)) return check.waive('during-write');
       check.fail(id, {
@@ -30,6 +31,7 @@ export const leaderHeedsCandidate = rule({
         message: `${name} adopts term ${currentTerm} from the candidate ${endpointName(candidate)}, although it leads term ${term}`,
         expected: `with check-quorum, ${name} ignores candidates while it leads`,
         observed: `${name} adopted the term and no longer leads`,
+        details: contacts.factsOf(check.world.nodes[candidate]),
       });
     },
   },
