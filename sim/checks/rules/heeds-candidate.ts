@@ -82,6 +82,7 @@ export const followerHeedsCandidate = rule({
         message: `${name} adopts term ${currentTerm} from the candidate ${endpointName(candidate)}, although it ${contacts.text()}`,
         expected: `with check-quorum, ${name} ignores candidates while it is in contact with a leader`,
         observed: `${name} heard from its leader ${ago} of its ticks earlier, less than the shortest election timeout of ${node.options.electionTimeoutTicksMin}`,
+        details: contacts.factsOf(check.world.nodes[candidate]),
       });
     },
   },
