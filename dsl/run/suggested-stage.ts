@@ -45,7 +45,7 @@ function neverWrites(world: World, failure: Failure): boolean {
   if (rule === 'no-write' || failure.refusal === 'refused') return true;
   if (rule === 'crash') return isOfStub(`${failure.message} ${failure.observed}`);
   if (leader === undefined) return false;
-  // A line has waited in vain, although nothing was in the way.
+  // A line has timed out, although nothing was in the way.
   const calmTicks = now - Math.max(world.lastFaultAt, leader.roleSince);
   return (
     failure.property === undefined &&
