@@ -50,10 +50,7 @@ const switches = new Switches(
 );
 let sessions = 0;
 try {
-  const filler = { version: 1, area: '', summary: '', source: '', set: '', path: '' } as const;
-  const errors = copy.plant(
-    all.map((change) => ({ ...filler, ...change, edits: [...change.edits] })),
-  );
+  const errors = copy.plant(all);
   if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
   const adapter = switches.commandFor(copy.buildAdapter('planted'));
   if (!existsSync(list)) prepareList(adapter);

@@ -7,19 +7,19 @@ import { dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { UsageError } from '../../apps/system/exit.ts';
 import { BugError } from '../planting/index.ts';
-import { applyEdits, placeEdits } from './edits.ts';
+import { applyEdits, placeEdits, withSwitch } from './edits.ts';
 import type { Library } from './libraries.ts';
-import type { Mutant } from './mutant.ts';
+import type { Plantable } from './mutant.ts';
 import { switchSource } from './switches.ts';
 
-export class LibraryCopy {
+export class LibraryCopy<Bug extends Plantable = Plantable> {
   readonly library: Library;
   readonly version: string;
   /** For all that is temporary. */
   readonly folder: string;
   readonly source: string;
   /** The bugs that are in it, in the order of their switches. */
-  planted: readonly Mutant[] = [];
+  planted: readonly Bug[] = [];
   private readonly original: string;
   private readonly adapter: string;
   /** The files that are not the library's. */
@@ -39,7 +39,7 @@ export class LibraryCopy {
   }
 
   /** Plants all bugs that apply and compile, and returns what is wrong with the others. */
-  plant(mutants: readonly Mutant[]): BugError[] {
+  plant(mutants: readonly Bug[]): BugError[] {
     const errors = this.add(mutants);
     this.edit(this.planted);
     return errors;
@@ -61,7 +61,7 @@ export class LibraryCopy {
   }
 
   /** Usually all compile at once. If not, halving finds those that do not. */
-  private add(mutants: readonly Mutant[]): BugError[] {
+  private add(mutants: readonly Bug[]): BugError[] {
     if (mutants.length === 0) return [];
     const together = [...this.planted, ...mutants];
     try {
@@ -78,13 +78,17 @@ export class LibraryCopy {
     }
   }
 
-  private edit(mutants: readonly Mutant[]): void {
+  private edit(mutants: readonly Bug[]): void {
     const read = (file: string): string | undefined => {
       const path = join(this.original, file);
       return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
     };
     const wrappings = mutants.flatMap((mutant, number) => placeEdits(mutant, number, read));
     const files = applyEdits(wrappings, read);
+    for (const [number, { code }] of mutants.entries()) {
+      // The root package of both libraries has this name.
+      if (code) files.set(`mutant_${number}.go`, `package raft\n\n${withSwitch(code, number)}\n`);
+    }
     for (const [file, text] of [...files]) {
       const packageName = /^package (\w+)/m.exec(text)?.[1] ?? '';
       files.set(join(dirname(file), 'mutant_switches.go'), switchSource(packageName));

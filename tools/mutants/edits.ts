@@ -2,7 +2,7 @@
 // what it finds, so bugs at the same place do not disturb each other.
 
 import { BugError } from '../planting/index.ts';
-import { type Edit, FOUND, type Mutant } from './mutant.ts';
+import { type Edit, FOUND, type Plantable } from './mutant.ts';
 
 /** The text of a file of the unchanged library; undefined when there is no such file. */
 export type ReadSource = (file: string) => string | undefined;
@@ -19,7 +19,7 @@ export interface Wrapping {
  * Where the edits of a bug go, behind the switch with that number. Throws a `BugError` that lists
  * every edit without a place.
  */
-export function placeEdits(mutant: Mutant, number: number, read: ReadSource): Wrapping[] {
+export function placeEdits(mutant: Plantable, number: number, read: ReadSource): Wrapping[] {
   const problems: string[] = [];
   const wrappings = mutant.edits.flatMap((edit, offset) => {
     const start = findAnchor(edit, read(edit.file));
@@ -27,14 +27,20 @@ export function placeEdits(mutant: Mutant, number: number, read: ReadSource): Wr
       problems.push(`edit ${offset + 1}: ${start}`);
       return [];
     }
-    const [before = '', after = ''] = edit.replace
-      .replace(/\bBUG\b/g, `mutantOn(${number})`)
-      .replace(/\bWRONG\(/g, `mutantValue(${number}, `)
-      .split(FOUND);
+    const [before = '', after = ''] = withSwitch(edit.replace, number).split(FOUND);
     return [{ file: edit.file, start, end: start + edit.find.length, before, after }];
   });
   if (problems.length > 0) throw new BugError(mutant.id, problems);
   return wrappings;
+}
+
+/** Turns the words for a switch into Go. A fix is on while its switch, which brings the bug back, is off. */
+export function withSwitch(text: string, number: number): string {
+  return text
+    .replace(/\bBUG\b/g, `mutantOn(${number})`)
+    .replace(/\bWRONG\(/g, `mutantValue(${number}, `)
+    .replace(/\bFIX\b/g, `(!mutantOn(${number}))`)
+    .replace(/\bFIXED\(/g, `mutantFixed(${number}, `);
 }
 
 /** The offset of the anchor in the file, or what is wrong. */

@@ -1,6 +1,8 @@
 // How a judge hunts bugs. It first makes each of its trials with all bugs off, and notes which would
 // have made a difference. Then it repeats only those trials with a bug on, until one fails.
 
+import type { BugsOn } from './switches.ts';
+
 export const JUDGE_NAMES = ['suite', 'runs', 'tests'] as const;
 export type JudgeName = (typeof JUDGE_NAMES)[number];
 
@@ -30,7 +32,7 @@ export interface Judge {
   readonly width: number;
   /** How often a failure must come again, each time after a pass without the bug. */
   readonly repeats: number;
-  attempt(trial: string, bug?: string): Promise<Attempt>;
+  attempt(trial: string, bugs?: BugsOn): Promise<Attempt>;
   close(): void;
 }
 

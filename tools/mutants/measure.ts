@@ -8,7 +8,8 @@ import type { LibraryCopy } from './copy.ts';
 import { type Baseline, hunt, inLanes, type JudgeName, surveyOf, type Verdict } from './hunt.ts';
 import type { Mutant } from './mutant.ts';
 import { ownTestsJudge } from './own-tests.ts';
-import { type FuzzSession, simulatedJudge } from './simulated.ts';
+import { simulatedJudge } from './simulated.ts';
+import type { FuzzSession } from './trials.ts';
 
 /** What decides a simulated run, besides the adapter and its list. */
 const SOURCES = [

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { type Static, Type } from '@sinclair/typebox';
+import { type Static, type TSchema, Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
 import { BugError } from '../planting/index.ts';
 
@@ -13,11 +13,11 @@ export type LibraryName = (typeof LIBRARY_NAMES)[number];
 export const FOUND = '$&';
 
 const AREAS = ['election', 'replication', 'storage', 'membership', 'snapshot', 'read', 'transfer'];
-const text = Type.String({ minLength: 1 });
-const oneOf = <Word extends string>(words: readonly Word[]) =>
+export const text = Type.String({ minLength: 1 });
+export const oneOf = <Word extends string>(words: readonly Word[]) =>
   Type.Unsafe<Word>(Type.String({ pattern: `^(${words.join('|')})$` }));
 
-const EditSchema = Type.Object(
+export const EditSchema = Type.Object(
   {
     file: Type.String({ pattern: '^(\\w+/)*\\w+\\.go$' }),
     /** `function`, `Type.method` or `type Name`. */
@@ -60,6 +60,13 @@ const MutantSchema = Type.Object(
 
 export type Edit = Static<typeof EditSchema>;
 export type Catch = Static<typeof CatchSchema>;
+/** What a copy of a library puts behind one switch. */
+export interface Plantable {
+  readonly id: string;
+  readonly edits: readonly Edit[];
+  /** Declarations for a new file of the library's root package. */
+  readonly code?: string | undefined;
+}
 export type Mutant = Static<typeof MutantSchema> & {
   readonly id: string;
   readonly set: string;
@@ -75,31 +82,44 @@ export function mutantFiles(folder: string): string[] {
 /** Throws a `BugError` that lists every broken rule. */
 export function loadMutant(path: string): Mutant {
   const id = basename(path, '.json');
+  const value = readChecked(path, MutantSchema);
+  const problems = commonProblems({ id, edits: value.edits });
+  if (!value.edits.some(({ replace }) => /\bBUG\b|\bWRONG\(/.test(replace)))
+    problems.push('no edit uses BUG or WRONG(…), so nothing would switch the bug on');
+  if (value.caught !== undefined && value.neverCaught !== undefined)
+    problems.push('it has "caught", so remove "neverCaught"');
+  if (problems.length > 0) throw new BugError(id, problems);
+  return { ...value, id, path, set: basename(resolve(path, '..')) };
+}
+
+/** Throws a `BugError` if the file is no JSON of this shape. */
+export function readChecked<Schema extends TSchema>(path: string, schema: Schema): Static<Schema> {
+  const id = basename(path, '.json');
   let value: unknown;
   try {
     value = JSON.parse(readFileSync(path, 'utf8').replace(/^\uFEFF/, ''));
   } catch (error) {
     throw new BugError(id, [`cannot read ${path} as JSON: ${(error as Error).message}`]);
   }
-  if (!Value.Check(MutantSchema, value)) throw new BugError(id, shapeProblems(value));
-  const problems = value.edits.flatMap(({ replace }, offset) =>
+  if (!Value.Check(schema, value)) throw new BugError(id, shapeProblems(schema, value));
+  return value;
+}
+
+/** The mistakes that a bug and a fix can both have. */
+export function commonProblems({ id, edits }: Plantable): string[] {
+  const problems = edits.flatMap(({ replace }, offset) =>
     replace.split(FOUND).length === 2
       ? []
       : [`edit ${offset + 1}: replace must contain ${FOUND} exactly once`],
   );
-  if (!value.edits.some(({ replace }) => /\bBUG\b|\bWRONG\(/.test(replace)))
-    problems.push('no edit uses BUG or WRONG(…), so nothing would switch the bug on');
-  if (value.caught !== undefined && value.neverCaught !== undefined)
-    problems.push('it has "caught", so remove "neverCaught"');
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id))
     problems.push('its file must be named in lower-case words joined by -');
-  if (problems.length > 0) throw new BugError(id, problems);
-  return { ...value, id, path, set: basename(resolve(path, '..')) };
+  return problems;
 }
 
-function shapeProblems(value: unknown): string[] {
+function shapeProblems(schema: TSchema, value: unknown): string[] {
   const first = new Map<string, string>();
-  for (const { path, message } of Value.Errors(MutantSchema, value))
+  for (const { path, message } of Value.Errors(schema, value))
     if (!first.has(path)) first.set(path, `${path.slice(1) || 'the file'}: ${message}`);
   return [...first.values()];
 }

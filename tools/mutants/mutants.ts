@@ -102,7 +102,7 @@ async function plantAndHunt(options: Options, host: Host): Promise<ExitStatus> {
   for (const library of LIBRARIES) {
     const own = all.filter((mutant) => mutant.library === library.name);
     if (!own.some(isChosen)) continue;
-    const copy = new LibraryCopy(library, root);
+    const copy = new LibraryCopy<Mutant>(library, root);
     try {
       // Those that are not chosen are planted too, so that one survey serves every choice.
       copy.plant(own).forEach(refuse);

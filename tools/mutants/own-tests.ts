@@ -5,7 +5,7 @@ import { mkdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { go, type LibraryCopy } from './copy.ts';
 import type { Judge } from './hunt.ts';
-import { Switches, SWITCHES_VARIABLE } from './switches.ts';
+import { type BugsOn, Switches, SWITCHES_VARIABLE } from './switches.ts';
 
 /** A test that hangs has failed. */
 const TIMEOUT = '120s';
@@ -23,7 +23,7 @@ export async function ownTestsJudge(copy: LibraryCopy, signal: AbortSignal): Pro
   mkdirSync(temporary, { recursive: true });
   let started = 0;
 
-  const run = async ({ folder, program }: Package, words: string[], bug?: string) => {
+  const run = async ({ folder, program }: Package, words: string[], bug?: BugsOn) => {
     const switches = new Switches(join(temporary, `switches-${started++}`), ids);
     switches.set(bug);
     const env = { ...process.env, [SWITCHES_VARIABLE]: switches.path, TMPDIR: temporary };

@@ -1,31 +1,21 @@
 // Whitewater as a judge: the suite, or the runs of a fuzz session, with the library's known findings.
 
 import { join } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { brokenBy, signatureOf } from '../../apps/system/failures/signature.ts';
-import { isInSuite } from '../../apps/cli/suite/score.ts';
 import type { TestResult } from '../../dsl/index.ts';
-import { findingName, NEWEST_EDITION } from '../../sim/index.ts';
-import { engineOf, loadModules, type Modules } from '../../apps/system/engine-loader.ts';
-import type { RunningTest } from '../../apps/system/engine-loader.ts';
+import { findingName } from '../../sim/index.ts';
+import { loadModules, type Modules } from '../../apps/system/engine-loader.ts';
 import { UsageError } from '../../apps/system/exit.ts';
 import { isSpecific, matchOf } from '../../apps/system/known/match.ts';
 import { quoted } from '../../sim/view/index.ts';
 import type { LibraryCopy } from './copy.ts';
 import type { Failure, Judge } from './hunt.ts';
-import { finish, readScenario } from './scenario.ts';
+import { finish } from './scenario.ts';
 import { Switches } from './switches.ts';
+import { type FuzzSession, randomTrials, suiteTrials } from './trials.ts';
 
 /** One trial in so many is also made with the published library, to see that a bug that is off is off. */
 const COMPARED_EVERY = 25;
-
-/** How each trial starts, by its name. `path` is the file of a scenario. */
-type Trials = Map<string, { start: (modules: Modules) => RunningTest; path?: string }>;
-
-export interface FuzzSession {
-  readonly seed: string;
-  readonly runs: number;
-}
 
 /** Without a fuzz session, it is the suite. Errors: a `UsageError` if the adapter cannot be built. */
 export async function simulatedJudge(
@@ -76,37 +66,6 @@ export async function simulatedJudge(
       unchanged.raft?.end();
     },
   };
-}
-
-function suiteTrials(language: Modules, root: string): Trials {
-  const trials: Trials = new Map();
-  for (const file of globSync('scenarios/*/**/*.raft', { cwd: root }).sort()) {
-    const path = join(root, file);
-    const { tests } = readScenario(file, language, root);
-    for (const test of tests.filter(isInSuite)) {
-      // The tests of a `for` line have the same line, and their values at the end of their names.
-      const values = / \[.*\]$/.exec(test.name)?.[0] ?? '';
-      trials.set(`${file}:${test.line}${values}`, {
-        path,
-        start: (modules) => engineOf(modules).start(test, { seed: '1', trace: false }),
-      });
-    }
-  }
-  return trials;
-}
-
-/** The runs of `fuzz`, which counts them from 0. */
-function randomTrials({ seed, runs }: FuzzSession): Trials {
-  const spec = { profile: 'everything', overrides: {}, edition: NEWEST_EDITION } as const;
-  return new Map(
-    Array.from({ length: runs }, (_, index) => [
-      `run ${index}`,
-      {
-        start: ({ RandomRun, raft }) =>
-          new RandomRun({ ...spec, seed: `${seed}.${index}` }, { raft }),
-      },
-    ]),
-  );
 }
 
 function failureOf(result: TestResult, isKnown: boolean): Failure | undefined {

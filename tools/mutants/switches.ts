@@ -7,6 +7,9 @@ import { quoted } from '../../sim/view/index.ts';
 /** The environment variable with the path of the file. */
 export const SWITCHES_VARIABLE = 'WHITEWATER_MUTANTS';
 
+/** The bugs that are on: one, several or none. */
+export type BugsOn = string | readonly string[] | undefined;
+
 export class Switches {
   readonly path: string;
   private readonly ids: readonly string[];
@@ -18,11 +21,11 @@ export class Switches {
     writeFileSync(path, this.bytesFor(undefined));
   }
 
-  /** Switches on one bug or none, and forgets what has struck. */
-  set(id: string | undefined): void {
+  /** Switches on only these bugs, and forgets what has struck. */
+  set(bugs: BugsOn): void {
     // A file that is mapped must not become shorter, not even for a moment.
     const file = openSync(this.path, 'r+');
-    writeSync(file, this.bytesFor(id));
+    writeSync(file, this.bytesFor(bugs));
     closeSync(file);
   }
 
@@ -37,8 +40,9 @@ export class Switches {
     return ['env', `${SWITCHES_VARIABLE}=${this.path}`, program].map(quoted).join(' ');
   }
 
-  private bytesFor(id: string | undefined): Uint8Array {
-    return Uint8Array.from(this.ids.flatMap((one) => [Number(one === id), 0]));
+  private bytesFor(bugs: BugsOn): Uint8Array {
+    const on = [bugs].flat();
+    return Uint8Array.from(this.ids.flatMap((one) => [Number(on.includes(one)), 0]));
   }
 }
 
@@ -77,6 +81,10 @@ func mutantValue[T comparable](number int, right, wrong T) T {
 		return wrong
 	}
 	return right
+}
+
+func mutantFixed[T comparable](number int, wrong, right T) T {
+	return mutantValue(number, right, wrong)
 }
 `;
 }
