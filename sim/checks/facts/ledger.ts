@@ -24,6 +24,7 @@ import { Backlog } from './backlog.ts';
 import { Causes } from './causes.ts';
 import { Claim } from './claim.ts';
 import type { DeferredBreach } from './hidden-terms.ts';
+import type { KeptEntries } from './kept-entries.ts';
 import { Orders } from './orders.ts';
 import { chainAfter, SeenEntries } from './seen-entries.ts';
 import type { SentVote } from './votes.ts';
@@ -168,6 +169,11 @@ export class Ledger {
    * @internal
    */
   deferred: readonly DeferredBreach[] = [];
+  /**
+   * Replaced, never changed.
+   * @internal
+   */
+  keptEntries: readonly KeptEntries[] = [];
   /** @internal */
   orders = new Orders();
   /** @internal */
@@ -352,6 +358,7 @@ export class Ledger {
     this.gotWhileWriting = other.gotWhileWriting.slice();
     this.backlog = other.backlog.copy();
     this.deferred = other.deferred;
+    this.keptEntries = other.keptEntries;
     this.orders = other.orders.copy();
     this.causes = other.causes.copy();
     this.votes = other.votes.map((votes) => new Map(votes));

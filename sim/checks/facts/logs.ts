@@ -7,6 +7,7 @@ import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import type { SafetyChecker } from './checker.ts';
 import { noteConfiguration } from './configurations.ts';
+import { deferDivergence } from './kept-entries.ts';
 import type { Ledger } from './ledger.ts';
 import { chainAfter, type Seen } from './seen-entries.ts';
 
@@ -154,11 +155,12 @@ export function noteEntries(
 }
 
 function noteDivergence(
-  { seen, rules }: SafetyChecker,
+  checker: SafetyChecker,
   server: Server,
   node: NodeView,
   entry: Entry,
 ): void {
+  const { seen, rules } = checker;
   const first = seen.at(entry.index, entry.term);
   if (first === undefined) return;
   // Go back to where the two logs part.
@@ -169,7 +171,8 @@ function noteDivergence(
     if (ownBefore === undefined || otherBefore === undefined) break;
     [own, other] = [ownBefore, otherBefore];
   }
-  rules.logsDiverge(server, node, { entry, first, own, other: other.entry });
+  const divergence = { entry, first, own, other: other.entry };
+  if (!deferDivergence(checker, server, divergence)) rules.logsDiverge(server, node, divergence);
 }
 
 /**

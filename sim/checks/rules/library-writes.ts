@@ -1,6 +1,9 @@
 import type { Entry } from '../../../core/index.ts';
 import { positionName } from '../../common/endpoint.ts';
-import { rule } from '../rule.ts';
+import type { Packet } from '../../common/packet.ts';
+import type { Server } from '../../server/server.ts';
+import { isInMemory, isOnDisk, type KeptEntries } from '../facts/kept-entries.ts';
+import { type Check, rule } from '../rule.ts';
 
 export const conflictKeptAfterSnapshot = rule({
   property: 'log-matching',
@@ -11,18 +14,72 @@ export const conflictKeptAfterSnapshot = rule({
   source: 'paper Figure 13',
   reports: ['status', 'writes'],
   needs: ['adapter'],
+  exemptions: {
+    'dropped-next': {
+      when: 'the node drops them in a later write of the installation, or at its start after a crash in between',
+      still:
+        'they are gone before it sends a message that depends on its log, and once its writes have ended',
+    },
+  },
   on: {
-    libraryWrote(check, { id, name }, write) {
+    libraryWrote({ ledger }, { id, incarnation }, write) {
       if (write.kind !== 'rest-kept') return;
-      const { snapshot, ownTerm, next } = write;
-      check.fail(id, {
-        message: `${name} installs a snapshot up to ${nameOf(snapshot)} and keeps the rest of its log, although that follows ${positionName(snapshot.index, ownTerm)}`,
-        expected: 'a log that ends with the snapshot',
-        observed: `entries from ${nameOf(next)} on`,
-      });
+      ledger.keptEntries = [...ledger.keptEntries, { ...write, id, incarnation }];
+    },
+    sent(check, packet) {
+      for (const kept of check.ledger.keptEntries) {
+        if (kept.id !== packet.from || !dependsOnLog(packet)) continue;
+        if (isInMemory(kept, check.world.node(kept.id))) reportKept(check, kept);
+      }
+    },
+    tickEnded(check) {
+      const { ledger, world } = check;
+      for (const kept of ledger.keptEntries) {
+        const server = world.node(kept.id);
+        // A library may tell of the writes of its start only with its next call.
+        if (!server.isLive || server.since === world.now || isHeldUp(server)) continue;
+        if (isInMemory(kept, server) || isOnDisk(kept, server)) reportKept(check, kept);
+        else {
+          ledger.keptEntries = ledger.keptEntries.filter((one) => one !== kept);
+          check.waive('dropped-next');
+        }
+      }
     },
   },
 });
+
+/** The acknowledgement of a heartbeat does not, and a library may send that from another thread. */
+function dependsOnLog(packet: Packet): boolean {
+  if (packet.kind === 'snapshot-response') return packet.matchIndex > 0;
+  if (packet.kind !== 'append-response') return packet.kind.includes('vote-');
+  return packet.matchIndex > 0 || packet.refusal === 'log-mismatch';
+}
+
+/** Whether the next write of an installation may be waiting for the disk, the state machine or a paused goroutine. */
+function isHeldUp({ disk, applier, goroutines }: Server): boolean {
+  return disk.pending.length > 0 || applier.isSlow || goroutines.waiting > 0;
+}
+
+function reportKept(check: Check, kept: KeptEntries): void {
+  const { ledger, world } = check;
+  const { id, snapshot, ownTerm, next, divergence } = kept;
+  const server = world.node(id);
+  const { name, core, incarnation } = server;
+  const [end, own] = [snapshot.term, ownTerm].map((term) => positionName(snapshot.index, term));
+  const keeps =
+    incarnation === kept.incarnation
+      ? `installs a snapshot up to ${end} and keeps the rest of its log`
+      : `has stored a snapshot up to ${end}, and after a restart keeps the rest of its log`;
+  ledger.keptEntries = ledger.keptEntries.filter((one) => one !== kept);
+  check.fail(id, {
+    message: `${name} ${keeps}, although that follows ${own}`,
+    expected: 'a log that ends with the snapshot',
+    observed: `entries from ${positionName(next.index, next.term)} on`,
+  });
+  // A run goes on past a known bug.
+  if (divergence !== undefined && core !== null && !world.halted)
+    world.checks.rules.logsDiverge(server, core, divergence);
+}
 
 export const coveredEntryReplaced = rule({
   property: 'committed-never-changes',

@@ -1,5 +1,6 @@
 // Snapshots, compaction, and what a node stores.
 
+import type { AdapterOutput } from '../../../sim/protocol/index.ts';
 import * as core from '../../../core/index.ts';
 import { StateMachine } from '../../../sim/index.ts';
 import {
@@ -64,7 +65,11 @@ export const STORAGE = {
   'conflict-kept-after-snapshot': {
     given: `${UNSENT}; client 2 sends b to 0; tick 2; campaign 1; settle; compact 1 to 2`,
     lines: 'heal; tick 9',
-    adapter: UNCHANGED,
+    // The longer log makes the adapter report `keepsLog`. The old entries stay in place of the new one.
+    adapter(answer: AdapterOutput) {
+      const { snapshot, keepsLog } = answer.write ?? {};
+      return keepsLog === true ? { ...answer, write: { snapshot, keepsLog } } : answer;
+    },
     bug: after('snapshot-request', (node, _request, out) => append(node, out)),
   },
   'covered-entry-replaced': {

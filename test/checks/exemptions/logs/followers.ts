@@ -8,6 +8,7 @@ import {
   MINORITY,
   onMessage,
   onNewTerm,
+  onStart,
   pair,
   sendsLate,
   SKIPS_THE_WAIT,
@@ -80,6 +81,24 @@ const RESETS_LOG_LATER: Edit[] = [
   ],
 ];
 
+/** A node stores a snapshot, and then drops its conflicting log in a second write. */
+const DROPS_LOG_NEXT: Edit = [
+  'follower.ts',
+  'node.store({ snapshot });',
+  'node.store({ snapshot, keepsLog: true }); node.store({ truncate: snapshot.index + 1 });',
+];
+
+/** The same after a crash between these writes. */
+const DROPS_LOG_AT_START = onStart(
+  `const [next] = log.after(log.base.index);
+  if (next?.term < log.base.term) { log.truncateFrom(next.index); node.store({ truncate: next.index }); }`,
+);
+
+/** n1 has more entries of term 1 than the snapshot of term 2 covers, and crashes once it has stored that. */
+const CRASHES_AFTER_SNAPSHOT =
+  `${MINORITY}; ${TWO_WRITES}; client 3 sends c to 0; tick 3; crash 0; campaign 2; tick 6; compact 2; hold snapshot-request; heal; tick 6; ` +
+  'disk 1 full; deliver next snapshot-request to 1; disk 1 completes 1 write; crash 1; disk 1 works; restart 1; tick 9; release; tick 20';
+
 /** During a write, a node puts an AppendEntries of its term aside until its next call. */
 const READS_LATER = before(
   'server.ts',
@@ -148,6 +167,19 @@ export const FOLLOWERS = {
       ],
     },
   ),
+  'conflict-kept-after-snapshot/dropped-next': {
+    legal: {
+      design: 'blocking',
+      edits: [DROPS_LOG_NEXT, DROPS_LOG_AT_START],
+      lines: CRASHES_AFTER_SNAPSHOT,
+    },
+    bug: {
+      mistake: 'drops the log in the next write, but not after a crash between the two',
+      design: 'blocking',
+      edits: [DROPS_LOG_NEXT],
+      lines: CRASHES_AFTER_SNAPSHOT,
+    },
+  },
   'acknowledges-other-entries/unreported-entries': pair(
     {
       design: 'no-no-op',
