@@ -135,6 +135,16 @@ export class Evidence implements Listener {
     return (this.acknowledgements[id]?.lastAnswers[peer] ?? 0) > count;
   }
 
+  /**
+   * The peer whose answer has reached a leader last.
+   * @internal
+   */
+  lastToAnswer({ id }: NodeView): NodeId | undefined {
+    const numbers = this.acknowledgements[id]?.lastAnswers ?? [];
+    const last = Math.max(0, ...numbers);
+    return last === 0 ? undefined : numbers.indexOf(last);
+  }
+
   sent(packet: Packet): void {
     const { kind } = packet;
     if (kind === 'vote-response' || kind === 'pre-vote-response') this.noteBallot(packet, 'sent');

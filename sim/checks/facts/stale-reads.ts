@@ -17,6 +17,7 @@ import type { Packet } from '../../common/packet.ts';
 import type { Request } from '../../listener.ts';
 import type { PendingRead, Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
+import { decisiveMiscount } from './miscounts.ts';
 
 /** The last read that reached a node: the node's term, the tick, and `Evidence.answers` then. */
 interface Arrival {
@@ -115,7 +116,7 @@ export class StaleReads {
     if (sending === undefined || index >= (sending.committedIndex ?? 0)) return undefined;
     if (clients.get(client)?.outstanding?.request.sequence !== sequence) return undefined;
     const isByLease = read.manner === 'lease' && server.options.leaseReads;
-    const facts = this.causeOf(server, index, isByLease, sending.answers ?? 0).sort();
+    const facts = this.causeOf(server, read, index, isByLease, sending.answers ?? 0).sort();
     const isOfLease = facts.includes('by-lease') && facts.includes('replaced-leader');
     const details = isOfLease && !this.isPromised(server) ? ['promises-expired'] : [];
     return { facts, details, fitsBrokenLease: this.fitsBrokenLease(server, index, sending.tick) };
@@ -140,7 +141,13 @@ export class StaleReads {
   }
 
   /** `since`: `Evidence.answers` as the read began. */
-  private causeOf(server: Server, index: LogIndex, isByLease: boolean, since: number): string[] {
+  private causeOf(
+    server: Server,
+    read: PendingRead,
+    index: LogIndex,
+    isByLease: boolean,
+    since: number,
+  ): string[] {
     const { checker } = this.world;
     const { core } = server;
     if (core === null) return ['no-leader'];
@@ -151,7 +158,9 @@ export class StaleReads {
     const next = checker.commitOf(index + 1);
     if ((next?.inTerm ?? 0) > core.currentTerm) {
       const how =
-        lease.length > 0 ? this.leaseFact(server, core) : this.confirmation(server, core, since);
+        lease.length > 0
+          ? this.leaseFact(server, core)
+          : this.confirmation(server, core, read, since);
       return [...lease, 'replaced-leader', how];
     }
     if (checker.commitOf(index)?.term !== core.currentTerm) {
@@ -173,14 +182,17 @@ export class StaleReads {
   }
 
   /** Whose answers have reached a leader since the read began. They may belong to earlier requests. */
-  private confirmation(server: Server, leader: NodeView, since: number): string {
-    const { evidence, nodes, out } = this.world;
+  private confirmation(server: Server, leader: NodeView, read: PendingRead, since: number): string {
+    const { evidence, nodes, out, checks } = this.world;
     const { id, configuration } = leader;
     if (isSoleVoter(configuration, id)) return 'sole-voter';
     if (this.isAtOnce(server)) {
       const asks = [...out.messages].some(({ kind }) => kind === 'append-request');
       return asks ? 'answers-not-awaited' : 'no-peer-asked';
     }
+    const start = checks.reads.startOf(read.packet.request);
+    const decisive = start && decisiveMiscount(this.world, leader, start);
+    if (decisive !== undefined && decisive !== 'earlier-requests-answered') return decisive;
     const hasAnswered = (peer: NodeId): boolean => evidence.hasAnswered(leader, peer, since);
     if (hasMajority(configuration, (voter) => voter === id || hasAnswered(voter)))
       return 'quorum-answered';

@@ -6,6 +6,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
 import type { ReadStart } from '../facts/reads.ts';
 import { supportText } from '../facts/harm.ts';
+import { decisiveMiscount } from '../facts/miscounts.ts';
 import { rule } from '../rule.ts';
 
 export const readWithoutQuorum = rule({
@@ -52,11 +53,10 @@ export const readWithoutQuorum = rule({
   },
 });
 
-function whyAllowed(
-  { evidence, nodes, raft, checks }: World,
-  leader: NodeView,
-  start: ReadStart,
-): string {
+function whyAllowed(world: World, leader: NodeView, start: ReadStart): string {
+  const decisive = decisiveMiscount(world, leader, start);
+  if (decisive !== undefined) return decisive;
+  const { evidence, nodes, raft, checks } = world;
   const { id, configuration } = leader;
   if (!mayVote(configuration, id)) return 'leader-is-no-voter';
   const isLate = (peer: NodeId): boolean =>
