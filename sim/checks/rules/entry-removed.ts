@@ -1,4 +1,6 @@
+import type { LogIndex } from '../../../core/index.ts';
 import { positionName } from '../../common/endpoint.ts';
+import { hasMajority } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { Removal } from '../facts/logs.ts';
 import { lostWrite } from '../facts/harm.ts';
@@ -55,12 +57,22 @@ function checkRemoval(
   const { id, name } = server;
   const removed = check.ledger.committedText(index);
   check.fail(id, {
-    ...lostWrite(check.ledger, index),
+    ...(!isOnMajority(check, server, index) && lostWrite(check.ledger, index)),
     facts: [how],
     details: check.ledger.causes.ofLog(server),
     about: { index, term: check.ledger.committed.at(index)?.term },
     message: `${name} removes entry ${removed} from its log, although it is committed`,
     expected: `the committed entry ${removed}`,
     observed: entry === undefined ? 'no entry there' : positionName(entry.index, entry.term),
+  });
+}
+
+/** Whether a majority has a committed entry on disk even without a node, so that no leader can be elected that lacks it. */
+function isOnMajority({ ledger, world }: Check, without: Server, index: LogIndex): boolean {
+  return hasMajority(ledger.committedConfiguration.configuration, (id) => {
+    const server = world.nodes.at(id);
+    if (server === undefined || server === without) return false;
+    const held = Math.max(ledger.heldBy(server) ?? 0, server.disk.snapshot?.index ?? 0);
+    return held >= index;
   });
 }
