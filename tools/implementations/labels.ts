@@ -69,6 +69,7 @@ export const LABELS: Readonly<Record<string, Label | undefined>> = {
   "A deposed leader can append an entry in its successor's term": {
     report: 'deposed-leader-appends',
   },
+  "A late vote makes a node a second leader of its successor's term": { report: 'late-vote' },
   'A stale snapshot rolls back the state machine': { report: 'old-snapshot' },
   '`VerifyLeader` counts responses to earlier requests': { report: 'verify-leader-stale-read' },
   '`VerifyLeader` counts non-voters': { report: 'verify-leader-stale-read' },
