@@ -46,6 +46,7 @@ export {
   namelessFrames,
   type NodeStack,
   type Panic,
+  type ReportedAt,
   STACK_OCCASIONS,
   topFrames,
 } from './common/stack.ts';
@@ -258,6 +259,9 @@ export { STORAGE_ACCESSES, type StorageAccess } from './common/library.ts';
 export type { OtherMessage } from './common/packet.ts';
 export { withWrittenMembers } from './common/written-members.ts';
 export { isInFormerName, wouldElectItself } from './server/host-duties.ts';
+export { ADAPTER_RULE, adapterRuleCode } from './checks/adapter-rules.ts';
+export { NO_OPERATIONS, type OwnOperation, ownOperation } from './common/own-operations.ts';
+export { openOperationNotes } from './server/own-operations.ts';
 export { lackOfSetting, SETTING_MAX, valueOfSetting } from './common/own-settings.ts';
 export { canLeave, partsOf, type WriteParts } from './server/partial-writes.ts';
 export { HELLO_DEFAULTS } from './common/contract.ts';

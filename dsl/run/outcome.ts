@@ -13,6 +13,7 @@ import {
   type Lack,
   lackIn,
   nameOf,
+  openOperationNotes,
   OwnCodeFailure,
   type PropertyId,
   propertyOf,
@@ -407,6 +408,7 @@ export class Outcome {
       notes: [
         ...world.notes,
         ...this.hostNotes(),
+        ...(this.failure?.finding?.rule === 'operation-hangs' ? [] : openOperationNotes(world)),
         ...(suggested ? [`${suggestionText(suggested)} --stage ${suggested.stage}`] : []),
         ...noted.map((warning) => noteOf(warning, test)),
       ],
@@ -495,6 +497,7 @@ export class Outcome {
       ...(request === undefined ? {} : { request }),
       ...(problem.panic && { panic: problem.panic }),
       ...(stacks.length > 0 && { stacks }),
+      ...(problem.reportedAt && { reportedAt: problem.reportedAt }),
       events: options.trace === true ? [...(world.trace?.events ?? [])] : [],
     };
     const suggested = suggestedStage(world, this.failure);

@@ -13,6 +13,7 @@ import {
   lackOf,
   lackOfSetting,
   nextSteps,
+  NO_OPERATIONS,
   type Report,
   REPORTS,
   reportsLess,
@@ -80,6 +81,7 @@ export function* lacksFor(
       stageLackOfAction(action, about, mayBeDown),
       ...missing(needs).map((lack) => withAdvice(lack, action)),
       lackOfTerms(action, about),
+      lackOfOperations(action, about),
       ...missing(assumptions[offset]),
     ]);
   }
@@ -181,8 +183,13 @@ export function lackForStatement(
   const needs = needsOf(action, about, edition);
   return (
     stageLackOfAction(action, about, mayBeDown) ??
+    lackOfOperations(action, about) ??
     lackOf(mayBeDown ? needs.filter((need) => need !== 'changing-options') : needs, about)
   );
+}
+
+function lackOfOperations({ kind }: Action, { operations }: Implementation): Lack | undefined {
+  return kind === 'callOperation' && operations === undefined ? NO_OPERATIONS : undefined;
 }
 
 function needsOf(action: Action, about: Implementation, edition: Edition): readonly Requirement[] {

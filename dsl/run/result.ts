@@ -10,6 +10,7 @@ import type {
   Level,
   NodeStack,
   Panic,
+  ReportedAt,
   Reason,
   Report,
   RuleWarning,
@@ -70,6 +71,7 @@ export interface Problem {
   /** The request whose answer was wrong. */
   readonly request?: RequestId;
   readonly panic?: Panic;
+  readonly reportedAt?: ReportedAt;
 }
 
 /** Why a test did not pass, with everything a report needs. */
@@ -132,6 +134,8 @@ export interface Failure {
   readonly panic?: Panic;
   /** Where the library called its adapter as it broke the rule; absent without a trace, or if its adapter does not say. */
   readonly stacks?: readonly NodeStack[];
+  /** Where the adapter reported the violation of a rule of its own; absent for other failures. */
+  readonly reportedAt?: ReportedAt;
   /** What `findCause` has found; absent without a search. */
   readonly cause?: Cause;
 }

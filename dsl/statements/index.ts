@@ -8,6 +8,7 @@ export { atEvent } from './at-event.ts';
 export { after, atTick, every } from './at-tick.ts';
 export { attach } from './attach.ts';
 export { call } from './call.ts';
+export { callOperation } from './call-operation.ts';
 export { calm } from './calm.ts';
 export { campaign } from './campaign.ts';
 export { chaos } from './chaos.ts';

@@ -94,6 +94,7 @@ const LATER_WORDS = [
   'report',
   'setting',
   'aim',
+  'call',
   'edition',
   'elect',
   'fail',

@@ -5,6 +5,7 @@ import type { Implementation } from '../common/implementation.ts';
 import { type PropertyId, propertyOf } from '../common/properties.ts';
 import { EVIDENCE_KINDS, type EvidenceKind } from '../common/strictness.ts';
 import type { Violation } from '../common/violation.ts';
+import { adapterRule } from './adapter-rules.ts';
 import { lackOfNeeds, type Need } from './design.ts';
 import type { Rule } from './rule.ts';
 import * as declared from './rules/index.ts';
@@ -35,8 +36,9 @@ export const EXEMPTIONS: ReadonlyMap<string, Exemption> = new Map(
 
 const BY_CODE = new Map<string, Rule>(RULES.map((rule) => [rule.code, rule]));
 
+/** One of `RULES`, or a rule of an adapter. */
 export function findRule(code = ''): Rule | undefined {
-  return BY_CODE.get(code);
+  return BY_CODE.get(code) ?? adapterRule(code);
 }
 
 /** A violation of no declared rule, such as one that a program reports, always fails. */

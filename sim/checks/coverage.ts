@@ -2,6 +2,7 @@
 
 import type { Implementation } from '../common/implementation.ts';
 import type { PropertyId } from '../common/properties.ts';
+import { adapterRule } from './adapter-rules.ts';
 import { EXEMPTIONS, RULES, whyOff } from './catalogue.ts';
 import type { Rule } from './rule.ts';
 import { type Exemption, WAIVERS } from './waivers.ts';
@@ -45,9 +46,11 @@ export function rulesOff(about: Implementation): RuleCounts['off'] {
   );
 }
 
-/** In the order of the rules. */
+/** In the order of the rules. Those of an adapter are known only once they are broken, so only waived ones follow. */
 export function ruleCoverage(counts: RuleCounts): readonly RuleCoverage[] {
-  return RULES.map((rule) => {
+  const waivedCodes = new Set(Object.keys(counts.waived).map((name) => name.split('/')[0]));
+  const ofAdapter = [...waivedCodes].sort().flatMap((code) => adapterRule(code) ?? []);
+  return [...RULES, ...ofAdapter].map((rule) => {
     const names = { rule: rule.code, property: rule.property, evidence: rule.evidence };
     const waivers = waiversOf(rule, counts);
     const never = waivers.find(

@@ -8,6 +8,7 @@ import type { Implementation } from '../common/implementation.ts';
 import { quorumOf } from '../common/majority.ts';
 import { isReported } from '../common/model.ts';
 import type { NodeView } from '../common/node-view.ts';
+import { NO_OPERATIONS } from '../common/own-operations.ts';
 import type { WorldView } from '../listener.ts';
 import type { Server } from '../server/server.ts';
 import { provenCommit } from './facts/disks.ts';
@@ -34,6 +35,10 @@ export const DESIGNS = {
   'half-quorums': {
     has: (about: Implementation) => designOf(about).commitQuorum === 'half',
     otherwise: 'it commits only with a majority',
+  },
+  operations: {
+    has: ({ operations }: Implementation) => operations !== undefined,
+    otherwise: NO_OPERATIONS.reason,
   },
 } as const;
 

@@ -21,6 +21,7 @@ import type { Endpoint } from '../common/endpoint.ts';
 import type { Fault } from '../common/fault.ts';
 import type { CoveredApply, LogWrite, StoredMembers } from '../common/library.ts';
 import type { NodeView } from '../common/node-view.ts';
+import type { OpenOperation } from '../common/own-operations.ts';
 import type { ClientRequest, ClientResponse, Packet } from '../common/packet.ts';
 import type { Raft } from '../common/raft.ts';
 import type { Request } from '../listener.ts';
@@ -224,6 +225,8 @@ export interface RuleEvents {
   idledInJoint(server: Server, node: NodeView, ticks: number): void;
   /** Nothing has held up a shutdown for so many ticks. If it has returned, `open` requests still wait. */
   shutdownOverdue(server: Server, ticks: number, open: number | undefined): void;
+  /** The cluster recovered so many ticks ago, and one of its members has not ended this operation. */
+  operationOverdue(server: Server, operation: OpenOperation, ticks: number): void;
   /** The cluster has not recovered in time. The first rule that fails names the stall. */
   stalled(stall: Stall): void;
   /** No order of the clients' requests explains all answers. */
@@ -316,6 +319,7 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   logsDue: false,
   idledInJoint: false,
   shutdownOverdue: false,
+  operationOverdue: false,
   stalled: false,
   answeredWrongly: false,
 };

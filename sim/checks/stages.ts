@@ -36,6 +36,7 @@ const OF_RULE: Partial<Record<RuleCode, StageTopic | null>> = {
   'acknowledges-other-entries': 'clients',
   'no-write': 'clients',
   'shutdown-hangs': null,
+  'operation-hangs': null,
 };
 
 /** Undefined for a rule that every stage has. */

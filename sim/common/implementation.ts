@@ -4,6 +4,7 @@
 import type { NodeId, Options } from '../../core/index.ts';
 import type { Design, WriteOrder } from './design.ts';
 import type { FaultModel, Report } from './model.ts';
+import type { OwnOperation } from './own-operations.ts';
 import type { OwnSetting } from './own-settings.ts';
 import type { Place } from './places.ts';
 import type { Panic } from './stack.ts';
@@ -109,6 +110,8 @@ export interface Implementation {
   readonly stage?: Stage;
   /** Where a test can pause its goroutines. */
   readonly places?: readonly Place[];
+  /** Its own calls, which a test makes with `call`. Absent if it has none. */
+  readonly operations?: readonly OwnOperation[];
 }
 
 /** The first of `needs` that an implementation cannot do. */

@@ -24,6 +24,13 @@ export interface NodeStack extends Stack {
   readonly tick: number;
 }
 
+/** Where a node was when its adapter reported a violation of a rule of its own. */
+export interface ReportedAt {
+  readonly node: NodeId;
+  /** Innermost first, with those of the adapter. */
+  readonly frames: readonly StackFrame[];
+}
+
 /** The answer `panic` of an adapter, from version 4 of the protocol on. */
 export interface Panic {
   readonly node: NodeId;
@@ -42,8 +49,8 @@ const FRAMES_MAX = 5;
 const TEXT_MAX = 300;
 
 /** The innermost frames of a stack, with texts of bounded length. */
-export function topFrames(frames: readonly StackFrame[]): StackFrame[] {
-  return frames.slice(0, FRAMES_MAX).map((frame) => ({
+export function topFrames(frames: readonly StackFrame[], most = FRAMES_MAX): StackFrame[] {
+  return frames.slice(0, most).map((frame) => ({
     function: frame.function.slice(0, TEXT_MAX),
     file: frame.file.slice(-TEXT_MAX),
     line: frame.line,

@@ -2,6 +2,7 @@
 
 import type { LogIndex, NodeId, RequestId, Term } from '../../core/index.ts';
 import type { PropertyId } from './properties.ts';
+import type { ReportedAt } from './stack.ts';
 import type { EvidenceKind } from './strictness.ts';
 
 /** What a message names, as data. Reports choose their steps by it, and the page marks it. */
@@ -43,6 +44,8 @@ export interface Violation {
   readonly why?: readonly string[];
   /** The request that a client was answered wrongly, where one is to blame. */
   readonly request?: RequestId;
+  /** Only for a rule of an adapter. */
+  readonly reportedAt?: ReportedAt;
 }
 
 /** A violation in words. */

@@ -44,23 +44,25 @@ export function advanceShutdown(world: World, server: Server): void {
   if (isCore && world.now >= shutdown.writesDue) completeDueWrites(world, server, Infinity);
   if (server.shutdown === null) return;
   const isWriting = disk.pending.length > 0;
-  if (!isWriting && (isCore || shutdown.open === 0)) return crashNode(world, server, SHUT_DOWN);
+  // The caller of an operation waits like that of a request.
+  const open = shutdown.open === undefined ? undefined : shutdown.open + server.operations.length;
+  if (!isWriting && (isCore || open === 0)) return crashNode(world, server, SHUT_DOWN);
   const bound = TIMEOUTS * options.electionTimeoutTicksMax + rpcTicksOf(world, options);
   const hindrance = hindranceOf(world, server, true);
   const { ticks = 0, at = ownTicks } = shutdown.free ?? {};
   const free = { ticks: hindrance === undefined ? ticks + ownTicks - at : ticks, at: ownTicks };
   const freeSince = hindrance !== undefined || applier.isSlow ? ownTicks : shutdown.freeSince;
   server.shutdown = { ...shutdown, freeSince, free };
-  const hasReturned = shutdown.open !== undefined;
+  const hasReturned = open !== undefined;
   if (ownTicks - freeSince > bound || (!hasReturned && free.ticks > INTERRUPTED * bound)) {
-    world.checks.rules.shutdownOverdue(server, bound, shutdown.open);
+    world.checks.rules.shutdownOverdue(server, bound, open);
     if (world.halted) return;
     return crashNode(world, server, hasReturned ? SHUT_DOWN : 'its shutdown hangs');
   }
   // Open requests only warn, and a warning must not change when the node ends.
-  if (ticks <= INTERRUPTED * bound && free.ticks > INTERRUPTED * bound && shutdown.open !== 0)
-    world.checks.rules.shutdownOverdue(server, bound, shutdown.open);
-  if (hindrance !== undefined && shutdown.open !== 0 && world.now - shutdown.since > bound)
+  if (ticks <= INTERRUPTED * bound && free.ticks > INTERRUPTED * bound && open !== 0)
+    world.checks.rules.shutdownOverdue(server, bound, open);
+  if (hindrance !== undefined && open !== 0 && world.now - shutdown.since > bound)
     world.checks.rules.waive(
       `${hasReturned ? 'open-after-shutdown' : 'shutdown-hangs'}/${hindrance}`,
     );

@@ -30,6 +30,7 @@ import { liveServers } from './electable.ts';
 import { freezeOthers, silenceOthers } from './freeze.ts';
 import { stallDetails, stallFacts } from './stall-facts.ts';
 import { countExcuse, exemptionFor } from './excused.ts';
+import { awaitsOperations } from './open-operations.ts';
 import { arePeersUpToDate } from './read-only-peers.ts';
 import { retimedCopy, takeOutcome, unlessCrashed } from './trials.ts';
 import { unrecoverable } from './unrecoverable.ts';
@@ -102,6 +103,10 @@ export class Convergence {
   private readAt = 0;
   /** Once the cluster has recovered: the tick by which nodes must give the answers that are overdue. */
   private answersDue: number | undefined;
+  /** The tick in which the cluster had recovered. */
+  private recoveredAt: number | undefined;
+  /** Whether it is the final check itself, and no trial in a copy. */
+  private readonly isFinal: boolean;
   /** The check of a copy that has stalled with a better timing, too. Reports are about that one. */
   private retimed: Convergence | undefined;
   private isRetimed = false;
@@ -119,7 +124,8 @@ export class Convergence {
     this.startedAt = world.now;
     this.longestTimeout = longestTimeout(this.servers);
     this.limit = new Deadline(world, among);
-    this.mustCatchUp = among === null && from !== 'write';
+    this.isFinal = among === null && from !== 'write';
+    this.mustCatchUp = this.isFinal;
     this.mustLeaveJoint = this.mustCatchUp;
     if (from === 'write') return;
     world.remark('phase', 'convergence begins');
@@ -166,6 +172,8 @@ export class Convergence {
   private awaitAnswers(): void {
     const { world } = this;
     const { requests } = world.checks;
+    this.recoveredAt ??= world.now;
+    if (this.isFinal && awaitsOperations(world, this.recoveredAt)) return;
     if (world.failOn !== 'convention' && this.among === null) {
       if (requests.hasOverdue) {
         this.answersDue ??= world.now + usualTicks(world, this.servers);
@@ -219,7 +227,7 @@ export class Convergence {
   }
 
   private checkProgress(): void {
-    if (this.answersDue !== undefined || (this.hasConverged() && this.servesReads()))
+    if (this.recoveredAt !== undefined || (this.hasConverged() && this.servesReads()))
       this.awaitAnswers();
     else if (this.limit.hasPassed()) this.checkStall();
   }

@@ -39,7 +39,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
   if (contradiction !== undefined) {
     throw new AdapterFailure('unclear', `the adapter’s answer to \`hello\` ${contradiction}`);
   }
-  const { name, version, options } = hello;
+  const { name, version, options, operations = [] } = hello;
   const contract = contractOf(hello);
   const { configuration } = contract;
   const design = designIn(contract, hello.fixed?.noOp === true ? 'no-op' : 'command');
@@ -79,6 +79,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
     ...(hello.protocol < 5 && { warnsOfRejectedWrites: true }),
     model: hello.model ?? {},
     ...(hello.places && { places: hello.places }),
+    ...(operations.length > 0 && { operations }),
   };
 }
 
@@ -154,7 +155,8 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
     contradictionInSettings(hello) ??
     contradictionInVersion3(hello) ??
     contradictionInVersion4(hello) ??
-    contradictionInVersion5(hello)
+    contradictionInVersion5(hello) ??
+    contradictionInOperations(hello)
   );
 }
 
@@ -209,6 +211,23 @@ function contradictionInVersion3(hello: HelloAnswer): string | undefined {
     if (problem !== undefined) return `has a waiver, but ${problem}: remove it from \`waivers\``;
     if (reason.trim() === '')
       return `waives \`${rule}\` without a reason: say in \`reason\` why the library is safe all the same`;
+  }
+  return undefined;
+}
+
+function contradictionInOperations({ protocol, operations = [] }: HelloAnswer): string | undefined {
+  if (protocol < 5 && operations.length > 0)
+    return `has \`operations\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
+  const names = operations.map(({ name }) => name.toLowerCase());
+  for (const [offset, { name, min = 0, max }] of operations.entries()) {
+    if (!/^[a-z][a-z0-9]{0,59}$/i.test(name))
+      return `has an operation ${JSON.stringify(name.slice(0, 70))}: use up to 60 letters and digits, and begin with a letter`;
+    if (names.indexOf(name.toLowerCase()) < offset)
+      return `has the operation \`${name}\` twice: remove one`;
+    if (max === undefined && min > 0)
+      return `gives the operation \`${name}\` a \`min\`, but no \`max\`: add that, or leave out both if it takes no number`;
+    if (max !== undefined && (min > max || max > SETTING_MAX))
+      return `says that the number of \`${name}\` goes from ${min} to ${max}: choose min ≤ max ≤ ${SETTING_MAX}`;
   }
   return undefined;
 }

@@ -35,8 +35,9 @@ export function undeclaredIn(
   const newer = protocol < 4 ? fieldOfVersion4(output) : undefined;
   if (newer !== undefined)
     return `has a field \`${newer}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 4\``;
-  if (protocol < 5 && has(output.own))
-    return `has a field \`own\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 5\``;
+  const newest = protocol < 5 ? fieldOfVersion5(output) : undefined;
+  if (newest !== undefined)
+    return `has a field \`${newest}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 5\``;
   if (has(output.raised) && !can.includes('start-errors'))
     return 'has a field `raised`, but `can` in `hello` lacks `start-errors`: add it there, or leave out `raised`';
   if (applied !== undefined || restored !== undefined || adapterError !== undefined) {
@@ -67,6 +68,12 @@ function fieldOfVersion4(output: AdapterOutput): string | undefined {
   if (has(output.memory)) return 'memory';
   if (output.storedMembers !== undefined) return 'storedMembers';
   return output.write?.diskOnly === true ? 'write.diskOnly' : undefined;
+}
+
+function fieldOfVersion5(output: AdapterOutput): string | undefined {
+  if (has(output.own)) return 'own';
+  if (has(output.returned)) return 'returned';
+  return has(output.violations) ? 'violations' : undefined;
 }
 
 function undeclaredLogIn(output: AdapterOutput): string | undefined {

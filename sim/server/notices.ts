@@ -1,12 +1,14 @@
 // What a host does with the notices of a library, before the checks see what the call changed.
 
 import type { AppendResponse, Bag, Message, Node } from '../../core/index.ts';
+import { adapterViolation } from '../checks/adapter-rules.ts';
 import { isBeingRemoved, whyMayStop } from './stops.ts';
 import type { Library, Stopped } from '../common/library.ts';
 import type { World } from '../world.ts';
 import { notePaused } from './goroutine-pauses.ts';
 import { afterGivingUp, afterRaising } from './injected-errors.ts';
 import { endAtFormerLeader } from './new-identity.ts';
+import { endOperation } from './own-operations.ts';
 import { restoreCommands } from './own-snapshots.ts';
 import { refuseLate } from './request-handler.ts';
 import { crashNode, STOPPED_AT_REMOVAL } from './server-lifecycle.ts';
@@ -71,6 +73,12 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         break;
       case 'shut-down':
         if (server.shutdown !== null) server.shutdown = { ...server.shutdown, open: notice.open };
+        break;
+      case 'returned':
+        endOperation(world, server, notice.request, notice.error);
+        break;
+      case 'rule-broken':
+        world.reportViolation(adapterViolation(server, notice));
         break;
       case 'raised':
         server.hasStorageError = true;

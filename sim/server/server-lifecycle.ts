@@ -257,6 +257,8 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   server.crashesBeforeSync = false;
   server.hasStorageError = false;
   server.shutdown = null;
+  server.operations = [];
+  server.operationCount = 0;
   server.goroutines = { ...server.goroutines, untold: [], waiting: 0 };
   server.applier.beginAt(0);
   server.disk.losePending(isTorn);

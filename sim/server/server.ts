@@ -23,6 +23,7 @@ import { Disk } from './disk.ts';
 import { type GoroutinePauses, NO_PAUSES } from './goroutine-pauses.ts';
 import { endpointName } from '../common/endpoint.ts';
 import type { ClientRequest, Travelling } from '../common/packet.ts';
+import type { OpenOperation } from '../common/own-operations.ts';
 import type { SettingValues } from '../common/own-settings.ts';
 import type { Raft } from '../common/raft.ts';
 import { saltOf, type Salt } from '../common/random.ts';
@@ -131,6 +132,7 @@ export interface Shutdown {
 }
 
 const NO_SETTINGS: SettingValues = new Map();
+const NONE_OPEN: readonly OpenOperation[] = [];
 const KNOWN_TO_NOBODY: ReadonlyMap<NodeId, number> = new Map();
 
 /** Everything the world knows of one node. Plain data; copied with the world. */
@@ -174,6 +176,10 @@ export class Server {
   ownSettings: SettingValues = NO_SETTINGS;
   /** @internal */
   goroutines: GoroutinePauses = NO_PAUSES;
+  /** @internal The adapter's own operations that it has begun and not ended, oldest first. Replaced, never changed. */
+  operations: readonly OpenOperation[] = NONE_OPEN;
+  /** @internal How many it has begun since it started. */
+  operationCount = 0;
 
   /** Whether its disk holds only a library's opaque `state`, and neither a term nor a log. */
   hasOpaqueDisk = false;

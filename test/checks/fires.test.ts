@@ -5,7 +5,7 @@ import { NO_CONFIGURATION } from '../../core/index.ts';
 import { RULES, type World } from '../../sim/index.ts';
 import { openingOf } from '../../sim/view/index.ts';
 import { LED, takesSnapshotsWith } from './bugs.ts';
-import { outcomeOf, runCase, UNCHANGED } from './case.ts';
+import { type Case, outcomeOf, runCase, UNCHANGED } from './case.ts';
 import { CASES } from './cases/index.ts';
 
 it('every rule has a case, and every case a rule', () => {
@@ -16,6 +16,7 @@ const {
   'shutdown-hangs': hangs,
   'open-after-shutdown': leavesOpen,
   'rejected-write-applied': rejects,
+  'operation-hangs': waits,
   ...OF_THE_CORE
 } = CASES;
 
@@ -23,6 +24,15 @@ it('a shutdown that never returns fails, and one that leaves a request open only
   expect(outcomeOf(runCase(hangs))).toBe('shutdown-hangs');
   const { verdict, warnings } = runCase(leavesOpen);
   expect([verdict, warnings?.map(({ rule }) => rule)]).toEqual(['passed', ['open-after-shutdown']]);
+});
+
+it('operation-hangs', () => {
+  const returns: Case['adapter'] = (answer, call) =>
+    call.call === 'operate'
+      ? { returned: [{ request: call.request }] }
+      : waits.adapter!(answer, call);
+  const outcomes = [waits, { ...waits, adapter: returns }].map((one) => outcomeOf(runCase(one)));
+  expect(outcomes).toEqual(['operation-hangs', 'passed']);
 });
 
 it('rejected-write-applied', () => {

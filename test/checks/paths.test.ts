@@ -41,6 +41,7 @@ const OF_ADAPTERS: Absent = {
   ...OF_BLACK_BOXES,
   'only an adapter tells of them': ['libraryWrote', 'readDropped', 'readConfirmedLate'],
   'the core has no shutdown of its own': ['shutdownOverdue'],
+  'the core declares no operations': ['operationOverdue'],
 };
 
 /** What a correct cluster can show. */
@@ -110,6 +111,7 @@ it('behind an adapter, rules hear all events, and the same rules fire', () => {
   const codes = [
     ...SHOWING,
     'shutdown-hangs',
+    'operation-hangs',
     'read-outlives-leader',
     'rejected-write-applied',
     'conflict-kept-after-snapshot',

@@ -34,6 +34,8 @@ const NAMES: Readonly<Record<string, string>> = {
   frames: 'Frame',
   memory: 'MemoryChange',
   own: 'OwnValue',
+  operations: 'Operation',
+  violations: 'Violation',
 };
 const WORD_NAMES: Readonly<Record<string, string>> = {
   'About.can': 'Capability',

@@ -179,6 +179,14 @@ static const ww_field contract_fields[] = {
 };
 WW_TYPE(contract);
 
+static const ww_field operation_fields[] = {
+  {"name", true, WW_VALUE, WW_STRING, offsetof(ww_operation, name), 0, NULL, NULL},
+  {"min", false, WW_VALUE, WW_INTEGER, offsetof(ww_operation, min), 0, NULL, NULL},
+  {"max", false, WW_VALUE, WW_INTEGER, offsetof(ww_operation, max), 0, NULL, NULL},
+  {"scripted", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_operation, scripted), 0, NULL, NULL},
+};
+WW_TYPE(operation);
+
 static const char *const reports_words[] = {
   "status", "messages", "writes", NULL,
 };
@@ -219,6 +227,7 @@ static const ww_field about_fields[] = {
   {"writeOrder", false, WW_VALUE, WW_WORD, offsetof(ww_about, write_order), 0, write_order_words, NULL},
   {"fixed", false, WW_POINTER, WW_STRUCT, offsetof(ww_about, fixed), 0, NULL, &ww_fixed_type},
   {"contract", false, WW_POINTER, WW_STRUCT, offsetof(ww_about, contract), 0, NULL, &ww_contract_type},
+  {"operations", false, WW_LIST, WW_STRUCT, offsetof(ww_about, operations), offsetof(ww_about, operations_count), NULL, &ww_operation_type},
 };
 WW_TYPE(about);
 
@@ -356,6 +365,19 @@ static const ww_field own_value_fields[] = {
 };
 WW_TYPE(own_value);
 
+static const ww_field returned_fields[] = {
+  {"request", true, WW_VALUE, WW_STRING, offsetof(ww_returned, request), 0, NULL, NULL},
+  {"error", false, WW_VALUE, WW_STRING, offsetof(ww_returned, error), 0, NULL, NULL},
+};
+WW_TYPE(returned);
+
+static const ww_field violation_fields[] = {
+  {"rule", true, WW_VALUE, WW_STRING, offsetof(ww_violation, rule), 0, NULL, NULL},
+  {"message", true, WW_VALUE, WW_STRING, offsetof(ww_violation, message), 0, NULL, NULL},
+  {"frames", false, WW_LIST, WW_STRUCT, offsetof(ww_violation, frames), offsetof(ww_violation, frames_count), NULL, &ww_frame_type},
+};
+WW_TYPE(violation);
+
 static const ww_field output_fields[] = {
   {"status", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, status), 0, NULL, &ww_status_type},
   {"statusAfterWrite", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, status_after_write), 0, NULL, &ww_status_type},
@@ -384,13 +406,15 @@ static const ww_field output_fields[] = {
   {"shutDown", false, WW_POINTER, WW_STRUCT, offsetof(ww_output, shut_down), 0, NULL, &ww_shut_down_type},
   {"raised", false, WW_LIST, WW_STRUCT, offsetof(ww_output, raised), offsetof(ww_output, raised_count), NULL, &ww_raised_type},
   {"own", false, WW_LIST, WW_STRUCT, offsetof(ww_output, own), offsetof(ww_output, own_count), NULL, &ww_own_value_type},
+  {"returned", false, WW_LIST, WW_STRUCT, offsetof(ww_output, returned), offsetof(ww_output, returned_count), NULL, &ww_returned_type},
+  {"violations", false, WW_LIST, WW_STRUCT, offsetof(ww_output, violations), offsetof(ww_output, violations_count), NULL, &ww_violation_type},
 };
 WW_TYPE(output);
 
 static const char *const call_name_words[] = {
   "hello", "start", "stop", "tick", "step", "written", "propose", "read", "change", "transfer",
   "campaign", "stepDown", "forgetLeader", "configure", "timeout", "snapshot", "compact",
-  "delivered", "lost", "unreachable", "apply", "failStorage", "pause", "shutdown", NULL,
+  "delivered", "lost", "unreachable", "apply", "failStorage", "pause", "shutdown", "operate", NULL,
 };
 static const char *const joint_words[] = {
   "stay", "leave", NULL,
@@ -443,5 +467,7 @@ static const ww_field call_fields[] = {
   {"when", false, WW_VALUE, WW_WORD, offsetof(ww_call, when), 0, call_when_words, NULL},
   {"place", false, WW_VALUE, WW_STRING, offsetof(ww_call, place), 0, NULL, NULL},
   {"goroutines", false, WW_VALUE, WW_WORD, offsetof(ww_call, goroutines), 0, call_goroutines_words, NULL},
+  {"name", false, WW_VALUE, WW_STRING, offsetof(ww_call, name), 0, NULL, NULL},
+  {"value", false, WW_VALUE, WW_INTEGER, offsetof(ww_call, value), 0, NULL, NULL},
 };
 WW_TYPE(call);

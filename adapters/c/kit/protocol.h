@@ -309,6 +309,17 @@ typedef struct ww_contract {
   int64_t heartbeats_per_timeout;
 } ww_contract;
 
+typedef struct ww_operation {
+  // Letters and digits, such as `reloadConfig`.
+  const char *name;
+  // The lowest value of its number. Default 0.
+  int64_t min;
+  // The highest value. Without it, the operation takes no number.
+  int64_t max;
+  // Only scenarios call it, and random runs do not.
+  bool scripted;
+} ww_operation;
+
 typedef uint64_t ww_reports;
 #define WW_REPORTS_STATUS (UINT64_C(1) << 0)
 #define WW_REPORTS_MESSAGES (UINT64_C(1) << 1)
@@ -413,6 +424,9 @@ typedef struct ww_about {
   const ww_fixed *fixed;
   // Design choices that Raft leaves open, which the checks follow.
   const ww_contract *contract;
+  // Version 5: the library's own calls, which tests make with `operate`.
+  const ww_operation *operations;
+  size_t operations_count;
 } ww_about;
 
 typedef enum ww_role {
@@ -628,6 +642,23 @@ typedef struct ww_own_value {
   const char *value;
 } ww_own_value;
 
+typedef struct ww_returned {
+  // The `request` of the call `operate`.
+  const char *request;
+  // The library's error, if the operation has failed.
+  const char *error;
+} ww_returned;
+
+typedef struct ww_violation {
+  // Up to 60 small letters, digits and hyphens, such as `applies-in-order`.
+  const char *rule;
+  // What is wrong.
+  const char *message;
+  // Where it was noticed, innermost first, with the adapter's frames.
+  const ww_frame *frames;
+  size_t frames_count;
+} ww_violation;
+
 // The library's output. Omit empty fields.
 typedef struct ww_output {
   // A node's Raft state. Report it in the answer to `start`, and after each change.
@@ -705,6 +736,13 @@ typedef struct ww_output {
   // reported again.
   const ww_own_value *own;
   size_t own_count;
+  // Version 5: operations that have ended. One that is `refused` has ended too.
+  const ww_returned *returned;
+  size_t returned_count;
+  // Version 5: the adapter's own rules that the node has broken. Reports put `adapter-` before
+  // each name.
+  const ww_violation *violations;
+  size_t violations_count;
 } ww_output;
 
 typedef enum ww_call_name {
@@ -732,6 +770,7 @@ typedef enum ww_call_name {
   WW_CALL_FAIL_STORAGE = 22,
   WW_CALL_PAUSE = 23,
   WW_CALL_SHUTDOWN = 24,
+  WW_CALL_OPERATE = 25,
 } ww_call_name;
 
 typedef enum ww_joint {
@@ -839,6 +878,10 @@ typedef struct ww_call {
   const char *place;
   // Which of them wait there. With `none`, those that wait go on.
   ww_call_goroutines goroutines;
+  // One of `operations` in `hello`.
+  const char *name;
+  // Within its range, or 0 if it takes no number.
+  int64_t value;
 } ww_call;
 
 // NOLINTEND(clang-analyzer-optin.performance.Padding)

@@ -369,6 +369,19 @@ export interface ShutdownCall {
   node: number;
 }
 
+/** Begins one of the adapter’s own operations. All other calls go on meanwhile. */
+export interface OperateCall {
+  call: 'operate';
+  /** The handle of the node, from `start`. */
+  node: number;
+  /** One of `operations` in `hello`. */
+  name: string;
+  /** Within its range, or 0 if it takes no number. */
+  value: number;
+  /** The id of the call, for `returned`. */
+  request: string;
+}
+
 export type Report = 'status' | 'messages' | 'writes';
 
 export interface Waiver {
@@ -541,6 +554,17 @@ export interface Contract {
   heartbeatsPerTimeout?: number;
 }
 
+export interface Operation {
+  /** Letters and digits, such as `reloadConfig`. */
+  name: string;
+  /** The lowest value of its number. Default 0. */
+  min?: number;
+  /** The highest value. Without it, the operation takes no number. */
+  max?: number;
+  /** Only scenarios call it, and random runs do not. */
+  scripted?: boolean;
+}
+
 /** The answer to `hello`. */
 export interface About {
   /** The version that the adapter was written for. */
@@ -575,6 +599,8 @@ export interface About {
   fixed?: Fixed;
   /** Design choices that Raft leaves open, which the checks follow. */
   contract?: Contract;
+  /** Version 5: the library’s own calls, which tests make with `operate`. */
+  operations?: Operation[];
 }
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
@@ -765,6 +791,22 @@ export interface OwnValue {
   value: string;
 }
 
+export interface Returned {
+  /** The `request` of the call `operate`. */
+  request: string;
+  /** The library’s error, if the operation has failed. */
+  error?: string;
+}
+
+export interface Violation {
+  /** Up to 60 small letters, digits and hyphens, such as `applies-in-order`. */
+  rule: string;
+  /** What is wrong. */
+  message: string;
+  /** Where it was noticed, innermost first, with the adapter’s frames. */
+  frames?: Frame[];
+}
+
 /** The library’s output. Omit empty fields. */
 export interface Output {
   /** A node’s Raft state. Report it in the answer to `start`, and after each change. */
@@ -842,6 +884,13 @@ export interface Output {
    * reported again.
    */
   own?: OwnValue[];
+  /** Version 5: operations that have ended. One that is `refused` has ended too. */
+  returned?: Returned[];
+  /**
+   * Version 5: the adapter’s own rules that the node has broken. Reports put `adapter-` before
+   * each name.
+   */
+  violations?: Violation[];
 }
 
 export interface NodeOutput {
@@ -922,6 +971,13 @@ export interface NodeOutput {
    * reported again.
    */
   own?: OwnValue[];
+  /** Version 5: operations that have ended. One that is `refused` has ended too. */
+  returned?: Returned[];
+  /**
+   * Version 5: the adapter’s own rules that the node has broken. Reports put `adapter-` before
+   * each name.
+   */
+  violations?: Violation[];
 }
 
 /** The answer to `tick`. */
@@ -956,4 +1012,5 @@ export type Call =
   | ApplyCall
   | FailStorageCall
   | PauseCall
-  | ShutdownCall;
+  | ShutdownCall
+  | OperateCall;

@@ -353,6 +353,18 @@ class ShutdownCall(TypedDict):
     node: int
 
 
+class OperateCall(TypedDict):
+    call: Literal["operate"]
+    # The handle of the node, from `start`.
+    node: int
+    # One of `operations` in `hello`.
+    name: str
+    # Within its range, or 0 if it takes no number.
+    value: int
+    # The id of the call, for `returned`.
+    request: str
+
+
 Report = Literal[
     "status",
     "messages",
@@ -520,6 +532,20 @@ class Contract(TypedDict, total=False):
     heartbeatsPerTimeout: int
 
 
+class _Operation(TypedDict):
+    # Letters and digits, such as `reloadConfig`.
+    name: str
+
+
+class Operation(_Operation, total=False):
+    # The lowest value of its number. Default 0.
+    min: int
+    # The highest value. Without it, the operation takes no number.
+    max: int
+    # Only scenarios call it, and random runs do not.
+    scripted: bool
+
+
 class _About(TypedDict):
     # The version that the adapter was written for.
     protocol: Literal[1, 2, 3, 4, 5]
@@ -556,6 +582,8 @@ class About(_About, total=False):
     fixed: Fixed
     # Design choices that Raft leaves open, which the checks follow.
     contract: Contract
+    # Version 5: the library’s own calls, which tests make with `operate`.
+    operations: list[Operation]
 
 
 Role = Literal[
@@ -745,6 +773,28 @@ class OwnValue(TypedDict):
     value: str
 
 
+class _Returned(TypedDict):
+    # The `request` of the call `operate`.
+    request: str
+
+
+class Returned(_Returned, total=False):
+    # The library’s error, if the operation has failed.
+    error: str
+
+
+class _Violation(TypedDict):
+    # Up to 60 small letters, digits and hyphens, such as `applies-in-order`.
+    rule: str
+    # What is wrong.
+    message: str
+
+
+class Violation(_Violation, total=False):
+    # Where it was noticed, innermost first, with the adapter’s frames.
+    frames: list[Frame]
+
+
 class Output(TypedDict, total=False):
     # A node’s Raft state. Report it in the answer to `start`, and after each change.
     status: Status
@@ -807,6 +857,11 @@ class Output(TypedDict, total=False):
     # Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
     # reported again.
     own: list[OwnValue]
+    # Version 5: operations that have ended. One that is `refused` has ended too.
+    returned: list[Returned]
+    # Version 5: the adapter’s own rules that the node has broken. Reports put `adapter-` before
+    # each name.
+    violations: list[Violation]
 
 
 class _NodeOutput(TypedDict):
@@ -876,6 +931,11 @@ class NodeOutput(_NodeOutput, total=False):
     # Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
     # reported again.
     own: list[OwnValue]
+    # Version 5: operations that have ended. One that is `refused` has ended too.
+    returned: list[Returned]
+    # Version 5: the adapter’s own rules that the node has broken. Reports put `adapter-` before
+    # each name.
+    violations: list[Violation]
 
 
 class _TickAnswer(TypedDict):

@@ -17,6 +17,7 @@ import {
   type Level,
   PROPERTIES,
   RULES,
+  ADAPTER_RULE,
   type RuleWarning,
   STAGES,
   waiverProblem,
@@ -44,6 +45,8 @@ const Counts = Type.Record(Text, Count);
 const WAIVABLE = RULES.map(({ code }): string => code).filter(
   (code) => waiverProblem(code) === undefined,
 );
+const AdapterRule = Type.String({ pattern: ADAPTER_RULE.source });
+const Waivable = Type.Union([oneOf(WAIVABLE), AdapterRule]);
 
 export const IdentitySchema = closed({
   /** That of Whitewater. */
@@ -88,7 +91,7 @@ const FuzzSessionSchema = closed({
   /** Absent for `convention`, whatever the adapter asks for. */
   failOn: optional(oneOf(EVIDENCE_KINDS)),
   /** The rules of `--waive`, sorted. */
-  waive: optional(Type.Array(oneOf(WAIVABLE))),
+  waive: optional(Type.Array(Waivable)),
   /** Absent if everything is tested. */
   stage: optional(oneOf(STAGES)),
 });
@@ -179,13 +182,13 @@ export type Bug = Data<typeof BugSchema>;
 
 const WarningSchema = closed({
   property: oneOf<RuleWarning['property']>(PROPERTIES.map(({ id }) => id)),
-  rule: oneOf(RULES.map(({ code }): string => code)),
+  rule: Type.Union([oneOf(RULES.map(({ code }): string => code)), AdapterRule]),
   evidence: oneOf(EVIDENCE_KINDS),
   guardsSafety: Type.Boolean(),
   message: Text,
   runs: Count,
   index: Count,
-  after: Type.Array(oneOf(WAIVABLE)),
+  after: Type.Array(Waivable),
   onlyWarns: Type.Optional(Type.Literal(true)),
 } satisfies FieldsOf<CountedWarning>);
 

@@ -14,6 +14,7 @@ import { failureOfPanic } from './panic.ts';
 import { watchEntries, watchTerm } from './queue-signs.ts';
 import { noteResponses } from './responses.ts';
 import { takeCommitIndex, takeProgress, takeStatus } from './status.ts';
+import { takeViolations } from './violations.ts';
 import { takeWords } from './words.ts';
 import { takeMemory, takeWrite } from './writes.ts';
 
@@ -42,6 +43,7 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   const status = statusAfterWrite ?? output.status;
   if (panic !== undefined) throw failureOfPanic(node, panic, output);
   takeWords(node, output);
+  if (output.violations !== undefined) takeViolations(node, output.violations);
   if (output.raised !== undefined)
     for (const { access } of output.raised) mirror.notify({ kind: 'raised', access });
   if (stopped !== undefined) {
@@ -93,6 +95,8 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
     if (status !== undefined) node.waitingCommit = status.commit;
   }
   takeOutcomes(node, output, node.leaderId !== leaderId, out);
+  if (output.returned !== undefined)
+    for (const returned of output.returned) mirror.notify({ kind: 'returned', ...returned });
   if (output.shutDown !== undefined) mirror.notify({ kind: 'shut-down', ...output.shutDown });
   if (output.wantsSnapshot === true) mirror.wantsSnapshot = true;
   if (output.transferAborted === true && node.role.kind === 'leader') {

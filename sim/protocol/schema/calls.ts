@@ -221,4 +221,14 @@ export const CALLS = {
     { node },
     'Begins the library’s own shutdown. All other calls go on until `stop`.',
   ),
+  operate: call(
+    'operate',
+    {
+      node,
+      name: text('One of `operations` in `hello`.'),
+      value: natural('Within its range, or 0 if it takes no number.'),
+      request: text('The id of the call, for `returned`.'),
+    },
+    'Begins one of the adapter’s own operations. All other calls go on meanwhile.',
+  ),
 };

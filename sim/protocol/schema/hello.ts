@@ -277,6 +277,22 @@ export const HelloAnswerSchema = object(
         'Design choices that Raft leaves open, which the checks follow.',
       ),
     ),
+    operations: Type.Optional(
+      Type.Array(
+        object({
+          name: text('Letters and digits, such as `reloadConfig`.'),
+          min: Type.Optional(natural('The lowest value of its number. Default 0.')),
+          max: Type.Optional(
+            Type.Integer({
+              minimum: 1,
+              description: 'The highest value. Without it, the operation takes no number.',
+            }),
+          ),
+          scripted: flag('Only scenarios call it, and random runs do not.'),
+        }),
+        { description: 'Version 5: the library’s own calls, which tests make with `operate`.' },
+      ),
+    ),
   },
   'The answer to `hello`.',
 );

@@ -67,17 +67,18 @@ export const MessageSchema = object(
   'A message to another node. Everything but `to` and `body` is for checks and diagrams.',
 );
 
+const FrameSchema = object({
+  function: text('Its name, which must be the same in every run and build.'),
+  file: text('The path of its source.'),
+  line: natural('From 1, or 0 if it is unknown.'),
+});
+
 const StackSchema = object(
   {
     at: Type.Union(STACK_OCCASIONS.map((occasion) => Type.Literal(occasion))),
-    frames: Type.Array(
-      object({
-        function: text('Its name, which must be the same in every run and build.'),
-        file: text('The path of its source.'),
-        line: natural('From 1, or 0 if it is unknown.'),
-      }),
-      { description: 'Innermost first, without those of the runtime, the kit and the adapter.' },
-    ),
+    frames: Type.Array(FrameSchema, {
+      description: 'Innermost first, without those of the runtime, the kit and the adapter.',
+    }),
   },
   'Where the library was when it called the adapter, or panicked.',
 );
@@ -268,6 +269,34 @@ const output = {
       {
         description:
           'Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is reported again.',
+      },
+    ),
+  ),
+  returned: Type.Optional(
+    Type.Array(
+      object({
+        request: text('The `request` of the call `operate`.'),
+        error: Type.Optional(text('The library’s error, if the operation has failed.')),
+      }),
+      {
+        description: 'Version 5: operations that have ended. One that is `refused` has ended too.',
+      },
+    ),
+  ),
+  violations: Type.Optional(
+    Type.Array(
+      object({
+        rule: text('Up to 60 small letters, digits and hyphens, such as `applies-in-order`.'),
+        message: text('What is wrong.'),
+        frames: Type.Optional(
+          Type.Array(FrameSchema, {
+            description: 'Where it was noticed, innermost first, with the adapter’s frames.',
+          }),
+        ),
+      }),
+      {
+        description:
+          'Version 5: the adapter’s own rules that the node has broken. Reports put `adapter-` before each name.',
       },
     ),
   ),

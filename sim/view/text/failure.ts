@@ -7,6 +7,7 @@ import {
   type Level,
   type NodeStack,
   type Panic,
+  type ReportedAt,
   type StateRow,
   type Step,
   stepsTo,
@@ -61,6 +62,7 @@ export interface ShownFailure extends Ending {
   readonly difference?: readonly string[];
   readonly refusal?: string;
   readonly panic?: Panic;
+  readonly reportedAt?: ReportedAt;
   readonly stacks?: readonly NodeStack[];
   readonly state: readonly StateRow[];
   readonly cause?:
@@ -209,7 +211,7 @@ export function factsOf(failure: ShownFailure, headline = headlineOf(failure)): 
   return facts.filter(([, text]) => text !== '');
 }
 
-/** The bounds of a run belong to the property `assertion`, but no assertion fails at them. */
+/** The bounds of a run and an adapter's rules belong to the property `assertion`, but no assertion fails at them. */
 function violatedText({ name, source }: { name: string; source: string }, code?: string): string {
   const bound = name === 'assertion' && code !== 'crash' ? findRule(code) : undefined;
   if (bound === undefined) return `${name} (${source.split(';', 1).join()})`;

@@ -1,13 +1,13 @@
 // Where in its own code a library broke a rule, or panicked.
 
-import { endpointName, type NodeStack, type Panic } from '../../index.ts';
+import { endpointName, type NodeStack, type Panic, type ReportedAt } from '../../index.ts';
 import { printable } from './printable.ts';
 
 /** A stack in printable lines. */
 export interface ShownStack {
   /** `n4 stores` */
   readonly title: string;
-  /** Undefined for a panic, which ends the run. */
+  /** Undefined for a panic or an adapter's report, which ends the run. */
   readonly tick: number | undefined;
   /** `at raft.(*Raft).appendEntries (raft.go:1480)`, innermost first. */
   readonly frames: readonly string[];
@@ -18,10 +18,16 @@ const DEEDS = { send: 'sends', store: 'stores', apply: 'applies', panic: 'panics
 export function stacksOf({
   stacks = [],
   panic,
+  reportedAt,
 }: {
   readonly stacks?: readonly NodeStack[] | undefined;
   readonly panic?: Panic | undefined;
+  readonly reportedAt?: ReportedAt | undefined;
 }): ShownStack[] {
+  if (reportedAt !== undefined) {
+    const title = `${endpointName(reportedAt.node)} reports it`;
+    return [{ title, tick: undefined, frames: reportedAt.frames.map(frameText) }];
+  }
   const inPanic = [...(panic?.nameless ?? []), ...(panic?.frames ?? [])];
   const all =
     panic === undefined

@@ -81,6 +81,14 @@ export const CLIENTS = {
     adapter: rejectsFirstAttempt(),
   },
   'shutdown-hangs': shutsDown({}),
+  'operation-hangs': {
+    given: LED,
+    lines: 'call flush on 2',
+    adapter(answer, { call }) {
+      if (call === 'hello') return { ...answer, protocol: 5, operations: [{ name: 'flush' }] };
+      return answer;
+    },
+  },
   'open-after-shutdown': shutsDown({ shutDown: { open: 1 } }),
   'read-without-quorum': { given: LED, lines: `${READ}; tick 3`, bug: readsAtOnce },
   'read-before-commit-in-term': {

@@ -35,6 +35,7 @@ public final class Protocol {
       @SerializedName("failStorage") FAIL_STORAGE,
       @SerializedName("pause") PAUSE,
       @SerializedName("shutdown") SHUTDOWN,
+      @SerializedName("operate") OPERATE,
     }
 
     public enum Joint {
@@ -184,6 +185,12 @@ public final class Protocol {
 
     /** Which of them wait there. With {@code none}, those that wait go on. */
     public Goroutines goroutines;
+
+    /** One of {@code operations} in {@code hello}. */
+    public String name;
+
+    /** Within its range, or 0 if it takes no number. */
+    public Integer value;
 
     public Call(Name call) {
       this.call = call;
@@ -770,6 +777,39 @@ public final class Protocol {
     }
   }
 
+  public static final class Operation {
+    /** Letters and digits, such as {@code reloadConfig}. */
+    public String name;
+
+    /** The lowest value of its number. Default 0. */
+    public Integer min;
+
+    /** The highest value. Without it, the operation takes no number. */
+    public Integer max;
+
+    /** Only scenarios call it, and random runs do not. */
+    public Boolean scripted;
+
+    public Operation(String name) {
+      this.name = name;
+    }
+
+    public Operation min(int min) {
+      this.min = min;
+      return this;
+    }
+
+    public Operation max(int max) {
+      this.max = max;
+      return this;
+    }
+
+    public Operation scripted(boolean scripted) {
+      this.scripted = scripted;
+      return this;
+    }
+  }
+
   /** The answer to {@code hello}. */
   public static final class About {
     public enum FailOn {
@@ -839,6 +879,9 @@ public final class Protocol {
     /** Design choices that Raft leaves open, which the checks follow. */
     public Contract contract;
 
+    /** Version 5: the library's own calls, which tests make with {@code operate}. */
+    public List<Operation> operations;
+
     public About(int protocol, String name, String version, List<Capability> can, List<Setting> options) {
       this.protocol = protocol;
       this.name = name;
@@ -899,6 +942,11 @@ public final class Protocol {
 
     public About contract(Contract contract) {
       this.contract = contract;
+      return this;
+    }
+
+    public About operations(List<Operation> operations) {
+      this.operations = operations;
       return this;
     }
   }
@@ -1223,6 +1271,44 @@ public final class Protocol {
 
   public record OwnValue(String name, String value) {}
 
+  public static final class Returned {
+    /** The {@code request} of the call {@code operate}. */
+    public String request;
+
+    /** The library's error, if the operation has failed. */
+    public String error;
+
+    public Returned(String request) {
+      this.request = request;
+    }
+
+    public Returned error(String error) {
+      this.error = error;
+      return this;
+    }
+  }
+
+  public static final class Violation {
+    /** Up to 60 small letters, digits and hyphens, such as {@code applies-in-order}. */
+    public String rule;
+
+    /** What is wrong. */
+    public String message;
+
+    /** Where it was noticed, innermost first, with the adapter's frames. */
+    public List<Frame> frames;
+
+    public Violation(String rule, String message) {
+      this.rule = rule;
+      this.message = message;
+    }
+
+    public Violation frames(List<Frame> frames) {
+      this.frames = frames;
+      return this;
+    }
+  }
+
   /** The library's output. Omit empty fields. */
   public static final class Output {
     /** Set by the kit. */
@@ -1336,6 +1422,15 @@ public final class Protocol {
      * is reported again.
      */
     public List<OwnValue> own;
+
+    /** Version 5: operations that have ended. One that is {@code refused} has ended too. */
+    public List<Returned> returned;
+
+    /**
+     * Version 5: the adapter's own rules that the node has broken. Reports put {@code adapter-}
+     * before each name.
+     */
+    public List<Violation> violations;
 
     public Output() {}
   }

@@ -1,0 +1,58 @@
+import {
+  faults,
+  NO_OPERATIONS,
+  type OwnOperation,
+  ownOperation,
+  SETTING_MAX,
+  Unsupported,
+} from '../../sim/index.ts';
+import { eachNode } from '../run/each-node.ts';
+import type { Problem } from '../run/result.ts';
+import type { Run } from '../run/run.ts';
+import { numberOf } from '../run/scope.ts';
+import { count, nodes, optional, ownName, statement } from '../syntax/index.ts';
+
+export const callOperation = statement({
+  family: 'nodes',
+  syntax: [
+    'call',
+    { name: ownName },
+    { value: optional(count('the number of an operation', 0, SETTING_MAX)) },
+    'on',
+    { nodes },
+  ],
+  help: 'Begins an operation that the adapter declares. The test goes on without waiting for it.',
+  example: 'call reloadConfig 5 on 0',
+  effect: 'at-once',
+  act: ({ name, value, nodes }, run) => {
+    const { world } = run;
+    const { about } = world.raft;
+    if (about.operations === undefined) throw new Unsupported(NO_OPERATIONS.reason);
+    const operation = ownOperation(about, name.text);
+    const number = value === null ? undefined : numberOf(value, run);
+    if (operation === undefined) return reject(unknown(name.text, about.operations), run);
+    const mistake = wrongNumber(operation, number);
+    if (mistake !== undefined) return reject(mistake, run);
+    return eachNode(nodes, run, 'runs', (id) => faults.operate(world, id, operation.name, number));
+  },
+});
+
+/** A recorded run may be from another version of the adapter, so it goes on, and says what it has left out. */
+function reject(mistake: Problem, run: Run): undefined {
+  if (run.state.isPlan) throw new Unsupported(mistake.message);
+  run.fail(mistake, 'broken');
+}
+
+function unknown(name: string, operations: readonly OwnOperation[]): Problem {
+  const names = operations.map((one) => `\`${one.name}\``).join(', ');
+  const message = `the adapter has no operation \`${name}\`, only ${names}`;
+  return { headline: 'Unknown operation', message, expected: '', observed: '' };
+}
+
+function wrongNumber({ name, min = 0, max }: OwnOperation, number?: number): Problem | undefined {
+  const fits = number === undefined ? max === undefined : number >= min && number <= (max ?? -1);
+  if (fits) return undefined;
+  const range = max === undefined ? 'no number' : `a number from ${min} to ${max}`;
+  const message = `the operation \`${name}\` takes ${range}, but got ${number ?? 'none'}`;
+  return { headline: 'Wrong number for an operation', message, expected: '', observed: '' };
+}

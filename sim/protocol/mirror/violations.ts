@@ -1,0 +1,32 @@
+// The violations of its own rules that an adapter reports.
+
+import { adapterRuleCode, harmless, topFrames } from '../../index.ts';
+import { adapterFault } from '../connection.ts';
+import type { AdapterOutput } from '../messages.ts';
+import type { MirroredNode } from './mirror.ts';
+
+/** More than for other stacks, because the first frames are the adapter's. */
+const FRAMES_MAX = 8;
+
+/** Takes the first of each rule. Errors: throws an `AdapterFailure` if a name cannot be that of a rule. */
+export function takeViolations(
+  { id, mirror }: MirroredNode,
+  violations: NonNullable<AdapterOutput['violations']>,
+): void {
+  const taken = new Set<string>();
+  for (const { rule: name, message, frames = [] } of violations) {
+    const rule = adapterRuleCode(name);
+    if (rule === undefined) {
+      const problem = `a violation of a rule named "${harmless(name, 70)}": use up to 60 small letters, digits and hyphens, as in \`applies-in-order\``;
+      throw mirror.adapter.fail(adapterFault(`n${id} reports ${problem}`));
+    }
+    if (taken.has(rule)) continue;
+    taken.add(rule);
+    mirror.notify({
+      kind: 'rule-broken',
+      rule,
+      message: harmless(message),
+      frames: topFrames(frames, FRAMES_MAX),
+    });
+  }
+}

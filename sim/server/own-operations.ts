@@ -1,0 +1,28 @@
+// The end of an adapter's own operations. An error is a legal result, so it is only shown.
+
+import { harmless } from '../trace/library-text.ts';
+import type { World } from '../world.ts';
+import type { Server } from './server.ts';
+
+/** Does nothing unless that operation is open. */
+export function endOperation(world: World, server: Server, request: string, error?: string): void {
+  const ended = server.operations.find((one) => one.request === request);
+  if (ended === undefined) return;
+  server.operations = server.operations.filter((one) => one !== ended);
+  const what = `\`call ${ended.text}\` on ${server.name} returns`;
+  if (error === undefined) return world.remark('note', what);
+  const why = harmless(error);
+  world.remark('note', `${what} an error: ${why}`);
+  world.note(`${what} an error`, why);
+}
+
+/** A sentence for each node on which an operation has not returned. */
+export function openOperationNotes({ nodes }: World): string[] {
+  return nodes.flatMap(({ name, operations }) =>
+    operations
+      .slice(0, 1)
+      .map(
+        ({ text, since }) => `\`call ${text}\` on ${name}, from tick ${since}, has not returned`,
+      ),
+  );
+}
