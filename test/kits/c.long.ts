@@ -77,6 +77,25 @@ describe.runIf(CAN_BUILD)('the kit for C', () => {
     expect(later).toMatchObject({ messages: [{ to: 1 }], log: ['durable at 0'] });
   });
 
+  test('an operation returns after its writes, or later if it is deferred', () => {
+    const operate = (name: string) => ({ call: 'operate', node: 0, name, value: 0, request: name });
+    const calls = [operate('store refuse'), operate('cancel'), WRITTEN, operate('defer')];
+    expect(answersTo(...calls, script('return')).map(({ returned }) => returned)).toEqual([
+      undefined,
+      undefined,
+      [{ request: 'store refuse', error: 'not now ?' }, { request: 'cancel' }],
+      undefined,
+      [{ request: 'defer' }],
+    ]);
+  });
+
+  test('a violation has the frames of the adapter', () => {
+    const frames = [{ function: 'run_word' }, { function: 'on_call' }];
+    expect(answersTo(script('violate:3'))[0].violations).toMatchObject([
+      { rule: 'in-order', message: 'got 3', frames },
+    ]);
+  });
+
   test('a second asynchronous write takes the next answer', () => {
     const answers = answersTo(script('async:1 async:2'), tick(5), WRITTEN, WRITTEN, WRITTEN);
     expect(answers[0].write?.term).toBe(1);

@@ -170,7 +170,7 @@ static const char *with_place(const char *message, const ww_frame *place) {
 // If the library is on the stack, it is blamed, because it may have passed a bad pointer to a
 // callback of the adapter.
 static json_t *answer_to_failure(const ww_node *node) {
-  ww_frames frames = ww_frames_in(&failure.trace);
+  ww_frames frames = ww_frames_in(&failure.trace, false);
   const ww_frame *place = failure.assertion.function ? &failure.assertion : frames.innermost;
   if (place == &failure.assertion && frames.innermost == frames.library &&
       frames.library[0].line == 0) {

@@ -80,10 +80,13 @@ typedef struct ww_node {
   int64_t stored_vote;
   // The values of `ww_own`, by name.
   json_t *own;
+  // The `request` of each deferred operation, by its id.
+  json_t *deferred;
 
   // The current turn's call, or NULL.
   const ww_call *call;
   const char *refusal;
+  bool is_deferred;
   // The access that is to fail next, and whether one has failed in the current turn.
   bool fails_write;
   bool fails_read;
@@ -118,6 +121,10 @@ void ww_merge(json_t **output, json_t *later);
 void ww_note_stack(ww_stack_at at);
 // Holds the rest of a turn's output, and adds the status to the outputs from `first` on.
 void ww_end_output(ww_node *node, size_t first, bool has_waited);
+
+// operations.c
+// Ends the operation of the current call, unless it is deferred.
+void ww_end_operation(ww_node *node);
 
 // remarks.c
 // Says whether what is printed from now on is wanted.
@@ -163,6 +170,7 @@ typedef struct ww_frames {
 void ww_prepare_stacks(void);
 // It is safe in a signal handler.
 void ww_take_trace(ww_trace *trace);
-ww_frames ww_frames_in(const ww_trace *trace);
+// With `keeps_adapter`, the adapter's frames count as the library's.
+ww_frames ww_frames_in(const ww_trace *trace, bool keeps_adapter);
 
 #endif

@@ -44,10 +44,23 @@ void ww_note_stack(ww_stack_at at) {
   if (!ww_current()->wants_stacks) return;
   ww_trace trace;
   ww_take_trace(&trace);
-  ww_frames frames = ww_frames_in(&trace);
+  ww_frames frames = ww_frames_in(&trace, false);
   ww_stack stack = {at, frames.library, frames.library_count};
   ww_output output = {.stacks = &stack, .stacks_count = 1};
   if (stack.frames_count > 0) add(&output);
+}
+
+void ww_violate(const char *rule, const char *format, ...) {
+  va_list arguments;
+  va_start(arguments, format);
+  const char *message = ww_format(format, arguments);
+  va_end(arguments);
+  ww_trace trace;
+  ww_take_trace(&trace);
+  ww_frames frames = ww_frames_in(&trace, true);
+  ww_violation violation = {rule, message, frames.library, frames.library_count};
+  ww_output output = {.violations = &violation, .violations_count = 1};
+  add(&output);
 }
 
 static void hold_output(ww_node *node) {

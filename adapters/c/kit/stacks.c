@@ -26,6 +26,7 @@ typedef struct search {
   // The file of the program or shared library that holds the current address.
   const char *module;
   bool has_line;
+  bool keeps_adapter;
   // Below `ww_guard`, there are only the kit and `main`.
   bool has_ended;
 } search;
@@ -104,7 +105,7 @@ static void add_frame(search *found, const char *symbol, const char *file, int l
   if (strcmp(frame.function, "ww_guard") == 0) found->has_ended = true;
   if (found->has_ended || frames->library_count == WW_FRAMES_MAX) return;
   if (is_of_kit(file) || is_system_path(file) || is_system_name(frame.function)) return;
-  bool is_of_adapter = line > 0 && strstr(file, ww_adapter_path) != NULL;
+  bool is_of_adapter = !found->keeps_adapter && line > 0 && strstr(file, ww_adapter_path) != NULL;
   ww_frame *kept = is_of_adapter ? (ww_frame *)ww_scratch(1, sizeof frame)
                                  : &frames->library[frames->library_count++];
   *kept = frame;
@@ -127,8 +128,9 @@ static void on_symbol(void *context, uintptr_t address, const char *symbol, uint
   add_frame(found, symbol ? symbol : "<unknown>", found->module, 0);
 }
 
-ww_frames ww_frames_in(const ww_trace *trace) {
+ww_frames ww_frames_in(const ww_trace *trace, bool keeps_adapter) {
   search found = {};
+  found.keeps_adapter = keeps_adapter;
   found.frames.library = (ww_frame *)ww_scratch(WW_FRAMES_MAX, sizeof(ww_frame));
   for (size_t i = 0; i < trace->count && !found.has_ended; i++) {
     uintptr_t address = trace->addresses[i];

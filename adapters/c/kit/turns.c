@@ -26,6 +26,7 @@ ww_node *ww_new_node(const ww_call *start) {
   node->stored_vote = start->vote;
   node->served = json_object();
   node->own = json_object();
+  node->deferred = json_array();
   node->held = json_array();
   STAILQ_INIT(&node->unsent_writes);
   STAILQ_INIT(&node->sent_writes);
@@ -60,6 +61,7 @@ void ww_free_node(ww_node *node) {
   ww_free_requests(node);
   json_decref(node->served);
   json_decref(node->own);
+  json_decref(node->deferred);
   json_decref(node->held);
   json_decref(node->output);
   free(node);
@@ -84,6 +86,10 @@ static void run_call(ww_node *node, const json_t *json) {
     break;
   case WW_CALL_FAIL_STORAGE:
     *(call->access == WW_ACCESS_WRITE ? &node->fails_write : &node->fails_read) = true;
+    break;
+  case WW_CALL_OPERATE:
+    ww_the_adapter->call(node->library, call);
+    ww_end_operation(node);
     break;
   default:
     ww_the_adapter->call(node->library, call);

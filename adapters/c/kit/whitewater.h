@@ -31,7 +31,7 @@ typedef struct ww_adapter {
   // Optional. The clock has advanced, and the timers that were due have run.
   void (*tick)(void *node);
   void (*receive)(void *node, const ww_packet *packet);
-  // Gets `propose`, and the calls of the features in `about.can`.
+  // Gets `propose`, the calls of the features in `about.can`, and `operate` for `about.operations`.
   void (*call)(void *node, const ww_call *call);
   // Needed with WW_REPORTS_STATUS. It follows every other callback.
   ww_status (*status)(void *node);
@@ -62,8 +62,16 @@ void ww_respond(int64_t request, const ww_message *message);
 void ww_apply(const ww_entry *entry);
 // Without WW_REPORTS_WRITES: the library has loaded a snapshot that holds these commands.
 void ww_restore(const char *const *commands, size_t count);
-// The library rejects the current call, which will never take effect.
+// The library rejects the current call, which will never take effect. For `operate`, this is the
+// operation's error, even if it has had an effect.
 void ww_refuse(const char *why);
+// The current operation does not end with its call. Returns an id for `ww_return`.
+int64_t ww_defer(void);
+// Ends such an operation. `error` is NULL if it has succeeded.
+void ww_return(int64_t operation, const char *error);
+// Reports a violation of a rule of your own, with the stack. The rule has a name such as
+// `applies-in-order`. The node goes on.
+void ww_violate(const char *rule, const char *format, ...) __attribute__((format(printf, 2, 3)));
 // Reports anything else, such as `reads`, `failed` or `stopped`.
 void ww_report(const ww_output *output);
 // Shows a line beside the events, if the run is traced.

@@ -12,6 +12,7 @@ static const int64_t MILLISECOND = 1000000;
 struct toy {
   int64_t term;
   int64_t last_timer;
+  int64_t operation;
 };
 
 static void say(const char *text) {
@@ -63,6 +64,12 @@ static void run_word(toy *node, const char *word) {
     spin(nullptr);
   } else if (strcmp(name, "refuse") == 0) {
     ww_refuse("not now \xff");
+  } else if (strcmp(name, "defer") == 0) {
+    node->operation = ww_defer();
+  } else if (strcmp(name, "return") == 0) {
+    ww_return(node->operation, nullptr);
+  } else if (strcmp(name, "violate") == 0) {
+    ww_violate("in-order", "got %lld", (long long)number);
   } else if (strcmp(name, "draw") == 0) {
     ww_log("%d %u %lld", rand(), library_random_device(), (long long)library_system_clock());
   } else if (strcmp(name, "clock") == 0) {
@@ -77,11 +84,12 @@ static void run_word(toy *node, const char *word) {
 }
 
 static void on_call(void *node, const ww_call *call) {
-  if (call->call != WW_CALL_PROPOSE) {
+  bool is_operation = call->call == WW_CALL_OPERATE;
+  if (call->call != WW_CALL_PROPOSE && !is_operation) {
     say("another call");
     return;
   }
-  char *rest = strdupa(call->data);
+  char *rest = strdupa(is_operation ? call->name : call->data);
   while (rest) {
     run_word((toy *)node, strsep(&rest, " "));
   }

@@ -14,7 +14,7 @@ import (
 // `Status() protocol.Status`, which is asked only between calls. It may be a protocol.Owner.
 type Library interface {
 	// Do makes the call `tick`, `step` or `propose`, or one that About.Can allows. An error means
-	// that the library rejects the call.
+	// that the library rejects the call. With About.Operations, it also makes `operate`.
 	Do(call *protocol.Call) error
 }
 
@@ -91,6 +91,9 @@ func (n *node) Do(call *protocol.Call) error {
 	// Whitewater may guess that there is a write. The end of a real one never comes here.
 	if call.Call == "written" {
 		return nil
+	}
+	if call.Call == "operate" {
+		return n.library.Do(call)
 	}
 	// What the library did before it refused is reported, too.
 	if err := n.library.Do(call); err != nil {

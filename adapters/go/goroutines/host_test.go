@@ -29,6 +29,20 @@ func TestAnErrorIsARefusalOrALaterFailure(t *testing.T) {
 	expect(t, slow.call("tick").Failed, []protocol.Failed{{Call: "propose", Request: "x", Why: "no"}})
 }
 
+func TestAnOperationReturnsWhenItsGoroutineDoes(t *testing.T) {
+	n := startToy(1, func(h *Host) error {
+		time.Sleep(h.Tick)
+		h.Out.Violate("in-time", "%d tick late", 1)
+		return errors.New("no")
+	})
+	expect(t, n.Do(&protocol.Call{Call: "operate", Request: "7"}), protocol.ErrPending)
+	expect(t, n.host.Out.Returned, []protocol.Returned(nil))
+	out := n.call("tick")
+	expect(t, out.Returned, []protocol.Returned{{Request: "7", Error: "no"}})
+	expect(t, out.Violations[0].Message, "1 tick late")
+	expect(t, out.Violations[0].Frames[0].Function, "goroutines.TestAnOperationReturnsWhenItsGoroutineDoes")
+}
+
 func TestWritesBlockAndTakeTurns(t *testing.T) {
 	durable := 0
 	n := startToy(1, func(h *Host) error {

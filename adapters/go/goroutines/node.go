@@ -2,6 +2,7 @@ package goroutines
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"time"
 
@@ -43,6 +44,9 @@ func (n *node) Do(call *protocol.Call) error {
 	if call.Call != "written" || n.host.isWriting() {
 		n.ask(call)
 	}
+	if call.Call == "operate" {
+		return protocol.ErrPending
+	}
 	return nil
 }
 
@@ -54,7 +58,7 @@ func (n *node) Take(out *protocol.Output) {
 		n.end = cmp.Or(n.end, &end)
 	}
 	if n.end != nil {
-		n.end.Log, n.end.Raised = out.AllLog(), out.Raised
+		n.end.Log, n.end.Raised, n.end.Violations = out.AllLog(), out.Raised, out.Violations
 		*out, n.end = *n.end, nil
 	}
 }
@@ -134,13 +138,17 @@ func (n *node) do(call *protocol.Call) {
 		n.isDown = true
 		n.count(0)
 	}
-	if err == nil {
-		return
+	if err != nil {
+		err = errors.New(withoutAddresses(err.Error()))
 	}
-	if why := withoutAddresses(err.Error()); call == n.current {
-		n.host.Out.Refused = why
-	} else {
-		n.host.Out.Fail(call, why)
+	switch {
+	case call.Call == "operate":
+		n.host.Out.Return(call.Request, err)
+	case err == nil:
+	case call == n.current:
+		n.host.Out.Refused = err.Error()
+	default:
+		n.host.Out.Fail(call, err.Error())
 	}
 }
 

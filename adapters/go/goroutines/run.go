@@ -18,7 +18,8 @@ import (
 // Library is one node of your library. It may be a protocol.Owner, whose Own has the limits of Report.
 type Library interface {
 	// Do makes a call such as `propose`, in a goroutine of its own, and may block. An error says
-	// that the call never takes effect, so return nil if its outcome is unknown.
+	// that the call never takes effect, so return nil if its outcome is unknown. For `operate`,
+	// return the library's result when the operation has ended.
 	Do(call *protocol.Call) error
 	// Serve answers the Body of a request, in a goroutine of its own, and may block. The kit
 	// addresses the response. One without a Kind is not sent or, in a black box, one without a Body.

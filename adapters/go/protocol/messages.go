@@ -43,6 +43,9 @@ type About struct {
 	// IsLibraryFile chooses the frames of stacks. If it is nil, they are all but those of Go, the kit
 	// and the adapter.
 	IsLibraryFile func(file string) bool `json:"-"`
+
+	// Operations need Protocol 5. Each arrives as the call `operate`, with Name and Value.
+	Operations []Operation `json:"operations,omitempty"`
 }
 
 // Has says whether the adapter reports "status", "messages" or "writes".
@@ -188,6 +191,8 @@ type Call struct {
 	Pauses     []Pause        `json:"pauses"`
 	Clock      *int64         `json:"clock"`
 	Failing    []Failing      `json:"failing"`
+	Name       string         `json:"name"`
+	Value      int            `json:"value"`
 }
 
 // Setting is the value of one of the library's own settings in the call start.
@@ -388,6 +393,10 @@ type Output struct {
 
 	// The kit fills it in if the node is an Owner.
 	Own []OwnValue `json:"own,omitempty"`
+
+	// These need Protocol 5. See Return and Violate.
+	Returned   []Returned  `json:"returned,omitempty"`
+	Violations []Violation `json:"violations,omitempty"`
 
 	earlier []Output // what came before each StoreSync, with its write
 }

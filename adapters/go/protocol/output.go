@@ -62,6 +62,8 @@ func (o *Output) add(later *Output) {
 	o.Stacks = append(o.Stacks, later.Stacks...)
 	o.Paused = append(o.Paused, later.Paused...)
 	o.Raised = append(o.Raised, later.Raised...)
+	o.Returned = append(o.Returned, later.Returned...)
+	o.Violations = append(o.Violations, later.Violations...)
 	o.Memory = append(o.Memory, later.Memory...)
 	o.StoredMembers = cmp.Or(later.StoredMembers, o.StoredMembers)
 	o.ShutDown = cmp.Or(later.ShutDown, o.ShutDown)
@@ -105,7 +107,8 @@ func (o *Output) isEmpty() bool {
 		o.Refused == "" && o.View == "" && !o.hasEnded() && !o.TransferAborted && o.Restored == nil &&
 		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads) == 0 &&
 		len(o.Failed)+len(o.Progress)+len(o.Log)+len(o.Applied)+len(o.Stacks)+len(o.Paused) == 0 &&
-		len(o.Memory)+len(o.Raised)+len(o.Own) == 0 && o.StoredMembers == nil && o.ShutDown == nil
+		len(o.Memory)+len(o.Raised)+len(o.Own)+len(o.Returned)+len(o.Violations) == 0 &&
+		o.StoredMembers == nil && o.ShutDown == nil
 }
 
 func clone[T any](pointer *T) *T {

@@ -16,7 +16,7 @@ import (
 // Node is one node of the cluster, running on your library.
 type Node interface {
 	// Do makes one call to the library. An error means that the library rejected it and that nothing
-	// has changed.
+	// has changed. For `operate`, see ErrPending.
 	Do(call *Call) error
 	// Take adds the library's output to out. The kit calls it after every call.
 	Take(out *Output)
@@ -149,11 +149,15 @@ func (n *running) run(call *Call, out *Output) {
 	} else {
 		err = n.Do(call)
 	}
-	if err != nil {
+	isOperation := call.Call == "operate" && n.Node != nil
+	if err != nil && !isOperation {
 		out.Refused = err.Error()
 		return
 	}
 	n.Take(out)
+	if isOperation && !errors.Is(err, ErrPending) {
+		out.Return(call.Request, err)
+	}
 	if out.Own == nil {
 		out.Own = OwnValues(n.Node)
 	}

@@ -18,7 +18,7 @@ func (l line) ticked(ticks int, outputs []*Output) line {
 func (l line) output(o *Output) line {
 	if o.StatusAfterWrite != nil || o.WantsSnapshot || o.TransferAborted || o.Stopped != "" || len(o.Failed)+len(o.Log) > 0 ||
 		o.Restored != nil || o.AdapterError != "" || len(o.Stacks)+len(o.Paused)+len(o.Memory) > 0 || o.Diagnosis != nil ||
-		o.StoredMembers != nil || o.ShutDown != nil || len(o.Raised)+len(o.Own) > 0 {
+		o.StoredMembers != nil || o.ShutDown != nil || len(o.Raised)+len(o.Own)+len(o.Returned)+len(o.Violations) > 0 {
 		return l.value("", o)
 	}
 	l = append(l, '{').optional(`"node":`, uint64(o.Node))

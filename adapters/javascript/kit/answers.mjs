@@ -1,6 +1,6 @@
 // What both kinds of adapters do to their answers.
 
-/** @import { About, Call, Output } from './messages.mjs' */
+/** @import { About, Call, OperateCall, Output } from './messages.mjs' */
 
 import { Mistake } from './errors.mjs';
 
@@ -37,6 +37,16 @@ export function refuseLate(out, call, why) {
   if (call.call !== 'propose' && call.call !== 'read' && call.call !== 'change') return;
   const request = call.call === 'propose' ? call.data : (call.request ?? '');
   (out.failed ??= []).push({ call: call.call, request, why });
+}
+
+/**
+ * @param {Output} out
+ * @param {OperateCall} call
+ * @param {unknown} result A text is the operation's error.
+ */
+export function endOperation(out, { request }, result) {
+  const returned = { request, ...(typeof result === 'string' && { error: result }) };
+  out.returned = [...(out.returned ?? []), returned];
 }
 
 /** What a node has reported last. It lets the node report everything after every call. */

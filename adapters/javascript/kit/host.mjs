@@ -5,7 +5,7 @@
 
 import timers from 'node:timers';
 import { Mistake } from './errors.mjs';
-import { stackAt } from './stacks.mjs';
+import { stackAt, violation } from './stacks.mjs';
 import { Storage } from './storage.mjs';
 
 /**
@@ -194,6 +194,15 @@ export class Host {
   restore(commands) {
     this.out.restored = [...commands];
     this.out.committed = [];
+  }
+
+  /**
+   * Reports a violation of a rule of your own, with the stack. The node goes on.
+   * @param {string} rule A name such as `applies-in-order`.
+   * @param {string} message
+   */
+  violate(rule, message) {
+    (this.out.violations ??= []).push(violation(rule, message));
   }
 
   /**

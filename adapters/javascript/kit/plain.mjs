@@ -2,7 +2,7 @@
 
 /** @import { About, Call, NodeOutput, Output, StartCall, TickAnswer, TickCall } from './messages.mjs' */
 
-import { fitted, methodOf, Reported } from './answers.mjs';
+import { endOperation, fitted, methodOf, Reported } from './answers.mjs';
 import { answerToError } from './errors.mjs';
 import { OwnValues } from './own.mjs';
 import { endLoading, listen, withPrinted } from './printed.mjs';
@@ -11,6 +11,7 @@ import { adapterFilesOf } from './stacks.mjs';
 export { Refusal, StorageError } from './errors.mjs';
 export { serve } from './lines.mjs';
 export { randomNumbers } from './random.mjs';
+export { violation } from './stacks.mjs';
 
 /** @typedef {{ output(): Output, own?(): Record<string, unknown> }} PlainNode */
 
@@ -49,8 +50,9 @@ export function adapterFor(about, Node, { adapterFiles = [] } = {}) {
       const running = nodes.get(number);
       if (running === undefined) return { refused: 'this node did not start' };
       const refused = isNew ? undefined : methodOf(running.node, call.call)(call);
-      if (refused !== undefined) return { refused: String(refused) };
+      if (refused !== undefined && call.call !== 'operate') return { refused: String(refused) };
       const output = running.reported.news(fitted(running.node.output(), about));
+      if (call.call === 'operate') endOperation(output, call, refused);
       running.own.collect(running.node);
       return running.own.addTo(output);
     } catch (error) {

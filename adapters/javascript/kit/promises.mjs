@@ -6,7 +6,7 @@
 /** @import { About, Call, NodeOutput, Output, StartCall, TickAnswer } from './messages.mjs' */
 /** @import { Envelope, Sent } from './host.mjs' */
 
-import { fitted, isReported, methodOf, refuseLate, Reported } from './answers.mjs';
+import { endOperation, fitted, isReported, methodOf, refuseLate, Reported } from './answers.mjs';
 import { Clock } from './clock.mjs';
 import { answerToError, Mistake } from './errors.mjs';
 import { idle, switchTo } from './globals.mjs';
@@ -29,7 +29,8 @@ export { serve } from './lines.mjs';
  * One node of your library. `report` adds the status after every call. `serve` answers a request, and
  * `receive` takes a message without a response. `tick` is for a library that counts ticks. The other
  * methods are named like the calls. They return why the library rejects the call, which then must
- * never take effect. `own` returns values for conditions. All but `report` and `own` may wait.
+ * never take effect, or the error of `operate`. `own` returns values for conditions. All but `report`
+ * and `own` may wait.
  * @typedef {{
  *   report?(out: Output): void,
  *   own?(): Record<string, unknown>,
@@ -156,7 +157,8 @@ class Node {
     switchTo((running = undefined));
     const parts = host.takeParts();
     if (this.failure === undefined) return parts;
-    return [{ log: parts.flatMap(({ log = [] }) => log), ...this.failure }];
+    const violations = parts.flatMap((part) => part.violations ?? []);
+    return [{ log: parts.flatMap(({ log = [] }) => log), violations, ...this.failure }];
   }
 
   async tick() {
@@ -200,7 +202,8 @@ class Node {
       host.respond(request, new NoResponse('the connection was lost'));
     } else if (call.call !== 'delivered' || 'delivered' in library) {
       const why = await methodOf(library, call.call)(call);
-      if (typeof why === 'string') this.refuse(call, why);
+      if (call.call === 'operate') endOperation(host.out, call, why);
+      else if (typeof why === 'string') this.refuse(call, why);
     }
   }
 

@@ -1,6 +1,6 @@
 // Where the library is in its own code.
 
-/** @import { Frame, Output, Stack } from './messages.mjs' */
+/** @import { Frame, Output, Stack, Violation } from './messages.mjs' */
 
 import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -52,6 +52,16 @@ export function stackAt(at, files, error = deepError()) {
     .slice(0, FRAMES_MAX)
     .map((one) => ({ function: one.function, ...sourceOf(one) }));
   return top.length === 0 ? undefined : [{ at, frames: top }];
+}
+
+/**
+ * For `violations`, with the stack.
+ * @param {string} rule A name such as `applies-in-order`.
+ * @param {string} message
+ * @returns {Violation}
+ */
+export function violation(rule, message) {
+  return { rule, message, frames: stackAt('panic', [])?.[0].frames ?? [] };
 }
 
 /** The kit and the adapter alone can fill the ten frames that an error keeps. */

@@ -107,6 +107,10 @@ class Node:
         if hasattr(self.library, "delivered"):
             self.forward(call)
 
+    def operate(self, call: Any) -> None:
+        with self.host.operating(call):
+            self.forward(call)
+
     def forward(self, call: Any) -> None:
         plain.method_of(self.library, call["call"])(call)
 

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import sys
 import traceback
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
+from contextlib import contextmanager
 from typing import Any, TypedDict
 
-from .errors import Misuse
-from .messages import Entry, Message, Output, StartCall, Write
-from .stacks import Occasion, stack_at
+from .errors import Misuse, Refusal
+from .messages import Entry, Message, OperateCall, Output, Returned, StartCall, Write
+from .stacks import Occasion, stack_at, violation
 
 REPORTS = ("status", "messages", "writes")
 
@@ -58,12 +59,26 @@ class Outbox:
                 {"call": call["call"], "request": request, "why": why}
             )
 
+    def violate(self, rule: str, message: str) -> None:
+        """Reports a violation of a rule of your own, such as `applies-in-order`, with the stack."""
+        self.out.setdefault("violations", []).append(violation(rule, message))
+
     def log(self, line: str) -> None:
         """Shows a line beside the events, if the run is traced."""
         if self.start.get("verbose"):
             self.out.setdefault("log", []).append(line)
 
     # The rest is for the kit.
+
+    @contextmanager
+    def operating(self, call: OperateCall) -> Iterator[None]:
+        """Reports the end of an operation. A `Refusal` is its error."""
+        returned: Returned = {"request": call["request"]}
+        try:
+            yield
+        except Refusal as refusal:
+            returned["error"] = str(refusal)
+        self.out.setdefault("returned", []).append(returned)
 
     def note_stack(self, at: Occasion) -> None:
         if self.start.get("stacks") and (

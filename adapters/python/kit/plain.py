@@ -13,8 +13,9 @@ from .errors import Misuse, Refusal, StorageError, answer_to, file_that_defines
 from .messages import About, Output, StartCall
 from .own import OwnValues
 from .printed import printer
+from .stacks import violation
 
-__all__ = ["Adapter", "Json", "Node", "Refusal", "StorageError", "method_of", "serve"]
+__all__ = ["Adapter", "Json", "Node", "Refusal", "StorageError", "method_of", "serve", "violation"]
 
 Json = dict[str, Any]
 
@@ -25,7 +26,8 @@ REQUIRED = ("tick", "step", "written", "receive", "serve", "propose")
 class Node(Protocol):
     """One node. It also has a method for each call, such as `step_down(call)` for `stepDown`.
 
-    If it has `own()`, that returns a dict of values for conditions.
+    If it has `own()`, that returns a dict of values for conditions. An operation ends with
+    `operate(call)`, unless the node sets `reports_returns`, and adds to `returned` itself.
     """
 
     def output(self) -> Output:
@@ -141,6 +143,8 @@ class Running:
             else:
                 method_of(self.node, call["call"])(call)
             answer = self.news(self.node.output())
+            if call["call"] == "operate" and not getattr(self.node, "reports_returns", False):
+                answer["returned"] = [{"request": call["request"]}]
             return self.own.add_to(answer) if self.own else answer
         except Refusal as refusal:
             return {"refused": str(refusal)}

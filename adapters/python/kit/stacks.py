@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import os
+import sys
+import traceback
 from collections.abc import Collection, Iterable
 from types import FrameType
 from typing import Literal
 
-from .messages import Frame, Stack
+from .messages import Frame, Stack, Violation
 
 KIT = os.path.dirname(__file__) + os.sep
 STANDARD_LIBRARY = os.path.dirname(os.__file__) + os.sep
@@ -23,14 +25,25 @@ def stack_at(at: Occasion, places: Iterable[tuple[FrameType, int]]) -> list[Stac
     """For `stacks`, from frames and their lines, innermost first. Empty if none is the library's."""
     if adapter_files is None:
         return []
+    frames = frames_in(places, adapter_files)
+    return [{"at": at, "frames": frames}] if frames else []
+
+
+def violation(rule: str, message: str) -> Violation:
+    """For `violations`, with the stack. The rule has a name such as `applies-in-order`."""
+    frames = frames_in(traceback.walk_stack(sys._getframe()), ())
+    return {"rule": rule, "message": message, "frames": frames}
+
+
+def frames_in(places: Iterable[tuple[FrameType, int]], left_out: Collection[str]) -> list[Frame]:
     frames: list[Frame] = []
     for frame, line in places:
         file, code = frame.f_globals.get("__file__"), frame.f_code
-        if file is not None and is_foreign(file) and file not in adapter_files:
+        if file is not None and is_foreign(file) and file not in left_out:
             # Only newer versions of Python know the class of a method.
             name = f"{frame.f_globals.get('__name__')}.{code.co_name}"
             frames.append({"function": name, "file": code.co_filename, "line": line or 0})
-    return [{"at": at, "frames": frames[:FRAMES_MAX]}] if frames else []
+    return frames[:FRAMES_MAX]
 
 
 def is_foreign(file: str) -> bool:

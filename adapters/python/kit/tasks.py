@@ -59,6 +59,8 @@ def starter(about: About, start: Callable[[Host, StartCall], Any]) -> Callable[[
 class Node:
     """Carries the calls of Whitewater to the tasks of one node."""
 
+    reports_returns = True
+
     def __init__(
         self,
         start: Callable[[Host, StartCall], Any],
@@ -117,6 +119,13 @@ class Node:
     def delivered(self, call: Any) -> None:
         if hasattr(self.library, "delivered"):
             self.forward(call)
+
+    def operate(self, call: Any) -> None:
+        async def operate() -> None:
+            with self.host.operating(call):
+                await result_of(plain.method_of(self.library, "operate")(call))
+
+        self.run(operate())
 
     def forward(self, call: Any) -> None:
         self.call = call

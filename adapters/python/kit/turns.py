@@ -16,6 +16,8 @@ from .plain import Node, method_of
 
 
 class Turns:
+    reports_returns = True
+
     def __init__(self, outbox: Outbox, node: Node) -> None:
         self.outbox = outbox
         self.node = node
@@ -35,7 +37,7 @@ class Turns:
 
     tick = step = lost = delivered = propose = read = change = transfer = campaign = take
     step_down = forget_leader = configure = timeout = snapshot = compact = take
-    unreachable = apply = fail_storage = take
+    unreachable = apply = fail_storage = operate = take
 
     def written(self, call: Any) -> None:
         if self.is_writing:

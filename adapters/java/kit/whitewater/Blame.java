@@ -93,6 +93,15 @@ final class Blame {
     return frames.isEmpty() ? Optional.empty() : Optional.of(new Stack(at, frames));
   }
 
+  /** The frames of the adapter and the library where this was made. */
+  static List<Frame> framesOf(Throwable made) {
+    return Arrays.stream(made.getStackTrace())
+        .filter(frame -> NEUTRAL.stream().noneMatch(frame.getClassName()::startsWith))
+        .limit(FRAMES_MAX)
+        .map(Blame::frameOf)
+        .toList();
+  }
+
   /** The innermost line outside the JDK and the kit. */
   static String placeOf(StackTraceElement[] stack) {
     return Arrays.stream(stack)

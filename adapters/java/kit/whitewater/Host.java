@@ -33,8 +33,10 @@ import whitewater.Protocol.MessageKind;
 import whitewater.Protocol.Output;
 import whitewater.Protocol.Raised;
 import whitewater.Protocol.Report;
+import whitewater.Protocol.Returned;
 import whitewater.Protocol.Snapshot;
 import whitewater.Protocol.Stack;
+import whitewater.Protocol.Violation;
 import whitewater.Protocol.Write;
 
 /** The clock, the threads, the disk, the network and the state machine of one node. */
@@ -357,6 +359,15 @@ public final class Host {
     isShown = filter;
   }
 
+  /**
+   * Reports a violation of a rule of your own, with the stack. The rule has a name such as {@code
+   * applies-in-order}. The node goes on.
+   */
+  public void violate(String rule, String message) {
+    Violation violation = new Violation(rule, repeatable(message));
+    out().violations = with(out.violations, violation.frames(Blame.framesOf(new Throwable())));
+  }
+
   /** Ends the node with a failure. Use it where the library would swallow an exception. */
   public void panic(String why) {
     fail(why, false, new Throwable());
@@ -395,6 +406,17 @@ public final class Host {
         .reduce(text, (rest, folder) -> rest.replace(folder, "FOLDER"));
   }
 
+  /** So does an identity hash. */
+  private String repeatable(String text) {
+    return withoutFolders(String.valueOf(text)).replaceAll("(?<=[\\w;])@\\p{XDigit}{5,8}\\b", "");
+  }
+
+  /** The refusal is null if the operation has succeeded. */
+  void endOperation(String request, Throwable refusal) {
+    String error = refusal == null ? null : repeatable(refusal.getMessage());
+    out().returned = with(out.returned, new Returned(request).error(error));
+  }
+
   void cleanUp() {
     cleanUps.forEach(Runnable::run);
     folders.forEach(folder -> Scratch.remove(folder.toFile()));
@@ -423,8 +445,7 @@ public final class Host {
 
   void fail(String why, boolean isByAdapter, Throwable cause) {
     if (!scheduler.isStopped()) {
-      // An identity hash differs from run to run.
-      String text = withoutFolders(why).replaceAll("(?<=[\\w;])@\\p{XDigit}{5,8}\\b", "");
+      String text = repeatable(why);
       end = new Output();
       if (hasFailed) {
         end.stopped = text;
@@ -471,7 +492,9 @@ public final class Host {
   /** Null if there is nothing to say. */
   Output takeOutput() {
     if (end != null) {
+      List<Violation> violations = out == null ? null : out.violations;
       out = new Output();
+      out.violations = violations;
       out.panic = end.panic;
       out.stopped = end.stopped;
       out.adapterError = end.adapterError;

@@ -128,6 +128,14 @@ public interface Node {
     throw missing("shutdown");
   }
 
+  /**
+   * Begins one of the {@code operations} in {@code About}, and completes when that has ended. The
+   * value is 0 if it takes no number. A {@link Refusal} is its error, even if it has had an effect.
+   */
+  default CompletionStage<?> operate(String name, int value) {
+    throw new Blame.MissingMethod(getClass(), "operate", "operations");
+  }
+
   private RuntimeException missing(String method) {
     return new Blame.MissingMethod(getClass(), method, "can");
   }

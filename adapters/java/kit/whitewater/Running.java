@@ -153,6 +153,7 @@ final class Running {
       case APPLY -> host.limitApply(call.limit);
       case FAIL_STORAGE -> host.failNext(call);
       case SHUTDOWN -> watch(call, node.shutdown().thenRun(() -> hasShutDown = true));
+      case OPERATE -> watch(call, node.operate(call.name, call.value));
       default -> throw new IllegalArgumentException("no node takes the call " + call.call);
     }
   }
@@ -186,7 +187,9 @@ final class Running {
     if (call.call == Call.Name.READ) {
       reading.remove(call.request);
     }
-    if (failure instanceof Refusal && call == current) {
+    if (call.call == Call.Name.OPERATE && (failure == null || failure instanceof Refusal)) {
+      host.endOperation(call.request, failure);
+    } else if (failure instanceof Refusal && call == current) {
       refusal = failure.getMessage();
     } else if (failure instanceof Refusal) {
       reportFailed(call, failure.getMessage());

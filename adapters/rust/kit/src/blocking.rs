@@ -70,6 +70,12 @@ impl Host {
         self.report(|out| out.restore(commands));
     }
 
+    /// See [`Output::violate`].
+    #[track_caller]
+    pub fn violate(&self, rule: &str, message: impl ToString) {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).violate(rule, message);
+    }
+
     /// Adds anything else to the answer, for instance to `reads` or `log`.
     pub fn report<T>(&self, add: impl FnOnce(&mut Output) -> T) -> T {
         add(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner))
@@ -101,8 +107,9 @@ impl<L: Library> Node for Blocking<L> {
     fn written(&mut self) {}
 
     fn call(&mut self, call: Call) -> Outcome {
+        let is_operation = matches!(call, Call::Operate { .. });
         let outcome = self.library.call(call);
-        self.note(outcome)
+        if is_operation { outcome } else { self.note(outcome) }
     }
 
     fn output(&mut self) -> Output {

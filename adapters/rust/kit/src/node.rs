@@ -1,9 +1,24 @@
 use std::error::Error;
+use std::fmt;
 
 use crate::{Call, Output, Progress, Start, Status};
 
 /// An error is a refusal, which must not have changed anything.
 pub type Outcome<T = ()> = Result<T, Box<dyn Error + Send + Sync>>;
+
+/// The error for [`Node::call`] to return if an operation outlasts its call. Call
+/// [`Output::end_operation`] when it ends. Otherwise an operation ends with its call, and may have
+/// had an effect even if that returns an error.
+#[derive(Debug)]
+pub struct Pending;
+
+impl fmt::Display for Pending {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.write_str("the operation goes on")
+    }
+}
+
+impl Error for Pending {}
 
 /// The text for an error that [`Call::FailStorage`] asks for. A panic that quotes it is no finding:
 /// the library gives up, which counts as a crash.

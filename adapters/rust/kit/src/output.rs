@@ -1,8 +1,13 @@
 //! How answers are put together.
 
 use std::mem::take;
+use std::panic::Location;
 
-use crate::{Call, Can, EntryKind, Failed, FailedCall, Hello, Output, Report, Status, Write};
+use crate::stacks::Taken;
+use crate::{
+    Call, Can, EntryKind, Failed, FailedCall, Hello, Outcome, Output, Report, Returned, Status,
+    Violation, Write,
+};
 
 /// A call as [`Failed`] names it.
 pub(crate) type CallName = (FailedCall, String);
@@ -32,6 +37,19 @@ impl Output {
     /// The library has loaded a snapshot of its own, which holds these commands.
     pub fn restore(&mut self, commands: Vec<String>) {
         (self.restored, self.committed, self.applied) = (Some(commands), vec![], vec![]);
+    }
+
+    /// Ends an operation for which [`crate::Node::call`] has returned [`crate::Pending`].
+    pub fn end_operation(&mut self, request: String, outcome: Outcome) {
+        self.returned.push(Returned { request, error: outcome.err().map(|why| why.to_string()) });
+    }
+
+    /// Reports a violation of a rule of your own, with the stack. The rule has a name such as
+    /// `applies-in-order`. The node goes on.
+    #[track_caller]
+    pub fn violate(&mut self, rule: &str, message: impl ToString) {
+        let frames = Taken::here(Location::caller()).frames(&[]);
+        self.violations.push(Violation { rule: rule.into(), message: message.to_string(), frames });
     }
 
     pub(crate) fn has_ended(&self) -> bool {
@@ -67,6 +85,8 @@ impl Output {
         self.stacks.append(&mut later.stacks);
         self.paused.append(&mut later.paused);
         self.raised.append(&mut later.raised);
+        self.returned.append(&mut later.returned);
+        self.violations.append(&mut later.violations);
         self.memory.append(&mut later.memory);
         self.stored_members = later.stored_members.or(self.stored_members.take());
         self.shut_down = later.shut_down.or(self.shut_down);

@@ -10,7 +10,9 @@ use crate::blame::{self, guard};
 use crate::held::Held;
 use crate::own::OwnValues;
 use crate::printed;
-use crate::{Call, Hello, Node, Output, Progress, Report, Start, Status, Ticked, is_default};
+use crate::{
+    Call, Hello, Node, Output, Pending, Progress, Report, Start, Status, Ticked, is_default,
+};
 
 /// Enough for the calls that arrive together, and for their answers.
 const BUFFER_BYTES: usize = 1 << 16;
@@ -105,6 +107,7 @@ impl<'a, N: Node> Nodes<'a, N> {
             | Call::FailStorage { node, .. }
             | Call::Pause { node, .. }
             | Call::Shutdown { node }
+            | Call::Operate { node, .. }
             | Call::Lost { node, .. } => self.ask(node, call),
         })
     }
@@ -168,14 +171,21 @@ fn run(
     own: &mut OwnValues,
 ) -> Output {
     guard(|| {
+        let mut ended = None;
         match call {
             Call::Hello { .. } => {}
             Call::Tick { .. } => node.tick(),
             Call::Step { body, .. } => node.step(body)?,
             Call::Written { .. } => node.written(),
+            Call::Operate { ref request, .. } => ended = Some((request.clone(), node.call(call))),
             _ => node.call(call)?,
         }
         let mut output = node.output();
+        if let Some((request, outcome)) = ended
+            && !outcome.as_ref().is_err_and(|why| why.is::<Pending>())
+        {
+            output.end_operation(request, outcome);
+        }
         if output.status_after_write.is_none() && hello.has(Report::Status) {
             output.status = Some(node.status()).filter(|status| *status != Status::UNKNOWN);
         }

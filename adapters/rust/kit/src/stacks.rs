@@ -1,5 +1,6 @@
-//! Where the library was when it panicked. Only debug information (`debug = "limited"`) names a
-//! function that was inlined. Without it there is no stack, instead of one that depends on the build.
+//! Where the library was when it panicked, or broke a rule of its adapter. Only debug information
+//! (`debug = "limited"`) names a function that was inlined. Without it there is no stack, instead
+//! of one that depends on the build.
 
 use std::backtrace::Backtrace;
 use std::panic::Location;
@@ -24,6 +25,12 @@ impl Taken {
 
     /// `None` if no frame is the library's.
     pub fn stack(&self, adapter_files: &[&str]) -> Option<Stack> {
+        let frames = self.frames(adapter_files);
+        (!frames.is_empty()).then_some(Stack { at: Occasion::Panic, frames })
+    }
+
+    /// The innermost frames, without those in these files.
+    pub fn frames(&self, adapter_files: &[&str]) -> Vec<Frame> {
         let is_of_library = |frame: &Frame| {
             let file = frame.file.replace('\\', "/");
             let mut others = NEUTRAL.iter().chain(adapter_files);
@@ -34,10 +41,8 @@ impl Taken {
         // Frames above the place of the panic are those of helpers with `#[track_caller]`.
         let is_in_file = |frame: &Frame| frame.file.ends_with(&self.file);
         let exact = all.iter().position(|frame| is_in_file(frame) && frame.line == self.line);
-        let first = exact.or_else(|| all.iter().position(is_in_file))?;
-        let frames: Vec<_> =
-            all.into_iter().skip(first).filter(is_of_library).take(FRAMES_MAX).collect();
-        (!frames.is_empty()).then_some(Stack { at: Occasion::Panic, frames })
+        let first = exact.or_else(|| all.iter().position(is_in_file)).unwrap_or(all.len());
+        all.into_iter().skip(first).filter(is_of_library).take(FRAMES_MAX).collect()
     }
 }
 

@@ -22,7 +22,9 @@ impl Library for Puppet {
     }
 
     fn call(&mut self, call: Call) -> Outcome {
-        let Call::Propose { data, .. } = call else { return unsupported(&call) };
+        let (Call::Propose { data, .. } | Call::Operate { name: data, .. }) = call else {
+            return unsupported(&call);
+        };
         let Self(host, status) = self;
         for word in data.split(' ') {
             match word {
@@ -43,6 +45,8 @@ impl Library for Puppet {
                 }
                 "no-op" => host.apply(Entry { kind: EntryKind::NoOp, ..Entry::default() }),
                 "restore" => host.restore(vec![]),
+                "begin" => return Err(Pending.into()),
+                "check" => toy::call_back(|| host.violate("in-order", "got 3")),
                 "library" => toy::fail(),
                 "relay" => drop(word.parse::<u8>().unwrap().to_string()),
                 "index" => status.term = [1][word.len()],
@@ -58,12 +62,17 @@ impl Library for Puppet {
     }
 }
 
-/// The answers after `start`. A step is `written`, `tick` or a command.
+/// The answers after `start`. A step is `written`, `tick`, a command, or `call` and an operation.
 fn answers(protocol: u32, reports: Option<Vec<Report>>, steps: &[&str]) -> Vec<Value> {
     let calls = steps.iter().map(|step| match *step {
         "written" => Call::Written { node: 0 },
         "tick" => Call::Tick { nodes: vec![0], count: 1 },
-        data => Call::Propose { node: 0, data: data.into() },
+        data => match data.strip_prefix("call ") {
+            Some(name) => {
+                Call::Operate { node: 0, name: name.into(), value: 0, request: name.into() }
+            }
+            None => Call::Propose { node: 0, data: data.into() },
+        },
     });
     let calls = [Call::Start(Box::default())].into_iter().chain(calls);
     let calls: String = calls.map(|call| format!("{}\n", json!(call))).collect();
@@ -138,4 +147,23 @@ fn from_protocol_4_on_a_panic_has_the_frames_of_the_library() {
     assert_eq!(frames.as_array().map(Vec::len), Some(1), "{frames}");
     assert_eq!(frames[0]["function"], "blocking::toy::fail");
     assert_eq!(frames[0]["line"], 4);
+}
+
+#[test]
+fn an_operation_returns_after_its_writes_unless_it_is_pending() {
+    let steps = ["call store refuse", "call forgotten-vote", "written", "call begin"];
+    let returned =
+        json!([{"request": "store refuse", "error": "no"}, {"request": "forgotten-vote"}]);
+    let expected =
+        [json!({"write": {"state": "s"}}), json!({}), json!({"returned": returned}), json!({})];
+    assert_eq!(answers(5, Some(vec![]), &steps), expected);
+}
+
+#[test]
+fn a_violation_has_the_frames_of_the_adapter_and_the_library() {
+    let answer: Output = serde_json::from_value(answers(5, None, &["check"]).remove(0)).unwrap();
+    let Violation { rule, message, frames } = &answer.violations[0];
+    assert_eq!((rule.as_str(), message.as_str()), ("in-order", "got 3"));
+    assert!(frames[0].file.ends_with("blocking.rs"), "{frames:?}");
+    assert_eq!(frames[1].function, "blocking::toy::call_back");
 }

@@ -30,6 +30,11 @@ impl Library for Puppet {
             self.write("last").await;
             return Ok(());
         }
+        if let Call::Operate { value, .. } = call {
+            self.write("operation").await;
+            self.0.violate("in-order", format!("got {value}"));
+            return Err("too late".into());
+        }
         let Call::Propose { data, .. } = call else { return unsupported(&call) };
         match data.as_str() {
             "sleep" => {
@@ -266,6 +271,18 @@ fn a_shutdown_that_has_returned_is_reported_whenever_its_open_calls_change() {
     assert_eq!(propose(&mut node, "draw").shut_down, None);
     node.call(Call::Lost { node: 0, body }).unwrap();
     assert_eq!(node.output().shut_down, Some(ShutDown { open: 0 }));
+}
+
+#[test]
+fn an_operation_returns_when_its_task_does() {
+    let mut node = start(0, 1);
+    let call = Call::Operate { node: 0, name: "flush".into(), value: 3, request: "7".into() };
+    assert!(node.call(call).unwrap_err().is::<Pending>());
+    assert_eq!(node.output().returned, []);
+    node.written();
+    let Output { returned, violations, .. } = node.output();
+    assert_eq!(returned, [Returned { request: "7".into(), error: Some("too late".into()) }]);
+    assert_eq!(violations[0].message, "got 3");
 }
 
 #[test]

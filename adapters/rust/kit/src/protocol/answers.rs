@@ -60,6 +60,12 @@ pub struct Output {
     /// It is sent only with [`super::Can::StartErrors`]. `tasks` fills it in.
     #[serde(default, skip_serializing_if = "is_default")]
     pub raised: Vec<Raised>,
+    /// From protocol 5 on. See [`Output::end_operation`].
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub returned: Vec<Returned>,
+    /// From protocol 5 on. See [`Output::violate`].
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub violations: Vec<Violation>,
     // The kit fills in the rest.
     #[serde(default, skip_serializing_if = "is_default")]
     pub status: Option<Status>,
@@ -93,6 +99,23 @@ pub struct Output {
 pub struct OwnValue {
     pub name: String,
     pub value: String,
+}
+
+/// An operation that has ended.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Returned {
+    pub request: String,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub error: Option<String>,
+}
+
+/// A node has broken a rule of its adapter.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Violation {
+    pub rule: String,
+    pub message: String,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub frames: Vec<Frame>,
 }
 
 /// The library's shutdown has returned.

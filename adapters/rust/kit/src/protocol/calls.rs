@@ -126,6 +126,13 @@ pub enum Call {
     Shutdown {
         node: u64,
     },
+    /// One of [`super::Hello::operations`]. `value` is 0 if it takes no number.
+    Operate {
+        node: u64,
+        name: String,
+        value: u64,
+        request: String,
+    },
 }
 
 /// Which goroutines wait at a place.

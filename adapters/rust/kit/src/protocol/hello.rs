@@ -43,6 +43,9 @@ pub struct Hello {
     /// Asks for [`super::Start::clock`]. It needs protocol 4.
     #[serde(default, skip_serializing_if = "is_default")]
     pub wants_clock: bool,
+    /// Each arrives as [`super::Call::Operate`]. It needs protocol 5.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub operations: Vec<Operation>,
     /// The starts of the paths of the adapter's own files, as `file!()` gives them. A panic in them
     /// is not blamed on the library. At first, this has the file that calls [`Hello::new`].
     #[serde(skip)]
@@ -70,6 +73,7 @@ impl Hello {
             bounds: vec![],
             places: vec![],
             wants_clock: false,
+            operations: vec![],
             adapter_files: vec![std::panic::Location::caller().file()],
         }
     }
@@ -181,6 +185,20 @@ pub enum Can {
     SnapshotErrors,
     Shutdown,
     StartErrors,
+}
+
+/// A call of the library that tests make with `call NAME [N] on NODE`.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Operation {
+    pub name: String,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub min: u64,
+    /// With 0, it takes no number.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub max: u64,
+    /// Only scenarios call it, and random runs do not.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub scripted: bool,
 }
 
 /// The values of a setting that tests may choose. A switch goes from 0 to 1.

@@ -157,6 +157,12 @@ impl Host {
         }
     }
 
+    /// See [`Output::violate`].
+    #[track_caller]
+    pub fn violate(&self, rule: &str, message: impl ToString) {
+        lock(&self.answers).open.violate(rule, message);
+    }
+
     /// Adds to the answer, for instance to `committed` or `reads`.
     pub fn report(&self, add: impl FnOnce(&mut Output)) {
         add(&mut lock(&self.answers).open);

@@ -17,7 +17,9 @@ use std::sync::Arc;
 
 use tokio::sync::oneshot;
 
-use crate::{Call, Failed, FailedCall, Message, Node, Outcome, Output, ShutDown, Start, Status};
+use crate::{
+    Call, Failed, FailedCall, Message, Node, Outcome, Output, Pending, ShutDown, Start, Status,
+};
 pub use host::Host;
 pub use network::Lost;
 use sandbox::Sandbox;
@@ -29,8 +31,8 @@ pub trait Library: Sized + Send + Sync + 'static {
     fn start(host: Host, start: Start) -> impl Future<Output = Outcome<Self>> + Send;
 
     /// Makes a call such as [`Call::Propose`], in a task of its own. An error means that the call
-    /// never takes effect, so return `Ok` if its outcome is unknown. For [`Call::Shutdown`],
-    /// return when the library's shutdown has.
+    /// never takes effect, so return `Ok` if its outcome is unknown. For [`Call::Shutdown`] and
+    /// [`Call::Operate`], return when the library has.
     fn call(&self, call: Call) -> impl Future<Output = Outcome> + Send;
 
     /// Answers the `body` of a [`Host::request`], in a task of its own. The kit fills in `to`.
@@ -116,6 +118,10 @@ impl<L: Library> Node for Tasks<L> {
             Call::FailStorage { access, when, .. } => self.host.fail_next(access, when),
             Call::Read { ref request, .. }
                 if !lock(&self.calls).reading.insert(request.clone()) => {}
+            Call::Operate { ref request, .. } => {
+                self.operate(request.clone(), call);
+                return Err(Pending.into());
+            }
             _ => self.begin(call)?,
         }
         Ok(())
@@ -168,6 +174,14 @@ impl<L: Library> Tasks<L> {
             }
         });
         outcome.try_recv().unwrap_or(Ok(()))
+    }
+
+    fn operate(&mut self, request: String, call: Call) {
+        let (host, library) = (self.host.clone(), self.library.clone());
+        self.sandbox.spawn(async move {
+            let outcome = library.call(call).await;
+            host.report(|out| out.end_operation(request, outcome));
+        });
     }
 
     fn report_shutdown(&mut self) {

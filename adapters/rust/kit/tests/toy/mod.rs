@@ -3,3 +3,7 @@
 pub fn fail() {
     panic!("the library is broken");
 }
+
+pub fn call_back(callback: impl FnOnce()) {
+    callback();
+}

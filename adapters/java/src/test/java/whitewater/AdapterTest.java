@@ -96,6 +96,15 @@ class AdapterTest {
     }
 
     @Override
+    public CompletionStage<?> operate(String name, int value) {
+      if (value == 0) {
+        throw new Refusal("no " + name);
+      }
+      host.write();
+      return host.durable();
+    }
+
+    @Override
     public Message serve(JsonElement body) {
       return message("pong");
     }
@@ -493,6 +502,25 @@ class AdapterTest {
     assertEquals(logAfter(4, "no response"), answers(calling, PROPOSE, TICKS).get(1));
     seed = 2;
     assertEquals("{}", answers(calling, PROPOSE, response).get(1), "it is for an earlier start");
+  }
+
+  @Test
+  void operationReturnsWhenItsFutureCompletes() {
+    String operate = "{'call':'operate','node':1,'name':'flush','value':%d,'request':'%1$d'}";
+    assertEquals(
+        List.of(
+            "{'write':{}}",
+            "{'returned':[{'request':'0','error':'no flush'}]}",
+            "{'returned':[{'request':'3'}]}"),
+        answers(null, operate.formatted(3), operate.formatted(0), WRITTEN));
+  }
+
+  @Test
+  void violationHasItsStack() {
+    Consumer<Host> checking = host -> Library.callBack(() -> host.violate("in-order", "got 3"));
+    String answer = answers(checking, PROPOSE).get(0);
+    String start = "{'violations':[{'rule':'in-order','message':'got 3','frames':[{'function':";
+    assertTrue(answer.startsWith(start + "'Library.callBack'"), answer);
   }
 
   @Test
