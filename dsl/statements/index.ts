@@ -65,6 +65,7 @@ export { lose } from './lose.ts';
 export { mark } from './mark.ts';
 export { needs } from './needs.ts';
 export { never } from './never.ts';
+export { delayNext, duplicateNext } from './next-message.ts';
 export { noConvergence } from './no-convergence.ts';
 export { noHostHelp } from './no-host-help.ts';
 export { partition } from './partition.ts';

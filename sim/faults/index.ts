@@ -5,6 +5,7 @@
 export { clearFaults } from './clear-faults.ts';
 export { setClockRate, stopClock } from './clocks.ts';
 export { cut, heal, isolate, noteEndOfCut, partition } from './cuts.ts';
+export { addDetour } from './detours.ts';
 export {
   acceptLoss,
   completeWrites,

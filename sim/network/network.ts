@@ -45,6 +45,14 @@ export interface Rule {
   readonly isOfElection?: boolean;
 }
 
+/** Lets the next `remaining` packets that are sent, or copies of them, arrive `ticks` later than usual. */
+export interface Detour {
+  readonly action: 'delay' | 'duplicate';
+  readonly filter: PacketFilter;
+  readonly remaining: number;
+  readonly ticks: number;
+}
+
 /** A latency for some packets, whatever that of their link is. */
 interface SlowKind {
   readonly filter: PacketFilter;
@@ -213,6 +221,8 @@ export class Network {
   private delays = new Map<number, Latency>();
   /** The last that matches a packet counts. */
   private slowKinds: readonly SlowKind[] = [];
+  /** The first that matches a packet counts. */
+  private detours: readonly Detour[] = [];
   /** Chances of single links, by key. */
   private ownChances = new Map<number, Partial<Chances>>();
   /** Tick in which a link was cut, by key. */
@@ -243,7 +253,8 @@ export class Network {
   private update(): void {
     this.revision += 1;
     const { min, max } = this.latency;
-    this.plainLatency = min === max && this.isWithoutChances && !this.hasDelays ? min : -1;
+    const isPlain = this.isWithoutChances && !this.hasDelays && this.detours.length === 0;
+    this.plainLatency = min === max && isPlain ? min : -1;
   }
 
   private get hasDelays(): boolean {
@@ -278,7 +289,7 @@ export class Network {
     return (
       this.isWithoutChances &&
       this.cuts.size === 0 &&
-      this.rules.length === 0 &&
+      this.rules.length + this.detours.length === 0 &&
       this.clogs.count === 0 &&
       this.held.length === 0
     );
@@ -303,7 +314,11 @@ export class Network {
     if (drawChance(salt, now, base + 1, lose)) return this.lose(packet, key, 'lost', now);
     let due = now + drawLatency(salt, now, base, latency);
     this.order?.enter(packet, key);
-    if (drawChance(salt, now, base + 2, reorder)) {
+    const detour = this.detours.length > 0 ? this.takeDetour(packet) : undefined;
+    if (detour?.action === 'delay') {
+      due += detour.ticks;
+      this.order?.loosen(packet);
+    } else if (drawChance(salt, now, base + 2, reorder)) {
       due += drawReordering(salt, now, base + 3);
       this.reordered.set(key, (this.reordered.get(key) ?? 0) + 1);
       this.order?.loosen(packet);
@@ -318,9 +333,22 @@ export class Network {
     }
     const later = replayAfter(salt, now, base + 7, replay);
     if (later > 0 && this.enqueue(packet, cause, due + later, now)) sending = 'replayed';
+    if (detour?.action === 'duplicate' && this.enqueue(packet, cause, due + detour.ticks, now))
+      sending = detour.ticks === 0 ? 'twice' : 'replayed';
     if (sending === 'replayed') this.order?.loosen(packet);
     if (sending !== 'once') this.hasDuplicated = true;
     return sending;
+  }
+
+  /** The detour that a packet takes, which counts it. */
+  private takeDetour(packet: Packet): Detour | undefined {
+    const detour = this.detours.find(({ filter }) => matches(filter, packet));
+    if (detour === undefined) return undefined;
+    this.detours = this.detours
+      .map((one) => (one === detour ? { ...one, remaining: one.remaining - 1 } : one))
+      .filter(({ remaining }) => remaining > 0);
+    this.update();
+    return detour;
   }
 
   private latencyOfKind(packet: Packet): Latency | undefined {
@@ -418,7 +446,7 @@ export class Network {
 
   /** @internal The filters of all rules and delays. */
   get filters(): readonly PacketFilter[] {
-    return [...this.rules, ...this.slowKinds].map(({ filter }) => filter);
+    return [...this.rules, ...this.slowKinds, ...this.detours].map(({ filter }) => filter);
   }
 
   /** The rule that catches an arriving packet, which counts it; undefined when none does. */
@@ -459,6 +487,7 @@ export class Network {
       this.rules.length,
       this.held.length,
       this.slowKinds.length,
+      this.detours.length,
     ];
   }
 
@@ -590,6 +619,12 @@ export class Network {
     this.update();
   }
 
+  /** @internal */
+  addDetour(detour: Detour): void {
+    this.detours = [...this.detours, detour];
+    this.update();
+  }
+
   /** Gives some links another chance, in percent; null means all links between nodes. */
   setChance(links: readonly Link[] | null, chance: Chance, percent: number): void {
     if (links === null) this.chances = { ...this.chances, [chance]: percent };
@@ -618,6 +653,7 @@ export class Network {
     this.mend(() => true, now);
     this.delays.clear();
     this.slowKinds = [];
+    this.detours = [];
     this.ownChances.clear();
     this.delay = null;
     this.rules = [];
@@ -637,6 +673,7 @@ export class Network {
     copy.order = this.order?.copy() ?? null;
     copy.delays = new Map(this.delays);
     copy.slowKinds = this.slowKinds;
+    copy.detours = this.detours;
     copy.ownChances = new Map(this.ownChances);
     copy.cuts = new Map(this.cuts);
     copy.laterCuts = new Set(this.laterCuts);

@@ -194,6 +194,15 @@ function leakOf(world: World, { from, to }: Packet): Remark {
 }
 
 export function slowKindEffect(filter: MessageFilter, scope: Scope): readonly Probe[] {
+  return detourEffect(filter, scope, 'it delayed no message');
+}
+
+/** A fault of the messages that are sent and match a filter. */
+export function detourEffect(
+  filter: MessageFilter,
+  scope: Scope,
+  reason: string,
+): readonly Probe[] {
   const packets = packetFilter(filter, scope);
   const lasts = isInUse(packets);
   const effect: Probe = {
@@ -202,7 +211,7 @@ export function slowKindEffect(filter: MessageFilter, scope: Scope): readonly Pr
         matches(packets, packet) && !world.network.hasCut(packet) && lasts(world),
     },
     lasts,
-    otherwise: () => neverTookEffect('it delayed no message'),
+    otherwise: () => neverTookEffect(reason),
   };
   return [effect, ...ruleEffect(filter, scope)];
 }

@@ -1,0 +1,63 @@
+import { faults } from '../../sim/index.ts';
+import { anyUnmatched } from '../run/each-node.ts';
+import { packetFilter } from '../run/links.ts';
+import type { Problem } from '../run/result.ts';
+import { numberOf, type Scope, ticksOf } from '../run/scope.ts';
+import type { MessageFilter, Operand } from '../syntax/ast.ts';
+import { after, count, filter, optional, statement, time } from '../syntax/index.ts';
+import { detourEffect } from '../warnings/effects/on-links.ts';
+import { MESSAGES } from './shared-options.ts';
+
+const messages = optional(count('the number of messages', 1));
+const ticks = time('the delay', 1);
+
+export const delayNext = statement({
+  family: 'network',
+  syntax: ['delay next', { count: messages }, { filter }, 'by', { ticks }, 'ticks?'],
+  help: 'Delays only the next message that is sent, as in `delay next vote-request by 40`. Later ones overtake it.',
+  options: { N: 'delays the next N messages', ...MESSAGES },
+  example: 'delay next append-request to 2 by 2 timeouts',
+  effect: ({ filter }, run) => detourEffect(filter, run, 'it delayed no message'),
+  act: (fields, run) => addDetour('delay', fields, run),
+});
+
+export const duplicateNext = statement({
+  family: 'network',
+  syntax: [
+    'duplicate next',
+    { count: messages },
+    { filter },
+    { ticks: optional(after('after', ticks)) },
+  ],
+  help: 'Delivers the next message that is sent twice in a row.',
+  options: {
+    N: 'duplicates the next N messages',
+    ...MESSAGES,
+    'after N': 'delivers the copy N ticks after the message',
+  },
+  example: 'duplicate next append-request to 2 after 30',
+  effect: ({ filter }, run) => detourEffect(filter, run, 'it duplicated no message'),
+  act: (fields, run) => addDetour('duplicate', fields, run),
+});
+
+interface Fields {
+  readonly count: Operand | null;
+  readonly filter: MessageFilter;
+  readonly ticks: Operand | null;
+}
+
+function addDetour(
+  action: 'delay' | 'duplicate',
+  { count, filter, ticks }: Fields,
+  scope: Scope,
+): Problem | undefined {
+  const problem = anyUnmatched([filter.from, filter.to], scope);
+  if (problem !== undefined) return problem;
+  faults.addDetour(scope.world, {
+    action,
+    filter: packetFilter(filter, scope),
+    remaining: count === null ? 1 : numberOf(count, scope),
+    ticks: ticks === null ? 0 : ticksOf(ticks, scope),
+  });
+  return undefined;
+}
