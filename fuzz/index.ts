@@ -1,6 +1,7 @@
 // Random runs. A seed determines the profile of a run, and with it a stream of statements.
 // `RandomRun` is one run, `createRandomPort` generates for `run random`, `Hunt` looks for planted
-// bugs, and `Shrinker` makes what fails small.
+// bugs, and `Shrinker` makes what fails small. `SurveyRun` finds the moments of a written test, and
+// `Variants` repeats it with one more fault at each.
 
 export { type Find, Hunt, isViolationOf, type RunFailure } from './run/hunt.ts';
 export { type Dice, streamsOf } from './generate/dice.ts';
@@ -21,6 +22,10 @@ export {
   type ReadTicket,
   readTicket,
   ticketOf,
+  variantIdOf,
   wordOf,
 } from './run/replay-id.ts';
 export { canDoFault, isDrawnIn, isInModel } from './generate/fault-kinds.ts';
+export { NOT_REACHED } from './variants/assertions.ts';
+export { type Survey, SurveyRun } from './variants/survey.ts';
+export { type Variant, Variants } from './variants/variants.ts';

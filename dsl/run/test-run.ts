@@ -419,7 +419,10 @@ export class TestRun {
       const answer = wait(world);
       if (answer !== 'waiting') {
         this.waiting = null;
-        if (answer !== 'over') this.outcome.fail('failed', place, answer);
+        if (answer === 'over') return;
+        const { onFailedWait } = this.state.options;
+        if (onFailedWait === undefined) this.outcome.fail('failed', place, answer);
+        else onFailedWait();
       } else if (world.now >= until || !this.tick()) return;
     }
   }

@@ -68,6 +68,15 @@ export function ticketOf(
   return `${parts.join(':')}:${checksumOf(parts.join(':'))}`;
 }
 
+/** What stands for the profile in the name of a run that repeats a test with one more fault. */
+const OF_TESTS = 'tests';
+
+/** Names such a run in reports. It cannot be replayed, because only its saved scenario has the test. */
+export function variantIdOf(version: string, seed: string, tests: string): string {
+  const text = [version, OF_TESTS, seed, tests].join(':');
+  return `${text}:${checksumOf(text)}`;
+}
+
 /** The name and version of an implementation as a replay id has it: `etcd-raft-3.7.0`. */
 export function wordOf(implementation: string): string {
   return implementation.replace(/[^A-Za-z0-9._-]+/g, '-');
@@ -105,6 +114,12 @@ export function readTicket(text: string): ReadTicket {
 }
 
 function readParts([version = '', named = '', seed = '', ...rest]: readonly string[]): ReadTicket {
+  if (named === OF_TESTS) {
+    return refused(
+      'this id names a test with one more fault, and does not contain that test',
+      'run the scenario that `fuzz` has saved for it',
+    );
+  }
   const profile = currentName(named);
   if (!isProfile(profile)) {
     const known = `the profiles are ${RANDOM_PROFILES.join(', ')}`;

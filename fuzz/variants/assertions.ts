@@ -1,0 +1,52 @@
+// A test's own assertions describe the run without the added fault, so they are taken out. Its waits stay, but cannot fail.
+
+import { printStatements, type Statement } from '../../dsl/index.ts';
+import { NOWHERE } from '../language.ts';
+
+/** What a report says about a wait that timed out. */
+export const NOT_REACHED = 'not reached';
+
+const ASSERTIONS: readonly string[] = ['check', 'checkAlone', 'always', 'never', 'show'];
+
+/** How a statement went in the run without the fault. */
+export interface Course {
+  readonly ticks: number;
+  /** How many ticks longer it may wait with the fault. */
+  readonly slack: number;
+}
+
+/** Whether a statement only looks at the cluster. */
+export function isAssertion({ action }: Statement): boolean {
+  return ASSERTIONS.includes(action.kind);
+}
+
+/** The lines that do what a recorded statement did, and assert nothing. */
+export function withoutAssertion(statement: Statement, { ticks, slack }: Course): string[] {
+  const { action, span } = statement;
+  if (action.kind === 'eventually' || action.kind === 'tickUntil' || action.kind === 'aim') {
+    const value = ticks + slack;
+    const bound = { kind: 'number', value, text: String(value), span } as const;
+    const within = action.kind === 'aim' ? action.within : bound;
+    const remark = { kind: 'string', text: NOT_REACHED, span } as const;
+    const { condition } = action;
+    return printStatements([{ action: { kind: 'aim', condition, within, remark }, span }]);
+  }
+  const plain = withoutExpectation(statement);
+  if (plain === null) return [];
+  const hasWaited = plain !== statement && ticks > 0;
+  return [...printStatements([plain]), ...(hasWaited ? [`tick ${ticks}`] : [])];
+}
+
+/** Null if nothing is left of it. A recording has the values of `let`, and lets every request fail. */
+function withoutExpectation(statement: Statement): Statement | null {
+  const { action } = statement;
+  if (isAssertion(statement) || action.kind === 'let') return null;
+  if (action.kind === 'expectError' || action.kind === 'allowError')
+    return withoutExpectation(action.statement);
+  if (action.kind === 'clientReads' && action.expecting !== null)
+    return { action: { ...action, expecting: null }, span: NOWHERE };
+  if (!('statement' in action)) return statement;
+  const inner = withoutExpectation(action.statement);
+  if (inner === action.statement) return statement;
+  return inner && { action: { ...action, statement: inner }, span: NOWHERE };
+}

@@ -1,0 +1,209 @@
+// The faults that can hit one step of a run, as statements and the points at which they run. A point between two ticks is
+// preferred to one inside a tick, because it is easier to read, and stays right while the shrinker deletes earlier lines.
+
+import { departureOf, lackForStatement } from '../../dsl/index.ts';
+import { isClient, leavesOut, type Packet, type TraceEvent, type World } from '../../sim/index.ts';
+import type { Dice } from '../generate/dice.ts';
+import { statementOf } from '../generate/statements.ts';
+import { type Step, writesIn } from './steps.ts';
+import { isDeed, isPause, type Point, type Stretch } from './timeline.ts';
+
+/** One fault. It takes two statements if it first slows a disk, to get between its writes. */
+export type Fault = readonly { readonly point: Point; readonly statement: string }[];
+
+type Placed = readonly (readonly [Point | null, string])[];
+
+/** Whether some events would take a fault that is meant for others. */
+type Rival = (events: readonly TraceEvent[]) => boolean;
+
+/** The writes of one step that can be hit. */
+const WRITES_MAX = 4;
+
+export class FaultFinder {
+  private readonly stretches: readonly Stretch[];
+  private readonly world: Pick<World, 'raft' | 'edition'>;
+  private readonly dice: Dice;
+
+  constructor(stretches: readonly Stretch[], world: FaultFinder['world'], dice: Dice) {
+    this.stretches = stretches;
+    this.world = world;
+    this.dice = dice;
+  }
+
+  /** Those that the implementation supports, and that its model allows. */
+  faultsAt(step: Step): Fault[] {
+    this.dice.at(step.at);
+    const { about } = this.world.raft;
+    const all = [
+      ...(leavesOut(about, 'disk-faults') ? [] : this.storageErrors(step)),
+      ...(leavesOut(about, 'crashes') ? [] : this.crashes(step)),
+      this.cut(step),
+      ...this.messageFaults(step),
+    ];
+    return all.flatMap((placed) => {
+      const parts = placed.flatMap(([point, statement]) =>
+        point !== null && this.isPossible(statement) ? { point, statement } : [],
+      );
+      return parts.length === placed.length ? [parts] : [];
+    });
+  }
+
+  private storageErrors(step: Step): Placed[] {
+    const { node, events, at } = step;
+    const fails = `disk ${node} fails next`;
+    const has = (kind: string): boolean =>
+      events.some(({ change }) => (change?.kind === 'core' ? change.event : change)?.kind === kind);
+    const starts = events.some(isStart);
+    const { edition, raft } = this.world;
+    if (starts && !(edition.failsStarts === true && raft.about.can.has('start-errors'))) return [];
+    const anyDeed = this.before(at, (some) => some.some(isDeedOf(node)));
+    const writes = [`${fails} write`, `${fails} write after storing it`];
+    return [
+      ...(writesIn(events) > 0 ? writes : []).map((line): Placed => [[this.atWrite(step), line]]),
+      ...writes.flatMap((line) => this.atLaterWrites(step, 0, line)),
+      // No trace shows reads, so any step may make one.
+      [[anyDeed, `${fails} read`]],
+      ...(has('snapshot-taken') ? [[[anyDeed, `${fails} snapshot save`]] as const] : []),
+      ...(has('install') || starts ? [[[anyDeed, `${fails} snapshot load`]] as const] : []),
+    ];
+  }
+
+  private crashes(step: Step): Placed[] {
+    const { node, events, at } = step;
+    const time = `for ${this.dice.pick(['1', '3', '2 timeouts'])}`;
+    const crash = `crash ${node} ${time}`;
+    const isWriting = writesIn(events) > 0 && !events.some(isStart);
+    return [
+      [[this.after(at, (some) => some.some(isDeedOf(node))), crash]],
+      ...(isWriting
+        ? [[[this.atWrite(step), `crash ${node} before next sync ${time}`]] as const]
+        : []),
+      ...(leavesOut(this.world.raft.about, 'disk-faults')
+        ? []
+        : this.atLaterWrites(step, 1, crash)),
+    ];
+  }
+
+  /** What the step has sent is lost too. */
+  private cut({ node, at }: Step): Placed {
+    const isInvolved = ({ kind, message }: TraceEvent): boolean =>
+      kind === 'deliver' && (message?.from === node || message?.to === node);
+    const point = this.after(at, (some) => some.some(isInvolved));
+    return [[point, `isolate ${node} for ${this.dice.pick([1, 3])} timeouts`]];
+  }
+
+  /** For the first message of each kind that the step sends to each node. */
+  private messageFaults({ events, at }: Step): Placed[] {
+    const sent = events.flatMap(({ kind, message }) =>
+      kind === 'send' && message !== null && !isClient(message.to) ? message : [],
+    );
+    const filters = sent.map(filterOf);
+    return sent
+      .filter((_, place) => filters.indexOf(filters[place]) === place)
+      .flatMap((packet) => this.faultsOf(packet, at));
+  }
+
+  private faultsOf(packet: Packet, sentAt: number): Placed[] {
+    const arrivesAt = this.arrivalOf(packet, sentAt);
+    if (arrivesAt === undefined) return [];
+    const filter = filterOf(packet);
+    const pointFor = (at: number, wanted: TraceEvent['kind']): Point | null =>
+      this.before(at, (some) =>
+        some.some(
+          ({ kind, message }) => kind === wanted && message && filterOf(message) === filter,
+        ),
+      );
+    const [sending, arriving] = [pointFor(sentAt, 'send'), pointFor(arrivesAt, 'deliver')];
+    const { about } = this.world.raft;
+    const keepsOrder = leavesOut(about, 'reordering');
+    const time = (): string => this.dice.pick(['3', '1 timeout', '3 timeouts']);
+    const late: Placed = keepsOrder
+      ? [[arriving, `clog ${packet.from} -> ${packet.to} for ${this.dice.pick([3, 20, 60])}`]]
+      : [[sending, `delay next ${filter} by ${time()}`]];
+    const gap = keepsOrder || this.dice.chance(25) ? '' : ` after ${time()}`;
+    const again: Placed = [[sending, `duplicate next ${filter}${gap}`]];
+    const lost: Placed = [[arriving, `drop next ${filter}`]];
+    return leavesOut(about, 'duplication') ? [lost, late] : [lost, late, again];
+  }
+
+  /** The stretch in which a packet arrives; undefined if it is lost, or is still on its way at the end. */
+  private arrivalOf(packet: Packet, from: number): number | undefined {
+    for (let at = from; at < this.stretches.length; at += 1) {
+      const ending = this.stretches[at].events.find(
+        ({ kind, message }) => message === packet && (kind === 'deliver' || kind === 'lose'),
+      );
+      if (ending !== undefined) return ending.kind === 'deliver' ? at : undefined;
+    }
+    return undefined;
+  }
+
+  private atWrite({ node, at }: Step): Point | null {
+    return this.before(at, (some) => writesIn(some.filter(isDeedOf(node))) > 0);
+  }
+
+  /**
+   * If the writes of a step take no time, they are made to take a tick each. A statement then runs for each write but the
+   * first: before that write begins, or with a `lag` of 1, while it is under way.
+   */
+  private atLaterWrites(step: Step, lag: number, statement: string): Placed[] {
+    const { node, events } = step;
+    const [slowing, count] = [this.atWrite(step), Math.min(writesIn(events), WRITES_MAX)];
+    if (slowing === null || events.some((event) => event.kind === 'write' || isStart(event)))
+      return [];
+    const { tick } = events[0];
+    const pause = this.after(step.at, () => false);
+    // `settle` completes writes without letting time pass.
+    const isSettling =
+      this.stretches[step.at].point?.event !== undefined &&
+      tick === slowing.tick &&
+      isPause(slowing);
+    if (pause === null || isSettling) return [];
+    return Array.from({ length: Math.max(0, count - 1) }, (_, earlier) => [
+      [slowing, `disk ${node} slow 1 for ${count + 1}`],
+      [{ line: pause.line, tick: tick + earlier + lag }, statement],
+    ]);
+  }
+
+  /** The last pause before a stretch, unless a rival comes in between. */
+  private before(stretch: number, isRival: Rival): Point | null {
+    for (let at = stretch; at >= 0; at -= 1) {
+      const { point, events } = this.stretches[at];
+      if (at < stretch && isRival(events)) break;
+      if (isPause(point)) return point;
+    }
+    return this.stretches[stretch].point;
+  }
+
+  /** The first pause after a stretch, or the point before a rival that comes earlier. */
+  private after(stretch: number, isRival: Rival): Point | null {
+    for (let at = stretch + 1; at < this.stretches.length; at += 1) {
+      const { point, events } = this.stretches[at];
+      const next = this.stretches.at(at + 1)?.point ?? null;
+      // The end of a wait is also the beginning of the next line.
+      const isLikeNext = events.length === 0 && isPause(next) && next.tick === point?.tick;
+      if (isPause(point) ? !isLikeNext : isRival(events)) return point;
+    }
+    return null;
+  }
+
+  private isPossible(line: string): boolean {
+    const { raft, edition } = this.world;
+    const { action } = statementOf(line);
+    return (
+      (lackForStatement(action, raft.about, edition) ?? departureOf(action, raft.about)) ===
+      undefined
+    );
+  }
+}
+
+function isDeedOf(node: number): (event: TraceEvent) => boolean {
+  return (event) => event.node === node && isDeed(event);
+}
+
+function isStart({ change }: TraceEvent): boolean {
+  return change?.kind === 'start';
+}
+
+function filterOf({ kind, from, to }: Packet): string {
+  return `${kind === 'other' ? '' : `${kind} `}from ${from} to ${to}`;
+}

@@ -1,0 +1,72 @@
+// The distinct steps of a run. A step is what one node does in one stretch, and its kind leaves out ids, indexes and terms.
+
+import type { NodeId } from '../../core/index.ts';
+import type { Packet, TraceEvent } from '../../sim/index.ts';
+import { isDeed, type Stretch } from './timeline.ts';
+
+export interface Step {
+  /** The place of its stretch. */
+  readonly at: number;
+  readonly node: NodeId;
+  readonly events: readonly TraceEvent[];
+  /** Such as `follower: append-request with entries, truncate, append command, 2 writes, send append-response`. */
+  readonly kind: string;
+}
+
+/** Further steps of one kind in one test do not count as distinct. */
+const STEPS_OF_A_KIND_MAX = 50;
+
+/** A step that repeats an earlier one while nothing has changed in the cluster, as heartbeats do, is left out. */
+export function distinctSteps(stretches: readonly Stretch[]): Step[] {
+  const steps: Step[] = [];
+  const roles = new Map<NodeId, string>();
+  const counts = new Map<string, number>();
+  const sinceChange = new Set<string>();
+  for (const [at, stretch] of stretches.entries()) {
+    const deeds = stretch.events.filter(isDeed);
+    for (const node of new Set(deeds.map((event) => event.node))) {
+      const events = deeds.filter((event) => event.node === node);
+      const kind = `${roles.get(node) ?? 'follower'}: ${wordsFor(events).join(', ')}`;
+      const peers = events.flatMap(({ message }) => (message ? [message.from, message.to] : []));
+      const [key, count] = [`${node} ${peers.join()} ${kind}`, counts.get(kind) ?? 0];
+      if (sinceChange.has(key) || count === STEPS_OF_A_KIND_MAX) continue;
+      sinceChange.add(key);
+      counts.set(kind, count + 1);
+      steps.push({ at, node, events, kind });
+    }
+    for (const { node, change } of stretch.events) {
+      if (change !== undefined) sinceChange.clear();
+      if (change?.kind === 'role') roles.set(node, change.to);
+      if (change?.kind === 'fault' && change.code.startsWith('crash')) roles.delete(node);
+    }
+  }
+  return steps;
+}
+
+/** How many writes a node begins in some of its events. A first `sync` is the end of an earlier one. */
+export function writesIn(events: readonly TraceEvent[]): number {
+  return events.filter(({ kind }, at) => kind === 'write' || (kind === 'sync' && at > 0)).length;
+}
+
+function wordsFor(events: readonly TraceEvent[]): string[] {
+  const [first, ...others] = events;
+  const writes = writesIn(events);
+  const rest = others.filter(({ kind }) => kind !== 'write' && kind !== 'sync').map(wordFor);
+  const written = writes === 0 ? [] : [writes === 1 ? 'a write' : 'several writes'];
+  return [wordFor(first), ...[...new Set(rest)].sort(), ...written];
+}
+
+function wordFor({ kind, message, change }: TraceEvent): string {
+  if (message !== null) return `${kind} ${messageWord(message)}`;
+  if (change?.kind === 'role') return `become ${change.to}`;
+  if (change?.kind === 'append') return `append ${change.entry ?? 'entry'}`;
+  return change?.kind === 'core' ? change.event.kind : (change?.kind ?? kind);
+}
+
+function messageWord(packet: Packet): string {
+  if (packet.kind === 'other') return packet.name;
+  if ('entries' in packet && packet.entries.length > 0) return `${packet.kind} with entries`;
+  const isRejected =
+    ('granted' in packet && !packet.granted) || ('success' in packet && !packet.success);
+  return isRejected ? `rejecting ${packet.kind}` : packet.kind;
+}

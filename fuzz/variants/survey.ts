@@ -1,0 +1,148 @@
+// One run of a test without its assertions, which shows the moments at which a fault can be added.
+
+import {
+  lacksFor,
+  parseFile,
+  reachable,
+  recordingText,
+  type RunOptions,
+  type TestCase,
+  type TestResult,
+  type TestRun,
+  TRACED_TICKS_MAX,
+} from '../../dsl/index.ts';
+import { faults, grouped } from '../../sim/index.ts';
+import { streamsOf } from '../generate/dice.ts';
+import { createRandomPort } from '../generate/generator.ts';
+import { isAssertion, withoutAssertion } from './assertions.ts';
+import { type Fault, FaultFinder } from './faults.ts';
+import { distinctSteps } from './steps.ts';
+import { Timeline } from './timeline.ts';
+
+/** One step of one node, and the faults that can hit it. */
+export interface Moment {
+  /** See `Step.kind`. */
+  readonly kind: string;
+  readonly faults: readonly Fault[];
+}
+
+/** A test as a recorded run without assertions. */
+export interface Script {
+  /** The file and line of the test. */
+  readonly place: string;
+  /** The lines up to `cluster of`. */
+  readonly head: string;
+  /** Whether its run has stayed within the library's model. */
+  readonly staysInModel: boolean;
+  /** What became of each statement that ran, and the tick in which it began. The last one stands for the end. */
+  readonly statements: readonly { readonly lines: readonly string[]; readonly tick: number }[];
+}
+
+/** Plain data. A test that `failed` breaks a rule without another fault, or gets no answer from its adapter. */
+export type Survey =
+  | { readonly outcome: 'passed'; readonly script: Script; readonly moments: readonly Moment[] }
+  | { readonly outcome: 'failed'; readonly script: Script; readonly isSilent: boolean }
+  | { readonly outcome: 'skipped'; readonly reason: string };
+
+/** Call `advance` until it returns true, then `survey`. */
+export class SurveyRun {
+  private readonly test: TestCase;
+  private readonly run: TestRun;
+  private readonly timeline: Timeline;
+  private readonly obstacle: string | undefined;
+  /** The places in the recording of the statements that have waited in vain. */
+  private readonly timedOut = new Set<number>();
+  private course: ReturnType<Timeline['end']> | undefined;
+
+  /** The run has the class `TestRun` of `engine`, which may add options or have a planted bug. */
+  constructor(engine: { readonly TestRun: typeof TestRun }, test: TestCase, options: RunOptions) {
+    const statements = reachable(test.statements, test.define);
+    this.test = test;
+    this.run = new engine.TestRun(test, {
+      random: createRandomPort(),
+      ...options,
+      ...{ plan: true, record: true, trace: true },
+      without: new Set(statements.filter(isAssertion)),
+      onStatement: ({ statement, isInside }) => {
+        if (isInside !== true) this.timeline.beforeStatement(statement);
+      },
+      onFailedWait: () => this.timedOut.add(this.run.recording.statements.length - 1),
+      onLastStatement: () => (this.course = this.timeline.end()),
+    });
+    const { world } = this.run.scope;
+    this.timeline = new Timeline(world, this.run.recording.statements);
+    world.listen(this.timeline);
+    const lack = lacksFor(test, world.raft.about, test.plan, world.edition).next().value;
+    this.obstacle = obstacleIn(test, statements) ?? lack?.reason;
+  }
+
+  get ticks(): number {
+    return this.run.ticks;
+  }
+
+  /** Runs about so many ticks. Returns whether the run has ended. */
+  advance(ticks: number): boolean {
+    return this.obstacle !== undefined || this.isTooLong || this.run.advance(ticks);
+  }
+
+  /** That of the run without assertions. */
+  result(): TestResult {
+    return this.run.result();
+  }
+
+  survey(): Survey {
+    const { verdict, skipped, failure, seed } = this.result();
+    const tooLong = this.isTooLong ? `it takes more than ${grouped(TRACED_TICKS_MAX)} ticks` : null;
+    const broken = verdict === 'failed' ? failure?.message : undefined;
+    const reason = this.obstacle ?? tooLong ?? skipped?.reason ?? broken;
+    if (reason !== undefined) return { outcome: 'skipped', reason };
+    const { stretches, beginnings } = this.course ?? this.timeline.end();
+    const script = this.scriptOf(beginnings);
+    const text = [script.head, ...script.statements.flatMap(({ lines }) => lines)].join('\n');
+    const error = parseFile('', text).diagnostics.find(({ severity }) => severity === 'error');
+    if (error !== undefined)
+      return { outcome: 'skipped', reason: `its run cannot be written down: ${error.message}` };
+    if (verdict !== 'passed') {
+      const isSilent = verdict === 'stalled' && failure?.property === undefined;
+      return { outcome: 'failed', script, isSilent };
+    }
+    const dice = streamsOf(seed, 'variants')('times');
+    const finder = new FaultFinder(stretches, this.run.scope.world, dice);
+    const moments = distinctSteps(stretches)
+      .map((step) => ({ kind: step.kind, faults: finder.faultsAt(step) }))
+      .filter((moment) => moment.faults.length > 0);
+    if (moments.length > 0) return { outcome: 'passed', script, moments };
+    return { outcome: 'skipped', reason: 'no node does anything before its last statement ends' };
+  }
+
+  private get isTooLong(): boolean {
+    return this.course === undefined && this.run.ticks > TRACED_TICKS_MAX;
+  }
+
+  private scriptOf(beginnings: readonly number[]): Script {
+    const { test, run } = this;
+    const { recording } = run;
+    // Time for the longest added fault, and for an election after it.
+    const slack = 2 * faults.electionRound(run.scope.world);
+    const statements = beginnings.map((tick, at) => {
+      const statement = recording.statements.at(at);
+      if (statement === undefined)
+        return { lines: test.convergence ? [] : ['no convergence'], tick };
+      const course = { ticks: beginnings[at + 1] - tick, slack: this.timedOut.has(at) ? 0 : slack };
+      return { lines: withoutAssertion(statement, course), tick };
+    });
+    return {
+      place: `${test.file}:${test.line}`,
+      head: recordingText({ ...test, convergence: true }, { ...recording, statements: [] }).trim(),
+      staysInModel: run.scope.world.departures.length === 0,
+      statements,
+    };
+  }
+}
+
+function obstacleIn(test: TestCase, statements: TestCase['statements']): string | undefined {
+  if (test.expectedViolation !== null) return 'it expects a violation';
+  if (statements.some(({ action }) => action.kind === 'explore'))
+    return 'it has `explore`, which makes many runs';
+  return undefined;
+}

@@ -1,0 +1,114 @@
+// The points of a run at which a statement can be added, and what the nodes do between them.
+
+import type { Statement } from '../../dsl/index.ts';
+import { isClient, type Listener, type TraceEvent, type World } from '../../sim/index.ts';
+
+/** Where an added statement runs. */
+export interface Point {
+  /** The recorded statement before which it is written. */
+  readonly line: number;
+  /** The tick in which it runs. */
+  readonly tick: number;
+  /** Present if it runs inside that tick, just before this event. */
+  readonly event?: number;
+}
+
+/** What happens from one point to the next: a delivery, a timer, the end of a write, or a statement. */
+export interface Stretch {
+  /** Null if no statement can run just before it. */
+  readonly point: Point | null;
+  readonly events: readonly TraceEvent[];
+}
+
+/** Their deliveries do not wait for `at event`. */
+const DELIVERING: readonly string[] = ['deliver', 'resume', 'calm'];
+/** They are recorded as the statements that they lead to. */
+const BLOCKS: readonly string[] = ['repeat', 'call', 'runRandom'];
+
+/** Listens to a world that keeps its trace. */
+export class Timeline implements Listener {
+  private readonly world: World;
+  private readonly recorded: readonly Statement[];
+  /** Each point with the number of trace events before it. */
+  private readonly points: { readonly point: Point | null; readonly from: number }[] = [];
+  private readonly beginnings: number[] = [];
+  private endedTick = 0;
+
+  /** `recorded` is the list that the run adds its statements to. */
+  constructor(world: World, recorded: readonly Statement[]) {
+    this.world = world;
+    this.recorded = recorded;
+  }
+
+  /** A statement on a line of its own is about to run. */
+  beforeStatement({ action }: Statement): void {
+    if (!BLOCKS.includes(action.kind)) this.add({ line: this.line, tick: this.world.now });
+  }
+
+  /** The statements are over. Returns the stretches, and the tick in which each statement began and the last one ended. */
+  end(): { stretches: Stretch[]; beginnings: readonly number[] } {
+    const { now, trace } = this.world;
+    this.world.stopListening(this);
+    this.noteBeginnings();
+    this.add({ line: this.recorded.length, tick: now });
+    const stretches = this.points.map(({ point, from }, at) => ({
+      point,
+      events: trace?.events.slice(from, this.points.at(at + 1)?.from) ?? [],
+    }));
+    return { stretches, beginnings: [...this.beginnings, now] };
+  }
+
+  tickEnded(): void {
+    this.noteBeginnings();
+    this.endedTick = this.world.now;
+    this.add({ line: this.line, tick: this.endedTick });
+  }
+
+  delivered(): void {
+    this.addEvent(1);
+  }
+
+  written(): void {
+    this.addEvent(1);
+  }
+
+  timerDue(): void {
+    this.addEvent(0);
+  }
+
+  copy(): null {
+    return null;
+  }
+
+  private get line(): number {
+    return this.recorded.length - 1;
+  }
+
+  private noteBeginnings(): void {
+    while (this.beginnings.length < this.recorded.length) this.beginnings.push(this.endedTick);
+  }
+
+  /** `traced`: how many trace events of it are there already. */
+  private addEvent(traced: number): void {
+    const { line } = this;
+    const { now: tick, eventOrdinal: event } = this.world;
+    const canWait = !DELIVERING.includes(this.recorded[line].action.kind);
+    this.add(canWait ? { line, tick, event } : null, traced);
+  }
+
+  private add(point: Point | null, traced = 0): void {
+    this.points.push({ point, from: (this.world.trace?.count ?? 0) - traced });
+  }
+}
+
+/** Whether a point is between two statements or two ticks. */
+export function isPause(point: Point | null): point is Point {
+  return point !== null && point.event === undefined;
+}
+
+/** Whether an event is something that a node does, and not something that is done to it or said about it. */
+export function isDeed({ node, kind, change }: TraceEvent): boolean {
+  if (node < 0 || isClient(node)) return false;
+  if (kind === 'fault' || kind === 'note') return change !== undefined && change.kind !== 'fault';
+  return kind !== 'lose' && kind !== 'hold' && kind !== 'duplicate';
+}

@@ -1,0 +1,117 @@
+// The variants of some tests: each test once for each fault at each of its moments, the rarest kind of moment first.
+
+import { foldText, saltOf } from '../../sim/index.ts';
+import type { Fault } from './faults.ts';
+import type { Moment, Script, Survey } from './survey.ts';
+
+/** One test with one more fault. Plain data. */
+export interface Variant {
+  /** The place of the test, and the fault. */
+  readonly origin: string;
+  /** A file with one test. */
+  readonly text: string;
+  /** For `RunOptions`: the fault must not make the test's own lines leave the library's model. */
+  readonly staysInModel: boolean;
+  /** Whether it is the last fault of its moment. */
+  readonly endsMoment: boolean;
+}
+
+interface Entry {
+  readonly script: Script;
+  /** Null stands for none, in a test that fails as it is. */
+  readonly faults: readonly (Fault | null)[];
+}
+
+interface Candidate extends Moment {
+  readonly script: Script;
+  /** How many moments of its kind come before it in its test, in the order of `lot`. */
+  readonly repeats: number;
+  readonly lot: number;
+}
+
+/** The same surveys and seed give the same list. Each test that fails as it is comes first, once. */
+export class Variants {
+  readonly length: number;
+  /** The distinct moments of all tests. */
+  readonly moments: number;
+  private readonly entries: readonly Entry[];
+  /** By entry: the number of variants up to its last. */
+  private readonly ends: number[] = [];
+
+  /** `seed` decides between moments that are equally rare. */
+  constructor(surveys: readonly Survey[], seed: string) {
+    const failing = surveys.flatMap((one) => (one.outcome === 'failed' ? one.script : []));
+    const moments = rarestFirst(surveys, seed);
+    this.entries = [...failing.map((script) => ({ script, faults: [null] })), ...moments];
+    this.moments = moments.length;
+    this.length = 0;
+    for (const { faults } of this.entries) this.ends.push((this.length += faults.length));
+  }
+
+  /** `index` is from 0, and below `length`. */
+  at(index: number): Variant {
+    const entry = this.entriesWithin(index);
+    const { script, faults } = this.entries[entry];
+    const left = this.ends[entry] - index;
+    const fault = faults[faults.length - left];
+    const added = fault?.map(({ statement }) => `\`${statement}\``).join(' and ');
+    const origin = `${script.place} ${added ? `with ${added}` : 'without its assertions'}`;
+    return {
+      origin,
+      text: `# ${origin.replace(/\s+/g, ' ')}\n${textOf(script, fault)}`,
+      staysInModel: script.staysInModel,
+      endsMoment: fault !== null && left === 1,
+    };
+  }
+
+  /** How many entries end within the first `count` variants. */
+  private entriesWithin(count: number): number {
+    let [low, high] = [0, this.ends.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (this.ends[middle] <= count) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}
+
+/** One moment of each kind, the rarest first, then another one of each, and so on. Tests take turns within a kind. */
+function rarestFirst(surveys: readonly Survey[], seed: string): Candidate[] {
+  const salt = saltOf(seed, 'variants');
+  const candidates = surveys.flatMap((survey, test) => {
+    if (survey.outcome !== 'passed') return [];
+    const { script, moments } = survey;
+    const drawn = moments.map((one, at) => ({ ...one, lot: foldText(salt, `${test} ${at}`) }));
+    return byKind(drawn.sort((a, b) => a.lot - b.lot)).flatMap((alike) =>
+      alike.map((one, repeats) => ({ ...one, script, repeats })),
+    );
+  });
+  candidates.sort((a, b) => a.repeats - b.repeats || a.lot - b.lot);
+  return byKind(candidates)
+    .flatMap((alike) => alike.map((moment, round) => ({ moment, round, count: alike.length })))
+    .sort((a, b) => a.round - b.round || a.count - b.count)
+    .map(({ moment }) => moment);
+}
+
+function byKind<T extends Moment>(moments: readonly T[]): T[][] {
+  const groups = new Map<string, T[]>();
+  for (const moment of moments) {
+    const group = groups.get(moment.kind) ?? [];
+    groups.set(moment.kind, group);
+    group.push(moment);
+  }
+  return [...groups.values()];
+}
+
+function textOf({ head, statements }: Script, fault: Fault | null): string {
+  const body = statements.flatMap(({ lines, tick: now }, line) => {
+    const added = (fault ?? []).filter(({ point }) => point.line === line);
+    const written = added.map(({ point: { tick, event }, statement }) => {
+      if (event !== undefined) return `at event ${event} of tick ${tick}: ${statement}`;
+      return tick === now ? statement : `after ${tick - now} ticks: ${statement}`;
+    });
+    return [...written.map((text) => `${text} # the added fault`), ...lines];
+  });
+  return `${[head, ...body].join('\n')}\n`;
+}
