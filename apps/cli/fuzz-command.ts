@@ -7,8 +7,7 @@ import { engineOf } from '../system/engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
-import { commandName, counted, grouped, printable, type Tested } from '../../sim/view/index.ts';
-import { typedLine } from './command-line.ts';
+import { counted, grouped, printable, type Tested } from '../../sim/view/index.ts';
 import type { Fleet } from './fleet/attach.ts';
 import type { FuzzSession, Progress } from './fuzz/schemas.ts';
 import { FuzzSessionFolder } from './fuzz/session.ts';
@@ -16,10 +15,13 @@ import { runSession } from './fuzz/run-session.ts';
 import { localExaminer } from './fuzz/examiner.ts';
 import {
   DEFAULT_PROFILE,
+  fuzzLine,
   type FuzzOptions,
+  hasTests,
   readFuzzOptions,
   searchOf,
   type TypedFuzzOptions,
+  withRunsMax,
 } from './fuzz/options.ts';
 import { fuzzReporter } from './fuzz/reporters.ts';
 import { restartText, whyStale } from './fuzz/resume.ts';
@@ -27,6 +29,7 @@ import { isRunSeed, seedReplayLine } from './fuzz/run-seed.ts';
 import { givenIn, loadSubject, type Subject } from './fuzz/subject.ts';
 import { ThreadRunner } from './fuzz/thread-runner.ts';
 import { isBrief } from './fuzz/useful-jobs.ts';
+import { readTests, surveyTests } from './fuzz/variants/tests.ts';
 import { verifying } from './fuzz/verifying.ts';
 import { type Setup, spareWorker, THREADS, type Workers } from './fuzz/workers.ts';
 
@@ -66,8 +69,9 @@ interface Command {
 
 async function fuzzOn(
   subject: Subject,
-  { typed, options, edition, host, setup, early }: Command,
+  { typed, options: given, edition, host, setup, early }: Command,
 ): Promise<ExitStatus> {
+  let options = given;
   const { seed, profile, overrides, coverage = false, jobs, shard, queue } = options;
   const audit = options.checkDeterminism ?? false;
   const { modules, tested } = subject;
@@ -79,18 +83,16 @@ async function fuzzOn(
   });
   const settings = { seed, profile, overrides, coverage, audit, ...subject.names, ...strictness };
   const share = shard && { ...shard, runs: options.runs };
-  const folder = new FuzzSessionFolder(options.out, host.folder, settings, share);
+  const { files = [], suite = false } = options;
+  const tests = hasTests(options) ? await readTests(options, engineOf(modules), host) : undefined;
+  const named = { ...settings, tests: tests && { files, suite } };
+  const folder = new FuzzSessionFolder(options.out, host.folder, named, share);
   const signal = host.interrupted;
   const code = codeOf(options, host.folder);
   const stored = await folder.load({ ...options, edition });
   const warnings = options.fresh ? [] : folder.warnings();
-  const sessionOf = (progress: Progress): FuzzSession => ({
-    version: packageVersion(),
-    edition: progress.edition,
-    ...settings,
-  });
   const commandWith = (changed: object): string =>
-    typedLine(`${commandName()} fuzz`, {
+    fuzzLine({
       ...typed,
       seed,
       queue: queue?.again,
@@ -106,17 +108,32 @@ async function fuzzOn(
     ...(options.out === 'whitewater-out' && { out: undefined }),
   };
   const reporter = fuzzReporter(options, engineOf(modules), host);
-  const opened = queue
-    ? spareWorker(setup, tested, signal)
-    : (early ?? setup.openWorkers(jobs, tested, signal, isBrief(options)));
+  const opened =
+    queue && tests === undefined
+      ? spareWorker(setup, tested, signal)
+      : (early ?? setup.openWorkers(jobs, tested, signal, isBrief(options)));
   const workers = modules.known ? verifying(opened, modules.known, signal) : opened;
   const auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
   let fleet: Fleet | undefined;
   try {
+    const surveying = { options: { ...options, edition }, edition: stored.edition, workers, host };
+    const repeated = tests && (await surveyTests(tests, surveying));
+    if (repeated === null) {
+      host.err.write(`interrupted before the first run. To try again: ${command}\n`);
+      return EXIT.interrupted;
+    }
+    const { variants, skipped: skippedTests } = repeated ?? {};
+    if (variants !== undefined) options = withRunsMax(options, variants.length);
+    const sessionOf = (progress: Progress): FuzzSession => ({
+      version: packageVersion(),
+      edition: progress.edition,
+      ...settings,
+      ...(repeated && { tests: repeated.tests }),
+    });
     // Without samples, all of its runs may have to be repeated.
     if (stored.samples === undefined) refuseFewer(stored, options);
     const resumption = { progress: stored, session: sessionOf(stored), code, options };
-    const stale = await whyStale({ ...resumption, workers, host });
+    const stale = await whyStale({ ...resumption, workers, host, variants });
     if (signal.aborted && stored.totals.runs > 0) {
       host.err.write(
         `interrupted before the fuzz session could continue. To continue: ${command}\n`,
@@ -128,11 +145,11 @@ async function fuzzOn(
     const loaded =
       stale === undefined ? stored : await folder.load({ ...options, edition, fresh: true });
     const { instance = randomUUID() } = loaded;
-    const before = { ...loaded, code, ...(queue && { instance }) };
+    const before = { ...loaded, code, tests: repeated?.tests.checksum, ...(queue && { instance }) };
     const session = sessionOf(before);
     for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
     refuseFewer(before, options);
-    if (isRunSeed(seed)) {
+    if (isRunSeed(seed) && tests === undefined) {
       const replay = seedReplayLine(session, options);
       host.err.write(
         `hint: --seed ${seed} makes new runs, from ${seed}.0 on. To repeat run ${seed}: ${replay}\n`,
@@ -149,15 +166,25 @@ async function fuzzOn(
       command,
       commandWith: ({ waive, stage }: Tested) =>
         commandWith({ ...usual, waive, stage, updateKnown: undefined }),
+      variants,
+      commandForAll:
+        variants &&
+        commandWith({ ...usual, runs: variants.length, minutes: undefined, seconds: undefined }),
     };
     // Loaded only now, so that a plain fuzz session starts without them.
     fleet =
       queue && (await (await import('./fleet/attach.ts')).attach(queue, instance, subject, tools));
     const saveShard =
       shard && (await (await import('./shards/save.ts')).shardSaver(shard, subject, tools));
-    const threads = { workers, auditors, jobs: setup.usefulJobs?.(options) ?? jobs, signal };
+    const threads = {
+      workers,
+      auditors,
+      jobs: setup.usefulJobs?.(options) ?? jobs,
+      signal,
+      variants,
+    };
     const runner = fleet?.runner ?? new ThreadRunner(searchOf(session, options), threads);
-    reporter.begin({ session, ...options, resumed: before.totals.runs, warnings });
+    reporter.begin({ session, ...options, resumed: before.totals.runs, warnings, skippedTests });
     fleet?.greet();
     return await runSession({ ...tools, runner, journal: folder, saveShard }, before);
   } finally {

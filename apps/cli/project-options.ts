@@ -14,7 +14,7 @@ type Typed = Tested & { readonly anyway?: boolean; readonly updateKnown?: boolea
 const REPLAYING = ['replay', 'view', 'diagram'];
 
 /** The commands whose arguments are scenarios. */
-const READING = ['run', 'repl', 'shrink', 'explore', 'view', 'diagram'];
+const READING = ['run', 'fuzz', 'repl', 'shrink', 'explore', 'view', 'diagram'];
 
 /**
  * For a command that takes `--adapter`. Returns a warning to print. Errors: a `UsageError` for a mistake in the file, or

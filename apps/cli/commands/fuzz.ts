@@ -33,11 +33,16 @@ Run number N has the seed SEED.N, which \`replay\` repeats. Each bug is saved as
 shrunk scenario and as a recorded run, and the next fuzz session tries the saved
 scenarios first. After Ctrl-C, the same command continues the fuzz session.
 
+With files or --suite, each run is one of those tests with one more fault, such as
+a crash or a lost message, at the rarest moments first. Their assertions are off.
+
 Profiles: clients, network, crash, disk, reconfiguration, clock, everything.
 
 Examples:
   whitewater fuzz --adapter ./my-adapter
   whitewater fuzz --minutes 10 --seed random
+  whitewater fuzz scenarios/my-test.raft
+  whitewater fuzz --suite --minutes 30
   whitewater fuzz --profile disk --nodes 3 --runs 5000 --out disks
   whitewater fuzz --coverage --runs 10000
   whitewater fuzz --runs 80000 --shard 2/8 --out shard-2
@@ -46,6 +51,8 @@ Examples:
 export function addFuzz({ program, host, onStatus }: Setting): void {
   withShapeOptions(program.command('fuzz'))
     .description('search for bugs with random faults, and shrink what fails')
+    .argument('[file...]', 'repeat these tests with one more fault; files, folders or FILE:LINE')
+    .option('--suite', 'repeat the tests of the suite with one more fault')
     .addOption(adapterOption())
     .addOption(builtInOption())
     .option(
@@ -102,9 +109,9 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
     .addOption(updateKnownOption())
     .addOption(stderrOption())
     .addHelpText('after', FUZZ_HELP)
-    .action(async (typed) => {
+    .action(async (files, typed) => {
       const { fuzzCommand } = await import('../fuzz-command.ts');
-      onStatus(await fuzzCommand(typed, host));
+      onStatus(await fuzzCommand({ ...typed, files }, host));
     });
 }
 

@@ -24,7 +24,13 @@ export async function attach(
   address: Address,
   instance: string,
   subject: Subject,
-  { session, options, host, reporter }: Pick<Tools, 'session' | 'options' | 'host' | 'reporter'>,
+  {
+    session,
+    options,
+    host,
+    reporter,
+    variants,
+  }: Pick<Tools, 'session' | 'options' | 'host' | 'reporter' | 'variants'>,
 ): Promise<Fleet> {
   const { adapter, adapterTimeout, bug, project, builtIn } = options;
   const identity = await identityOf(subject);
@@ -59,7 +65,7 @@ export async function attach(
     ...searchOf(portable(session), options),
     patterns,
   } as const;
-  const runner = new FleetRunner(dispatcher, head, instance);
+  const runner = new FleetRunner(dispatcher, head, instance, variants);
   host.interrupted.addEventListener('abort', () => runner.stop(), { once: true });
   return {
     runner,

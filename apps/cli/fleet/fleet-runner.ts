@@ -8,7 +8,7 @@ import { counted } from '../../../sim/view/index.ts';
 import { checksumOf } from '../fuzz/progress-file.ts';
 import type { Runner } from '../fuzz/runs.ts';
 import type { Range, ShrinkOrder, Summary } from '../fuzz/schemas.ts';
-import { shrinkAnswerOf, summaryOf } from '../fuzz/summary.ts';
+import { shrinkAnswerOf, summaryOf, variantsIn, type VariantSource } from '../fuzz/summary.ts';
 import { JOB_RUNS_MAX, type JobHead, problemInResult, type Result, type Work } from './jobs.ts';
 
 /** Jobs in Redis: for each job that the workers do at once, at least, and at most. */
@@ -22,16 +22,18 @@ export class FleetRunner implements Runner {
   private readonly dispatcher: Queue;
   private readonly head: JobHead;
   private readonly instance: string;
+  private readonly variants: VariantSource | undefined;
   private readonly underWay = new Set<Promise<unknown>>();
   /** The last of the runs that wait to be made alone. */
   private alone: Promise<unknown> | null = null;
   private isWithdrawn = false;
 
   /** `instance` begins the id of each job. See `Progress.instance`. */
-  constructor(dispatcher: Queue, head: JobHead, instance: string) {
+  constructor(dispatcher: Queue, head: JobHead, instance: string, variants?: VariantSource) {
     this.dispatcher = dispatcher;
     this.head = head;
     this.instance = instance;
+    this.variants = variants;
   }
 
   get width(): number {
@@ -53,7 +55,7 @@ export class FleetRunner implements Runner {
   }
 
   make(range: Range): Promise<Summary | null> {
-    return summaryOf(range, this.head, (part) => this.attempt(part));
+    return summaryOf(range, this.head, (part) => this.attempt(part), this.variants);
   }
 
   async shrink(shrink: ShrinkOrder, index: number): Promise<ShrinkAnswer> {
@@ -91,7 +93,9 @@ export class FleetRunner implements Runner {
 
   private async askForRuns(kind: string, range: Range): Promise<Answered<Summary | null>> {
     if (this.isWithdrawn) return { kind: 'answer', answer: null };
-    const answered = await this.ask(`${kind}-${range.from}-${range.to}`, { range });
+    const variants = variantsIn(range, this.variants);
+    const work = { range, ...(variants && { variants }) };
+    const answered = await this.ask(`${kind}-${range.from}-${range.to}`, work);
     if (answered.kind !== 'answer') return answered;
     const { answer } = answered;
     return {

@@ -11,6 +11,7 @@ import {
   ShrinkOrderSchema,
   type Summary,
   SummarySchema,
+  VariantSchema,
 } from '../fuzz/schemas.ts';
 import { identityText } from '../fuzz/subject.ts';
 import { contradictionIn } from '../fuzz/summary.ts';
@@ -49,7 +50,11 @@ const HeadSchema = closed({
     } satisfies FieldsOf<Omit<KnownPattern, 'path' | 'test' | 'alsoIn' | 'isRated'>>),
   ),
 });
-const RangeWork = closed({ range: RangeSchema });
+const RangeWork = closed({
+  range: RangeSchema,
+  /** One for each run, if the fuzz session repeats tests. */
+  variants: optional(Type.Array(VariantSchema)),
+});
 const ShrinkWork = closed({ shrink: ShrinkOrderSchema });
 const RangeResult = closed({ version, summary: SummarySchema });
 const ShrinkResult = closed({ version, text: orNull(Text), problem: optional(Text) });
@@ -89,6 +94,8 @@ export function problemInJob(data: unknown, own: Identity, sources?: string): st
     return 'the worker was started with other sources; give it the same code, and start it again';
   if ('shrink' in job) return undefined;
   const runs = job.range.to - job.range.from;
+  if (job.variants?.length !== (job.campaign.tests && runs))
+    return 'its scenarios are not its runs';
   return runs >= 1 && runs <= JOB_RUNS_MAX ? undefined : `it has ${runs} runs`;
 }
 

@@ -9,6 +9,7 @@ import { consume, type Done } from '../../system/queue/consumer.ts';
 import { ProcessPool } from '../../system/workers/index.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
 import { identityOf, identityText, loadSubject } from '../fuzz/subject.ts';
+import type { VariantSource } from '../fuzz/summary.ts';
 import { ThreadRunner } from '../fuzz/thread-runner.ts';
 import { type Asked, threadsFor, workersOn } from '../fuzz/workers.ts';
 import { type Job, problemInJob, queueOf, type Result, VERSION } from './jobs.ts';
@@ -42,7 +43,7 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
     const auditors = session.audit ? second : null;
     const runner = new ThreadRunner(
       { campaign: session, bail, plots },
-      { workers, auditors, jobs, signal },
+      { workers, auditors, jobs, signal, variants: variantsOf(job) },
     );
     if ('shrink' in job) {
       const answer = await runner.shrink(job.shrink);
@@ -61,8 +62,9 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
       note(`refused a job: ${refused}`);
       return { refused };
     }
-    const { profile, seed } = (data as Job).campaign;
-    const line = `works on a fuzz session: profile ${profile}, seed ${seed}`;
+    const { profile, seed, tests } = (data as Job).campaign;
+    const faults = tests ? 'tests with one more fault' : `profile ${profile}`;
+    const line = `works on a fuzz session: ${faults}, seed ${seed}`;
     if (!sessions.has(line)) say(line, { type: 'campaign', profile, seed });
     sessions.add(line);
     const answer = await resultOf(data as Job).catch((error: unknown) => {
@@ -86,6 +88,12 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
   const made = `made ${counted(done.runs, 'run')} and shrank ${counted(done.shrunk, 'failure')}`;
   say(made, { type: 'summary', ...done });
   return EXIT.interrupted;
+}
+
+function variantsOf(job: Job): VariantSource | undefined {
+  if ('shrink' in job) return undefined;
+  const { range, variants } = job;
+  return variants && { at: (index) => variants[index - range.from] };
 }
 
 function cannotWork(error: unknown): UsageError {

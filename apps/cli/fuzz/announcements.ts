@@ -31,7 +31,10 @@ export function announcing(reporter: FuzzReporter, { err }: Host): FuzzReporter 
     if (count > BUGS_OF_A_RULE_MAX) return;
     const spec = specOf(head.session, run.index);
     const headline = `found in run ${spec.seed}: ${labelOf(run)}`;
-    write(style.bad(headline), `  ${seedReplayLine(spec, head)}`);
+    write(
+      style.bad(headline),
+      `  ${run.origin === undefined ? seedReplayLine(spec, head) : printable(run.origin)}`,
+    );
   };
   const shrunk = ({ smallest, shrunk: file, text }: BugReport): void => {
     if (file === null || text === null || announced.has(file)) return;

@@ -60,8 +60,9 @@ export async function localExaminer(
 ): Promise<Examiner> {
   const { session, options, workers, host } = tools;
   const { known, raft } = modules;
-  const rates = known?.ratesFor(kindOf(session));
-  const whyUnrated = known?.whyUnrated(kindOf(session));
+  const rated = session.tests === undefined ? known : undefined;
+  const rates = rated?.ratesFor(kindOf(session));
+  const whyUnrated = rated?.whyUnrated(kindOf(session));
   const keepPage = await pageKeeper(options, engineOf(modules), host);
   const run = (file: string, more?: SavedOptions): Promise<SavedRun> =>
     runSaved(file, { modules, workers, host, tested: options, ...more });

@@ -151,7 +151,7 @@ export class Findings {
     const known = this.earlier.showing(groupOf(bug))?.result.file;
     if (known !== undefined) return { ...found, ...UNSAVED, known };
     const rate = { count: runs, runs: totals.runs - totals.skipped, options: searchText(session) };
-    const saved = await this.triage.save(smallest, rate);
+    const saved = await this.triage.save(smallest, session.tests ? undefined : rate);
     const report = { ...found, ...saved, known: null, outcome: null };
     const file = saved.shrunk ?? saved.plan;
     if (file === null || host.interrupted.aborted) return report;

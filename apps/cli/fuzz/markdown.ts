@@ -10,6 +10,7 @@ import { summaryPage } from '../report/summary-page.ts';
 import type { BugReport, FuzzReporter } from './report.ts';
 import { failingIn } from './saved.ts';
 import { subjectName } from './subject-name.ts';
+import { momentsText } from './variants/moments.ts';
 
 /** Markdown on the output, written at the end. */
 export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
@@ -28,11 +29,12 @@ export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
     block: (reports) => bugs.push(...reports),
     coverage: nothing,
     end: (summary) => {
-      const { session, totals, interrupted, status } = summary;
+      const { session, totals, interrupted, status, moments } = summary;
       const { skipped, accepted, continued } = totals;
       const isClean = bugs.length + failing.length === 0;
       const on = ` on ${escaped(subjectName(session))}`;
-      const made = `${counted(totals.runs - (isClean ? skipped + accepted + continued : 0), 'random run')}${on}`;
+      const count = totals.runs - (isClean ? skipped + accepted + continued : 0);
+      const made = `${counted(count, moments ? 'run' : 'random run')}${on}`;
       const runs = `${made}${interrupted ? ', interrupted' : ''}`;
       const [first, ...others] = bugs;
       const names = others.map(({ shrunk, plan, known, smallest }) => {
@@ -45,6 +47,7 @@ export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
         ...(accepted > 0 ? [`${grouped(accepted)} ended by known findings`] : []),
         ...(continued > 0 ? [`${grouped(continued)} went on past known findings`] : []),
         ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
+        ...(moments ? [momentsText(moments)] : []),
       ].join(', ');
       const blocks = [
         ...(first === undefined ? [] : linesOf(first)),
@@ -58,12 +61,12 @@ export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
 /** Without an outcome, because its run did not come back or a merge cannot repeat it, a bug has only its message. */
 function linesOf({ outcome, smallest, shrunk, plan, known }: BugReport): string[] {
   if (outcome !== null) return storyOf(outcome);
-  const { property, message, ticket } = smallest;
+  const { property, message, ticket, origin } = smallest;
   const file = shrunk ?? plan ?? known;
   return [
     '',
     `**${escaped(property)}**: ${escaped(message)}`,
     ...(file === null ? [] : [`- scenario: ${escaped(file)}`]),
-    `- replay id: ${escaped(ticket)}`,
+    origin === undefined ? `- replay id: ${escaped(ticket)}` : `- from: ${escaped(origin)}`,
   ];
 }

@@ -21,6 +21,8 @@ import { readQueue, type TypedQueueOptions } from './queue-options.ts';
 import type { FuzzReporterName } from '../run/options.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { rangeOf, readShard, type Shard } from './shard.ts';
+import { commandName, counted, quoted } from '../../../sim/view/index.ts';
+import { typedLine } from '../command-line.ts';
 import type { FuzzSession, Range, Search } from './schemas.ts';
 
 /** Options as they come from the command line. */
@@ -44,6 +46,9 @@ export interface TypedFuzzOptions extends TypedShape, TypedQueueOptions, EngineO
   readonly fresh?: boolean | undefined;
   readonly checkDeterminism?: boolean | undefined;
   readonly shard?: string | undefined;
+  /** The arguments, whose tests are repeated with one more fault. */
+  readonly files?: readonly string[] | undefined;
+  readonly suite?: boolean | undefined;
 }
 
 /** The options that shape a run, which `replay` takes as well. */
@@ -76,6 +81,7 @@ const SEED_LENGTH_MAX = 50;
 
 /** Adds what was left out, and draws the seed for `random`. Throws a `UsageError`. */
 export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
+  if (hasTests(typed)) refuseRandomOptions(typed);
   const { minutes = Infinity, seconds = minutes * 60 } = typed;
   const runs = typed.runs ?? (seconds === Infinity ? RUNS_DEFAULT : Infinity);
   const shard = readShard(typed, runs);
@@ -90,6 +96,42 @@ export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
     timeMs: seconds * 1_000,
     jobs: typed.jobs ?? availableParallelism(),
   };
+}
+
+/** Whether the fuzz session repeats tests instead of making random runs. */
+export function hasTests({ files = [], suite }: Pick<FuzzOptions, 'files' | 'suite'>): boolean {
+  return files.length > 0 || suite === true;
+}
+
+/** The options, if there are only so many runs to make. Errors: a `UsageError` if a shard would have none. */
+export function withRunsMax(options: FuzzOptions, most: number): FuzzOptions {
+  const { shard } = options;
+  const runs = Math.min(options.runs, most);
+  if (shard === undefined) return { ...options, runs, range: { from: 0, to: runs } };
+  if (shard.count <= runs) return { ...options, runs, range: rangeOf(shard, runs) };
+  throw new UsageError(
+    `these tests give ${counted(runs, 'run')}, which cannot be divided into ${counted(shard.count, 'shard')}`,
+    'leave out --shard',
+  );
+}
+
+/** A fuzz session as a command, with its files and other options. */
+export function fuzzLine(given: object): string {
+  const { files = [], ...options } = given as Pick<FuzzOptions, 'files'>;
+  const words = files.map((file) => quoted(file.startsWith('-') ? `./${file}` : file));
+  return typedLine([`${commandName()} fuzz`, ...words].join(' '), options);
+}
+
+function refuseRandomOptions(typed: TypedFuzzOptions): void {
+  const names = [...NUMBER_OVERRIDES.keys(), 'pace', 'unrestricted', 'coverage'] as const;
+  const given = names.find((name) => typed[name] !== undefined);
+  const name = typed.profile === DEFAULT_PROFILE ? given : 'profile';
+  if (name === undefined) return;
+  const source = typed.suite === true ? '--suite' : 'files';
+  throw new UsageError(
+    `--${name} is for random runs, and with ${source}, fuzz repeats tests with one more fault`,
+    `leave out --${name}, or leave out ${typed.suite === true ? '--suite' : 'the files'}`,
+  );
 }
 
 /** What the makers of the runs are asked for. A shard cannot know whether `merge` gets `--html`. */

@@ -11,6 +11,7 @@ import type { Tools } from './run-session.ts';
 import { failingIn, type SavedOutcome } from './saved.ts';
 import { heldIn } from './totals.ts';
 import { shardText } from './shard.ts';
+import { momentsText } from './variants/moments.ts';
 import type { Bug, Count, Overview } from '../overview/model.ts';
 import { bugOf, rowOf, statementsOf } from '../overview/outcome.ts';
 import { writeOverview } from '../overview/page.ts';
@@ -56,7 +57,7 @@ function overviewOf(
       tested ?? 'the built-in Raft',
       ...(session.stage ? [`stage ${session.stage}`] : []),
       ...(options.shard ? [`shard ${shardText(options.shard)}`] : []),
-      `profile ${session.profile}`,
+      summary.moments ? momentsText(summary.moments) : `profile ${session.profile}`,
       `seed ${session.seed}`,
       `edition ${session.edition}`,
       ...(session.failOn ? [`--fail-on ${session.failOn}`] : []),
@@ -141,7 +142,9 @@ function foundBug(
         commands: file === null ? [] : [['Run this scenario', reproduceLine(replay)] as const],
       };
   const state = shrunk === null ? (known === null ? 'Not shrunk' : 'Saved earlier') : 'Shrunk';
-  const whole = reproduceLine({ ...replay, ticket: smallest.ticket });
+  const recorded =
+    smallest.origin === undefined ? { ticket: smallest.ticket } : { file: plan ?? replay.file };
+  const whole = reproduceLine({ ...replay, ...recorded });
   return {
     ...bug,
     count: counted(runs, 'run'),

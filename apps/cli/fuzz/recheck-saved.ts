@@ -58,7 +58,7 @@ export function recheckSaved(
     ),
     search: {
       runs: totals.runs - totals.skipped,
-      rate: rate?.options === searchText(session) ? rate : undefined,
+      rate: session.tests === undefined && rate?.options === searchText(session) ? rate : undefined,
     },
     signal: host.interrupted,
   });

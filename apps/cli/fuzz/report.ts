@@ -16,6 +16,7 @@ import type { FuzzOptions } from './options.ts';
 import type { SavedOutcome, SavedRun } from './saved.ts';
 import type { DifferentRun, FailedRun, FuzzSession, Totals } from './schemas.ts';
 import { hashText } from './totals.ts';
+import type { Moments, SkippedTest } from './variants/moments.ts';
 import { subjectName } from './subject-name.ts';
 
 /** How a fuzz session begins. */
@@ -27,6 +28,8 @@ export interface FuzzSessionHead extends FuzzOptions {
   readonly warnings: readonly string[];
   /** For `merge`: how many shards the fuzz session has. */
   readonly merged?: number;
+  /** If it repeats tests: those that it cannot repeat. */
+  readonly skippedTests?: readonly SkippedTest[] | undefined;
 }
 
 /** A bug, and where to find it. */
@@ -51,6 +54,8 @@ export interface FuzzSessionSummary extends Account {
   /** The command that goes on with it. */
   readonly command: string;
   readonly totals: Totals;
+  /** Present if it repeats tests. */
+  readonly moments?: Moments | undefined;
   readonly bugs: number;
   /** Saved files that still fail. */
   readonly savedFailing: number;
@@ -109,6 +114,7 @@ export function jsonReporter(engine: Engine, { out }: Host): FuzzReporter {
         queue: head.queue?.shown,
         shard: head.shard && { ...head.shard, ...head.range },
         merged: head.merged,
+        skippedTests: head.skippedTests,
         out: folder,
         resumed,
         warnings,

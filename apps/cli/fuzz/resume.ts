@@ -10,6 +10,7 @@ import type { FuzzOptions } from './options.ts';
 import { makeRuns } from './runs.ts';
 import type { FuzzSession, Progress, Sample, Summary } from './schemas.ts';
 import { type FuzzSessionFolder, specOf } from './session.ts';
+import type { VariantSource } from './summary.ts';
 import { ThreadRunner } from './thread-runner.ts';
 import { digestOf, NOTHING, sumOf } from './totals.ts';
 import type { Workers } from './workers.ts';
@@ -25,6 +26,7 @@ export interface Resumption {
   readonly options: FuzzOptions;
   readonly workers: Workers;
   readonly host: Host;
+  readonly variants?: VariantSource | undefined;
 }
 
 /** The samples of a progress, with the runs that were counted next if it needs more. */
@@ -38,6 +40,8 @@ export async function whyStale(resumption: Resumption): Promise<string | undefin
   const { progress, session, code, options, host } = resumption;
   const changed = progress.code && differenceOf(progress.code, code);
   if (changed !== undefined || progress.totals.runs === 0) return changed;
+  if (progress.tests !== session.tests?.checksum)
+    return 'its tests have changed, or run differently';
   const samples = samplesOf(resumption);
   for (const sample of samples) {
     const digest = await repeated(sample, resumption);
@@ -80,10 +84,10 @@ function samplesOf({ progress: { totals, samples = [] }, options }: Resumption):
 
 async function repeated(
   range: Sample,
-  { session, options, workers, host }: Resumption,
+  { session, options, workers, host, variants }: Resumption,
 ): Promise<Sample['digest']> {
   const [bar, signal] = [await createProgress(host), host.interrupted];
-  const threads = { workers, auditors: null, jobs: options.jobs, signal };
+  const threads = { workers, auditors: null, jobs: options.jobs, signal, variants };
   const runner = new ThreadRunner({ campaign: session, bail: false }, threads);
   const wanted = runsIn([range]);
   let totals = NOTHING;

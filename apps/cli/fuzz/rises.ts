@@ -18,8 +18,9 @@ export function kindOf(session: FuzzSession): Pick<Sample, 'edition' | 'options'
   return { edition, options: typedLine('', { profile, ...overrides, failOn, waive }).trim() };
 }
 
-/** Undefined if an earlier version made some of the runs. */
+/** Undefined if an earlier version made some of the runs, or if they are not random, and so have no rates. */
 export function sampleOf(session: FuzzSession, { runs, signatures }: Totals): Sample | undefined {
+  if (session.tests !== undefined) return undefined;
   return signatures && { ...kindOf(session), runs, signatures };
 }
 

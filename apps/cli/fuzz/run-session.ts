@@ -2,6 +2,7 @@
 
 import { SILENCE } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { FailureFolder } from '../../system/failures/folder.ts';
 import type { Host } from '../../system/host.ts';
 import { createProgress, type Progress as Bar, speedText } from '../../system/progress.ts';
 import {
@@ -24,8 +25,9 @@ import type { FuzzReporter, FuzzSessionSummary } from './report.ts';
 import { withSample } from './resume.ts';
 import { risesOf, unratedIn } from './rises.ts';
 import { makeRuns, type Runner } from './runs.ts';
-import { isLast, joined } from './summary.ts';
+import { isLast, joined, type VariantSource } from './summary.ts';
 import { groupOf } from './totals.ts';
+import { momentsIn } from './variants/moments.ts';
 import { stageAdvice } from '../report/suggested-stage.ts';
 
 /** What a fuzz session works with. */
@@ -43,6 +45,9 @@ export interface Tools {
   readonly command: string;
   /** The command that makes its runs with other options. */
   readonly commandWith: (tested: Tested) => string;
+  /** If it repeats tests: its runs, unless shards have made them, and the command that makes all. */
+  readonly variants?: VariantSource | undefined;
+  readonly commandForAll?: string | undefined;
   /** For a shard: saves what it came to, and returns the name of the file. */
   readonly saveShard?: ((ending: Ending) => string) | undefined;
 }
@@ -99,6 +104,8 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     searchMilliseconds: Math.round(runner.milliseconds ?? searched - started),
     different: different.length,
     runsHere: totals.runs - before.totals.runs,
+    moments:
+      session.tests && momentsIn(session.tests, totals, isShard ? undefined : tools.commandForAll),
     gaps: totals.gaps,
     rules: rulesIn(totals, examiner.reach),
     failOn: session.failOn ?? 'convention',
@@ -189,11 +196,19 @@ async function search(
   return { summary, elapsedMs: elapsed() };
 }
 
-function warningsIn({ warnings = [] }: Totals, { session, options }: Tools): ShownWarning[] {
+/** A test with one more fault has no replay id, so it is saved, in a folder that later fuzz sessions do not run. */
+function warningsIn({ warnings = [] }: Totals, tools: Tools): ShownWarning[] {
+  const { session, options, variants, folder, host } = tools;
   const replay = { file: '', seed: null, line: null, name: null, tested: options };
-  return warnings.map((one) =>
-    shownWarning(one, { ...replay, ticket: replayIdIn(session, one.index) }),
-  );
+  const examples = new FailureFolder(folder.shownFile('warnings'), host.folder);
+  return warnings.map((one) => {
+    if (session.tests === undefined)
+      return shownWarning(one, { ...replay, ticket: replayIdIn(session, one.index) });
+    const name = `${session.seed}.${one.index}-${session.tests.checksum}.raft`;
+    const text = variants?.at(one.index).text;
+    if (text !== undefined) examples.save(name, text);
+    return shownWarning(one, { ...replay, file: examples.shownFile(name) });
+  });
 }
 
 /** The first status that applies. */

@@ -8,7 +8,7 @@ import {
   type RandomFault,
   type Verdict,
 } from '../../../dsl/index.ts';
-import { NUMBER_OVERRIDES, type Overrides } from '../../../fuzz/index.ts';
+import { NUMBER_OVERRIDES, type Overrides, type Variant } from '../../../fuzz/index.ts';
 import {
   type CoverageData,
   EDITION_NAMES,
@@ -60,6 +60,30 @@ export const IdentitySchema = closed({
 /** What two machines must have in common to make the same runs. It has no path, and names no program. */
 export type Identity = Data<typeof IdentitySchema>;
 
+const TestsSchema = closed({
+  /** As they were typed. They are only shown, and never opened. */
+  files: Texts,
+  suite: Type.Boolean(),
+  /** How many tests are repeated, and how many cannot be. */
+  repeated: Count,
+  skipped: Count,
+  /** Their distinct moments, and the runs that it takes to try all. */
+  moments: Count,
+  runs: Count,
+  /** Of what the tests do without another fault, which decides these runs. */
+  checksum: Checksum,
+});
+
+/** The tests that a fuzz session repeats with one more fault. */
+export type Tests = Data<typeof TestsSchema>;
+
+export const VariantSchema = closed({
+  origin: Text,
+  text: Text,
+  staysInModel: Type.Boolean(),
+  endsMoment: Type.Boolean(),
+} satisfies FieldsOf<Variant>);
+
 const FuzzSessionSchema = closed({
   /** The version of the package, which is part of every replay id. */
   version: Version,
@@ -94,6 +118,8 @@ const FuzzSessionSchema = closed({
   waive: optional(Type.Array(Waivable)),
   /** Absent if everything is tested. */
   stage: optional(oneOf(STAGES)),
+  /** Absent if the runs are random. */
+  tests: optional(TestsSchema),
 });
 
 /** What decides the runs of a fuzz session and what is known of them; how many there are does not. */
@@ -141,6 +167,8 @@ const FailedRunSchema = closed({
   index: Count,
   /** Its replay id. */
   ticket: Text,
+  /** The test and the added fault. Absent for a random run. */
+  origin: optional(Text),
   verdict: oneOf<Verdict>(['failed', 'violated', 'stalled', 'broken']),
   /** Id of the property that was violated, or the verdict when none was. */
   property: Type.String({ pattern: '^[\\w -]{1,80}$' }),
@@ -202,6 +230,8 @@ const TotalsSchema = closed({
   accepted: Count,
   /** Runs that broke a known rule or expectation, and then passed. They are not among those that passed. */
   continued: Count,
+  /** If tests are repeated: the moments whose last fault is among these runs. */
+  moments: optional(Count),
   /** By entry of the known findings: the runs that showed it. */
   seen: Type.Unsafe<Record<string, number>>(
     Type.Record(Type.Integer(), Count, { additionalProperties: false }),
@@ -306,6 +336,8 @@ export const ProgressSchema = Type.Object({
     closed({ commands: Text, files: Type.Record(Text, Text) } satisfies FieldsOf<Code>),
   ),
   samples: optional(Type.Array(SampleSchema)),
+  /** The checksum of the tests that it repeats. */
+  tests: optional(Checksum),
 });
 
 /** How far a fuzz session is. */

@@ -2,7 +2,7 @@
 // interruption, it is enough to know how many runs are done and what they came to.
 
 import { basename } from 'node:path';
-import { type RunSpec, ticketOf } from '../../../fuzz/index.ts';
+import { type RunSpec, ticketOf, variantIdOf } from '../../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { type BugFiles, FailureFolder, filesNamed } from '../../system/failures/folder.ts';
@@ -11,7 +11,7 @@ import type { Shard } from './shard.ts';
 import { refuseOtherVersion } from '../stored-version.ts';
 import type { FuzzOptions } from './options.ts';
 import { checksumOf, progressText } from './progress-file.ts';
-import type { FailedRun, FuzzSession, Progress } from './schemas.ts';
+import type { FailedRun, FuzzSession, Progress, Tests } from './schemas.ts';
 import { NOTHING } from './totals.ts';
 
 /** The run of a fuzz session with a number, from 0. */
@@ -22,7 +22,8 @@ export function specOf(session: FuzzSession, index: number): RunSpec {
 
 /** The replay id of that run. */
 export function replayIdIn(session: FuzzSession, index: number): string {
-  const { version, implementation, bug } = session;
+  const { version, implementation, bug, tests } = session;
+  if (tests !== undefined) return variantIdOf(version, specOf(session, index).seed, tests.checksum);
   return ticketOf(
     version,
     specOf(session, index),
@@ -44,7 +45,9 @@ export function searchText({
 }
 
 /** What tells fuzz sessions in one folder apart. A fuzz session keeps its file when Whitewater is upgraded. */
-type Settings = Omit<FuzzSession, 'version' | 'edition'>;
+type Settings = Omit<FuzzSession, 'version' | 'edition' | 'tests'> & {
+  readonly tests?: Pick<Tests, 'files' | 'suite'> | undefined;
+};
 
 /** A shard of a fuzz session with so many runs. */
 type Share = Shard & { readonly runs: number };
@@ -66,14 +69,15 @@ export class FuzzSessionFolder extends FailureFolder {
     // Fuzz sessions with other settings have files of their own, so they do not get in each other's way.
     // These fields, in this order, are part of the format. Version 0.5.0 put itself before them.
     const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
-    const { failOn, waive, stage } = settings;
+    const { failOn, waive, stage, tests } = settings;
     const key = {
       ...{ seed, profile, overrides, coverage, audit, bug, implementation, known, share },
       ...{ failOn, waive, stage },
+      tests: tests && [tests.files, tests.suite],
     };
     const part = share === undefined ? '' : `-shard-${share.index}-of-${share.count}`;
     const [stem, oldStem] = [key, { version: '0.5.0', ...key }].map(
-      (each) => `${profile}-${seed}${part}-${checksumOf(each)}`,
+      (each) => `${tests ? 'tests' : profile}-${seed}${part}-${checksumOf(each)}`,
     );
     const [name, older] = [`${stem}${PROGRESS}`, `${oldStem}${PROGRESS}`];
     this.stem = stem;

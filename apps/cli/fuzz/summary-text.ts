@@ -28,6 +28,7 @@ import { shardText } from './shard.ts';
 import type { FuzzSessionHead, FuzzSessionSummary } from './report.ts';
 import { subjectName } from './subject-name.ts';
 import { hashText, heldIn } from './totals.ts';
+import { type Moments, momentsText } from './variants/moments.ts';
 import { stageLines } from '../report/suggested-stage.ts';
 
 /** Lines of a fuzz session without failures, warnings and known findings. */
@@ -75,6 +76,10 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
     ...nextLines(summary, context),
   ];
   const counts = countsLine(summary, context);
+  if (summary.moments !== undefined) {
+    const moments = momentLines(summary.moments, summary.interrupted, style);
+    return [...(printed > 0 ? [''] : []), ...before, counts, ...moments, ...notes];
+  }
   const isBrief = printed < CLEAN_LINES_MAX - 1 && before.length === 0;
   if (!isBrief) return [...(printed > 0 ? [''] : []), ...before, counts, ...notes];
   const last = CLEAN_LINES_MAX - printed - 2;
@@ -110,6 +115,12 @@ function countsLine(summary: FuzzSessionSummary, { head, saved, style }: Summary
   const what = `${mark} ${counted(runs, 'run')} on ${subjectName(session)}`;
   const facts = style.faint(`(${factsOf(summary, head).join(', ')})`);
   return `${what}${parts.length === 0 ? '' : `: ${parts.join(', ')}`}  ${facts}`;
+}
+
+function momentLines(moments: Moments, interrupted: boolean, style: Style): string[] {
+  const { command } = moments;
+  const rest = command === undefined || interrupted ? [] : [`To try all: ${style.strong(command)}`];
+  return [sentence(momentsText(moments)), ...rest];
 }
 
 function factsOf(summary: FuzzSessionSummary, head: FuzzSessionHead): string[] {

@@ -1,6 +1,7 @@
 // What a range of runs came to. Threads, shards and workers on a queue all make summaries with `summaryOf`, and all
 // are added up with `joined`, so a fuzz session has the same result wherever its runs are made.
 
+import type { Variant, Variants } from '../../../fuzz/index.ts';
 import { Coverage } from '../../../sim/index.ts';
 import type { ShrinkAnswer } from '../../system/failures/triage.ts';
 import type { Answered } from '../../system/workers/index.ts';
@@ -35,7 +36,8 @@ export function contradictionIn(
   if (heldIn(summary.totals) < 0 || byBugs !== failed) return 'its counts do not add up';
   const failing = bugs.flatMap(({ first, smallest }) => [first, smallest]);
   const tallies = Object.values(summary.totals.signatures ?? {});
-  if (tallies.some((one) => one.runs > runs)) return 'its counts do not add up';
+  if (tallies.some((one) => one.runs > runs) || (summary.totals.moments ?? 0) > runs)
+    return 'its counts do not add up';
   if ([...failing, ...summary.different].some(({ index }) => index < from || index >= from + runs))
     return 'it reports a run of another range';
   if (failing.some(({ index, ticket }) => ticket !== replayIdIn(session, index)))
@@ -46,6 +48,13 @@ export function contradictionIn(
   } catch (error) {
     return (error as Error).message;
   }
+}
+
+/** The runs of a fuzz session that repeats tests, by their number. */
+export type VariantSource = Pick<Variants, 'at'>;
+
+export function variantsIn({ from, to }: Range, source?: VariantSource): Variant[] | undefined {
+  return source && Array.from({ length: to - from }, (_, offset) => source.at(from + offset));
 }
 
 /** One try at a range. The answer is null if it was interrupted. */
@@ -59,15 +68,19 @@ export async function summaryOf(
   range: Range,
   search: Search,
   attempt: Attempt,
+  variants?: VariantSource,
 ): Promise<Summary | null> {
   const { from, to } = range;
   const answered = await attempt(range);
   if (answered.kind === 'answer') return answered.answer;
-  if (to - from === 1) return { totals: lostRun(search.campaign, from, answered), different: [] };
+  if (to - from === 1) {
+    const totals = lostRun(search.campaign, from, answered, variants?.at(from));
+    return { totals, different: [] };
+  }
   const middle = (from + to) >> 1;
-  const first = await summaryOf({ from, to: middle }, search, attempt);
+  const first = await summaryOf({ from, to: middle }, search, attempt, variants);
   if (first === null || isLast(first, search.bail)) return first;
-  const second = await summaryOf({ from: middle, to }, search, attempt);
+  const second = await summaryOf({ from: middle, to }, search, attempt, variants);
   return second && joined(first, second);
 }
 
@@ -84,7 +97,7 @@ export function shrinkAnswerOf(answered: Answered<ShrinkAnswer>): ShrinkAnswer {
   return { text: null, problem: `it was not shrunk, because a candidate ${reasonOf(answered)}` };
 }
 
-function lostRun(session: FuzzSession, index: number, answered: Lost): Totals {
+function lostRun(session: FuzzSession, index: number, answered: Lost, variant?: Variant): Totals {
   const reason = reasonOf(answered);
   const hash = '-'.repeat(16);
   const bug = bugOf(session, {
@@ -94,17 +107,19 @@ function lostRun(session: FuzzSession, index: number, answered: Lost): Totals {
     verdict: 'broken',
     property: 'broken',
     level: 'harm',
-    message: `the run of seed ${specOf(session, index).seed} ${reason}`,
+    message: `${variant?.origin ?? `the run of seed ${specOf(session, index).seed}`} ${reason}`,
     signature: `broken: a run ${reason}`,
     ticks: 0,
     statements: 0,
-    plan: null,
+    plan: variant?.text ?? null,
+    ...(variant && { origin: variant.origin }),
   });
   const counts = {
     runs: 1,
     failed: 1,
     waived: {},
     firstReached: {},
+    ...(variant?.endsMoment && { moments: 1 }),
     ...(session.known && { signatures: {} }),
   };
   return { ...NOTHING, ...counts, digest: digestOf(index, hash), bugs: [bug] };

@@ -1,9 +1,10 @@
 // What the threads of a fuzz session do: make runs, run tests of saved scenarios, and shrink plans.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import type { Variant } from '../../../fuzz/index.ts';
 import { type Finding, nameOf, type TraceEvent } from '../../../sim/index.ts';
 import { shortFormOf } from '../../../sim/view/index.ts';
-import { engineOf, type Modules, type RunningTest } from '../../system/engine-loader.ts';
+import { engineOf, type Modules } from '../../system/engine-loader.ts';
 import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../system/execute.ts';
 import { withRemarks } from '../../system/failures/remarks.ts';
 import { shrinkText } from '../../system/failures/shrinking.ts';
@@ -18,10 +19,14 @@ import { countedGaps, countedWaivers } from '../report/account.ts';
 import { countedWarnings } from '../report/warnings.ts';
 import { listedScenario, suiteTest } from '../suite/test-task.ts';
 import type { FailedRun, FuzzSession, Range, Search, ShrinkOrder, Totals } from './schemas.ts';
-import { specOf, replayIdIn } from './session.ts';
+import { finish } from './finish.ts';
+import { replayIdIn } from './session.ts';
+import { type RunOrder, type SessionRun, startRun } from './start-run.ts';
+import { survey } from './variants/survey-task.ts';
 import { bugOf, digestOf, NOTHING, sumOf } from './totals.ts';
 
-export type BatchOrder = Search & Range;
+/** If the fuzz session repeats tests, it has a variant for each run of the range. */
+export type BatchOrder = Search & Range & { readonly variants?: readonly Variant[] | undefined };
 
 /** What a batch came to, and the hash of each run in order, to compare. */
 export interface Batch {
@@ -52,10 +57,17 @@ export interface TestOrder {
 }
 
 /** The tasks by name. Except for `shrink`, each answers null when it was stopped before it was done. */
-export const TASKS = { batch, repeat, trace, test, shrink, example, suiteTest, listedScenario };
-
-/** Ticks between two signs of life. */
-const SLICE_TICKS = 200;
+export const TASKS = {
+  batch,
+  repeat,
+  trace,
+  test,
+  shrink,
+  example,
+  survey,
+  suiteTest,
+  listedScenario,
+};
 
 function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch | null {
   const { campaign: session, from, to, bail, plots } = order;
@@ -67,12 +79,10 @@ function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch
   let totals = NOTHING;
   let silent = 0;
   for (let index = from; index < to && !(bail && totals.failed > 0); index += 1) {
-    const run = new modules.RandomRun(specOf(session, index), {
-      coverage: session.coverage || plots === true,
-      raft: modules.raft,
-    });
+    const one = runOrderIn(order, index);
+    const run = startRun(modules, one, { coverage: session.coverage || plots === true });
     if (!finish(run, heartbeat)) return null;
-    totals = sumOf(totals, totalsOf(session, index, run, modules.patterns));
+    totals = sumOf(totals, totalsOf(one, run, modules.patterns));
     const result = run.result();
     hashes.push(result.hash);
     findings.push(...findingsOf(result));
@@ -80,6 +90,10 @@ function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch
     if (silent === SILENT_RUNS_MAX) return { totals, hashes, findings, isSilent: true };
   }
   return { totals, hashes, findings };
+}
+
+function runOrderIn({ campaign: session, from, variants }: BatchOrder, index: number): RunOrder {
+  return { session, index, variant: variants?.[index - from] };
 }
 
 /** The hashes of the same runs, made from the last to the first and traced, neither of which may matter. */
@@ -90,7 +104,7 @@ function repeat(
 ): readonly string[] | null {
   const hashes: string[] = [];
   for (let index = order.to - 1; index >= order.from; index -= 1) {
-    const run = trace(modules, { session: order.campaign, index }, heartbeat);
+    const run = trace(modules, runOrderIn(order, index), heartbeat);
     if (run === null) return null;
     hashes.unshift(run.hash);
   }
@@ -99,11 +113,10 @@ function repeat(
 
 function trace(
   modules: Modules,
-  { session, index }: { readonly session: FuzzSession; readonly index: number },
+  order: RunOrder,
   heartbeat: Heartbeat,
 ): (Pick<TestResult, 'hash' | 'verdict' | 'ticks'> & { trace: readonly TraceEvent[] }) | null {
-  const options = { coverage: session.coverage, trace: true, raft: modules.raft };
-  const run = new modules.RandomRun(specOf(session, index), options);
+  const run = startRun(modules, order, { coverage: order.session.coverage, trace: true });
   if (!finish(run, heartbeat)) return null;
   const { hash, verdict, ticks, trace: events = [] } = run.result();
   return { hash, verdict, ticks, trace: events };
@@ -158,42 +171,29 @@ async function example(
   order: { session: FuzzSession; index: number; signature: string } & Omit<ShrinkOrder, 'text'>,
   heartbeat: Heartbeat,
 ): Promise<{ run: FailedRun; shrunk: string | null } | null> {
-  const { session, index, signature, runs, work } = order;
-  const start = ({ RandomRun, raft }: Modules) => new RandomRun(specOf(session, index), { raft });
-  const accepted = start(modules);
+  const { signature, runs, work } = order;
+  const accepted = startRun(modules, order);
   if (!finish(accepted, heartbeat)) return null;
   const known = patternsAgainst(modules.patterns ?? [], signature, accepted.result());
   const strict = withOptions(modules, () => ({ known }));
-  const failing = start(strict);
+  const failing = startRun(strict, order);
   if (!finish(failing, heartbeat) || failing.result().failure === undefined) return null;
-  const run = failedRun(session, index, failing);
+  const run = failedRun(order, failing);
   if (runs === 0) return { run, shrunk: null };
   const { text } = await shrink(strict, { text: run.plan ?? '', runs, work }, heartbeat);
   return { run, shrunk: text };
 }
 
-/** Runs to the end. False when it was stopped before. */
-function finish(run: RunningTest, heartbeat: Heartbeat): boolean {
-  do {
-    heartbeat.beat();
-    if (heartbeat.isStopped) return false;
-  } while (!run.advance(SLICE_TICKS));
-  // Stopping may have ended the adapter, which is no finding.
-  return !heartbeat.isStopped;
-}
-
-type RandomRun = InstanceType<Modules['RandomRun']>;
-
 function totalsOf(
-  session: FuzzSession,
-  index: number,
-  run: RandomRun,
+  order: RunOrder,
+  run: SessionRun,
   patterns: readonly KnownPattern[] = [],
 ): Totals {
+  const { session, index, variant } = order;
   const result = run.result();
   const { ticks, hash, failure, coverage, verdict, tolerated = [] } = result;
   const { entries, isAccepted, inexact } = matchOf(patterns, result);
-  const failed = failure === undefined || isAccepted ? null : failedRun(session, index, run);
+  const failed = failure === undefined || isAccepted ? null : failedRun(order, run);
   return {
     runs: 1,
     ticks,
@@ -201,6 +201,7 @@ function totalsOf(
     skipped: verdict === 'skipped' ? 1 : 0,
     accepted: isAccepted ? 1 : 0,
     continued: verdict === 'passed' && tolerated.length > 0 ? 1 : 0,
+    ...(variant?.endsMoment && { moments: 1 }),
     seen: Object.fromEntries(entries.map((entry) => [entry, 1])),
     ...(session.known && {
       signatures: Object.fromEntries(
@@ -221,19 +222,20 @@ function totalsOf(
   };
 }
 
-function failedRun(session: FuzzSession, index: number, run: RandomRun): FailedRun {
+function failedRun({ session, index, variant }: RunOrder, run: SessionRun): FailedRun {
   const result = run.result();
   const { verdict, ticks, hash, failure } = result;
   const property = brokenBy(result);
   const message = failure?.message ?? verdict;
   const ticket = replayIdIn(session, index);
-  const plan = run.planText([`${property}: ${message}`, `replay id ${ticket}`]);
+  const plan = run.planText(`${property}: ${message}`);
   const signature = signatureIn(session, result);
   const statements = statementsIn(plan);
   const { level, evidence, finding } = failure ?? {};
   return {
     index,
     ticket,
+    ...(variant && { origin: variant.origin }),
     verdict,
     property,
     level,

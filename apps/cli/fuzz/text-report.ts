@@ -41,6 +41,7 @@ import type { DifferentRun, Totals } from './schemas.ts';
 import { specOf } from './session.ts';
 import { type SavedCounts, summaryLines } from './summary-text.ts';
 import { groupIn } from './totals.ts';
+import { skippedText } from './variants/moments.ts';
 import { subjectName } from './subject-name.ts';
 
 export function textReporter(engine: Engine, host: Host): FuzzReporter {
@@ -84,6 +85,10 @@ class TextReport {
     else if (isDrawn) this.print(`seed ${session.seed}, drawn at random`);
     if (resumed > 0)
       this.print(`continuing after ${counted(resumed, 'run')}, in edition ${session.edition}`);
+    // Many tests of the suite need what a library lacks, and `suite` says which.
+    for (const test of head.skippedTests ?? [])
+      if (verbose === true || head.suite !== true)
+        this.print(`${this.look.style.remark('-')} ${skippedText(test)}`);
   }
 
   private detail(line: string): void {
@@ -182,13 +187,16 @@ class TextReport {
       ],
       scenario,
       facts: [
+        ...(smallest.origin === undefined ? [] : [['from', smallest.origin] as const]),
         ...(head.known === undefined ? [] : [['finding', smallest.signature] as const]),
         ...(problem === undefined ? [] : [['warning', problem.split('\n', 1)[0]] as const]),
       ],
       commands: [
         ...(isShrunk ? onFile('view') : []),
         ...(isUnfinished ? onFile('shrink') : []),
-        ['replay', seedReplayLine(specOf(head.session, smallest.index), head)] as const,
+        ...(head.session.tests === undefined
+          ? [['replay', seedReplayLine(specOf(head.session, smallest.index), head)] as const]
+          : onFile('run')),
       ],
     };
     this.blocks.push(reports);
@@ -235,7 +243,8 @@ class TextReport {
 
   private details(report: BugReport): void {
     const outcome = this.outcomeOf(report);
-    this.detail(`  replay id     ${report.smallest.ticket}`);
+    if (this.head.session.tests === undefined)
+      this.detail(`  replay id     ${report.smallest.ticket}`);
     if (report.plan !== null) this.detail(`  recorded run  ${printable(report.plan)}`);
     if (outcome !== null) this.longForm(outcome);
   }
@@ -300,7 +309,8 @@ function settingsText(head: FuzzSessionHead): string {
   const { session, isDrawn, out } = head;
   const seed = `seed ${session.seed}${isDrawn ? ', drawn at random' : ''}`;
   const fails = session.failOn === undefined ? '' : `, --fail-on ${session.failOn}`;
-  const facts = `profile ${session.profile}, ${seed}, edition ${session.edition}${fails}`;
+  const faults = session.tests ? 'one more fault in each' : `profile ${session.profile}`;
+  const facts = `${faults}, ${seed}, edition ${session.edition}${fails}`;
   return `${budgetText(head)} on ${subjectName(session)}: ${facts}, ${placeText(head)}; failures are saved in ${out}`;
 }
 
@@ -310,12 +320,13 @@ function placeText({ jobs, merged, queue }: FuzzSessionHead): string {
   return merged === undefined ? counted(jobs, 'job') : `merged from ${counted(merged, 'shard')}`;
 }
 
-function budgetText({ runs, timeMs, shard, range }: FuzzSessionHead): string {
+function budgetText({ session, runs, timeMs, shard, range }: FuzzSessionHead): string {
+  const noun = session.tests ? 'run' : 'random run';
   if (shard !== undefined)
-    return `shard ${shardText(shard)}, runs ${grouped(range.from)} to ${grouped(range.to - 1)} of ${counted(runs, 'random run')}`;
+    return `shard ${shardText(shard)}, runs ${grouped(range.from)} to ${grouped(range.to - 1)} of ${counted(runs, noun)}`;
   const time = timeMs === Infinity ? null : counted(timeMs / 1_000, 'second');
   if (runs === Infinity) return `random runs for ${time ?? 'ever'}`;
-  return `${counted(runs, 'random run')}${time === null ? '' : ` in at most ${time}`}`;
+  return `${counted(runs, noun)}${time === null ? '' : ` in at most ${time}`}`;
 }
 
 /** In how many runs each fault and operation was carried out. */

@@ -8,8 +8,8 @@ import { describeDifference } from '../run/determinism.ts';
 import type { Range, Search, ShrinkOrder, Summary, Totals } from './schemas.ts';
 import { specOf } from './session.ts';
 import type { Runner } from './runs.ts';
-import { reasonOf, shrinkAnswerOf, summaryOf } from './summary.ts';
-import type { Batch } from './tasks.ts';
+import { reasonOf, shrinkAnswerOf, summaryOf, variantsIn, type VariantSource } from './summary.ts';
+import type { Batch, BatchOrder } from './tasks.ts';
 import type { Workers } from './workers.ts';
 
 /** Runs and ticks of a range, at most: handing one over costs as much as a few runs. */
@@ -22,6 +22,8 @@ export interface Threads {
   readonly auditors: Workers | null;
   readonly jobs: number;
   readonly signal: AbortSignal;
+  /** Present if the fuzz session repeats tests. */
+  readonly variants?: VariantSource | undefined;
 }
 
 export class ThreadRunner implements Runner {
@@ -49,7 +51,7 @@ export class ThreadRunner implements Runner {
 
   /** Errors: that threads do not work at all. */
   make(range: Range): Promise<Summary | null> {
-    return summaryOf(range, this.search, (part) => this.attempt(part));
+    return summaryOf(range, this.search, (part) => this.attempt(part), this.threads.variants);
   }
 
   async shrink(order: ShrinkOrder): Promise<ShrinkAnswer> {
@@ -66,9 +68,13 @@ export class ThreadRunner implements Runner {
     return this.isStopped || this.threads.signal.aborted;
   }
 
+  private orderFor(range: Range): BatchOrder {
+    return { ...this.search, ...range, variants: variantsIn(range, this.threads.variants) };
+  }
+
   private async attempt(range: Range): Promise<Answered<Summary | null>> {
     const { workers } = this.threads;
-    const answered = await workers.ask('batch', { ...this.search, ...range });
+    const answered = await workers.ask('batch', this.orderFor(range));
     if (answered.kind === 'answer') {
       const batch = answered.answer;
       return { kind: 'answer', answer: batch && (await this.compared(range.from, batch)) };
@@ -88,7 +94,7 @@ export class ThreadRunner implements Runner {
     if (isSilent) return { totals, different: [], isSilent };
     if (auditors === null) return { totals, different: [] };
     const to = from + hashes.length;
-    const answered = await auditors.ask('repeat', { ...this.search, from, to });
+    const answered = await auditors.ask('repeat', this.orderFor({ from, to }));
     if (this.isOver) return null;
     if (answered.kind !== 'answer') {
       const message = `runs ${from} to ${to - 1} do not end when they are repeated`;
@@ -109,7 +115,7 @@ export class ThreadRunner implements Runner {
     [first, second]: readonly [string, string],
   ): Promise<Difference> {
     const { campaign: session } = this.search;
-    const order = { session, index };
+    const order = { session, index, variant: this.threads.variants?.at(index) };
     const one = await this.threads.workers.ask('trace', order);
     const other = await this.threads.auditors?.ask('trace', order);
     const runs = [one, other].flatMap((each) => (each?.kind === 'answer' && each.answer) || []);
@@ -117,7 +123,10 @@ export class ThreadRunner implements Runner {
     if (a !== undefined && b !== undefined && a.hash !== b.hash) {
       return describeDifference(a, b);
     }
-    const message = `two runs with seed ${specOf(session, index).seed} come to different hashes`;
+    const which = order.variant
+      ? `of ${order.variant.origin}`
+      : `with seed ${specOf(session, index).seed}`;
+    const message = `two runs ${which} come to different hashes`;
     return { message, first: `hash ${first}`, second: `hash ${second}` };
   }
 }

@@ -76,6 +76,9 @@ export function sumOf(one: Totals, other: Totals): Totals {
     skipped: one.skipped + other.skipped,
     accepted: one.accepted + other.accepted,
     continued: one.continued + other.continued,
+    ...((one.moments ?? other.moments) !== undefined && {
+      moments: (one.moments ?? 0) + (other.moments ?? 0),
+    }),
     seen,
     ...((one.inexact ?? other.inexact) && {
       inexact: joinedInexact([...(one.inexact ?? []), ...(other.inexact ?? [])]),

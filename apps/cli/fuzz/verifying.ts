@@ -6,6 +6,7 @@ import { type Finding, isPanic, matchesFinding } from '../../../sim/index.ts';
 import type { KnownFindings } from '../../system/known/list.ts';
 import { findingsOf, type KnownPattern } from '../../system/known/match.ts';
 import type { Batch } from './tasks.ts';
+import type { Surveyed } from './variants/survey-task.ts';
 import type { TaskName, Workers } from './workers.ts';
 
 export function verifying(workers: Workers, known: KnownFindings, signal: AbortSignal): Workers {
@@ -30,6 +31,7 @@ export function verifying(workers: Workers, known: KnownFindings, signal: AbortS
 
 function foundIn(task: TaskName, answer: unknown): readonly Finding[] {
   if (answer === null) return [];
+  if (task === 'survey') return (answer as Surveyed).findings;
   if (task === 'batch') return (answer as Batch).findings ?? [];
   return task === 'test' ? findingsOf(answer as TestResult) : [];
 }
@@ -66,6 +68,7 @@ function reliedOn(
     const { totals, findings = [] } = answer as Batch;
     return totals.failed > 0 ? 'all' : findings;
   }
+  if (task === 'survey') return foundIn(task, answer);
   if (answer !== null && task === 'test') {
     const result = answer as TestResult;
     return result.failure === undefined || known.match(result).isAccepted

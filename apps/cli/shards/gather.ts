@@ -5,8 +5,9 @@ import { UsageError } from '../../system/exit.ts';
 import { readText } from '../../system/files/read.ts';
 import type { Host } from '../../system/host.ts';
 import { findShards, type FoundShards } from '../../system/shards/find.ts';
-import { commandName, counted, grouped, printable, type Tested } from '../../../sim/view/index.ts';
+import { counted, grouped, printable, type Tested } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
+import { fuzzLine } from '../fuzz/options.ts';
 import { identityText } from '../fuzz/subject.ts';
 import { isLast } from '../fuzz/summary.ts';
 import { hashText } from '../fuzz/totals.ts';
@@ -66,7 +67,9 @@ export async function gatherShards(
 export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: Whole) {
   const { profile, seed, overrides, edition, coverage, audit, failOn, waive, stage } = session;
   const { pace, unrestricted, branches: _branches, ...numbers } = overrides;
+  const { tests } = session;
   return {
+    ...(tests && { files: tests.files, ...(tests.suite && { suite: true }) }),
     ...{ profile, seed, runs, edition, stage, pace, unrestricted },
     // Without the option, an adapter decides.
     failOn: failOn ?? (session.implementation === undefined ? undefined : ('convention' as const)),
@@ -111,14 +114,15 @@ function refuseOtherSources(all: readonly Read[]): void {
 
 /** Each setting in words, by its name. */
 function factsOf(whole: Whole): Map<string, string> {
-  const { known, failOn = 'convention' } = whole.campaign;
-  const options = Object.entries({ ...optionsOf(whole), failOn })
+  const { known, tests, failOn = 'convention' } = whole.campaign;
+  const options = Object.entries({ ...optionsOf(whole), files: undefined, failOn })
     .map(([name, value]) => typedLine('', { [name]: value }).trim())
     .filter((words) => words !== '')
     .map((words) => [words.split(' ')[0], words] as const);
   return new Map([
     ['implementation', identityText(whole.identity)],
     ['shards', counted(whole.shards, 'shard')],
+    ['tests', tests === undefined ? 'random runs' : `the tests ${tests.checksum}`],
     ...options,
     ...(known === undefined ? [] : [['--known', `the known findings ${known}`] as const]),
   ]);
@@ -154,7 +158,7 @@ function missingShards(
     missing.length === 1
       ? `shard ${named[0]} is missing`
       : `shards ${named.join(', ')}${more} are missing`,
-    `add the folder of each, or make it: ${typedLine(`${commandName()} fuzz`, options)}`,
+    `add the folder of each, or make it: ${fuzzLine(options)}`,
     ...causesOf(found),
   );
 }

@@ -6,13 +6,13 @@ import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import { joinedInexact } from '../../system/known/inexact.ts';
 import { jointStanding } from '../../system/known/standing.ts';
 import type { Host } from '../../system/host.ts';
-import { commandName, printable, quoted, type Tested } from '../../../sim/view/index.ts';
+import { commandName, printable, quoted, type Tested, testedIn } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import type { Small } from '../fuzz/schemas.ts';
 import { FuzzSessionFolder, filesOf } from '../fuzz/session.ts';
 import { runSession } from '../fuzz/run-session.ts';
 import { type Examiner, localExaminer } from '../fuzz/examiner.ts';
-import { readFuzzOptions, type TypedFuzzOptions } from '../fuzz/options.ts';
+import { fuzzLine, readFuzzOptions, type TypedFuzzOptions } from '../fuzz/options.ts';
 import { fuzzReporter } from '../fuzz/reporters.ts';
 import type { Runner } from '../fuzz/runs.ts';
 import { identityOf, identityText, loadSubject, type Subject } from '../fuzz/subject.ts';
@@ -66,11 +66,14 @@ export async function mergeCommand(
       cause: typed.cause === false ? false : undefined,
     });
     const commandWith = (tested: Tested): string =>
-      typedLine(`${commandName()} fuzz`, { ...optionsOf(whole), ...tested, edition });
+      fuzzLine({ ...optionsOf(whole), ...tested, edition });
+    const commandForAll =
+      session.tests &&
+      fuzzLine({ ...optionsOf(whole), ...testedIn(options), runs: session.tests.runs });
     const tools = { session, options, host, folder, reporter, examiner, command, commandWith };
     reporter.begin({ session, ...options, resumed: 0, warnings, merged: whole.shards });
     return await runSession(
-      { ...tools, runner: shardRunner(gathered), journal: NOTHING_KEPT },
+      { ...tools, commandForAll, runner: shardRunner(gathered), journal: NOTHING_KEPT },
       before,
     );
   } finally {

@@ -64,7 +64,7 @@ export class Triage<Run extends RecordedRun> {
   }
 
   /** Saves and shrinks a run, as far as that has not been done. After an interruption, it keeps the smallest so far. */
-  async save(run: Run, rate: SearchRate): Promise<SavedBug> {
+  async save(run: Run, rate?: SearchRate): Promise<SavedBug> {
     const { folder } = this.ports;
     const names = this.ports.filesOf(run);
     const problem = this.record(run) ?? (await this.shrink(run, names.shrunk, rate));
@@ -74,12 +74,12 @@ export class Triage<Run extends RecordedRun> {
     return { plan, shrunk, text: folder.textOf(shrunk), problem };
   }
 
-  private async shrink(run: Run, name: string, rate: SearchRate): Promise<string | undefined> {
+  private async shrink(run: Run, name: string, rate?: SearchRate): Promise<string | undefined> {
     const { folder, shrink, signal } = this.ports;
     const saved = folder.textOf(name);
     if (saved !== null && remarksIn(saved).unfinished !== 'interrupted') {
       // A shard or a shorter search has saved it, and knew fewer runs.
-      const isOlder = (remarksIn(saved).rate?.runs ?? Infinity) < rate.runs;
+      const isOlder = (remarksIn(saved).rate?.runs ?? Infinity) < (rate?.runs ?? 0);
       if (isOlder) folder.write(name, withRemarks(saved, { rate }));
       return undefined;
     }

@@ -1,0 +1,55 @@
+// What a thread does for each test of `fuzz FILE…` before the first fault is added.
+
+import { parseFile } from '../../../../dsl/index.ts';
+import type { Survey } from '../../../../fuzz/index.ts';
+import type { EditionName, Finding } from '../../../../sim/index.ts';
+import { knownIn, type Modules } from '../../../system/engine-loader.ts';
+import { findingsOf, matchOf } from '../../../system/known/match.ts';
+import type { Heartbeat } from '../../../system/workers/index.ts';
+import { finish } from '../finish.ts';
+
+/** A test of a file. Plain data. */
+export interface SurveyOrder {
+  /** The file as reports name it, and its absolute path. */
+  readonly file: string;
+  readonly path: string;
+  /** The file's text and that of everything it uses, by name. */
+  readonly sources: ReadonlyMap<string, string>;
+  /** Which of the file's tests. */
+  readonly index: number;
+  /** For a test without a `seed` line. */
+  readonly seed: string;
+  /** For a test without an `edition` line, in place of the usual one. */
+  readonly edition: EditionName | undefined;
+  readonly isOfSuite: boolean;
+}
+
+export interface Surveyed {
+  readonly survey: Survey;
+  /** What its run has found, known or not. */
+  readonly findings: readonly Finding[];
+}
+
+export function survey(
+  modules: Modules,
+  { file, path, sources, index, seed, edition, isOfSuite }: SurveyOrder,
+  heartbeat: Heartbeat,
+): Surveyed | null {
+  const testBy = (parse: typeof parseFile) =>
+    parse(file, sources.get(file) ?? '', { read: (name) => sources.get(name) }).tests[index];
+  const test = testBy(modules.parseFile);
+  const isChosen = edition !== undefined && testBy(parseFile).edition === undefined;
+  const { raft, patterns = [] } = modules;
+  // A variant is no test of a list, so only what counts in a random run is tolerated.
+  const known = modules.patterns && knownIn(patterns, '.');
+  const options = { seed, raft, known, staysInModel: isOfSuite };
+  const run = new modules.SurveyRun(modules, isChosen ? { ...test, edition } : test, options);
+  if (!finish(run, heartbeat)) return null;
+  const [made, result] = [run.survey(), run.result()];
+  const isKnown = [undefined, path].some((place) => matchOf(patterns, result, place).isAccepted);
+  const reason = 'it ends in a known finding';
+  return {
+    survey: made.outcome === 'failed' && isKnown ? { outcome: 'skipped', reason } : made,
+    findings: findingsOf(result),
+  };
+}

@@ -1,0 +1,153 @@
+// The tests of `fuzz FILE…`: read, run once each, and turned into the runs of a fuzz session.
+
+import { join, relative, sep } from 'node:path';
+import type { TestCase } from '../../../../dsl/index.ts';
+import { type Survey, Variants } from '../../../../fuzz/index.ts';
+import type { EditionName } from '../../../../sim/index.ts';
+import { commandName, counted } from '../../../../sim/view/index.ts';
+import type { Engine } from '../../../system/engine-loader.ts';
+import { SILENCE, SILENT_RUNS_MAX } from '../../../system/execute.ts';
+import { noTests, UsageError } from '../../../system/exit.ts';
+import { asReady } from '../../../system/failures/triage.ts';
+import { collectFiles, type FoundFile } from '../../../system/files/collect.ts';
+import type { Host } from '../../../system/host.ts';
+import { shippedFolder } from '../../../system/known/suite-tests.ts';
+import { createProgress } from '../../../system/progress.ts';
+import { packageRoot } from '../../../system/version.ts';
+import { hasErrors, loadFile, pickTests } from '../../run/load.ts';
+import { reporterOn } from '../../report/create.ts';
+import { isInSuite } from '../../suite/score.ts';
+import type { FuzzOptions } from '../options.ts';
+import { checksumOf } from '../progress-file.ts';
+import type { Tests } from '../schemas.ts';
+import { reasonOf } from '../summary.ts';
+import type { Workers } from '../workers.ts';
+import { type SkippedTest, skippedText } from './moments.ts';
+
+export interface GivenTest {
+  readonly test: TestCase;
+  /** The absolute path of its file. */
+  readonly path: string;
+  readonly isOfSuite: boolean;
+}
+
+/** What the tests came to. */
+export interface Repeated {
+  readonly tests: Tests;
+  readonly variants: Variants;
+  readonly skipped: readonly SkippedTest[];
+}
+
+/** The topic of the suite whose tests are random runs, which `fuzz` makes without files. */
+const RANDOM_TOPIC = 'random';
+/** Skipped tests that an error lists. */
+const LISTED_MAX = 10;
+
+/** Errors: a `UsageError` if a file is missing or has a mistake, which is printed. */
+export async function readTests(
+  { files = [], suite }: Pick<FuzzOptions, 'files' | 'suite'>,
+  engine: Engine,
+  host: Host,
+): Promise<GivenTest[]> {
+  const own = await collectFiles(files, host.folder, { picksTests: true });
+  const given = own.flatMap((file) =>
+    testsIn(file, engine, host).map((test) => ({ test, path: file.path, isOfSuite: false })),
+  );
+  if (suite !== true && given.length === 0) throw noTests(files);
+  const root = packageRoot();
+  const shipped = (suite === true ? await collectFiles([shippedFolder()], root) : [])
+    .filter(({ path }) => !path.startsWith(join(shippedFolder(), RANDOM_TOPIC, sep)))
+    .flatMap(({ path }) =>
+      testsIn({ path, shown: relative(root, path).replaceAll(sep, '/') }, engine, host, root)
+        .filter(isInSuite)
+        .map((test) => ({ test, path, isOfSuite: true })),
+    );
+  return [...given, ...shipped];
+}
+
+function testsIn(file: FoundFile, engine: Engine, host: Host, folder = host.folder): TestCase[] {
+  const read = loadFile(engine, file, folder);
+  if (!read.ok) throw new UsageError(read.problem);
+  const { parsed, refusals } = read.loaded;
+  if (parsed.diagnostics.length + refusals.length > 0)
+    reporterOn(host.err, 'text', engine).diagnosed(parsed, refusals);
+  if (hasErrors(parsed)) throw new UsageError(`${file.shown} has errors, so its tests cannot run`);
+  return pickTests(read.loaded);
+}
+
+interface Surveying {
+  readonly options: FuzzOptions;
+  /** That of the fuzz session. The suite runs in it, and other files in the one that `run` would take. */
+  readonly edition: EditionName;
+  readonly workers: Workers;
+  readonly host: Host;
+}
+
+/** Runs each test once. Null if that is interrupted. Errors: a `UsageError` if no test can run. */
+export async function surveyTests(
+  given: readonly GivenTest[],
+  surveying: Surveying,
+): Promise<Repeated | null> {
+  const { files = [], suite = false, seed } = surveying.options;
+  const surveys = await surveysOf(given, surveying);
+  if (surveying.host.interrupted.aborted) return null;
+  const skipped = given.flatMap(({ test: { file, line, name } }, at) => {
+    const survey = surveys[at];
+    return survey.outcome === 'skipped' ? { file, line, test: name, reason: survey.reason } : [];
+  });
+  const variants = new Variants(surveys, seed);
+  if (variants.length === 0) throw noneCanRun(skipped);
+  // Another machine may have the same tests in another folder.
+  const sums = surveys.map((one) =>
+    one.outcome === 'skipped' ? '' : checksumOf({ ...one, script: { ...one.script, place: '' } }),
+  );
+  const counts = { repeated: given.length - skipped.length, skipped: skipped.length };
+  const sizes = { moments: variants.moments, runs: variants.length };
+  const tests = { files: [...files], suite, ...counts, ...sizes, checksum: checksumOf(sums) };
+  return { tests, variants, skipped };
+}
+
+async function surveysOf(
+  given: readonly GivenTest[],
+  { options, edition, workers, host }: Surveying,
+): Promise<Survey[]> {
+  const surveyOf = async ({ test, path, isOfSuite }: GivenTest): Promise<Survey> => {
+    const { file, sources, index } = test;
+    const chosen = isOfSuite ? edition : options.edition;
+    const order = { file, path, sources, index, seed: options.seed, edition: chosen, isOfSuite };
+    const answered = await workers.ask('survey', order);
+    if (answered.kind !== 'answer' && !host.interrupted.aborted) {
+      const hint = `to see where, type ${commandName()} run on it with the same options`;
+      throw new UsageError(`the test at ${file}:${test.line} ${reasonOf(answered)}`, hint);
+    }
+    const stopped = { outcome: 'skipped', reason: 'it was interrupted' } as const;
+    return answered.kind === 'answer' ? (answered.answer?.survey ?? stopped) : stopped;
+  };
+  const bar = await createProgress(host);
+  const surveys = new Map<GivenTest, Survey>();
+  const pool = { width: options.jobs, stop: () => workers.stop() };
+  let silent = 0;
+  try {
+    for await (const [test, survey] of asReady(given, surveyOf, pool)) {
+      if (host.interrupted.aborted) return [];
+      surveys.set(test, survey);
+      if (survey.outcome !== 'skipped')
+        silent = survey.outcome === 'failed' && survey.isSilent ? silent + 1 : 0;
+      if (silent === SILENT_RUNS_MAX) throw new UsageError(SILENCE, 'check it with check-adapter');
+      const facts = `running each test as it is: ${surveys.size} of ${given.length} done`;
+      bar.update(surveys.size / given.length, () => facts);
+    }
+  } finally {
+    bar.hide();
+  }
+  return given.flatMap((test) => surveys.get(test) ?? []);
+}
+
+function noneCanRun(skipped: readonly SkippedTest[]): UsageError {
+  const more = skipped.length - LISTED_MAX;
+  return new UsageError(
+    'no test can be repeated with one more fault, so nothing was tested',
+    ...skipped.slice(0, LISTED_MAX).map(skippedText),
+    ...(more > 0 ? [`… and ${counted(more, 'more test')}`] : []),
+  );
+}
