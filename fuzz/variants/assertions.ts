@@ -6,7 +6,8 @@ import { NOWHERE } from '../language.ts';
 /** What a report says about a wait that timed out. */
 export const NOT_REACHED = 'not reached';
 
-const ASSERTIONS: readonly string[] = ['check', 'checkAlone', 'always', 'never', 'show'];
+/** `check … recover alone` is not among them: it applies a rule, which holds after any fault. */
+const ASSERTIONS: readonly string[] = ['check', 'always', 'never', 'show'];
 
 /** How a statement went in the run without the fault. */
 export interface Course {

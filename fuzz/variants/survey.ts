@@ -40,8 +40,12 @@ export interface Script {
 
 /** Plain data. A test that `failed` breaks a rule without another fault, or gets no answer from its adapter. */
 export type Survey =
-  | { readonly outcome: 'passed'; readonly script: Script; readonly moments: readonly Moment[] }
-  | { readonly outcome: 'failed'; readonly script: Script; readonly isSilent: boolean }
+  | {
+      readonly outcome: 'passed' | 'failed';
+      readonly script: Script;
+      /** In a test that failed, those up to its failure. */
+      readonly moments: readonly Moment[];
+    }
   | { readonly outcome: 'skipped'; readonly reason: string };
 
 /** Call `advance` until it returns true, then `survey`. */
@@ -102,15 +106,12 @@ export class SurveyRun {
     const error = parseFile('', text).diagnostics.find(({ severity }) => severity === 'error');
     if (error !== undefined)
       return { outcome: 'skipped', reason: `its run cannot be written down: ${error.message}` };
-    if (verdict !== 'passed') {
-      const isSilent = verdict === 'stalled' && failure?.property === undefined;
-      return { outcome: 'failed', script, isSilent };
-    }
     const dice = streamsOf(seed, 'variants')('times');
     const finder = new FaultFinder(stretches, this.run.scope.world, dice);
     const moments = distinctSteps(stretches)
       .map((step) => ({ kind: step.kind, faults: finder.faultsAt(step) }))
       .filter((moment) => moment.faults.length > 0);
+    if (verdict !== 'passed') return { outcome: 'failed', script, moments };
     if (moments.length > 0) return { outcome: 'passed', script, moments };
     return { outcome: 'skipped', reason: 'no node does anything before its last statement ends' };
   }

@@ -8,6 +8,8 @@ import type { Moment, Script, Survey } from './survey.ts';
 export interface Variant {
   /** The place of the test, and the fault. */
   readonly origin: string;
+  /** Such as "`crash 2 for 3` in tick 83". Null if the test fails without one. */
+  readonly fault: string | null;
   /** A file with one test. */
   readonly text: string;
   /** For `RunOptions`: the fault must not make the test's own lines leave the library's model. */
@@ -54,10 +56,11 @@ export class Variants {
     const { script, faults } = this.entries[entry];
     const left = this.ends[entry] - index;
     const fault = faults[faults.length - left];
-    const added = fault?.map(({ statement }) => `\`${statement}\``).join(' and ');
+    const added = fault && faultText(fault);
     const origin = `${script.place} ${added ? `with ${added}` : 'without its assertions'}`;
     return {
       origin,
+      fault: added,
       text: `# ${origin.replace(/\s+/g, ' ')}\n${textOf(script, fault)}`,
       staysInModel: script.staysInModel,
       endsMoment: fault !== null && left === 1,
@@ -102,6 +105,12 @@ function byKind<T extends Moment>(moments: readonly T[]): T[][] {
     group.push(moment);
   }
   return [...groups.values()];
+}
+
+function faultText(fault: Fault): string {
+  return fault
+    .map(({ statement, point }) => `\`${statement}\` in tick ${point.tick}`)
+    .join(' and ');
 }
 
 function textOf({ head, statements }: Script, fault: Fault | null): string {

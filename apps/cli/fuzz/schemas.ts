@@ -79,6 +79,7 @@ export type Tests = Data<typeof TestsSchema>;
 
 export const VariantSchema = closed({
   origin: Text,
+  fault: orNull(Text),
   text: Text,
   staysInModel: Type.Boolean(),
   endsMoment: Type.Boolean(),

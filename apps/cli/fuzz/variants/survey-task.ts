@@ -4,6 +4,7 @@ import { parseFile } from '../../../../dsl/index.ts';
 import type { Survey } from '../../../../fuzz/index.ts';
 import type { EditionName, Finding } from '../../../../sim/index.ts';
 import { knownIn, type Modules } from '../../../system/engine-loader.ts';
+import { isSilent } from '../../../system/execute.ts';
 import { findingsOf, matchOf } from '../../../system/known/match.ts';
 import type { Heartbeat } from '../../../system/workers/index.ts';
 import { finish } from '../finish.ts';
@@ -28,6 +29,8 @@ export interface Surveyed {
   readonly survey: Survey;
   /** What its run has found, known or not. */
   readonly findings: readonly Finding[];
+  /** Whether the adapter did not answer. */
+  readonly isSilent: boolean;
 }
 
 export function survey(
@@ -51,5 +54,6 @@ export function survey(
   return {
     survey: made.outcome === 'failed' && isKnown ? { outcome: 'skipped', reason } : made,
     findings: findingsOf(result),
+    isSilent: isSilent(result),
   };
 }

@@ -4,7 +4,7 @@ import { join, relative, sep } from 'node:path';
 import type { TestCase } from '../../../../dsl/index.ts';
 import { type Survey, Variants } from '../../../../fuzz/index.ts';
 import type { EditionName } from '../../../../sim/index.ts';
-import { commandName, counted } from '../../../../sim/view/index.ts';
+import { checkAdapterLine, counted, reproduceLine } from '../../../../sim/view/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
 import { SILENCE, SILENT_RUNS_MAX } from '../../../system/execute.ts';
 import { noTests, UsageError } from '../../../system/exit.ts';
@@ -23,6 +23,7 @@ import type { Tests } from '../schemas.ts';
 import { reasonOf } from '../summary.ts';
 import type { Workers } from '../workers.ts';
 import { type SkippedTest, skippedText } from './moments.ts';
+import type { Surveyed } from './survey-task.ts';
 
 export interface GivenTest {
   readonly test: TestCase;
@@ -107,33 +108,19 @@ export async function surveyTests(
   return { tests, variants, skipped };
 }
 
-async function surveysOf(
-  given: readonly GivenTest[],
-  { options, edition, workers, host }: Surveying,
-): Promise<Survey[]> {
-  const surveyOf = async ({ test, path, isOfSuite }: GivenTest): Promise<Survey> => {
-    const { file, sources, index } = test;
-    const chosen = isOfSuite ? edition : options.edition;
-    const order = { file, path, sources, index, seed: options.seed, edition: chosen, isOfSuite };
-    const answered = await workers.ask('survey', order);
-    if (answered.kind !== 'answer' && !host.interrupted.aborted) {
-      const hint = `to see where, type ${commandName()} run on it with the same options`;
-      throw new UsageError(`the test at ${file}:${test.line} ${reasonOf(answered)}`, hint);
-    }
-    const stopped = { outcome: 'skipped', reason: 'it was interrupted' } as const;
-    return answered.kind === 'answer' ? (answered.answer?.survey ?? stopped) : stopped;
-  };
+async function surveysOf(given: readonly GivenTest[], surveying: Surveying): Promise<Survey[]> {
+  const { options, workers, host } = surveying;
   const bar = await createProgress(host);
   const surveys = new Map<GivenTest, Survey>();
   const pool = { width: options.jobs, stop: () => workers.stop() };
   let silent = 0;
   try {
-    for await (const [test, survey] of asReady(given, surveyOf, pool)) {
-      if (host.interrupted.aborted) return [];
-      surveys.set(test, survey);
-      if (survey.outcome !== 'skipped')
-        silent = survey.outcome === 'failed' && survey.isSilent ? silent + 1 : 0;
-      if (silent === SILENT_RUNS_MAX) throw new UsageError(SILENCE, 'check it with check-adapter');
+    for await (const [test, made] of asReady(given, (one) => surveyOf(one, surveying), pool)) {
+      if (made === null) return [];
+      surveys.set(test, made.survey);
+      if (made.survey.outcome !== 'skipped') silent = made.isSilent ? silent + 1 : 0;
+      if (silent === SILENT_RUNS_MAX)
+        throw new UsageError(SILENCE, `to check the adapter, type ${checkAdapterLine(options)}`);
       const facts = `running each test as it is: ${surveys.size} of ${given.length} done`;
       bar.update(surveys.size / given.length, () => facts);
     }
@@ -141,6 +128,23 @@ async function surveysOf(
     bar.hide();
   }
   return given.flatMap((test) => surveys.get(test) ?? []);
+}
+
+/** Null if it is interrupted. Errors: a `UsageError` if the test hangs or ends its thread. */
+async function surveyOf(
+  { test: { file, line, sources, index }, path, isOfSuite }: GivenTest,
+  { options, edition, workers, host }: Surveying,
+): Promise<Surveyed | null> {
+  const chosen = isOfSuite ? edition : options.edition;
+  const order = { file, path, sources, index, seed: options.seed, edition: chosen, isOfSuite };
+  const answered = await workers.ask('survey', order);
+  if (host.interrupted.aborted) return null;
+  if (answered.kind === 'answer') return answered.answer;
+  const replay = { file: isOfSuite ? path : file, line, name: null, seed: options.seed };
+  throw new UsageError(
+    `without another fault, the test at ${file}:${line} ${reasonOf(answered)}`,
+    `to see where: ${reproduceLine({ ...replay, tested: { ...options, edition: chosen } })}`,
+  );
 }
 
 function noneCanRun(skipped: readonly SkippedTest[]): UsageError {
