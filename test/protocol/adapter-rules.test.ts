@@ -1,0 +1,107 @@
+// The rules that an adapter adds are reported, waived, listed and shrunk like any other.
+
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, test } from 'vitest';
+import { parseFile, type RunOptions, runTest } from '../../dsl/index.ts';
+import { ADAPTER_RULE, RULES } from '../../sim/index.ts';
+import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
+import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { answerer } from './core-adapter.ts';
+
+const FRAMES = [{ function: 'check', file: 'src/machine.go', line: 7 }];
+
+/** n1 reports this as it campaigns. */
+function run(violation: object = {}, options: RunOptions = {}, hello: object = {}, header = '') {
+  const violations = [{ rule: 'crash', message: 'too early', frames: FRAMES, ...violation }];
+  const create = () => {
+    const answer = answerer();
+    return (call: Call): unknown => ({
+      ...(answer(call) as object),
+      ...(call.call === 'hello' && { protocol: 5, ...hello }),
+      ...(call.call === 'campaign' && { violations }),
+    });
+  };
+  const [scenario] = parseFile('a.raft', `${header}cluster of 3\ncampaign 1\n`).tests;
+  return runTest(scenario, { raft: new Adapter(() => connectionTo(create)), ...options });
+}
+
+test('a violation fails under a name that none of our rules can have', () => {
+  expect(run()).toMatchObject({
+    verdict: 'violated',
+    failure: {
+      level: 'rule',
+      evidence: 'act',
+      finding: { property: 'assertion', rule: 'adapter-crash', facts: [] },
+      message: 'n1 reports: too early',
+      reportedAt: { node: 1, frames: FRAMES },
+    },
+  });
+  expect(RULES.filter(({ code }) => ADAPTER_RULE.test(code))).toEqual([]);
+});
+
+test('the user, the test and the adapter can waive it, and only by its full name', () => {
+  const waivers = [{ rule: 'adapter-crash', reason: 'it is harmless' }];
+  const results = [
+    run({}, { waive: ['adapter-crash'] }),
+    run({}, {}, {}, 'waive adapter-crash\n'),
+    run({}, {}, { waivers }),
+    run({}, { waive: ['adapter-other'] }),
+  ];
+  expect(results.map(({ verdict, waived }) => [verdict, waived])).toEqual([
+    ['passed', ['adapter-crash/by-user']],
+    ['passed', ['adapter-crash/by-user']],
+    ['passed', ['adapter-crash/by-adapter']],
+    ['violated', undefined],
+  ]);
+});
+
+test('it only warns with `--fail-on outcome`, and a run goes on past a known one', () => {
+  const rules = [{ rule: 'adapter-crash' }];
+  expect(run({}, { failOn: 'outcome' })).toMatchObject({ verdict: 'passed', warnings: rules });
+  const known = [{ property: 'assertion', rule: 'adapter-crash', facts: [], after: [] }];
+  expect(run({}, { known })).toMatchObject({ verdict: 'passed', tolerated: rules });
+  expect(run({ rule: 'other' }, { known }).verdict).toBe('violated');
+});
+
+test.each(['', 'In Order', 'a/b', 'a-', '<b>', 'a'.repeat(61)])('%j is no name', (rule) => {
+  const { verdict, failure } = run({ rule });
+  expect([verdict, failure?.headline]).toEqual(['broken', 'Error in the adapter']);
+});
+
+test('an adapter of protocol 4 is told to raise its version', () => {
+  expect(run({}, {}, { protocol: 4 }).failure?.message).toContain('`violations`, which version 4');
+});
+
+/** Its operation breaks a rule for numbers from 3 on. */
+const ADAPTER = `
+import { serve } from '${pathToFileURL(resolve('adapters/javascript/kit/plain.mjs')).href}';
+import { createAdapter } from '${pathToFileURL(resolve('adapters/javascript/adapter.mjs')).href}';
+const answerTo = createAdapter();
+const message = '<script>]]>&\\u001b[2J\\n::error::x';
+const frames = [{ function: '<script>\\u001b', file: 'a.js', line: 0 }];
+await serve((call) => {
+  if (call.call === 'hello') return { ...answerTo(call), protocol: 5, operations: [{ name: 'keep', max: 20 }] };
+  if (call.call !== 'operate') return answerTo(call);
+  const violations = call.value < 3 ? [] : [{ rule: 'keeps-few', message, frames }];
+  return { returned: [{ request: call.request }], violations };
+});
+`;
+
+function project() {
+  const folder = folderWith({ 'a.mjs': ADAPTER, 'a.raft': 'cluster of 3\ncall keep 9 on 0\n' });
+  const adapter = ['--adapter', `"${process.execPath}" "${folder}/a.mjs"`, '--no-cause'];
+  return { folder, type: (...words: string[]) => whitewater(folder, [...words, ...adapter]) };
+}
+
+test('its message and its stack stay text in the terminal and in JUnit', async () => {
+  const { folder, type } = project();
+  const { status, out } = await type('run', 'a.raft', '--reporter', 'junit', '-o', 'a.xml');
+  const xml = readFileSync(join(folder, 'a.xml'), 'utf8');
+  expect(status).toBe(1);
+  expect(out).toContain('n0 reports: <script>]]>&·[2J ∷error∷x');
+  expect(out).toContain('at <script>␛ (a.js)');
+  expect(xml).toContain('adapter-keeps-few');
+  for (const markup of ['<script>', ']]>', '\u001b']) expect(xml).not.toContain(markup);
+});
