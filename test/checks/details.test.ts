@@ -6,6 +6,7 @@ import type { AppendRequest, AppendResponse } from '../../core/index.ts';
 import { parseFile, TestRun } from '../../dsl/index.ts';
 import { submit } from '../../sim/clients/simulated-clients.ts';
 import { commandAsk } from '../../sim/common/command.ts';
+import type { NodeView } from '../../sim/common/node-view.ts';
 import { faults, type World } from '../../sim/index.ts';
 import { stallDetails } from '../../sim/liveness/stall-facts.ts';
 import { Traffic } from '../../sim/liveness/traffic.ts';
@@ -37,6 +38,32 @@ test.each([
   const { checks } = worldAfter(`${LED}${lines}\ntick 5\n`);
   const crash = { said: 'removed all voters', message: '', expected: '', observed: '' };
   expect(checks.rules.firstFailure('crashed', crash)).toMatchObject({ details });
+});
+
+test('a failure has a detail while a storage error has left a log at a truncation', () => {
+  const world = worldAfter(`${LED}disk 1 fails next read\ntick 5\n`);
+  const { causes } = world.checker;
+  const detailsAfterTruncating = (id: number, kept: number): string[] => {
+    const core = world.node(id).core!;
+    causes.logChanged(core, core.log.lastIndex + 1 - kept);
+    return causes.ofRun('convergence', world.nodes).slice(1);
+  };
+  expect(detailsAfterTruncating(0, 0)).toEqual([]);
+  expect(detailsAfterTruncating(1, 1)).toEqual([]);
+  expect(detailsAfterTruncating(1, 0)).toEqual(['log-ends-at-a-truncation']);
+});
+
+test('a failure has a detail once a node with a storage error has stored more than it knows', () => {
+  const world = worldAfter(`${LED}disk 1 fails next read\ntick 5\n`);
+  const { causes } = world.checker;
+  const detailsAfterStoring = (id: number, unknown: number): string[] => {
+    const server = world.node(id);
+    causes.stored(server, { log: { lastIndex: server.disk.lastIndex - unknown } } as NodeView);
+    return causes.ofRun('convergence', world.nodes).slice(1);
+  };
+  expect(detailsAfterStoring(0, 1)).toEqual([]);
+  expect(detailsAfterStoring(1, 0)).toEqual([]);
+  expect(detailsAfterStoring(1, 1)).toEqual(['disk-was-ahead-of-memory']);
 });
 
 test('a panic has a detail while a write is pending', () => {

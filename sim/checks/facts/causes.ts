@@ -1,7 +1,7 @@
 // What may have caused a violation, as its details. A known case names the details that its defect needs, so it does not
 // accept the same symptom in a run that lacks one of them.
 
-import type { Configuration, NodeId, Term } from '../../../core/index.ts';
+import type { Configuration, LogIndex, NodeId, Term } from '../../../core/index.ts';
 import { hasMajority, isSoleVoter } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
@@ -25,10 +25,14 @@ export class Causes {
   /** Whether a snapshot has reached a node whose log went further, or ended there with another entry. */
   hasSnapshotOverEntries = false;
   hasStorageError = false;
+  /** Whether a node with a storage error has stored entries that its log in memory lacked. */
+  private hasDiskAhead = false;
   private hasChange = false;
   private hasTransfer = false;
   /** By node: the last of its incarnations that an InstallSnapshot has reached. */
   private snapshotIn: readonly (number | undefined)[] = [];
+  /** By node: where its log ended after the last truncation that came without new entries. */
+  private truncatedTo: readonly (LogIndex | undefined)[] = [];
   private granted: readonly (Granted | undefined)[] = [];
   /** By node: the last term in which it stayed, although a response had a later one. */
   private outdatedIn: readonly (Term | undefined)[] = [];
@@ -75,17 +79,29 @@ export class Causes {
     this.rejectedProbes = replaced(this.rejectedProbes, id, changed);
   }
 
-  /** The parts of Raft that the run has used so far. */
+  logChanged({ id, log }: NodeView, from: LogIndex): void {
+    if (log.lastIndex < from) this.truncatedTo = replaced(this.truncatedTo, id, log.lastIndex);
+  }
+
+  stored({ disk, hasStorageError }: Server, { log }: NodeView): void {
+    this.hasDiskAhead ||= hasStorageError && disk.lastIndex > log.lastIndex;
+  }
+
+  /** The parts of Raft that the run has used so far, and what storage errors have left behind. */
   ofRun(property: PropertyId, nodes: readonly Server[]): string[] {
     if (OF_READS.includes(property)) return [];
     const hasSnapshot = ({ id, disk, core }: Server): boolean =>
       (core?.snapshot ?? disk.snapshot) !== null || this.snapshotIn.at(id) !== undefined;
+    const endsAtTruncation = ({ id, core, hasStorageError }: Server): boolean =>
+      hasStorageError && core !== null && core.log.lastIndex === this.truncatedTo.at(id);
     return [
       ...(this.hasChange ? ['after-a-membership-change'] : []),
       ...(nodes.some(({ incarnation }) => incarnation > 1) ? ['after-a-restart'] : []),
       ...(nodes.some(hasSnapshot) ? ['after-a-snapshot'] : []),
       ...(this.hasStorageError ? ['after-a-storage-error'] : []),
       ...(this.hasTransfer ? ['after-a-transfer'] : []),
+      ...(this.hasDiskAhead ? ['disk-was-ahead-of-memory'] : []),
+      ...(nodes.some(endsAtTruncation) ? ['log-ends-at-a-truncation'] : []),
     ];
   }
 

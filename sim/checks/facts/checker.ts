@@ -188,7 +188,8 @@ export class SafetyChecker extends Ledger implements Listener {
     this.rules.stateReached(server, index, (this.digests[index] ??= server.machine.digest));
   }
 
-  synced(server: Server, _node: NodeView): void {
+  synced(server: Server, node: NodeView): void {
+    this.causes.stored(server, node);
     if (this.isChecked(server)) noteStored(this, server);
   }
 
@@ -345,7 +346,10 @@ export class SafetyChecker extends Ledger implements Listener {
       this.noteEarlyAcknowledgements(server, changedFrom);
       this.backlog.replacing(server, changedFrom);
     }
-    if (changedFrom > 0) noteLogChange(this, server, node, before, changedFrom);
+    if (changedFrom > 0) {
+      this.causes.logChanged(node, changedFrom);
+      noteLogChange(this, server, node, before, changedFrom);
+    }
     if (kind === 'follower') {
       const commitsUnderOther = leaderId !== votedFor && commitIndex !== before.commitIndex;
       if (leaderId !== before.leaderId || !isSameTerm || commitsUnderOther)
