@@ -41,12 +41,13 @@ test.each([
 });
 
 test('a failure has a detail while a storage error has left a log at a truncation', () => {
-  const world = worldAfter(`${LED}disk 1 fails next read\ntick 5\n`);
+  const world = worldAfter(LED);
+  world.node(1).hasStorageError = true;
   const { causes } = world.checker;
   const detailsAfterTruncating = (id: number, kept: number): string[] => {
     const core = world.node(id).core!;
     causes.logChanged(core, core.log.lastIndex + 1 - kept);
-    return causes.ofRun('convergence', world.nodes).slice(1);
+    return causes.ofRun('convergence', world.nodes);
   };
   expect(detailsAfterTruncating(0, 0)).toEqual([]);
   expect(detailsAfterTruncating(1, 1)).toEqual([]);
@@ -54,12 +55,13 @@ test('a failure has a detail while a storage error has left a log at a truncatio
 });
 
 test('a failure has a detail once a node with a storage error has stored more than it knows', () => {
-  const world = worldAfter(`${LED}disk 1 fails next read\ntick 5\n`);
+  const world = worldAfter(LED);
+  world.node(1).hasStorageError = true;
   const { causes } = world.checker;
   const detailsAfterStoring = (id: number, unknown: number): string[] => {
     const server = world.node(id);
     causes.stored(server, { log: { lastIndex: server.disk.lastIndex - unknown } } as NodeView);
-    return causes.ofRun('convergence', world.nodes).slice(1);
+    return causes.ofRun('convergence', world.nodes);
   };
   expect(detailsAfterStoring(0, 1)).toEqual([]);
   expect(detailsAfterStoring(1, 0)).toEqual([]);
