@@ -16,6 +16,9 @@ import { type Fix, only, without } from './fix.ts';
 /** So many trials are also made with the published library, to see that a fix that is off is off. */
 const COMPARED = 10;
 
+/** A run that reaches a limit of the simulator has not shown a bug. */
+const CATCHES: readonly TestResult['verdict'][] = ['failed', 'violated', 'stalled'];
+
 export interface Search {
   readonly copy: LibraryCopy<Fix>;
   /** Without a fuzz session, it is the suite. */
@@ -81,7 +84,7 @@ export async function search(
       for (const [fix, strikes] of [...missed].filter(([{ id }]) => struck.includes(id))) {
         const withBug = await run(without(planted, fix.id));
         missed.set(fix, strikes + 1);
-        if (withBug.verdict !== 'failed') continue;
+        if (!CATCHES.includes(withBug.verdict)) continue;
         missed.delete(fix);
         listener.found(fix, trial, nameOf(withBug));
       }
