@@ -14,6 +14,7 @@ export interface OwnOperation {
 /** An operation that a node has begun, and that has not returned. */
 export interface OpenOperation {
   readonly request: string;
+  readonly name: string;
   /** Its name and its number, as in the statement. */
   readonly text: string;
   readonly since: number;

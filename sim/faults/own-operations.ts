@@ -15,7 +15,7 @@ export function operate(world: World, id: NodeId, name: string, value?: number):
   world.noteFault(id, `call ${text}`, `gets the call \`${text}\``);
   server.operationCount += 1;
   const request = String(server.operationCount);
-  server.operations = [...server.operations, { request, text, since: world.now }];
+  server.operations = [...server.operations, { request, name, text, since: world.now }];
   const order = { call: 'operate', name, value: value ?? 0, request };
   try {
     world.guarded(() => {

@@ -13,7 +13,9 @@ export function endOperation(world: World, server: Server, request: string, erro
   if (error === undefined) return world.remark('note', what);
   const why = harmless(error);
   world.remark('note', `${what} an error: ${why}`);
-  world.note(`${what} an error`, why);
+  // A random run makes many calls, so a report has only the first error of each operation.
+  const place = `${server.name}, tick ${world.now}`;
+  world.note(`\`${ended.name}\` has returned an error`, `${why} (${place})`);
 }
 
 /** A sentence for each node on which an operation has not returned. */

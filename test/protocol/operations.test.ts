@@ -85,8 +85,11 @@ test.each<[string, Operate]>([
   ['an error', ({ request }) => ({ returned: [{ request, error: 'not\nnow' }] })],
   ['a refusal', () => ({ refused: 'not\nnow' })],
 ])('%s ends an operation, and is only noted', (_, operate) => {
-  const { verdict, notes } = run('call keep 2 on 0', adapterWith(operate));
-  expect([verdict, notes]).toEqual(['passed', ['`call keep 2` on n0 returns an error: not now']]);
+  const { verdict, notes } = run('call keep 2 on all', adapterWith(operate));
+  expect([verdict, notes]).toEqual([
+    'passed',
+    ['`keep` has returned an error: not now (n0, tick 0)'],
+  ]);
 });
 
 test('an operation fails if it has not returned long after the recovery', () => {

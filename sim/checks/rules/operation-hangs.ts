@@ -10,8 +10,7 @@ export const operationHangs = rule({
   needs: ['operations'],
   reports: [],
   on: {
-    operationOverdue(check, { id, name }, { text, since }, ticks) {
-      const [operation] = text.split(' ');
+    operationOverdue(check, { id, name }, { name: operation, text, since }, ticks) {
       check.fail(id, {
         facts: [operation],
         message: `\`call ${text}\` on ${name}, from tick ${since}, does not return`,
