@@ -11,6 +11,7 @@ import { noteDeparture } from './faults/outside-model.ts';
 import { isSelective, linkKey, type LossReason } from './network/network.ts';
 import { reportLoss, reportSnapshot } from './server/host-duties.ts';
 import { introduce, isForFormer } from './server/new-identity.ts';
+import { countEvent } from './server/node-events.ts';
 import { afterCall, carryOut } from './server/output-handler.ts';
 import { serveRequest } from './server/request-handler.ts';
 import { fence } from './server/server-lifecycle.ts';
@@ -130,6 +131,8 @@ function take(
     case 'client-request':
     case 'read-request':
       for (const listener of on.requested) listener.requested(server, core, packet);
+      if (packet.kind === 'read-request' || packet.ask.kind === 'read')
+        countEvent(world, server, 'read-requested');
       if (packet.kind === 'client-request') serveRequest(world, server, core, packet);
       else world.raft.step(core, packet, out);
       break;

@@ -302,6 +302,7 @@ export { topicOfRule } from './checks/stages.ts';
 export { entryText } from './common/describe-entry.ts';
 export { rpcTicksOf } from './checks/design.ts';
 export { reportOverrun, catchUpDeliveries } from './bounds.ts';
+export { HOST_EVENT_KINDS, type NodeEvent, type NodeEventKind } from './server/node-events.ts';
 export { presumedLeader } from './server/presumed-leader.ts';
 export { acceptorsOf } from './known-chains.ts';
 export { takeTolerated } from './tolerance.ts';

@@ -4,8 +4,8 @@ import { checkInFlight } from './bounds.ts';
 import type { Endpoint } from './common/endpoint.ts';
 import type { Packet } from './common/packet.ts';
 import { linkKey, type Sending } from './network/network.ts';
-import { countEvent } from './server/core-events.ts';
 import { reportLoss } from './server/host-duties.ts';
+import { countSending } from './server/node-events.ts';
 import type { World } from './world.ts';
 
 /** Sends a packet. Requests get an id; answers carry the one of their request, and an order needs none. */
@@ -16,8 +16,7 @@ export function send(world: World, packet: Packet): void {
   else if (packet.id === 0) packet.id = world.nextMessageId();
   if (kind === 'client-request') world.entriesAsked += 1;
   else if (kind === 'vote-request' || kind === 'pre-vote-request') world.voteRequests += 1;
-  else if (kind === 'vote-response' && packet.granted)
-    countEvent(world.nodes[from], 'vote-granted');
+  countSending(world, packet);
   if (world.isFast) world.checks.sent(packet);
   else for (let offset = 0; offset < on.sent.length; offset++) on.sent[offset].sent(packet);
   dispatch(world, packet, from, to);

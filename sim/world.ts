@@ -53,6 +53,7 @@ import { Network } from './network/network.ts';
 import type { SafetyChecker } from './checks/facts/checker.ts';
 import { Before } from './server/before.ts';
 import { formatDisks } from './server/initial-logs.ts';
+import type { NodeEvent } from './server/node-events.ts';
 import { startNode } from './server/server-lifecycle.ts';
 import { isRunning, type RunningServer, Server } from './server/server.ts';
 import { DEFAULT_SETTINGS, type Settings, setupProblems, type WorldSetup } from './setup.ts';
@@ -170,6 +171,8 @@ export class World implements WorldView {
   afterEvent: (() => void) | null = null;
   /** @internal Whether `afterEvent` changes nothing, unless it ends the run. */
   isOnlyWatched = false;
+  /** @internal Called in the middle of a call, so it may only take note. A copy has none. */
+  onEvent: ((event: NodeEvent) => void) | null = null;
   /** Called when a message reaches its node; returning true takes it away from the node. A copy has none. */
   onArrival: ((message: Message) => boolean) | null = null;
 

@@ -27,7 +27,7 @@ const STATUS_PROPERTIES: ReadonlySet<string> = new Set([
   ...['leaderTimeout', 'staleness', 'source'],
 ]);
 const STATUS_EVENTS: ReadonlySet<string> = new Set([
-  ...['campaign-started', 'stepped-down', 'leader-forgotten'],
+  ...['campaign-started', 'stepped-down', 'leader-forgotten', 'term-raised', 'elected'],
   ...['transfer-started', 'transfer-aborted'],
 ]);
 const ROLE = /^(follower|pre-candidate|candidate|leader|read-only)s?$/i;

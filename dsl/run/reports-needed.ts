@@ -8,13 +8,21 @@ import { traitsOf } from '../syntax/traits.ts';
 
 const ROLES = /\b(?:leader|follower|candidate|read-only)s?$/i;
 
-/** Events that are not listed need `writes`. */
+/** The host causes these itself. */
+const OWN_EVENTS: readonly string[] = ['node-crashed', 'node-started', 'read-requested'];
+
+/** Other events that are not listed need `writes`. */
 const EVENTS: Readonly<Record<string, Report>> = {
   'campaign-started': 'status',
   'stepped-down': 'status',
   'leader-forgotten': 'status',
   'transfer-started': 'status',
   'transfer-aborted': 'status',
+  'term-raised': 'status',
+  elected: 'status',
+  'vote-requested': 'messages',
+  'snapshot-sent': 'messages',
+  'timeout-now-sent': 'messages',
   'vote-granted': 'messages',
   'vote-refused': 'messages',
   'append-refused': 'messages',
@@ -82,8 +90,10 @@ function ofPredicate(predicate: Predicate): readonly Report[] {
         ? ['status']
         : [];
     }
-    case 'event':
-      return [EVENTS[predicate.name.text.toLowerCase()] ?? 'writes'];
+    case 'event': {
+      const event = predicate.name.text.toLowerCase();
+      return OWN_EVENTS.includes(event) ? [] : [EVENTS[event] ?? 'writes'];
+    }
     case 'client': {
       // The statement `client` has the same kind.
       const { asked } = predicate as Partial<typeof predicate>;

@@ -1,7 +1,7 @@
 // Words with a meaning of their own: nodes, messages, events and errors.
 
 import { CORE_EVENT_KINDS, ROLE_KINDS } from '../../core/index.ts';
-import { PACKET_KINDS } from '../../sim/index.ts';
+import { HOST_EVENT_KINDS, PACKET_KINDS } from '../../sim/index.ts';
 
 /** Words that select nodes. */
 export const SELECTOR_WORDS: readonly string[] = [
@@ -53,7 +53,7 @@ export const NUMBER_WORDS: readonly string[] =
 export const MESSAGES: readonly string[] = PACKET_KINDS;
 
 /** Events that can be waited for. */
-export const EVENTS: readonly string[] = ['vote-granted', ...CORE_EVENT_KINDS];
+export const EVENTS: readonly string[] = [...HOST_EVENT_KINDS, ...CORE_EVENT_KINDS];
 
 /** How a request can fail. */
 export const REQUEST_ERRORS: readonly string[] = [

@@ -26,12 +26,6 @@ export function rememberEvent(server: Server, event: CoreEvent, now: number): vo
     server.campaigns = withLatest(server.campaigns, now, CAMPAIGNS_KEPT);
     server.campaigned = { tick: now, term: event.term, pre: event.pre, isOrdered: false };
   }
-  countEvent(server, kind);
-}
-
-/** Counts an event that a test can wait for. A granted vote is counted when it is sent, so for any implementation. */
-export function countEvent(server: Server, kind: CoreEvent['kind'] | 'vote-granted'): void {
-  server.eventCounts.set(kind, (server.eventCounts.get(kind) ?? 0) + 1);
 }
 
 /** What there is to know of a refused vote, looked at while the refuser is still as it was. */

@@ -19,6 +19,7 @@ import type { Before } from './before.ts';
 import { rememberEvent } from './core-events.ts';
 import type { PendingWrite } from './disk.ts';
 import { afterOutput, beforeConfirming } from './host-duties.ts';
+import { countEvent, countTruncation } from './node-events.ts';
 import { takeNotices } from './notices.ts';
 import {
   answerApplied,
@@ -65,6 +66,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
   }
   if (out.install !== null) install(world, server, core, out.install);
   const changedFrom = firstChange(before, core, out.write.fromIndex);
+  countTruncation(world, server, changedFrom);
   const hasAdvanced =
     core.currentTerm !== before.term ||
     core.role.kind !== before.role ||
@@ -72,6 +74,9 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     core.commitIndex !== before.commitIndex;
   if (hasAdvanced) {
     if (core.role.kind !== before.role) server.roleSince = world.now;
+    if (core.currentTerm > before.term) countEvent(world, server, 'term-raised');
+    if (core.role.kind === 'leader' && before.role !== 'leader')
+      countEvent(world, server, 'elected');
     hashState(world, server, core);
     for (const listener of on.advanced) listener.advanced(server, core, before);
   }
@@ -163,6 +168,7 @@ export function carryOut(world: World, server: Server, core: Node): void {
   for (let offset = 0; offset < out.events.count; offset++) {
     const event = out.events.items[offset];
     rememberEvent(server, event, world.now);
+    countEvent(world, server, event.kind);
     for (const listener of world.on.coreEvent) listener.coreEvent(server, event);
   }
   out.clear();

@@ -15,6 +15,7 @@ import { passOver } from '../guard.ts';
 import type { World } from '../world.ts';
 import { appliedIn, keepApplied } from './durable-machine.ts';
 import { afterBoot } from './injected-errors.ts';
+import { countEvent } from './node-events.ts';
 import type { Server } from './server.ts';
 import { StateMachine } from './state-machine.ts';
 
@@ -90,6 +91,7 @@ function run(world: World, server: Server, durable: DurableState): void {
   if (applied !== undefined) resumeMachine(world, server, durable, applied.index);
   server.applier.beginAt(server.machine.lastApplied);
   for (const listener of world.on.started) listener.started(server, core);
+  countEvent(world, server, 'node-started');
   server.disk.errors = afterBoot(server.disk.errors, failing);
   const afterStart = world.raft.library?.afterStart ?? null;
   if (afterStart !== null && !world.halted)
@@ -242,6 +244,7 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   const text = reason === CRASHED_BY_SCENARIO ? 'crashes' : `crashes: ${reason}`;
   world.noteFault(server.id, 'crash', reason === SHUT_DOWN ? 'has shut down' : text);
   for (const listener of world.on.crashing) listener.crashing(server);
+  countEvent(world, server, 'node-crashed');
   if (server.core !== null && world.setup.hasDurableMachines === true)
     keepApplied(server, server.core);
   if (server.core !== null) world.raft.stopNode(server.core);

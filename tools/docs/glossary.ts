@@ -5,7 +5,6 @@ import type {
   AppendRefusal,
   AttachOutcome,
   ChangeRefusal,
-  CoreEvent,
   DiskVerdict,
   ProposalOutcome,
   ReadStart,
@@ -14,7 +13,7 @@ import type {
 } from '../../core/index.ts';
 import type { RandomProfile } from '../../dsl/index.ts';
 import type { Limits } from '../../dsl/index.ts';
-import type { PacketKind, World } from '../../sim/index.ts';
+import type { NodeEventKind, PacketKind, World } from '../../sim/index.ts';
 import type { EXIT } from '../../apps/system/exit.ts';
 
 type Glossary<Word extends string> = Readonly<Record<Word, string>>;
@@ -32,11 +31,18 @@ export const STATES: Glossary<World['nodes'][number]['state']> = {
   absent: 'never started',
 };
 
-export const EVENTS: Glossary<CoreEvent['kind'] | 'vote-granted'> = {
+export const EVENTS: Glossary<NodeEventKind> = {
+  'node-started': 'a node started or restarted',
+  'node-crashed': 'a node crashed or shut down',
+  'term-raised': 'a node moved to a higher term',
   'campaign-started': 'a node asked for votes or pre-votes',
+  'vote-requested': 'a candidate sent a vote request, other than a pre-vote',
   'vote-granted': 'a node sent its vote to a candidate',
   'vote-refused': 'a node rejected a vote or pre-vote request',
+  elected: 'a node became the leader',
   'append-refused': 'a follower rejected an append',
+  'log-truncated': 'a node removed or replaced entries at the end of its log',
+  'read-requested': 'a node received a read from a client or another node',
   'checksum-mismatch': 'a follower rejected a corrupt entry',
   'stepped-down': 'a leader lost its quorum, was removed, or was told to step down',
   'leader-forgotten': 'a follower obeyed `forget leader`',
@@ -45,10 +51,12 @@ export const EVENTS: Glossary<CoreEvent['kind'] | 'vote-granted'> = {
   'configuration-changed': 'a node learned that its newest configuration is committed',
   'learner-caught-up': 'the leader found that a learner has caught up',
   'snapshot-taken': 'a node took a snapshot',
+  'snapshot-sent': 'a node sent a snapshot, or a chunk of one',
   'snapshot-installed': 'a node installed a snapshot from another node',
   'snapshot-refused': 'a node rejected a corrupt snapshot',
   'log-compacted': 'a node compacted its log',
   'transfer-started': 'a leader started a leadership transfer',
+  'timeout-now-sent': 'a leader told the target of a transfer to campaign',
   'transfer-aborted': 'a transfer failed, and the old leader continues',
   attached: 'a read-only peer started to copy from a node',
   'source-lost': 'a read-only peer timed out waiting for its source',

@@ -1,0 +1,68 @@
+// The events that a test can wait for, and that a random run aims its faults at. Some come from the node, and the host sees
+// the others, so for any implementation.
+
+import { type CoreEvent, type LogIndex, NOBODY, type NodeId } from '../../core/index.ts';
+import type { Packet } from '../common/packet.ts';
+import type { World } from '../world.ts';
+import type { Server } from './server.ts';
+
+export const HOST_EVENT_KINDS = [
+  'vote-granted',
+  'vote-requested',
+  'term-raised',
+  'elected',
+  'log-truncated',
+  'snapshot-sent',
+  'timeout-now-sent',
+  'read-requested',
+  'node-crashed',
+  'node-started',
+] as const;
+
+export type NodeEventKind = CoreEvent['kind'] | (typeof HOST_EVENT_KINDS)[number];
+
+export interface NodeEvent {
+  readonly kind: NodeEventKind;
+  readonly node: NodeId;
+  /** The receiver of the message that the event is about; `NOBODY` if there is none. */
+  readonly peer: NodeId;
+}
+
+export function countEvent(
+  world: World,
+  server: Server,
+  kind: NodeEventKind,
+  peer: NodeId = NOBODY,
+): void {
+  // The released type of this map has only the kinds of 0.8.
+  const counts: Map<NodeEventKind, number> = server.eventCounts;
+  counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  world.onEvent?.({ kind, node: server.id, peer });
+}
+
+/** Counts the event that a packet stands for, if there is one. */
+export function countSending(world: World, packet: Packet): void {
+  const kind = eventOf(packet);
+  if (kind !== undefined) countEvent(world, world.nodes[packet.from], kind, packet.to);
+}
+
+function eventOf(packet: Packet): NodeEventKind | undefined {
+  switch (packet.kind) {
+    case 'vote-request':
+      return 'vote-requested';
+    case 'vote-response':
+      return packet.granted ? 'vote-granted' : undefined;
+    case 'snapshot-request':
+      return 'snapshot-sent';
+    case 'timeout-now':
+      return 'timeout-now-sent';
+    default:
+      return undefined;
+  }
+}
+
+/** After a call that changed the log from an index on. `world.before` must have been captured. */
+export function countTruncation(world: World, server: Server, changedFrom: LogIndex): void {
+  if (changedFrom > 0 && changedFrom <= world.before.lastIndex)
+    countEvent(world, server, 'log-truncated');
+}
