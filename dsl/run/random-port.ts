@@ -1,6 +1,6 @@
 // The generator of random runs, as the language sees it. `fuzz/` implements it, because the language cannot import `fuzz/`.
 
-import type { World } from '../../sim/index.ts';
+import type { NodeEvent, World } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 
 /** Sets of faults and operations that a random run may draw from. */
@@ -35,6 +35,10 @@ export interface RandomOrder {
 export interface RandomStream {
   /** The next statement, in view of the world; null when the random run is over, `busy` if it needs another call. */
   next(world: World): Statement | null | 'busy';
+  /** @internal Whether it wants to hear of events while its last statement runs. */
+  readonly isAiming?: boolean;
+  /** @internal `when` statements for an event that has just happened, which are carried out at once. */
+  aimAt?(event: NodeEvent, world: World): readonly Statement[];
   /** A stream that goes on the same way. */
   copy(): RandomStream;
 }

@@ -101,7 +101,12 @@ export class TestRun {
     this.seed = copied?.seed ?? seedOf(test, options);
     this.state = copied === undefined ? stateOf(test, options, this.seed) : copyOf(copied.state);
     this.outcome = copied?.outcome.copyFor(this.state) ?? new Outcome(this.state);
-    this.watcher = new Watcher(this.state, this.outcome, (place) => this.execute(place, 'inside'));
+    this.watcher = new Watcher(
+      this.state,
+      this.outcome,
+      (place) => this.execute(place, 'inside'),
+      (when) => this.state.options.record === true && this.recorded.splice(-1, 0, when),
+    );
     this.parts = {
       state: this.state,
       outcome: this.outcome,
@@ -296,6 +301,7 @@ export class TestRun {
     if (frame === undefined) return this.finishStatements();
     const place = frame.random === null ? frames.next(frame) : this.generate(frame.random);
     if (place === 'busy') return place;
+    this.watcher.beginStatement(frame.random?.stream.isAiming === true);
     if (place === null) return this.endFrame(frame);
     this.execute(place);
     this.checkAnswers();

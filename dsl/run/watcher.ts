@@ -5,6 +5,7 @@ import { evidenceOfClaim } from '../conditions/evidence.ts';
 import type { EventMarks } from '../conditions/predicate-kind.ts';
 import { unexpected, why } from '../conditions/why.ts';
 import type { Condition, Statement } from '../syntax/ast.ts';
+import { AimedEvents } from './aimed-events.ts';
 import type { Place } from './frames.ts';
 import type { Outcome } from './outcome.ts';
 import type { Invariant } from './run-options.ts';
@@ -36,23 +37,32 @@ export class Watcher {
   private readonly state: RunState;
   private readonly outcome: Outcome;
   private readonly execute: (place: Place) => void;
+  private readonly record: (when: Statement) => void;
+  /** Null unless a random run aims faults at events. */
+  private aimed: AimedEvents | null = null;
   private watches: readonly Watch[] = [];
   private appointments: readonly Appointment[] = [];
   private invariants: readonly Invariant[] = [];
   /** Whether a statement is being carried out inside an event. Its own events are not checked. */
   private isInside = false;
 
-  /** `execute` carries out a statement in the middle of a tick. */
-  constructor(state: RunState, outcome: Outcome, execute: (place: Place) => void) {
+  /** `execute` carries out a statement in the middle of a tick. `record` puts one before the statement that is running. */
+  constructor(
+    state: RunState,
+    outcome: Outcome,
+    execute: (place: Place) => void,
+    record: (when: Statement) => void,
+  ) {
     this.state = state;
     this.outcome = outcome;
     this.execute = execute;
+    this.record = record;
     this.schedule = new Schedule(state);
   }
 
   /** Whether anything is checked after every event. */
   get hasConditions(): boolean {
-    return this.watches.length + this.invariants.length > 0;
+    return this.watches.length + this.invariants.length > 0 || this.aimed !== null;
   }
 
   /** Whether an event may start a statement. */
@@ -69,7 +79,16 @@ export class Watcher {
     this.schedule.copyTo(copy.schedule);
     copy.appointments = this.appointments;
     copy.invariants = this.invariants;
+    copy.aimed = this.aimed?.copy() ?? null;
     copy.attach();
+  }
+
+  /** Before each statement: whether it comes from a random run that aims faults at events. */
+  beginStatement(isAiming: boolean): void {
+    this.aimed?.clear();
+    if (isAiming === (this.aimed !== null)) return;
+    this.aimed = isAiming ? new AimedEvents() : null;
+    this.attach();
   }
 
   /** Checks a condition after every event from now on. */
@@ -152,6 +171,16 @@ export class Watcher {
       if (watch.isSpent === true) watch.isSpent = watch.holds();
       else if (watch.holds() !== (watch.kind === 'always')) this.react(watch);
     }
+    while (this.aimed?.hasNews === true) this.aim(this.aimed.answerNext(this.state));
+  }
+
+  private aim(answers: readonly Place[]): void {
+    for (const place of answers) {
+      const { action } = place.statement;
+      if (this.outcome.failure !== null || action.kind !== 'when') return;
+      this.record(place.statement);
+      this.executeInside({ ...place, statement: action.statement });
+    }
   }
 
   /** After a tick, does what is scheduled. Reports appointments of this or earlier ticks: their events cannot happen any more. */
@@ -195,7 +224,9 @@ export class Watcher {
   private attach(): void {
     const { world } = this.state;
     world.afterEvent = this.hasConditions ? () => this.check() : null;
+    // Aimed faults are too rare to give up the look-ahead for them.
     world.isOnlyWatched = !this.hasRules;
+    world.onEvent = this.aimed?.note.bind(this.aimed) ?? null;
     world.beforeEvent =
       this.appointments.length === 0
         ? null

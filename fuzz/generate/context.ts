@@ -1,6 +1,6 @@
 // What a fault looks at when it chooses its steps, and which nodes it may affect.
 
-import type { NodeId } from '../../core/index.ts';
+import { membersOf, type NodeId } from '../../core/index.ts';
 import type { RandomFault } from '../../dsl/index.ts';
 import { newestConfiguration, presumedLeader, type Server, type World } from '../../sim/index.ts';
 import type { Dice } from './dice.ts';
@@ -49,7 +49,12 @@ export function leaderAndOthers(context: Context) {
   const leader = presumedLeader(context.world);
   if (leader?.isLive !== true) return null;
   const others = ids(running(context)).filter((id) => id !== leader.id);
-  return others.length === 0 ? null : { leader, others };
+  if (others.length === 0) return null;
+  // Removed nodes keep running, and a fault of theirs changes little.
+  const members = membersOf(leader.core.configuration);
+  const inside = others.filter((id) => members.includes(id));
+  const prefersMembers = context.world.edition.aimsFaults === true && inside.length > 0;
+  return { leader, others: prefersMembers ? inside : others };
 }
 
 /** Several nodes where the language expects one value: `{0 1}`, or `0` for one alone. */

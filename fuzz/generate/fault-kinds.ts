@@ -18,6 +18,7 @@ import {
   topicOfCapability,
   type World,
 } from '../../sim/index.ts';
+import { rareSteps } from './aimed-faults.ts';
 import {
   cas,
   commands,
@@ -131,6 +132,11 @@ const CHOOSERS: Readonly<Record<RandomFault, Fault>> = {
   'errors-under-load': sequences.withLeader(hosts.errorsUnderLoad),
   'long-absences': sequences.withLeader(sequences.longAbsences),
   'interrupted-changes': sequences.withLeader(sequences.interruptedChanges),
+  'aimed-faults': sequences.withLeader(rareSteps),
+  'crossed-operations': sequences.withLeader(sequences.crossedOperations),
+  'missed-changes': sequences.withLeader(sequences.missedChanges),
+  'overdue-messages': sequences.withLeader(sequences.overdueMessages),
+  'long-backlogs': sequences.withLeader(sequences.longBacklogs),
 };
 
 /** Whether the runs of an edition draw a kind. */

@@ -8,17 +8,22 @@ import {
   checkGap,
   countExcuse,
   drawIsolatedQuorum,
+  isReported,
   modelGap,
+  type NodeEvent,
   reportsLess,
   saltOf,
   SITUATIONS,
   type World,
 } from '../../sim/index.ts';
+import { strikeAt } from './aimed-faults.ts';
 import { steadyLoad } from './client-requests.ts';
 import { type Context, isOn, type Step } from './context.ts';
+import { deposedLeader, isLeaderCutOff, requestsToBothLeaders } from './deposed-leaders.ts';
 import { type Dice, gapAround, streamsOf } from './dice.ts';
 import { canDoFault } from './fault-kinds.ts';
 import { busyPhases } from './fault-sequences/index.ts';
+import { afterFreshStart } from './fresh-start.ts';
 import { goroutinePause } from './goroutine-pauses.ts';
 import { avoidsInvalidRequests, validPartOf } from './invalid-requests.ts';
 import { repairNetwork } from './network-faults.ts';
@@ -37,6 +42,9 @@ const NOTHING_NEW_TICKS = 2_000;
 
 /** Not `tick 1`, of which a wait for a condition consists. */
 const WAIT = /^(settle|tick (?!1$)\d+)$/;
+
+/** Ticks between two looks for the successor of a leader that is cut off. */
+const SHORT_WAIT = 2;
 
 /** Called with the kind of every fault and operation that a random run carries out. */
 export type FaultListener = (fault: RandomFault) => void;
@@ -78,6 +86,10 @@ export class Generator implements RandomStream {
   private readonly steps: Dice;
   private readonly laterSteps: Dice;
   private readonly overlap: Dice;
+  private readonly aim: Dice;
+  private readonly aims: boolean;
+  /** Events that it has heard of so far. */
+  private events = 0;
   /** Decisions so far. */
   private decisions = 0;
   /** Decisions so far that a step had put off. */
@@ -89,7 +101,11 @@ export class Generator implements RandomStream {
   /** A number is a tick to wait for. */
   private queue: (Step | number)[] = [];
   private hasEnded = false;
+  /** The last term whose leader has met a deposed one. */
+  private successorTerm = 0;
   private hasOverlapped = false;
+  /** Whether an aimed fault has added steps to this decision. Only one does, or these could go on for ever. */
+  private hasSequel = false;
   /** Situations covered so far, and the time of the last new one. */
   private covered = 0;
   private coveredAt: number;
@@ -106,33 +122,84 @@ export class Generator implements RandomStream {
     this.steps = dice('steps');
     this.laterSteps = dice('later steps');
     this.overlap = dice('overlap');
+    this.aim = dice('aim');
+    this.aims = isOn({ profile }, 'aimed-faults');
+  }
+
+  get isAiming(): boolean {
+    return this.aims && !this.hasEnded;
+  }
+
+  aimAt(event: NodeEvent, world: World): readonly Statement[] {
+    this.events += 1;
+    const strike = strikeAt(this.context(world, this.aim.at(this.events)), event);
+    if (strike === null) return [];
+    const { about } = world.raft;
+    const { action: when, span } = statementOf(`when event ${event.kind} on ${event.node}: calm`);
+    if (when.kind !== 'when' || about.unreported.has(event.kind)) return [];
+    const answers = strike.lines
+      .flatMap((line) => this.allowed(line, world) ?? [])
+      .filter(({ action }) => lackForStatement(action, about, world.edition) === undefined)
+      .map((statement) => ({ action: { ...when, statement }, span }))
+      .filter(({ action }) => lackForStatement(action, about, world.edition) === undefined);
+    if (answers.length === 0) return [];
+    this.onFault('aimed-faults');
+    if (!this.hasSequel && strike.sequel) {
+      this.queue.push(strike.sequel);
+      this.hasSequel = true;
+    }
+    return answers;
   }
 
   next(world: World): Statement | null {
+    const watchesLeaders =
+      world.edition.aimsFaults === true && !this.hasEnded && isReported(world.raft.about, 'status');
+    if (watchesLeaders) this.meetDeposedLeader(world);
     for (;;) {
       const step = this.queue.shift();
       if (step === undefined) {
         if (this.hasEnded) return null;
         this.decide(world);
       } else if (typeof step === 'string' || typeof step === 'number') {
+        const end = watchesLeaders ? endOfWait(step, world) : 0;
+        if (end > world.now + SHORT_WAIT && isLeaderCutOff(world)) {
+          this.queue.unshift(
+            typeof step === 'number' ? end : `tick ${end - world.now - SHORT_WAIT}`,
+          );
+          return statementOf(`tick ${SHORT_WAIT}`);
+        }
         this.statements += 1;
         if (typeof step === 'number') return tickTo(step);
         if (this.overlaps(step)) {
           this.queue.unshift(this.fault(world), step);
           continue;
         }
-        const drawn = statementOf(aimed(step, world));
-        const statement =
-          this.profile.avoidsInvalidRequests === true ? validPartOf(drawn, world) : drawn;
-        if (statement === null) continue;
-        if (isUnreported(statement, world, this.order.words)) continue;
-        if (isLeftOut(statement, world, this.order.words)) continue;
-        return this.profile.keepsOrder ? keepingOrder(statement) : statement;
+        const statement = this.allowed(step, world);
+        if (statement !== null) return statement;
       } else if (typeof step === 'function') {
         this.laterDecisions += 1;
         this.queue.unshift(step(this.context(world, this.laterSteps.at(this.laterDecisions))));
       } else if (step !== null && step !== false) this.queue.unshift(...step);
     }
+  }
+
+  /** Once for each successor. */
+  private meetDeposedLeader(world: World): void {
+    const term = world.leader()?.core.currentTerm ?? 0;
+    if (term <= this.successorTerm || deposedLeader(world) === undefined) return;
+    this.successorTerm = term;
+    this.queue.unshift(requestsToBothLeaders);
+  }
+
+  /** As much of a line as this run may carry out. Null if that is nothing. */
+  private allowed(line: string, world: World): Statement | null {
+    const drawn = statementOf(aimed(line, world));
+    const statement =
+      this.profile.avoidsInvalidRequests === true ? validPartOf(drawn, world) : drawn;
+    if (statement === null) return null;
+    if (isUnreported(statement, world, this.order.words)) return null;
+    if (isLeftOut(statement, world, this.order.words)) return null;
+    return this.profile.keepsOrder ? keepingOrder(statement) : statement;
   }
 
   copy(): Generator {
@@ -144,6 +211,9 @@ export class Generator implements RandomStream {
     copy.queue = this.queue.slice();
     copy.hasEnded = this.hasEnded;
     copy.hasOverlapped = this.hasOverlapped;
+    copy.hasSequel = this.hasSequel;
+    copy.successorTerm = this.successorTerm;
+    copy.events = this.events;
     copy.covered = this.covered;
     copy.coveredAt = this.coveredAt;
     return copy;
@@ -153,6 +223,7 @@ export class Generator implements RandomStream {
   private decide(world: World): void {
     this.decisions += 1;
     this.hasOverlapped = false;
+    this.hasSequel = false;
     const until = this.order.until ?? this.order.from + COVERED_TICKS_MAX;
     if (world.now < until && !this.hasEnoughStatements(until) && !this.isCovered(world)) {
       if (reportsLess(world.raft.about)) this.queue.push(this.decisions === 1 ? opening : load);
@@ -228,10 +299,14 @@ export class Generator implements RandomStream {
     }
     if (profile.faults.length === 0) return null;
     for (let tries = 0; tries < TRIES; tries += 1) {
-      const { name, choose } = choice.weighted(profile.faults);
-      const steps = choose(context);
+      const { name, choose, isSequence } = choice.weighted(profile.faults);
+      const { aimsFaults = false } = world.edition;
+      const isFresh = aimsFaults && isSequence === true && !this.hasOverlapped;
+      const steps = isFresh ? afterFreshStart(context, choose) : choose(context);
       if (steps === null || steps === false) continue;
       if (isCarriedOut(world, name, steps)) this.onFault(name);
+      // The last try stays, so that the report says what was skipped.
+      else if (aimsFaults && tries < TRIES - 1) continue;
       return steps;
     }
     return null;
@@ -254,6 +329,13 @@ export class Generator implements RandomStream {
     }
     return Math.min(to, until);
   }
+}
+
+/** The tick in which a wait ends; 0 for any other step. */
+function endOfWait(step: string | number, { now }: World): number {
+  if (typeof step === 'number') return step;
+  const ticks = /^tick (\d+)$/.exec(step)?.[1];
+  return ticks === undefined ? 0 : now + Number(ticks);
 }
 
 const CAPABILITY_COUNT = Object.keys(CAPABILITIES).length;

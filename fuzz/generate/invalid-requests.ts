@@ -8,7 +8,7 @@ import type { Statement } from '../../dsl/index.ts';
 import { isReported, mayVote, newestConfiguration, type World } from '../../sim/index.ts';
 import { streamsOf } from './dice.ts';
 
-/** How many runs keep such requests, in percent. */
+/** How many runs keep such requests, in percent. Twice as many since edition 0.9. */
 const KEEPING_PERCENT = 10;
 
 /** Whether the run with this seed leaves them out. `words` are those of its `run random` line. */
@@ -18,7 +18,8 @@ export function avoidsInvalidRequests(
   world: World,
 ): boolean {
   if (!world.edition.avoidsRefusedRequests || words.includes('bad-requests')) return false;
-  return !streamsOf(seed, 'profile')('invalid requests').chance(KEEPING_PERCENT);
+  const percent = world.edition.aimsFaults === true ? 2 * KEEPING_PERCENT : KEEPING_PERCENT;
+  return !streamsOf(seed, 'profile')('invalid requests').chance(percent);
 }
 
 /** A generated statement without its invalid requests. Null if nothing is left of it. */

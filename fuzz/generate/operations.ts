@@ -5,6 +5,8 @@ import { membersOf, type NodeId } from '../../core/index.ts';
 import { newestConfiguration } from '../../sim/index.ts';
 import { type Context, ids, present, running, type Step } from './context.ts';
 
+const IDS_MAX = 9;
+
 /** A change of the configuration, mostly one that makes sense. */
 export function reconfigurations(context: Context): Step {
   const { dice, profile, world } = context;
@@ -40,7 +42,11 @@ export function reconfigurations(context: Context): Step {
 export function outsidersOf({ world, profile }: Context): readonly NodeId[] {
   const members = membersOf(newestConfiguration(world));
   const all = Array.from({ length: profile.nodesMax }, (_, id) => id);
-  return all.filter((id) => !members.includes(id));
+  const outsiders = all.filter((id) => !members.includes(id));
+  if (world.edition.aimsFaults !== true || world.raft.about.can.has('reused-ids')) return outsiders;
+  // A removed node cannot come back, so a long run needs more ids.
+  const unused = outsiders.filter((id) => (world.nodes.at(id)?.condition ?? 'absent') === 'absent');
+  return unused.length > 0 || world.nodes.length >= IDS_MAX ? unused : [world.nodes.length];
 }
 
 export function transfers(context: Context): Step {

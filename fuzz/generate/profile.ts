@@ -33,6 +33,8 @@ export interface Profile {
   readonly repairPercent: number;
   /** Another fault begins where a sequence of faults waits. */
   readonly overlapPercent?: number;
+  /** A cluster that does not work is repaired before a sequence of faults. */
+  readonly freshStartPercent?: number;
   readonly clients: number;
   /** How many keys the clients use: 1 to 3. */
   readonly keys: number;
@@ -91,6 +93,9 @@ export function drawProfile(
     // place.
     repairPercent: hasFaults ? dice('repair').pick([5, 10, 20, 30]) : 0,
     ...(edition.overlapsFaults === true && { overlapPercent: dice('overlap').pick([0, 0, 5, 15]) }),
+    ...(edition.aimsFaults === true && {
+      freshStartPercent: dice('fresh start').pick([0, 40, 80, 80, 100]),
+    }),
     clients: overrides.clients ?? dice('clients').between(1, 4),
     keys: overrides.keys ?? dice('keys').between(1, 3),
     noRedirectPercent: dice('no redirect').pick([0, 20, 60]),

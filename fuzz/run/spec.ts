@@ -98,15 +98,42 @@ const STEADY_TICKS: Weights = [
   [2000, 2],
 ];
 
+/** Since edition 0.9, fewer ticks are lost on clusters that cannot work, and a stepwise run has several sequences of faults. */
+const AIMED = {
+  sizes: [
+    [3, 46],
+    [5, 20],
+    [4, 11],
+    [2, 13],
+    [1, 4],
+    [7, 3],
+    [6, 3],
+  ],
+  stepwise: [
+    [15, 3],
+    [40, 5],
+    [70, 5],
+    [120, 3],
+  ],
+  steady: [
+    [150, 4],
+    [400, 6],
+    [1000, 3],
+    [2000, 1],
+  ],
+} as const;
+
 /** The scenario of a run. Each setting has its own stream, so overriding one changes no other. */
 export function specText(spec: GivenSpec, about?: Implementation): string {
   const { seed, profile, overrides, edition } = currentSpec(spec);
   const dice = streamsOf(seed, 'cluster');
   const pace = overrides.pace ?? drawPace(seed);
-  const size = overrides.nodes ?? dice('nodes').weighted(sizesFor(about));
-  const ticks = pace === 'stepwise' ? STEPWISE_TICKS : STEADY_TICKS;
+  const { fitsClusters, variesHosts, aimsFaults = false } = EDITIONS[edition ?? DEFAULT_EDITION];
+  const sizes = sizesFor(about, aimsFaults ? AIMED.sizes : SIZES);
+  const size = overrides.nodes ?? dice('nodes').weighted(sizes);
+  const formerTicks = pace === 'stepwise' ? STEPWISE_TICKS : STEADY_TICKS;
+  const ticks: Weights = aimsFaults ? AIMED[pace] : formerTicks;
   const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
-  const { fitsClusters, variesHosts } = EDITIONS[edition ?? DEFAULT_EDITION];
   const staged = atStage(about ?? CORE.about, spec.stage);
   const excludes = (fault: ExcludableFault): boolean => leavesOut(staged, fault);
   const delays = about?.model?.electionTimeoutTicksMin ?? 0;
@@ -140,9 +167,9 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
 }
 
 /** A size that only the library's model lists is as rare as the rarest of ours. */
-function sizesFor(about: Implementation | undefined): Weights {
-  const weights = new Map(SIZES);
-  return about?.model?.clusterSizes?.map((size) => [size, weights.get(size) ?? 3]) ?? SIZES;
+function sizesFor(about: Implementation | undefined, sizes: Weights): Weights {
+  const weights = new Map(sizes);
+  return about?.model?.clusterSizes?.map((size) => [size, weights.get(size) ?? 3]) ?? sizes;
 }
 
 function randomLines(profile: RandomProfile, ticks: number, branches: readonly Branch[]): string[] {

@@ -86,6 +86,8 @@ export interface Edition {
   readonly fallsBackToLogReads?: boolean;
   /** `elect` soon deposes a leader that rejects votes. Otherwise only a written line without `within` does, once its time is up. */
   readonly deposesStickyLeaders?: boolean;
+  /** Random runs aim faults at events, cross operations, and spend little time on a cluster that cannot work. */
+  readonly aimsFaults?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -172,6 +174,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     failsOnIdleFaults: true,
     fallsBackToLogReads: true,
     deposesStickyLeaders: true,
+    aimsFaults: true,
   },
 };
 

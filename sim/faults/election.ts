@@ -142,7 +142,7 @@ function mustWait({ core, state, disk }: RunningServer, round: number): boolean 
 }
 
 /** Whether the logs of a majority of running nodes allow them to vote for a node. */
-function hasLogToWin({ nodes }: World, node: Node): boolean {
+export function hasLogToWin({ nodes }: World, node: Node): boolean {
   return hasMajority(node.configuration, (id) => {
     const voter = nodes.at(id)?.core ?? null;
     return voter !== null && !isAhead(voter, node);

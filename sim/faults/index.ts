@@ -67,4 +67,11 @@ export {
   isOnItsWay,
   release,
 } from './messages.ts';
-export { blockingLeaders, electionRound, endFavour, favour, isAhead } from './election.ts';
+export {
+  blockingLeaders,
+  electionRound,
+  endFavour,
+  favour,
+  hasLogToWin,
+  isAhead,
+} from './election.ts';

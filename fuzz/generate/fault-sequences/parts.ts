@@ -7,9 +7,11 @@ import {
   drawIsolatedQuorum,
   faults,
   isReported,
+  mayVote,
   presumedLeader,
   saltOf,
   type Server,
+  type World,
 } from '../../../sim/index.ts';
 import { commands, key, writes } from '../client-requests.ts';
 import { type Context, type Fault, group, ids, running, type Step } from '../context.ts';
@@ -69,22 +71,46 @@ export function requestsToLeader(context: Context): readonly string[] {
 const BURST_CLIENT = 20;
 
 /** So many writes at once, each by a client of its own. */
-export function burst(count: number): Step {
-  return burstTo('leader', count);
+export function burst(count: number, verb: 'writes' | 'sends' = 'writes'): Step {
+  return burstTo('leader', count, verb);
 }
 
 /** The same for any node. If it is named, the writes stay with it. */
-export function burstTo(node: NodeId | 'leader', count: number): Step {
+export function burstTo(
+  node: NodeId | 'leader',
+  count: number,
+  verb: 'writes' | 'sends' = 'writes',
+): Step {
   const to = node === 'leader' ? node : `${node} without redirects`;
   return (context) => {
     const { world, newValue } = context;
     const idle = Array.from({ length: 2 * count + 4 }, (_, offset) => BURST_CLIENT + offset).filter(
       (client) => (world.clients.get(client)?.outstanding ?? null) === null,
     );
+    const words = (): string => (verb === 'sends' ? verb : `writes ${key(context)} =`);
     return idle
       .slice(0, count)
-      .map((client) => `client ${client} writes ${key(context)} = ${newValue()} to ${to}`);
+      .map((client) => `client ${client} ${words()} ${newValue()} to ${to}`);
   };
+}
+
+/** A client without a request. */
+export function freeClient({ world }: Context): number {
+  let client = BURST_CLIENT;
+  while ((world.clients.get(client)?.outstanding ?? null) !== null) client += 1;
+  return client;
+}
+
+/** A read that only this node may answer. */
+export function readFrom(context: Context, id: NodeId): string {
+  const { dice, world } = context;
+  const lease = world.node(id).options.leaseReads && dice.chance(50) ? ' by lease' : '';
+  return `client ${freeClient(context)} reads ${key(context)}${lease} from ${id} without redirects`;
+}
+
+/** The shortest election timeout, in ticks. */
+export function timeoutOf({ world }: Context): number {
+  return Math.max(...world.nodes.map(({ options }) => options.electionTimeoutTicksMin));
 }
 
 export function slowDisk({ dice }: Context, nodes: string): Step {
@@ -125,7 +151,8 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
   return ({ dice, world }) => {
     const able = among.filter((id) => world.node(id).isLive && world.node(id).state !== 'leader');
     if (able.length === 0) return null;
-    const id = dice.pick(able);
+    const prefersWinners = world.edition.aimsFaults === true && dice.chance(80);
+    const id = dice.pick(prefersWinners ? likelyWinners(world, able) : able);
     if (!isReported(world.raft.about, 'status')) return unseenElection(world.node(id));
     if (world.edition.electsWithoutCampaigns && !world.raft.about.can.has('campaign')) {
       return `elect ${id} within ${faults.electionRound(world)}`;
@@ -137,6 +164,15 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
     // Without force, voters refuse until they have not heard from a leader for some time.
     return [`tick ${world.node(id).options.electionTimeoutTicksMin}`, `campaign ${id}`, 'settle'];
   };
+}
+
+/** The voters among these whose logs allow a majority to vote for them, or else all of these. */
+function likelyWinners(world: World, among: readonly NodeId[]): readonly NodeId[] {
+  const winners = among.filter((id) => {
+    const { core } = world.node(id);
+    return core !== null && mayVote(core.configuration, id) && faults.hasLogToWin(world, core);
+  });
+  return winners.length > 0 ? winners : among;
 }
 
 /** The others have time to give up their leader, and one node's timer runs out first. A command shows who has won. */
@@ -246,5 +282,48 @@ export function recoveryWith(leader: NodeId): Step {
     const salt = saltOf(String(dice.between(0, 999)), 'isolated quorum');
     const majority = drawIsolatedQuorum(world, salt, 0);
     return majority?.includes(leader) === true && `check {${majority.join(' ')}} recover alone`;
+  };
+}
+
+/** A copy of a cluster replays all calls of its nodes, so older clusters are checked less often. */
+const CHEAP_COPY_TICKS = 200;
+
+/** Checks that a majority recovers alone: the first of a few draws that is wanted, or else the last of them. */
+export function recoveryOf(isWanted: (majority: readonly NodeId[]) => boolean): Step {
+  return ({ dice, world }) => {
+    if (dice.between(0, world.now) > CHEAP_COPY_TICKS) return null;
+    let majority = null;
+    for (let tries = 0; tries < 16 && (majority === null || !isWanted(majority)); tries++) {
+      const salt = saltOf(String(dice.between(0, 999)), 'isolated quorum');
+      majority = drawIsolatedQuorum(world, salt, 0);
+    }
+    return majority !== null && `check {${majority.join(' ')}} recover alone`;
+  };
+}
+
+/** A majority has to elect a leader of its own. */
+export function recoveryWithoutLeader({ world }: Context): Step {
+  const leader = presumedLeader(world)?.id;
+  return recoveryOf((majority) => majority.every((id) => id !== leader));
+}
+
+/** What a fault has done to a node stays hidden until the cluster relies on it: as its leader, in a majority, or for a read. */
+export function exposure(id: NodeId): Step {
+  return (context) => {
+    const { dice, world } = context;
+    const leader = presumedLeader(world)?.id;
+    const others = ids(running(context)).filter((other) => other !== id);
+    const leads = [leader === id && election(others, 85), election([id], 85)];
+    return dice.weighted<Step>([
+      [[wait(context, [-1, 5, 12]), leads, requestsToLeader, 'tick 5'], 3],
+      [
+        recoveryOf(
+          (some) => some.includes(id) && !some.some((one) => one === leader && one !== id),
+        ),
+        3,
+      ],
+      [(later) => writeThenRead(later, id), 2],
+      [[`crash ${id}`, `restart ${id}`], 1],
+    ]);
   };
 }

@@ -1,0 +1,181 @@
+// Faults at the steps of Raft: of a vote, log repair, a membership change, a snapshot, a transfer, a read or a start. A run
+// watches for these events during all of its other faults. Any fault can follow any event, on its node or on a peer.
+
+import { NOBODY, type NodeId } from '../../core/index.ts';
+import { type NodeEvent, type NodeEventKind, presumedLeader } from '../../sim/index.ts';
+import { type Context, group, ids, leaderAndOthers, present, running } from './context.ts';
+import type { Step } from './context.ts';
+import { operation } from './fault-sequences/index.ts';
+import {
+  burst,
+  burstTo,
+  election,
+  exposure,
+  fullCompaction,
+  readFrom,
+  requestsToLeader,
+  timeoutOf,
+  wait,
+} from './fault-sequences/parts.ts';
+import { reconfigurations } from './operations.ts';
+
+/** How often an event gets a fault, in percent. The rarer an event is, the higher that is, so that all get a similar share. */
+const PERCENTS: Partial<Record<NodeEventKind, number>> = {
+  'campaign-started': 1,
+  'term-raised': 2,
+  'vote-requested': 3,
+  'vote-granted': 3,
+  'vote-refused': 1,
+  elected: 8,
+  'stepped-down': 8,
+  'append-refused': 6,
+  'log-truncated': 40,
+  'configuration-adopted': 6,
+  'configuration-changed': 6,
+  'configuration-rolled-back': 50,
+  'learner-caught-up': 30,
+  'snapshot-taken': 3,
+  'log-compacted': 3,
+  'snapshot-sent': 30,
+  'snapshot-installed': 30,
+  'transfer-started': 15,
+  'timeout-now-sent': 25,
+  'transfer-aborted': 20,
+  'read-requested': 3,
+  'node-crashed': 6,
+  'node-started': 6,
+};
+
+/** The same for a node that is in the middle of a write, since that is over so soon. */
+const WRITING_FACTOR = 2;
+
+/** What is done at an event, and what follows the present fault so that the harm shows. */
+export interface Strike {
+  readonly lines: readonly string[];
+  readonly sequel: Step;
+}
+
+/** Null for most events. */
+export function strikeAt(context: Context, event: NodeEvent): Strike | null {
+  const { dice, world } = context;
+  const { kind, node } = event;
+  const factor = world.node(node).disk.pending.length > 0 ? WRITING_FACTOR : 1;
+  const percent = PERCENTS[kind] ?? 0;
+  if (!dice.chance(factor * percent)) {
+    // A read disturbs nothing, so it can meet far more steps than a fault.
+    const isRead = kind !== 'read-requested' && kind !== 'node-crashed';
+    const isLeader = world.node(node).state === 'leader';
+    return isRead && dice.chance(isLeader ? 4 * percent : percent)
+      ? { lines: [readFrom(context, node)], sequel: null }
+      : null;
+  }
+  if (kind === 'node-crashed') return { lines: startError(context, node), sequel: null };
+  const peer = peerOf(context, event);
+  // The receiver of a message has yet to act on it, so its first write can fail.
+  const isOnPeer = dice.chance(event.peer === NOBODY ? 25 : 55);
+  const [id, other] = isOnPeer ? [peer, node] : [node, peer];
+  const request = dice.chance(35) ? [operation(context, node, peer)] : [];
+  const fault = request.length > 0 && dice.chance(40) ? [] : faultOn(context, id, other);
+  return {
+    lines: [...request, ...fault],
+    sequel: dice.chance(50) && exposure(dice.pick([id, node])),
+  };
+}
+
+/** The other party of a step: the receiver of its message, or the leader, or else any node. */
+function peerOf(context: Context, { node, peer }: NodeEvent): NodeId {
+  const { dice, world } = context;
+  const leader = presumedLeader(world)?.id ?? node;
+  const hasPeer = peer !== NOBODY && peer < world.nodes.length;
+  if (hasPeer && (leader === node || dice.chance(50))) return peer;
+  const others = ids(present(context)).filter((id) => id !== node);
+  return leader !== node || others.length === 0 ? leader : dice.pick(others);
+}
+
+/** Each fault ends by itself, so that the interrupted sequence can go on. */
+function faultOn(context: Context, id: NodeId, other: NodeId): readonly string[] {
+  const { dice, world } = context;
+  const { can } = world.raft.about;
+  const timeout = timeoutOf(context);
+  const lasting = `for ${dice.pick([2, timeout, 2 * timeout, 4 * timeout])}`;
+  const isWriting = world.node(id).disk.pending.length > 0;
+  // One request may take several writes. So many of them succeed before the fault.
+  const writes = Array<string>(isWriting ? dice.pick([0, 0, 1, 1, 2]) : 0).fill(
+    `disk ${id} completes 1 write`,
+  );
+  const stored = can.has('late-write-errors') && dice.chance(40) ? ' after storing it' : '';
+  const rest = ids(present(context)).filter((one) => one !== id);
+  const links = id === other ? 0 : 1;
+  const link = dice.pick([`from ${id} to ${other}`, `from ${other} to ${id}`]);
+  return dice.weighted<readonly string[]>([
+    [
+      [...writes, `crash ${id} for ${dice.pick([1, 1, 3, timeout, 4 * timeout])}`],
+      isWriting ? 8 : 4,
+    ],
+    [[`crash ${id} before next sync for ${dice.pick([1, 3, timeout])}`], 1],
+    [[...writes.slice(1), `disk ${id} fails next write${stored}`], can.has('write-errors') ? 7 : 0],
+    [[`disk ${id} fails next read`], can.has('read-errors') ? 2 : 0],
+    [
+      [`disk ${id} fails next snapshot ${dice.pick(['save', 'load'])}`],
+      can.has('snapshot-errors') ? 1 : 0,
+    ],
+    // The writes that follow become steps of their own.
+    [[`disk ${id} slow ${dice.pick([1, 2, 4, timeout])} for ${2 * timeout}`], 2],
+    [[`disk ${id} full ${lasting}`], 2],
+    [[`pause apply on ${id} ${lasting}`], 1],
+    [[`pause ${id} ${lasting}`], 3],
+    [[`isolate ${id} ${lasting}`], 5 * links],
+    [[`cut ${id} ${dice.pick(['->', '<->'])} ${group(dice.some(rest))} ${lasting}`], 2 * links],
+    [[`drop next ${link}`], 2 * links],
+    [[`delay next ${link} by ${dice.between(timeout, 5 * timeout)}`], 2 * links],
+  ]);
+}
+
+/** A node that is down gets an error as it starts. */
+function startError({ dice, world }: Context, id: NodeId): readonly string[] {
+  const { can } = world.raft.about;
+  const hasSnapshot = world.node(id).disk.snapshot !== null;
+  const accesses = [
+    can.has('read-errors') && 'read',
+    can.has('write-errors') && 'write',
+    can.has('snapshot-errors') && hasSnapshot && 'snapshot load',
+  ].filter((access) => access !== false);
+  return can.has('start-errors') && accesses.length > 0
+    ? [`disk ${id} fails next ${dice.pick(accesses)}`]
+    : [];
+}
+
+/** Brings about the rare steps in the plainest way, so that a run has them whatever other kinds it has drawn. */
+export function rareSteps(context: Context): Step {
+  const { dice } = context;
+  const cluster = leaderAndOthers(context);
+  if (cluster === null) return null;
+  const { leader, others } = cluster;
+  const follower = dice.pick(others);
+  const rest = ids(running(context)).filter((id) => id !== follower);
+  const timeout = timeoutOf(context);
+  const slow = (id: NodeId): Step => dice.chance(70) && `disk ${id} slow 1 for ${3 * timeout}`;
+  const progress = [burst(dice.between(1, 4)), `tick ${dice.between(4, 8)}`];
+  const repair = [
+    `isolate ${leader.id}`,
+    dice.chance(30) && operation(context, leader.id, follower),
+    burstTo(leader.id, dice.between(1, 4)),
+    'tick 2',
+    election(others, 85),
+    progress,
+    dice.chance(30) && fullCompaction(others),
+    slow(leader.id),
+    `heal ${leader.id}`,
+  ];
+  const snapshot = [
+    `isolate ${follower}`,
+    progress,
+    dice.chance(40) && [reconfigurations, 'tick 6'],
+    progress,
+    fullCompaction(rest),
+    dice.chance(50) && requestsToLeader,
+    slow(follower),
+    `heal ${follower}`,
+  ];
+  return [dice.pick([repair, snapshot]), `tick ${timeout}`, wait(context)];
+}

@@ -1,0 +1,41 @@
+// While a deposed leader still acts as one, a client writes to its successor, and another one turns to the old leader. That time
+// is short, and any fault can lead to it, so a run looks for it between all of its statements.
+
+import { hasMajority, type Server, type World } from '../../sim/index.ts';
+import { key } from './client-requests.ts';
+import type { Context, Step } from './context.ts';
+import { freeClient } from './fault-sequences/parts.ts';
+
+/** A node that acts as the leader of an earlier term than `world.leader()`. */
+export function deposedLeader(world: World): Server | undefined {
+  const leader = world.leader();
+  if (leader === undefined) return undefined;
+  return world.nodes.find((server) => server !== leader && server.core?.role.kind === 'leader');
+}
+
+/** Whether the leader may be replaced before it notices that it has lost its quorum. Time then passes in short steps. */
+export function isLeaderCutOff(world: World): boolean {
+  const leader = world.network.hasCuts ? world.leader() : undefined;
+  if (leader?.isLive !== true || !leader.options.checkQuorum) return false;
+  const { id, core } = leader;
+  return !hasMajority(core.configuration, (voter) => !world.network.isCut(id, voter));
+}
+
+export function requestsToBothLeaders(context: Context): Step {
+  const { dice, world, newValue } = context;
+  const [old, leader] = [deposedLeader(world), world.leader()];
+  if (old === undefined || leader === undefined || dice.chance(30)) return null;
+  const name = key(context);
+  const lease = old.options.leaseReads && dice.chance(80) ? ' by lease' : '';
+  const request =
+    (words: string): Step =>
+    (later) =>
+      `client ${freeClient(later)} ${words} without redirects`;
+  return [
+    request(`writes ${name} = ${newValue()} to ${leader.id}`),
+    'settle',
+    request(`reads ${name}${lease} from ${old.id}`),
+    dice.chance(40) && request(`writes ${name} = ${newValue()} to ${old.id}`),
+    dice.chance(70) && 'settle',
+  ];
+}

@@ -1,0 +1,106 @@
+// One message arrives after its sender has given up on it, and after later ones on its link. That can also happen to a library
+// with RPCs, whose retry takes another connection.
+
+import type { NodeId } from '../../../core/index.ts';
+import { isReported } from '../../../sim/index.ts';
+import { type Context, leaderAndOthers, type Step } from '../context.ts';
+import {
+  burst,
+  compaction,
+  election,
+  exposure,
+  fullCompaction,
+  laterRead,
+  requestsToLeader,
+  timeoutOf,
+  waitUntil,
+} from './parts.ts';
+
+export function overdueMessages(context: Context): Step {
+  const { dice, world } = context;
+  const cluster = leaderAndOthers(context);
+  if (cluster === null) return null;
+  const { leader, others } = cluster;
+  const follower = dice.pick(others);
+  const timeout = timeoutOf(context);
+  const { before = null, messages, cause } = exchange(context, leader.id, follower, others);
+  const ticks = dice.between(2 * timeout + 2, 5 * timeout);
+  const [, ends] = /((?: (?:from|to) \d+)+)/.exec(messages) ?? [];
+  const meanwhile = dice.weighted<Step>([
+    [null, 4],
+    [election(others, 85), 2],
+    [[election(others, 85), election([leader.id], 85)], 2],
+    [compaction([follower]), 1],
+  ]);
+  return [
+    before,
+    `delay next${isReported(world.raft.about, 'messages') ? ` ${messages}` : ends} by ${ticks}`,
+    cause,
+    (later) => {
+      const due = later.world.now + ticks;
+      return [
+        'tick 3',
+        requestsToLeader,
+        `tick ${timeout}`,
+        meanwhile,
+        // The late message meets entries that are acknowledged, and perhaps not yet known to be committed.
+        waitUntil((last) => last.world.now >= due - 6, ticks),
+        Array.from({ length: 3 }, () => [burst(1), 'tick 3']),
+      ];
+    },
+    dice.chance(50) && exposure(follower),
+  ];
+}
+
+interface Exchange {
+  readonly before?: Step;
+  readonly messages: string;
+  readonly cause: Step;
+}
+
+/** A kind of message, and what makes a node send it. */
+function exchange(
+  context: Context,
+  leader: NodeId,
+  follower: NodeId,
+  others: readonly NodeId[],
+): Exchange {
+  const { dice, world } = context;
+  const { can } = world.raft.about;
+  const [down, up] = [`from ${leader} to ${follower}`, `from ${follower} to ${leader}`];
+  const isRequest = dice.chance(70);
+  const rest = [leader, ...others.filter((id) => id !== follower)];
+  const vote = `${world.node(follower).options.preVote && dice.chance(40) ? 'pre-' : ''}vote`;
+  const append = (request: string): string => (isRequest ? request : `append-response ${up}`);
+  return dice.weighted<Exchange>([
+    [
+      {
+        messages: append(`append-request ${down} without entries`),
+        cause: dice.chance(40) && laterRead(context, leader),
+      },
+      3,
+    ],
+    [{ messages: append(`append-request ${down} with entries`), cause: requestsToLeader }, 3],
+    [
+      {
+        before: [`isolate ${follower}`, burst(4), 'tick 6', fullCompaction(rest)],
+        messages: isRequest ? `snapshot-request ${down}` : `snapshot-response ${up}`,
+        cause: `heal ${follower}`,
+      },
+      can.has('snapshots') && others.length > 1 ? 3 : 0,
+    ],
+    [
+      {
+        messages: isRequest
+          ? `${vote}-request from ${follower}`
+          : `${vote}-response to ${follower}`,
+        cause: election([follower], 30),
+      },
+      2,
+    ],
+    [
+      { messages: `timeout-now ${down}`, cause: `transfer leadership to ${follower}` },
+      can.has('transfer') ? 1 : 0,
+    ],
+  ]);
+}

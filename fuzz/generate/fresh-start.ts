@@ -1,0 +1,42 @@
+// Faults pile up until a cluster cannot commit, and a sequence of faults then has nothing to disturb. So most runs repair
+// such a cluster before the next sequence.
+
+import { isReported, newestConfiguration, presumedLeader, type World } from '../../sim/index.ts';
+import type { Context, Fault, Step } from './context.ts';
+import { recoveryWithoutLeader, withLeader } from './fault-sequences/parts.ts';
+import { outsidersOf } from './operations.ts';
+
+/** A sequence, after what it takes to give it a working leader. */
+export function afterFreshStart(context: Context, sequence: Fault): Step {
+  const { dice, profile, world } = context;
+  const isRepaired = world.lastFaultAt > 0 && dice.chance(profile.freshStartPercent ?? 0);
+  if (isWorking(world)) {
+    const growth = isRepaired && regrowth(context);
+    return growth ? [growth, sequence] : sequence(context);
+  }
+  // A deadlock among a majority would go unnoticed once all nodes are back.
+  const repair = [dice.chance(25) && recoveryWithoutLeader, 'calm', 'settle'];
+  return [isRepaired && repair, withLeader(sequence)];
+}
+
+/** Removals are easier than additions, so long runs would end with one voter. */
+function regrowth(context: Context): Step {
+  const { dice, world } = context;
+  const { voters, learners } = newestConfiguration(world);
+  const lacking = Math.min(3, world.setup.nodes) - voters.length;
+  if (lacking <= 0 || !world.raft.about.can.has('changes') || dice.chance(40)) return null;
+  const changes = [
+    ...learners.map((id) => `promote ${id}`),
+    ...outsidersOf(context).map((id) => `add ${id}`),
+  ];
+  return changes.slice(0, lacking).map((line) => [line, 'settle', 'tick 5']);
+}
+
+/** Whether a leader has committed its whole log. Of a black box, whether there seems to be a leader. */
+function isWorking(world: World): boolean {
+  const leader = presumedLeader(world);
+  if (leader?.isLive !== true) return false;
+  if (!isReported(world.raft.about, 'writes')) return true;
+  const { commitIndex, log } = leader.core;
+  return commitIndex >= Math.max(log.lastIndex, world.checker.committedIndex);
+}
