@@ -304,6 +304,6 @@ export { rpcTicksOf } from './checks/design.ts';
 export { reportOverrun, catchUpDeliveries } from './bounds.ts';
 export { HOST_EVENT_KINDS, type NodeEvent, type NodeEventKind } from './server/node-events.ts';
 export { presumedLeader } from './server/presumed-leader.ts';
-export { acceptorsOf } from './known-chains.ts';
+export { acceptorsOf, isCorrupting } from './known-chains.ts';
 export { takeTolerated } from './tolerance.ts';
 export { type NextStep, nextStepOf, uncheckedProperties } from './checks/unreported.ts';

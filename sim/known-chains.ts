@@ -50,6 +50,7 @@ function isTimingBound({ property, rule }: Finding): boolean {
   return id !== undefined && levelOf(id, rule) === 'expectation';
 }
 
-function isCorrupting({ version, property }: FindingPattern): boolean {
+/** Whether a case stands for a violation after which the nodes disagree about their leader or their log. */
+export function isCorrupting({ version, property }: FindingPattern): boolean {
   return version !== undefined && CORRUPTING.includes(property);
 }

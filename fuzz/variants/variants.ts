@@ -67,6 +67,11 @@ export class Variants {
     };
   }
 
+  /** The test that a variant is made from. */
+  scriptAt(index: number): Script {
+    return this.entries[this.entriesWithin(index)].script;
+  }
+
   /** How many entries end within the first `count` variants. */
   private entriesWithin(count: number): number {
     let [low, high] = [0, this.ends.length];

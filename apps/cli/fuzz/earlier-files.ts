@@ -1,5 +1,6 @@
 // The scenarios that were in the folder before a fuzz session began, and those of its list of known bugs.
 
+import { bugKeyOf } from '../../../sim/index.ts';
 import { symptomOf } from '../../system/failures/grouping.ts';
 import { isSealed } from '../../system/files/seal.ts';
 import { type Progress as Bar, whileShowing } from '../../system/progress.ts';
@@ -72,11 +73,14 @@ export class EarlierFiles {
         return [];
       return (outcome.known?.reasons.length ?? 0) > 0 ? [] : outcome;
     });
+    const others = this.failures
+      .flatMap(({ result }) => result.failure?.finding ?? [])
+      .map(bugKeyOf);
     for (const [done, outcome] of passing.entries()) {
       const facts = `rechecking saved scenarios: ${done} of ${passing.length} done`;
       const state = () => ({ share: done / passing.length, facts });
       const answer = await whileShowing(this.bar, state, () =>
-        recheckSaved(outcome, totals, this.tools),
+        recheckSaved(outcome, totals, others, this.tools),
       );
       if (answer.answer === 'still-fails' && answer.shown !== undefined)
         this.failingOnOtherSeeds += 1;

@@ -1,7 +1,7 @@
 // What a fuzz session asks the implementation besides its runs: what saved scenarios come to, and what is known.
 
 import { atStage, CORE, type RaftFactory } from '../../../sim/index.ts';
-import { type Engine, engineOf } from '../../system/engine-loader.ts';
+import { type Engine, engineOf, type Modules } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import type { Rates } from '../../system/known/format.ts';
 import type { KnownSummary } from '../../system/known/summary.ts';
@@ -30,6 +30,8 @@ export interface Examiner {
   readonly engine?: Engine;
   /** The adapter of that engine. */
   readonly raft?: RaftFactory | undefined;
+  /** All that runs scenarios with that engine. */
+  readonly modules?: Modules;
   run(file: string, options?: SavedOptions): Promise<SavedRun>;
   /** How the saved scenario of a bug fails. */
   examine(
@@ -70,6 +72,7 @@ export async function localExaminer(
     reach: reachOf(atStage(raft?.about ?? CORE.about, session.stage), session.edition),
     engine: engineOf(modules),
     raft,
+    modules,
     run,
     async examine(file, failed, skipsCause) {
       const ran = await run(file, { skipsCause });

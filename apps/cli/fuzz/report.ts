@@ -4,7 +4,6 @@
 import type { Engine } from '../../system/engine-loader.ts';
 import type { ExitStatus } from '../../system/exit.ts';
 import { keyOf } from '../../system/failures/grouping.ts';
-import type { Recheck } from '../../system/failures/recheck.ts';
 import type { SavedBug } from '../../system/failures/triage.ts';
 import { type Host, writeJson } from '../../system/host.ts';
 import type { Account } from '../report/account.ts';
@@ -13,6 +12,7 @@ import { reporterOn } from '../report/create.ts';
 import type { MissingCoverage } from './coverage.ts';
 import { OLD_FIELDS } from './old-fields.ts';
 import type { FuzzOptions } from './options.ts';
+import type { SavedRecheck } from './recheck-saved.ts';
 import type { SavedOutcome, SavedRun } from './saved.ts';
 import type { DifferentRun, FailedRun, FuzzSession, Totals } from './schemas.ts';
 import { hashText } from './totals.ts';
@@ -80,7 +80,7 @@ export interface FuzzReporter {
   begin(head: FuzzSessionHead): void;
   saved(file: string, run: SavedRun): void;
   /** After the search, for a saved failure that no longer fails on its own seed. */
-  rechecked?(saved: SavedOutcome, answer: Recheck<string>): void;
+  rechecked?(saved: SavedOutcome, answer: SavedRecheck): void;
   /** The first run of a bug. */
   failed?(run: FailedRun): void;
   differed(ticket: string, run: DifferentRun): void;
@@ -130,7 +130,9 @@ export function jsonReporter(engine: Engine, { out }: Host): FuzzReporter {
       const shown = recheck.answer === 'still-fails' ? recheck.shown : undefined;
       const reason = recheck.answer === 'cannot-tell' ? recheck.reason : undefined;
       const by = { scenario: shown?.scenario, seed: shown?.result.seed };
-      line({ type: 'recheck', file, answer: recheck.answer, reason, ...by });
+      const checked = recheck.answer === 'fixed' ? recheck.checked : undefined;
+      const { answer, command } = recheck;
+      line({ type: 'recheck', file, answer, reason, ...by, checked, command });
     },
     failed: (run) => line({ type: 'run', ...withoutPlan(run), key: keyOf(run) }),
     differed: (ticket, { index, difference }) =>

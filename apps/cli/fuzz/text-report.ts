@@ -22,7 +22,7 @@ import {
 import type { Engine } from '../../system/engine-loader.ts';
 import { isRecordedRun } from '../../system/failures/folder.ts';
 import { symptomOf } from '../../system/failures/grouping.ts';
-import type { Recheck } from '../../system/failures/recheck.ts';
+import { checkedText } from '../../system/failures/verdict-words.ts';
 import { needsSeed, remarksIn } from '../../system/failures/remarks.ts';
 import { type Host, lineWidth } from '../../system/host.ts';
 import { paintFor } from '../paint.ts';
@@ -30,6 +30,7 @@ import { type CommonCause, commonCauseLines } from '../report/common-cause.ts';
 import { reporterOn } from '../report/create.ts';
 import { type ReportLook, reportLook } from '../report/failure.ts';
 import type { Reporter } from '../report/reporter.ts';
+import type { SavedRecheck } from './recheck-saved.ts';
 import { shardText } from './shard.ts';
 import { alsoLines, bugListLines } from './bug-list.ts';
 import { bugLines } from './bug-text.ts';
@@ -113,26 +114,34 @@ class TextReport {
     this.detail(line);
   }
 
-  rechecked(saved: SavedOutcome, recheck: Recheck<string>): void {
+  rechecked(saved: SavedOutcome, recheck: SavedRecheck): void {
     // Of other states, `saved` has said why they prove nothing.
     if (stateOf([saved])[0] !== 'passing' && recheck.answer !== 'still-fails') return;
     const { bad, good, remark, strong } = this.look.style;
     const { file } = saved.test;
     const name = `saved before: ${printable(file)}`;
     const say = (text: string): void => this.print(...hanging(text, this.width));
-    if (recheck.answer === 'cannot-tell')
-      return say(
+    const command = recheck.command && strong(printable(recheck.command));
+    if (recheck.answer === 'cannot-tell') {
+      say(
         `${remark('-')} ${name} passes, but its bug may still be there: ${printable(recheck.reason)}`,
       );
+      if (command !== undefined) this.print(`  to find out, type ${command}`);
+      return;
+    }
     const [state] = stateOf([saved]);
     if (state !== 'notable') this.others[state] -= 1;
     if (recheck.answer === 'fixed') {
       this.others.fixed += 1;
-      return this.detail(`${good('✓')} ${name} is fixed`);
+      return this.detail(`${good('✓')} ${name} is fixed: ${checkedText(recheck.checked)}`);
     }
     if (recheck.shown === undefined)
       return say(`${remark('-')} ${name} passes, but the search has found its bug again`);
-    const { scenario, result } = recheck.shown;
+    const { scenario, result, variant } = recheck.shown;
+    if (variant !== undefined) {
+      say(`${bad('✗')} ${name} passes, but still fails with ${variant.fault}`);
+      return this.print(`  ${command ?? ''}`);
+    }
     const isOwn = scenario === file;
     say(
       `${bad('✗')} ${name} passes, but ${isOwn ? `still fails with seed ${result.seed}` : 'its recorded run still fails'}`,

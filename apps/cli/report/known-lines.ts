@@ -1,18 +1,25 @@
 // What reports say about a list of known findings.
 
 import { commandName, counted, grouped, printable, quoted } from '../../../sim/view/index.ts';
+import { checkedText } from '../../system/failures/verdict-words.ts';
 import type { Rise } from '../../system/known/rates.ts';
 import type { KnownSummary, StaleCase } from '../../system/known/summary.ts';
 
 export function knownLines(summary: KnownSummary): string[] {
-  const { seen, inexact = [], undecided = [], named = [], recorded } = summary;
+  const { seen, inexact = [], unfixed = [], undecided = [], named = [], recorded } = summary;
   return [
     ...seen.map(({ runs, reason }) => `known in ${counted(runs, 'run')}: ${reason}`),
     ...inexact.map(
       ({ message, reason }) => `not an exact match: ${message} (accepted as: ${reason})`,
     ),
-    ...fixedIn(summary).map(({ reason }) => `fixed: ${reason}`),
-    ...undecided.map(({ reason, why }) => `cannot tell: ${reason} (${why})`),
+    ...fixedIn(summary).map(
+      ({ reason, checked }) => `fixed: ${reason}${checked ? ` (${checkedText(checked)})` : ''}`,
+    ),
+    ...unfixed.map(({ reason, why }) => `not fixed: ${reason} (${why})`),
+    ...undecided.flatMap(({ reason, why, command }) => [
+      `cannot tell: ${reason} (${why})`,
+      ...(command === undefined ? [] : [`to find out, type ${command}`]),
+    ]),
     ...staleIn(summary).map(
       ({ scenario, finding, problem, reason }) =>
         `stale: ${scenario} no longer shows ${finding}: ${problem}. Its reason was: ${reason}`,
@@ -69,6 +76,9 @@ function nextSteps(summary: KnownSummary): string[] {
   return [
     staleIn(summary).length > 0 &&
       `a stale case accepts nothing; restore its scenario, or delete the case from ${file}`,
+    summary.unfixed?.length &&
+      added === undefined &&
+      `to add such a run to ${file} as a scenario, add --update-known`,
     undecided?.length && `if you know that such a bug is fixed, delete its entry from ${file}`,
     isRemovable && `to remove what is fixed from ${file}, add --update-known`,
     risen && added === undefined && accept,

@@ -9,7 +9,7 @@ import type {
   FixedEntry,
   KnownSummary,
   StaleCase,
-  UndecidedEntry,
+  OpenEntry,
   Update,
 } from '../../system/known/summary.ts';
 import { packageVersion } from '../../system/version.ts';
@@ -44,6 +44,14 @@ const WholeSchema = closed({
 
 /** What all shards of a fuzz session have in common. */
 export type Whole = Data<typeof WholeSchema>;
+
+const OpenEntries = Type.Optional(
+  Type.Array(
+    closed({ entry: Count, reason: Text, why: Text } satisfies FieldsOf<
+      Omit<OpenEntry, 'command'>
+    >),
+  ),
+);
 
 const ShardFileSchema = closed({
   whole: WholeSchema,
@@ -85,14 +93,19 @@ const ShardFileSchema = closed({
             reason: Text,
             cases: Count,
             remaining: Count,
+            checked: Type.Optional(
+              closed({
+                scenarios: Count,
+                seeds: Count,
+                faults: Type.Optional(Count),
+                runs: Type.Optional(Count),
+              }),
+            ),
           } satisfies FieldsOf<FixedEntry>),
         ),
       ),
-      undecided: Type.Optional(
-        Type.Array(
-          closed({ entry: Count, reason: Text, why: Text } satisfies FieldsOf<UndecidedEntry>),
-        ),
-      ),
+      unfixed: OpenEntries,
+      undecided: OpenEntries,
       rates: Type.Optional(RatesSchema),
       whyUnrated: Type.Optional(Text),
     } satisfies FieldsOf<Omit<KnownSummary, keyof Update | 'risen' | 'ratesCommand'>>),

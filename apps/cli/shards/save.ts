@@ -22,7 +22,9 @@ export async function shardSaver(
   const name = `${folder.stem}${SHARD_ENDING}`;
   folder.remove(name);
   return (ending) => {
-    const known = examiner.knownSummary(ending.summary.totals);
+    const shown = examiner.knownSummary(ending.summary.totals);
+    const undecided = shown?.undecided?.map(({ command: _namesProgram, ...entry }) => entry);
+    const known = shown && { ...shown, ...(undecided && { undecided }) };
     const elapsedMs = Math.round(ending.elapsedMs);
     const [{ reach }, { sources }] = [examiner, subject];
     folder.write(

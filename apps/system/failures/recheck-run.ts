@@ -75,7 +75,7 @@ function isWordlessCrash({ failure }: TestResult): boolean {
   return failure?.finding?.rule === 'crash' && failure.finding.facts.length === 0;
 }
 
-function whyNoAnswer(result: TestResult): string | undefined {
+export function whyNoAnswer(result: TestResult): string | undefined {
   const { verdict, failure, skipped, gaps = [] } = result;
   if (verdict === 'interrupted') return 'the command was interrupted';
   if (skipped !== undefined) return `it is skipped: ${skipped.reason}`;

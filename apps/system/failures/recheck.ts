@@ -10,19 +10,66 @@ export type Recheck<Scenario> =
   | {
       readonly answer: 'still-fails';
       /** The run that showed it. Absent if the command met the bug elsewhere. */
-      readonly shown?: { readonly scenario: Scenario; readonly result: TestResult };
+      readonly shown?: Shown<Scenario>;
     }
-  | { readonly answer: 'fixed' }
-  | {
-      readonly answer: 'cannot-tell';
-      /** A clause that can follow "cannot tell, because". */
-      readonly reason: string;
-    };
+  | { readonly answer: 'fixed'; readonly checked: Checked }
+  | ({ readonly answer: 'cannot-tell' } & Doubt<Scenario>);
+
+export interface Shown<Scenario> {
+  readonly scenario: Scenario;
+  readonly result: TestResult;
+  /** Present if it took another seed than the scenario's own. */
+  readonly seed?: string;
+  /** Present if it took one more fault. */
+  readonly variant?: FaultedRun;
+}
+
+/** A scenario with one more fault. */
+export interface FaultedRun {
+  /** Such as "`crash 2 for 3` in tick 83". */
+  readonly fault: string;
+  /** A file with that test. */
+  readonly text: string;
+}
+
+/** The runs that have not shown a bug. */
+export interface Checked {
+  readonly scenarios: number;
+  /** Of each scenario. */
+  readonly seeds: number;
+  /** Runs with one more fault, apart from those that another bug has ended. Absent if none could show it. */
+  readonly faults?: number;
+  /** Random runs, if the answer rests on them. */
+  readonly runs?: number;
+}
+
+interface Doubt<Scenario> {
+  /** A clause that can follow "cannot tell, because". */
+  readonly reason: string;
+  /** Absent if no scenario can be run. */
+  readonly next?: NextStep<Scenario> | undefined;
+  /** Present if only random runs are missing. */
+  readonly needsSearch?: true;
+}
+
+/** What would tell more: a longer search, or a scenario with all checks on, with every further fault, or with its trace. */
+export type NextStep<Scenario> =
+  | { readonly kind: 'search'; readonly search: string; readonly runs: number }
+  | { readonly kind: 'all-checks'; readonly scenario: Scenario }
+  | { readonly kind: 'more-faults'; readonly scenario: Scenario }
+  | { readonly kind: 'trace'; readonly scenario: Scenario; readonly seed?: string };
 
 /** In how many of so many random runs a bug showed. */
 export interface Rate {
   readonly count: number;
   readonly runs: number;
+}
+
+/** A kind of random runs, such as `fuzz --edition 0.8`, how many this command has made, and the bug's rate in earlier ones. */
+export interface Search {
+  readonly runs: number;
+  readonly rate?: Rate | undefined;
+  readonly words?: string | undefined;
 }
 
 /** A bug, and the means to look for it. A scenario is whatever `run` takes. */
@@ -46,8 +93,7 @@ export interface Suspect<Scenario> {
   shows(result: TestResult): boolean;
   /** Whether any other run of the command has shown it. */
   readonly isMetElsewhere: boolean;
-  /** The random runs of this command, and the bug's rate in earlier runs with the same edition and options. */
-  readonly search?: { readonly runs: number; readonly rate?: Rate | undefined } | undefined;
+  readonly search?: Search | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -58,32 +104,47 @@ const SEED_MAX = 30;
 /** The chance that a long enough search misses a bug that is still there. */
 const MISS_CHANCE = 0.01;
 
-const INTERRUPTED: Obstacle = { reason: 'the command was interrupted', kind: 'no-answer' };
+export const INTERRUPTED: Obstacle = { reason: 'the command was interrupted', kind: 'no-answer' };
 
 /** Stops at the first run that shows the bug, so a bug that its first scenario shows costs one run. */
 export async function recheck<Scenario>(bug: Suspect<Scenario>): Promise<Recheck<Scenario>> {
   if (bug.isMetElsewhere) return { answer: 'still-fails' };
   const { scenarios, recordedRun } = bug;
   const all = recordedRun === undefined ? scenarios : [...scenarios, recordedRun];
-  const doubts = [whyOff(bug.rule, bug.checks)];
+  const doubts: Doubt<Scenario>[] = [];
+  const off = whyOff(bug.rule, bug.checks);
+  if (off !== undefined)
+    doubts.push({ reason: off, next: { kind: 'all-checks', scenario: all[0] } });
   const ownSeeds = new Map<Scenario, string>();
   for (const scenario of all) {
     const { result, isShown, obstacle } = await attempt(bug, scenario);
     if (isShown) return { answer: 'still-fails', shown: { scenario, result } };
-    doubts.push(obstacle?.reason);
+    if (obstacle)
+      doubts.push({ reason: obstacle.reason, next: result && { kind: 'trace', scenario } });
     if (result !== undefined && obstacle?.kind !== 'no-answer') ownSeeds.set(scenario, result.seed);
   }
-  for (const scenario of scenarios) {
-    const own = ownSeeds.get(scenario);
-    const outcome = own === undefined ? undefined : await inVariants(bug, scenario, own);
-    if (typeof outcome === 'object')
-      return { answer: 'still-fails', shown: { scenario, result: outcome } };
-    doubts.push(outcome);
+  for (const [scenario, own] of ownSeeds) {
+    const outcome = scenario === recordedRun ? undefined : await inOtherForms(bug, scenario, own);
+    if (outcome === undefined) continue;
+    const { seed } = outcome;
+    if (!('reason' in outcome))
+      return { answer: 'still-fails', shown: { scenario, result: outcome, seed: outcome.seed } };
+    const isTyped = seed !== undefined && !bug.needsSeed(scenario);
+    doubts.push({
+      reason: outcome.reason,
+      next: { kind: 'trace', scenario, ...(isTyped && { seed }) },
+    });
   }
-  if (all.length === 0) doubts.push('it has no scenario');
-  if (scenarios.every((scenario) => bug.needsSeed(scenario))) doubts.push(whyTooShort(bug.search));
-  const reason = bug.signal?.aborted ? INTERRUPTED.reason : doubts.find((one) => one !== undefined);
-  return reason === undefined ? { answer: 'fixed' } : { answer: 'cannot-tell', reason };
+  if (all.length === 0) doubts.push({ reason: 'it has no scenario' });
+  const needsSearch = scenarios.every((scenario) => bug.needsSeed(scenario));
+  const doubt = doubts.at(0) ?? (needsSearch ? whyTooShort(bug.search, all[0]) : undefined);
+  if (bug.signal?.aborted) return { answer: 'cannot-tell', reason: INTERRUPTED.reason };
+  if (doubt !== undefined) return { answer: 'cannot-tell', ...doubt };
+  const searched = needsSearch && { runs: bug.search?.runs ?? 0 };
+  return {
+    answer: 'fixed',
+    checked: { scenarios: scenarios.length, seeds: 1 + MORE_SEEDS, ...searched },
+  };
 }
 
 /**
@@ -116,55 +177,73 @@ async function attempt<Scenario>(
   return { isShown: false, result, obstacle: obstacleIn(result, bug.rule) };
 }
 
+/** The run that shows the bug, or why some runs prove nothing; undefined if they passed. */
+type Outcome = TestResult | { readonly reason: string; readonly seed?: string } | undefined;
+
 /** Like `onMoreSeeds`, and then with each pause at the other places of its function. */
-async function inVariants<Scenario>(
+async function inOtherForms<Scenario>(
   bug: Suspect<Scenario>,
   scenario: Scenario,
   own: string,
-): Promise<TestResult | string | undefined> {
+): Promise<Outcome> {
   const [text, places] = [bug.textOf?.(scenario) ?? '', bug.checks.implementation?.places ?? []];
-  if (places.length === 0 && placesIn(text).length > 0) return 'no goroutine can be paused now';
+  if (places.length === 0 && placesIn(text).length > 0)
+    return { reason: 'no goroutine can be paused now' };
   let outcome = await onMoreSeeds(bug, scenario, own);
   for (const move of movesIn(text, places)) {
-    if (typeof outcome === 'object') break;
+    if (outcome !== undefined && !('reason' in outcome)) break;
     const moved = { ...bug, run: (one: Scenario, seed?: string) => bug.run(one, seed, move) };
     const first = await attempt(moved, scenario);
     const there = first.isShown
       ? first.result
-      : ((await onMoreSeeds(moved, scenario, own)) ?? first.obstacle?.reason);
-    if (typeof there === 'object') outcome = there;
-    else outcome ??= there && `with the pause at "${move.to}", ${there}`;
+      : ((await onMoreSeeds(moved, scenario, own)) ?? first.obstacle);
+    if (there === undefined) continue;
+    if (!('reason' in there)) outcome = there;
+    else outcome ??= { reason: `with the pause at "${move.to}", ${there.reason}` };
   }
   return outcome;
 }
 
-/** Returns the run that shows the bug, or why the runs prove nothing; undefined if they passed. */
 async function onMoreSeeds<Scenario>(
   bug: Suspect<Scenario>,
   scenario: Scenario,
   own: string,
-): Promise<TestResult | string | undefined> {
-  let [counted, doubt, ended] = [0, undefined as string | undefined, ''];
-  for (let seed = 1; seed <= SEED_MAX && counted < MORE_SEEDS; seed += 1) {
-    if (String(seed) === own) continue;
-    const { result, isShown, obstacle } = await attempt(bug, scenario, String(seed));
+): Promise<Outcome> {
+  let counted = 0;
+  let [doubt, ended]: Outcome[] = [];
+  for (let number = 1; number <= SEED_MAX && counted < MORE_SEEDS; number += 1) {
+    const seed = String(number);
+    if (seed === own) continue;
+    const { result, isShown, obstacle } = await attempt(bug, scenario, seed);
     if (isShown) return result;
-    const reason = obstacle && `with seed ${seed}, ${obstacle.reason}`;
-    if (obstacle?.kind === 'no-answer') return reason;
-    if (obstacle?.kind === 'ended-early') ended ||= reason ?? '';
+    const why = obstacle && { reason: `with seed ${seed}, ${obstacle.reason}`, seed };
+    if (obstacle?.kind === 'no-answer') return why;
+    if (obstacle?.kind === 'ended-early') ended ??= why;
     else counted += 1;
-    if (obstacle?.kind === 'not-silent') doubt ??= reason;
+    if (obstacle?.kind === 'not-silent') doubt ??= why;
   }
   return doubt ?? (counted < MORE_SEEDS ? ended : undefined);
 }
 
-function whyTooShort(search: Suspect<unknown>['search']): string | undefined {
-  const { runs = 0, rate } = search ?? {};
+function whyTooShort<Scenario>(
+  search: Search | undefined,
+  scenario: Scenario,
+): Doubt<Scenario> | undefined {
+  const { runs = 0, rate, words } = search ?? {};
   const why = 'it may show only with some seeds';
+  const further = { kind: 'more-faults', scenario } as const;
   if (rate === undefined || rate.count === 0)
-    return `${why}, and no rate is recorded for a search like this one`;
+    return {
+      reason: `${why}, and no rate is recorded for a search like this one`,
+      next: further,
+      needsSearch: true,
+    };
   const needed = runsToRuleOut(rate);
   if (runs >= needed) return undefined;
   const before = `${grouped(rate.count)} of ${grouped(rate.runs)} random runs`;
-  return `${why}, and in ${before}, so it takes ${grouped(needed)} runs to rule it out`;
+  return {
+    reason: `${why}, and in ${before}, so it takes ${grouped(needed)} runs to rule it out`,
+    next: words === undefined ? further : { kind: 'search', search: words, runs: needed },
+    needsSearch: true,
+  };
 }

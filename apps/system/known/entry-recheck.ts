@@ -1,10 +1,19 @@
 // Rechecks an entry as a whole. After any change to a library, some scenarios of a bug miss it, while others still show it.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { type FaultSearch, withOneMoreFault } from '../failures/more-faults.ts';
 import type { Checks } from '../failures/recheck-run.ts';
-import { recheck, type Recheck, type Suspect } from '../failures/recheck.ts';
-import { patternOf } from './cases.ts';
-import type { KnownCase } from './format.ts';
+import {
+  type Rate,
+  recheck,
+  type Recheck,
+  runsToRuleOut,
+  type Search,
+  type Suspect,
+} from '../failures/recheck.ts';
+import { isPlainSearch } from '../failures/verdict-words.ts';
+import { isOfLine, patternOf, runKeyOf, signaturesOf } from './cases.ts';
+import type { KnownCase, KnownEntry, KnownFile, Rates } from './format.ts';
 
 /** An entry, and the means to look for its bug. */
 export interface SuspectEntry extends Pick<
@@ -17,6 +26,8 @@ export interface SuspectEntry extends Pick<
   testOf(one: KnownCase): TestCase | string;
   /** Whether a run of a case's scenario shows any case of the entry. */
   shows(one: KnownCase, result: TestResult): boolean;
+  /** How to run the scenarios of some cases with one more fault. */
+  faultSearch(cases: readonly KnownCase[]): FaultSearch<KnownCase>;
 }
 
 /** Each case has a rule of its own, which must be silent in its own scenario. */
@@ -27,7 +38,7 @@ export async function recheckEntry(entry: SuspectEntry): Promise<Recheck<KnownCa
     const test = tests[at];
     return one.seed !== undefined || (typeof test !== 'string' && test.seed !== null);
   });
-  let whole: Recheck<KnownCase> = { answer: 'fixed' };
+  const answers: Recheck<KnownCase>[] = [];
   for (const [at, one] of cases.entries()) {
     const test = tests[at];
     const own = await recheck<KnownCase>({
@@ -39,8 +50,37 @@ export async function recheckEntry(entry: SuspectEntry): Promise<Recheck<KnownCa
       shows: (result) => entry.shows(one, result),
     });
     if (own.answer === 'still-fails') return own;
-    if (own.answer === 'cannot-tell' && whole.answer === 'fixed')
-      whole = typeof test === 'string' ? own : { ...own, reason: `${one.scenario}: ${own.reason}` };
+    const isNamed = own.answer === 'cannot-tell' && typeof test !== 'string';
+    answers.push(isNamed ? { ...own, reason: `${one.scenario}: ${own.reason}` } : own);
   }
-  return whole;
+  const whole = answers.find(({ answer }) => answer === 'cannot-tell') ?? answers[0];
+  if (whole.answer !== 'fixed') return whole;
+  const scenarios = cases.filter(
+    (one, at) => cases.findIndex((other) => runKeyOf(other) === runKeyOf(one)) === at,
+  );
+  const checked = { ...whole.checked, scenarios: scenarios.length };
+  // Those runs leave out the test's own assertions.
+  if (cases.every(isOfLine)) return { answer: 'fixed', checked };
+  const last = await withOneMoreFault(entry.faultSearch(scenarios), checked);
+  if (last.answer !== 'cannot-tell' || last.next?.kind !== 'more-faults') return last;
+  return { ...last, reason: `${last.next.scenario.scenario}: ${last.reason}` };
+}
+
+/** The rate of an entry's most frequent signature. */
+export function rateOf(entry: KnownEntry, { runs, signatures }: Rates): Rate {
+  return { count: Math.max(0, ...signaturesOf(entry).map((name) => signatures[name] ?? 0)), runs };
+}
+
+/** The words of the fuzz session to which some rates apply. */
+export function wordsOf({ edition, options }: Pick<Rates, 'edition' | 'options'>): string {
+  return `fuzz --edition ${edition} ${options}`;
+}
+
+/** The shortest search that would rule an entry out, for a command that has made none. */
+export function searchFor({ findings, rates = [] }: KnownFile, entry: number): Search | undefined {
+  return rates
+    .map((one) => ({ runs: 0, rate: rateOf(findings[entry], one), words: wordsOf(one) }))
+    .filter(({ rate, words }) => rate.count > 0 && isPlainSearch(words))
+    .sort((one, other) => runsToRuleOut(one.rate) - runsToRuleOut(other.rate))
+    .at(0);
 }

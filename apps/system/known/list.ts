@@ -12,11 +12,13 @@ import {
 } from '../../../sim/index.ts';
 import type { EngineOptions, Modules } from '../engine-loader.ts';
 import { UsageError } from '../exit.ts';
-import { runsToRuleOut } from '../failures/recheck.ts';
+import { type NextStep, runsToRuleOut } from '../failures/recheck.ts';
+import { commandFor } from '../failures/verdict-words.ts';
 import { shownPath } from '../files/port.ts';
 import { targetPath } from '../files/target.ts';
 import { casesOf, isOfLine, patternOf, referenceOf, signaturesOf, titleOf } from './cases.ts';
-import { FORMAT, type KnownFile, type Rates, readKnownFile } from './format.ts';
+import { rateOf, wordsOf } from './entry-recheck.ts';
+import { FORMAT, type KnownCase, type KnownFile, type Rates, readKnownFile } from './format.ts';
 import { type Inexact, joinedInexact } from './inexact.ts';
 import { findingsOf, isSpecific, type KnownPattern, type Match, matchOf } from './match.ts';
 import { ratesFor, type Sample, whyNoneApply } from './rates.ts';
@@ -24,7 +26,7 @@ import { type NewFailure, type Recording, recordRates } from './record-rates.ts'
 import { lostReports, reliesOn, reportsField } from './reports.ts';
 import { saveList } from './save.ts';
 import { type ScenarioRun, Scenarios } from './scenarios.ts';
-import { standingOf } from './standing.ts';
+import { type Standing, standingOf } from './standing.ts';
 import { shippedNameOf, type TestPlace } from './suite-tests.ts';
 import type { KnownSummary } from './summary.ts';
 import { Updater } from './updater.ts';
@@ -46,6 +48,7 @@ export class KnownFindings {
   /** The cases that count, and those that have not been verified yet. The array stays the same. */
   readonly patterns: readonly KnownPattern[];
   private readonly shown: string;
+  private readonly tested: EngineOptions;
   private readonly path: string;
   private readonly folder: string;
   private readonly file: KnownFile;
@@ -70,6 +73,7 @@ export class KnownFindings {
     const { updateKnown: isUpdated = false, failOn, stage } = options;
     const about = modules.raft?.about;
     this.shown = shown;
+    this.tested = options;
     this.folder = resolve(folder);
     this.path = isUpdated
       ? targetPath(shown, { option: '--known', folder, ownOnly: false })
@@ -269,15 +273,22 @@ export class KnownFindings {
 
   /** Rechecks the entries that a whole fuzz session has not shown, although their rates make that unlikely. */
   async searched(sample: Sample, signal: AbortSignal): Promise<void> {
-    const { runs = 0, signatures: counts = {} } = this.ratesFor(sample) ?? {};
+    const rates = this.ratesFor(sample);
+    if (rates === undefined) return;
     for (const [entry, listed] of this.file.findings.entries()) {
       const names = signaturesOf(listed);
-      const rate = { count: Math.max(0, ...names.map((name) => counts[name] ?? 0)), runs };
+      const rate = rateOf(listed, rates);
       if (rate.count === 0 || names.some((name) => name in sample.signatures)) continue;
       if (sample.runs >= runsToRuleOut(rate))
         await this.verifier.verify((one) => one.entry === entry, signal);
-      if (this.verifier.answers.get(entry)?.answer === 'cannot-tell')
-        await this.verifier.searched(entry, { runs: sample.runs, rate }, signal);
+      const found = this.verifier.answers.get(entry);
+      // A search removes no other doubt.
+      if (found?.answer !== 'cannot-tell' || !found.needsSearch) continue;
+      await this.verifier.searched(
+        entry,
+        { runs: sample.runs, rate, words: wordsOf(sample) },
+        signal,
+      );
     }
   }
 
@@ -294,7 +305,8 @@ export class KnownFindings {
   /** Writes the list, without the entries that are fixed. Errors: a `UsageError`. */
   save(hasRunSuite = false): void {
     if (this.whyUnchanged !== undefined) return;
-    const fixed = standingOf(this.file, this.verifier, this.met.values(), {}).fixed;
+    this.updater.addVariants();
+    const { fixed } = this.standing({});
     saveList(
       this.path,
       this.shown,
@@ -316,7 +328,7 @@ export class KnownFindings {
       reason: reasonOf(entry),
       tests: size,
     }));
-    const { fixed, undecided } = standingOf(file, verifier, this.met.values(), runs);
+    const { fixed, unfixed, undecided } = this.standing(runs);
     const inexact = joinedInexact([...this.inexact, ...verifier.inexact, ...ofThreads]).map(
       ({ entry, message }) => ({ entry, reason: reasonOf(entry), message }),
     );
@@ -338,9 +350,16 @@ export class KnownFindings {
       }),
       fixed,
       ...(saved && { added: updater.added, named, ...saved }),
+      ...(unfixed.length > 0 && { unfixed }),
       ...(undecided.length > 0 && { undecided }),
       ...(whyUnchanged !== undefined && { whyUnchanged }),
     };
+  }
+
+  private standing(runs: Readonly<Record<string, number>>): Standing {
+    const commandOf = (next: NextStep<KnownCase>): string =>
+      commandFor(next, this.tested, (one) => this.scenarios.replayOf(one));
+    return standingOf(this.file, this.verifier, { met: this.met.values(), runs, commandOf });
   }
 }
 

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { dirname, isAbsolute, join, parse, relative, resolve } from 'node:path';
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
 import type { FindingPattern } from '../../../sim/index.ts';
+import { type Replay, replayOf } from '../../../sim/view/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { type RunListener, runToEnd } from '../execute.ts';
 import { systemReason, UsageError } from '../exit.ts';
@@ -52,9 +53,9 @@ export function runScenario(
 export class Scenarios {
   /** Returns the result of a run that a thread has made. */
   madeAhead: ((run: ScenarioRun) => Promise<TestResult | undefined>) | undefined;
+  readonly modules: Modules;
   private readonly list: string;
   private readonly folder: string;
-  private readonly modules: Modules;
   /** By scenario: its tests, or why it cannot be run. */
   private readonly files = new Map<string, readonly TestCase[] | string>();
 
@@ -142,6 +143,16 @@ export class Scenarios {
       ({ name }) => one.test === undefined || name.normalize() === one.test.normalize(),
     );
     return test ?? `it has no test${one.test === undefined ? '' : ` "${one.test}"`}`;
+  }
+
+  /** How a command selects the test of a case. */
+  replayOf(one: KnownCase): Replay {
+    const [test, file] = [this.testOf(one), shownPath(this.pathOf(one), this.folder)];
+    const seed = one.seed ?? null;
+    const tests = this.files.get(one.scenario);
+    if (typeof test === 'string' || typeof tests !== 'object')
+      return { file, seed, line: null, name: null };
+    return { ...replayOf({ file, seed: seed ?? '' }, test, tests), seed };
   }
 
   /** A line as `fmt` writes it. */

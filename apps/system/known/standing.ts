@@ -1,35 +1,64 @@
 // What a command can say in the end about the entries whose scenarios no longer show them.
 
 import { type Finding, findingName, matchesFinding } from '../../../sim/index.ts';
+import type { NextStep } from '../failures/recheck.ts';
 import { patternOf, titleOf } from './cases.ts';
-import type { KnownEntry, KnownFile } from './format.ts';
+import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
 import { isSpecific } from './match.ts';
-import type { FixedEntry, KnownSummary, UndecidedEntry } from './summary.ts';
+import type { FixedEntry, KnownSummary, OpenEntry } from './summary.ts';
 import type { Verifier } from './verifier.ts';
 
+export type Standing = Required<Pick<KnownSummary, 'fixed' | 'unfixed' | 'undecided'>>;
+
+/** What the command knows besides the scenarios of the list. */
+interface Command {
+  /** The failures that no entry has accepted. */
+  readonly met: Iterable<Finding>;
+  /** How many runs each entry has accepted. */
+  readonly runs: Readonly<Record<string, number>>;
+  readonly commandOf: (next: NextStep<KnownCase>) => string;
+}
+
 /**
- * `met`: the failures that no entry has accepted. If an expired entry has the signature of one, its fix is incomplete or
- * another bug looks alike. Either way the failure stays new. `runs`: how many runs each entry has accepted.
+ * If an expired entry has the signature of a failure that no other entry accepts, its fix is incomplete or another bug looks
+ * alike. Either way the failure stays new.
  */
 export function standingOf(
   { findings }: KnownFile,
-  { answers }: Verifier,
-  met: Iterable<Finding>,
-  runs: Readonly<Record<string, number>>,
-): { fixed: FixedEntry[]; undecided: UndecidedEntry[] } {
+  { answers, metWithFaults }: Verifier,
+  { met, runs, commandOf }: Command,
+): Standing {
+  const counting = findings.filter((_, entry) => answers.get(entry)?.answer !== 'fixed');
   const failures = [...met];
-  const [fixed, undecided]: [FixedEntry[], UndecidedEntry[]] = [[], []];
+  const [fixed, unfixed, undecided]: [FixedEntry[], OpenEntry[], OpenEntry[]] = [[], [], []];
   for (const [entry, listed] of findings.entries()) {
     const [found, reason] = [answers.get(entry), titleOf(listed)];
+    const open = (why: string, next?: NextStep<KnownCase>): OpenEntry => ({
+      ...{ entry, reason, why },
+      ...(next && { command: commandOf(next) }),
+    });
     if (found?.answer === 'cannot-tell' && !(entry in runs))
-      undecided.push({ entry, reason, why: found.reason });
+      undecided.push(open(found.reason, found.next));
+    if (found?.answer === 'still-fails' && found.shown !== undefined) {
+      const { scenario, seed, variant } = found.shown;
+      const how = variant?.fault ?? (seed && `seed ${seed}`);
+      if (how) unfixed.push(open(`${scenario.scenario} still shows it with ${how}`));
+    }
     if (found?.answer !== 'fixed') continue;
-    const alike = failures.find((failure) => hasSignatureOf(listed, failure));
-    const why = alike && `its scenarios pass, but another run fails by ${findingName(alike)}`;
-    if (why === undefined) fixed.push({ entry, reason, cases: listed.cases.length, remaining: 0 });
-    else undecided.push({ entry, reason, why });
+    const faulted = metWithFaults.get(entry);
+    const isOwn = faulted && !counting.some((other) => hasSignatureOf(other, faulted.finding));
+    const alike = isOwn ? faulted.finding : failures.find((one) => hasSignatureOf(listed, one));
+    const { checked } = found;
+    if (alike === undefined)
+      fixed.push({ entry, reason, cases: listed.cases.length, remaining: 0, checked });
+    else {
+      const why = `its scenarios pass, but another run fails by ${findingName(alike)}`;
+      undecided.push(
+        open(why, { kind: 'more-faults', scenario: isOwn ? faulted.scenario : listed.cases[0] }),
+      );
+    }
   }
-  return { fixed, undecided };
+  return { fixed, unfixed, undecided };
 }
 
 /** The same from the shards of a fuzz session, each of which has seen only its own runs. */

@@ -1,5 +1,6 @@
 // What a command has to say about its list of known findings. Plain data.
 
+import type { Checked } from '../failures/recheck.ts';
 import type { Rates } from './format.ts';
 import type { Inexact } from './inexact.ts';
 import type { Rise } from './rates.ts';
@@ -19,8 +20,10 @@ export interface KnownSummary extends Update {
   /** Cases that their scenarios no longer show, of those that the command has verified. */
   readonly stale: readonly StaleCase[];
   readonly fixed?: readonly FixedEntry[];
+  /** The entries whose scenarios show them only with another seed, or with one more fault. Absent if there are none. */
+  readonly unfixed?: readonly OpenEntry[];
   /** The entries that no run has shown, and that are not known to be fixed. Absent if there are none. */
-  readonly undecided?: readonly UndecidedEntry[];
+  readonly undecided?: readonly OpenEntry[];
   /** Of a fuzz session: the rates that the list had for its edition and options. */
   readonly rates?: Rates;
   /** Why no rates apply to a fuzz session, and the command that records some. */
@@ -71,12 +74,14 @@ export interface StaleCase {
   readonly counts?: true;
 }
 
-export interface UndecidedEntry {
+export interface OpenEntry {
   readonly entry: number;
   /** Its title, or else its reason. */
   readonly reason: string;
   /** Why it cannot be called fixed. */
   readonly why: string;
+  /** The command that would tell more. A shard's file does not hold it, because it names a program. */
+  readonly command?: string;
 }
 
 export interface FixedEntry {
@@ -86,4 +91,6 @@ export interface FixedEntry {
   /** How many cases it has, and how many of them remain. Some do only in shards of 0.7.0, where an entry could be partly fixed. */
   readonly cases: number;
   readonly remaining: number;
+  /** Absent in shards before 0.9.0. */
+  readonly checked?: Checked;
 }

@@ -2,6 +2,7 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { acceptorsOf, type Finding, matchesFinding, ruleName } from '../../../sim/index.ts';
+import { ownFinding } from './bearing.ts';
 import {
   casesOf,
   fieldsOf,
@@ -103,6 +104,24 @@ export class Updater {
     const entry = unnamed?.entry ?? old?.entry ?? this.entryFor(reference, result, finding);
     const after = isOfLine(finding) ? [] : finding.after;
     this.cover(entry, sighting, last, { after, ignoring: old?.one.ignoring ?? [] });
+  }
+
+  /** Gives each entry that only one more fault still shows a case for that run, so that its bug has a scenario again. */
+  addVariants(): void {
+    const { file, verifier } = this;
+    for (const [entry, found] of verifier.answers) {
+      const shown = found.answer === 'still-fails' ? found.shown : undefined;
+      if (shown?.variant === undefined) continue;
+      const finding = ownFinding(entry, verifier.rulesFor(shown.scenario), shown.result);
+      const { cases } = file.findings[entry];
+      const like = finding && cases.find((one) => matchesFinding(patternOf(one), finding));
+      if (like === undefined) continue;
+      const { test: _test, seed: _seed, edition: _edition, alsoIn: _alsoIn, ...signature } = like;
+      const one = { ...signature, ...this.scenarios.copy(shown.variant.text, like.property) };
+      cases.push(one);
+      verifier.shown.set(one, shown.result.test);
+      this.added += 1;
+    }
   }
 
   /** Takes a test of the suite out of the cases that it no longer shows. */

@@ -9,10 +9,12 @@ import {
   isOwnPanic,
   matchesFinding,
 } from '../../../sim/index.ts';
+import type { Bearing, FaultSearch } from '../failures/more-faults.ts';
 import { type Checks, isKilled, onlyWarns } from '../failures/recheck-run.ts';
-import type { Recheck, Suspect } from '../failures/recheck.ts';
+import type { Recheck, Search } from '../failures/recheck.ts';
+import { bearingOn, ownFinding } from './bearing.ts';
 import { casesOf, formsOf, isOfLine, type Listed, patternOf, restate, runKeyOf } from './cases.ts';
-import { recheckEntry } from './entry-recheck.ts';
+import { recheckEntry, searchFor } from './entry-recheck.ts';
 import type { KnownCase, KnownFile } from './format.ts';
 import { type Inexact, inexactMessage } from './inexact.ts';
 import {
@@ -50,6 +52,8 @@ export class Verifier {
   readonly answers = new Map<number, Recheck<KnownCase>>();
   /** The panics that their own scenarios now show in other words. */
   readonly inexact: Inexact[] = [];
+  /** By entry: how it has shown when the scenario of another entry got one more fault. */
+  readonly metWithFaults = new Map<number, { finding: Finding; scenario: KnownCase }>();
   private readonly file: KnownFile;
   private readonly scenarios: Scenarios;
   private readonly checks: Checks;
@@ -74,7 +78,7 @@ export class Verifier {
   }
 
   /** Asks again about an undecided entry, after random runs that have not shown it. */
-  searched(entry: number, search: Suspect<KnownCase>['search'], signal: AbortSignal) {
+  searched(entry: number, search: Search, signal: AbortSignal) {
     return this.inTurn(() => this.decide(entry, signal, search));
   }
 
@@ -162,30 +166,66 @@ export class Verifier {
       if (this.isPending(entry)) await this.decide(entry, signal);
   }
 
-  private async decide(entry: number, signal?: AbortSignal, search?: Suspect<KnownCase>['search']) {
-    if (this.doubt !== undefined)
-      return void this.answers.set(entry, { answer: 'cannot-tell', reason: this.doubt });
+  private async decide(entry: number, signal?: AbortSignal, search?: Search) {
     const { cases } = this.file.findings[entry];
+    if (this.doubt !== undefined) {
+      const next = { kind: 'all-checks', scenario: cases[0] } as const;
+      return void this.answers.set(entry, { answer: 'cannot-tell', reason: this.doubt, next });
+    }
     const found = await recheckEntry({
       cases,
       checks: this.checks,
-      search,
+      search: search ?? searchFor(this.file, entry),
       signal,
       // What other runs meet is no reason to accept it: see `standingOf`.
       isMetElsewhere: false,
       testOf: (one) => this.scenarios.testOf(one),
       run: (one, seed) => this.rerun(one, seed, signal),
       shows: (own, result) =>
+        ownFinding(entry, this.rulesFor(own), result) !== undefined ||
         cases.some(
           (one) =>
-            (isSpecific(patternOf(one)) || one.scenario === own.scenario) &&
+            isOfLine(one) &&
+            one.scenario === own.scenario &&
             this.shownBy({ one, entry }, result) !== undefined,
         ),
+      faultSearch: (some) => this.faultSearch(entry, some, signal),
     });
     if (signal?.aborted === true) return;
     this.answers.set(entry, found);
     if (found.answer === 'fixed') this.revision += 1;
     this.refresh();
+  }
+
+  private faultSearch(
+    entry: number,
+    cases: readonly KnownCase[],
+    signal = new AbortController().signal,
+  ): FaultSearch<KnownCase> {
+    const scenarios = cases.flatMap((scenario) => {
+      const test = this.scenarios.testOf(scenario);
+      const known = { rules: rulesAmong(this.rulesFor(scenario)), lines: [] };
+      return typeof test === 'string'
+        ? []
+        : { scenario, ...this.scenarios.runOf(scenario, test, known) };
+    });
+    const bearingOf = (one: KnownCase, result: TestResult): Bearing => {
+      const patterns = this.rulesFor(one);
+      for (const other of this.file.findings.keys()) {
+        const finding = other === entry ? undefined : ownFinding(other, patterns, result);
+        if (finding !== undefined) this.metWithFaults.set(other, { finding, scenario: one });
+      }
+      return bearingOn(entry, patterns, result);
+    };
+    return { modules: this.scenarios.modules, scenarios, bearingOf, signal };
+  }
+
+  /** The cases for a run that is like a scenario: those that count anywhere, and those of that scenario. */
+  rulesFor(one: KnownCase): KnownPattern[] {
+    const path = this.scenarios.pathOf(one);
+    return this.listedFor(one).filter(
+      (pattern) => !isOfLine(pattern) && (isSpecific(pattern) || pattern.path === path),
+    );
   }
 
   private async rerun(one: KnownCase, seed?: string, signal?: AbortSignal) {

@@ -75,9 +75,10 @@ test('an entry whose scenarios all need their seed stays undecided without a sea
   });
   isIntact();
   const { out } = await whitewater(folder, ['run', 'seeded.raft', ...words]);
-  expect(out.split('\n').slice(2, 4)).toMatchInlineSnapshot(`
+  expect(out.split('\n').slice(2, 5)).toMatchInlineSnapshot(`
     [
       "cannot tell: A (seeded.raft: it may show only with some seeds, and no rate is recorded for a search like this one)",
+      "to find out, type whitewater fuzz seeded.raft --known k.json",
       "if you know that such a bug is fixed, delete its entry from k.json",
     ]
   `);

@@ -98,7 +98,7 @@ test('a case that passes is reported, and removed with its reason', async () => 
   expect(out).toMatchInlineSnapshot(`
     "✓    106 ticks  seed 1   6bc29b66e3a19c07  a.raft  early
 
-    fixed: it is slow
+    fixed: it is slow (not seen in its scenario on 11 seeds)
     to remove what is fixed from known.json, add --update-known
 
     1 passed on the built-in Raft  (1 file, default seed 1, <time>)
@@ -107,7 +107,7 @@ test('a case that passes is reported, and removed with its reason', async () => 
   expect((await run('--update-known')).out).toMatchInlineSnapshot(`
     "✓    106 ticks  seed 1   6bc29b66e3a19c07  a.raft  early
 
-    fixed: it is slow
+    fixed: it is slow (not seen in its scenario on 11 seeds)
     wrote known.json with 0 new cases, and without what is fixed
 
     1 passed on the built-in Raft  (1 file, default seed 1, <time>)

@@ -1,0 +1,131 @@
+// The last step before a bug is called fixed: its scenarios are repeated with one more fault. A first attempt at a fix
+// often covers just the path that a scenario takes, and a crash or a lost message next to that path still finds the bug.
+
+import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
+import type { Survey } from '../../../fuzz/index.ts';
+import { detailedName } from '../../../sim/index.ts';
+import type { Modules } from '../engine-loader.ts';
+import { runToEnd } from '../execute.ts';
+import { breathe } from '../host.ts';
+import { inSlices } from '../time-slices.ts';
+import { whyNoAnswer } from './recheck-run.ts';
+import { type Checked, INTERRUPTED, type Recheck } from './recheck.ts';
+
+/** What a run says about a bug. A failure is `unexplained` unless it is that of another bug which the user knows of. */
+export type Bearing = 'shows' | 'silent' | 'other-bug' | 'unexplained';
+
+export interface FaultSearch<Scenario> {
+  readonly modules: Modules;
+  readonly scenarios: readonly ScenarioTest<Scenario>[];
+  bearingOf(scenario: Scenario, result: TestResult): Bearing;
+  readonly signal: AbortSignal;
+}
+
+export interface ScenarioTest<Scenario> {
+  readonly scenario: Scenario;
+  readonly test: TestCase;
+  readonly options: Pick<RunOptions, 'seed' | 'edition' | 'known'>;
+}
+
+type Surveyed = Exclude<Survey, { outcome: 'skipped' }>;
+
+/** A shrunk scenario often ends before its bug shows, and leaves the rest to the final check, which no fault can hit. */
+const RECOVERY = 'calm\ntick 3 timeouts\n';
+
+/** The budget for all scenarios of one bug together. */
+const RUNS_MAX = 200;
+const TICKS_MAX = 60_000;
+
+/** `checked`: what has passed so far. An unexplained failure does not end the search, because a later run may show the bug itself. */
+export async function withOneMoreFault<Scenario>(
+  search: FaultSearch<Scenario>,
+  checked: Checked,
+): Promise<Recheck<Scenario>> {
+  const { modules, scenarios, signal } = search;
+  const surveys: Surveyed[] = [];
+  const origins = new Map<Surveyed['script'], ScenarioTest<Scenario>>();
+  for (const one of scenarios) {
+    for (const survey of await surveysOf(one, search)) {
+      surveys.push(survey);
+      origins.set(survey.script, one);
+    }
+  }
+  const variants = new modules.Variants(surveys, '1');
+  let doubt: Recheck<Scenario> | undefined;
+  let [silent, ticks] = [0, 0];
+  for (let at = 0; at < Math.min(variants.length, RUNS_MAX) && ticks < TICKS_MAX; at += 1) {
+    const { text, fault, staysInModel } = variants.at(at);
+    const { scenario, options } = origins.get(variants.scriptAt(at)) ?? scenarios[0];
+    const variant = { text, fault: fault ?? '' };
+    const result = await resultOf(text, { known: options.known, staysInModel }, search);
+    if (signal.aborted) break;
+    ticks += result.ticks;
+    // An added fault can take a run out of the library's model.
+    if (result.skipped !== undefined) continue;
+    const bearing = search.bearingOf(scenario, result);
+    if (bearing === 'shows') return { answer: 'still-fails', shown: { scenario, result, variant } };
+    if (bearing === 'silent') silent += 1;
+    const cannotTell = (what: string): Recheck<Scenario> => ({
+      answer: 'cannot-tell',
+      reason: `with ${variant.fault}, ${what}`,
+      next: { kind: 'more-faults', scenario },
+    });
+    const { finding } = result.failure ?? {};
+    const noAnswer = whyNoAnswer(result);
+    // Each further run might wait for the adapter as long.
+    if (noAnswer !== undefined && result.failure !== undefined) return cannotTell(noAnswer);
+    if (bearing === 'unexplained' && finding !== undefined)
+      doubt ??= cannotTell(`it fails by ${detailedName(finding)}, which no other bug explains`);
+  }
+  if (signal.aborted) return { answer: 'cannot-tell', reason: INTERRUPTED.reason };
+  return doubt ?? { answer: 'fixed', checked: { ...checked, faults: silent } };
+}
+
+/** The moments of a test after its first statement, which mostly elects a leader, and those of its recovery. */
+async function surveysOf<Scenario>(
+  { test, options }: ScenarioTest<Scenario>,
+  search: FaultSearch<Scenario>,
+): Promise<Surveyed[]> {
+  const own = await surveyOf(test, options, search);
+  if (own.outcome === 'skipped') return [];
+  const { head, statements } = own.script;
+  const [second, end] = [statements.at(1)?.tick ?? 0, statements.at(-1)?.tick ?? 0];
+  const text = [head, ...statements.flatMap(({ lines }) => lines), RECOVERY].join('\n');
+  const longer = await surveyOf(testIn(text, search.modules), options, search);
+  return [...momentsFrom(own, second < end ? second : 0), ...momentsFrom(longer, end)];
+}
+
+function momentsFrom(survey: Survey, tick: number): Surveyed[] {
+  if (survey.outcome === 'skipped') return [];
+  const moments = survey.moments.filter(({ faults }) => faults[0][0].point.tick >= tick);
+  // A test that another bug ends has its moments all the same.
+  return [{ ...survey, outcome: 'passed', moments }];
+}
+
+async function surveyOf<Scenario>(
+  test: TestCase,
+  options: RunOptions,
+  { modules, signal }: FaultSearch<Scenario>,
+): Promise<Survey> {
+  const run = new modules.SurveyRun(modules, test, { ...options, raft: modules.raft });
+  const slice = inSlices((ticks) => run.advance(ticks));
+  while (!signal.aborted && !slice()) await breathe();
+  return signal.aborted ? { outcome: 'skipped', reason: INTERRUPTED.reason } : run.survey();
+}
+
+async function resultOf<Scenario>(
+  text: string,
+  options: RunOptions,
+  { modules, signal }: FaultSearch<Scenario>,
+): Promise<TestResult> {
+  const run = new modules.TestRun(testIn(text, modules), { ...options, raft: modules.raft });
+  const result = await runToEnd(run, signal, {});
+  // Ctrl-C also ends the adapter, which is no finding. The first turn may end before signals are read.
+  await breathe();
+  await breathe();
+  return result;
+}
+
+function testIn(text: string, modules: Modules): TestCase {
+  return modules.parseFile('variant', text, { read: () => undefined }).tests[0];
+}

@@ -1,0 +1,47 @@
+// What reports say about a recheck: what was checked, or the command that would tell more.
+
+import {
+  commandName,
+  counted,
+  quoted,
+  type Replay,
+  reproduceLine,
+  type Tested,
+  testedOptions,
+} from '../../../sim/view/index.ts';
+import type { Checked, NextStep } from './recheck.ts';
+
+/** A clause such as `not seen in its scenario on 11 seeds, or in 180 runs with one more fault`. */
+export function checkedText({ scenarios, seeds, faults, runs }: Checked): string {
+  const own = scenarios === 1 ? 'its scenario' : `its ${scenarios} scenarios`;
+  const places = [
+    `${own} on ${seeds} seeds`,
+    ...(faults ? [`${counted(faults, 'run')} with one more fault`] : []),
+    ...(runs === undefined ? [] : [counted(runs, 'random run')]),
+  ];
+  const text = `not seen in ${places.join(', or in ')}`;
+  return faults === 0 ? `${text}; no run with one more fault got to its end` : text;
+}
+
+/** `replayOf` selects the test of a scenario. */
+export function commandFor<Scenario>(
+  next: NextStep<Scenario>,
+  tested: Tested,
+  replayOf: (scenario: Scenario) => Omit<Replay, 'tested'>,
+): string {
+  const strict = { ...tested, failOn: undefined, waive: undefined, stage: undefined };
+  if (next.kind === 'search') {
+    const options = testedOptions({ ...strict, edition: undefined });
+    return `${commandName()} ${next.search} --runs ${next.runs}${options}`;
+  }
+  const replay = replayOf(next.scenario);
+  if (next.kind === 'more-faults')
+    return `${commandName()} fuzz ${quoted(replay.file)}${testedOptions(tested)}`;
+  if (next.kind === 'all-checks') return reproduceLine({ ...replay, tested: strict });
+  return `${reproduceLine({ ...replay, seed: next.seed ?? replay.seed, tested })} --trace`;
+}
+
+/** Whether a search that a file names can be printed as a command. A file must not get a user to type anything else. */
+export function isPlainSearch(search: string): boolean {
+  return /^fuzz --edition [\d.]+ --profile [\w-]+$/.test(search);
+}
