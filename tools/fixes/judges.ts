@@ -7,6 +7,7 @@ import type { FuzzSession } from '../mutants/trials.ts';
 import { brokenTests } from './broken-tests.ts';
 import type { Fix } from './fix.ts';
 import { search } from './search.ts';
+import { judgeVerdicts } from './verdicts.ts';
 
 export interface Job {
   readonly copy: LibraryCopy<Fix>;
@@ -22,13 +23,14 @@ export interface Job {
   readonly say: (line: string) => void;
 }
 
-export const JUDGE_NAMES = ['suite', 'runs', 'tests'] as const;
+export const JUDGE_NAMES = ['suite', 'runs', 'tests', 'verdicts'] as const;
 
 /** Each returns whether it saw nothing wrong. */
 export const JUDGES: Record<(typeof JUDGE_NAMES)[number], (job: Job) => Promise<boolean>> = {
   suite: (job) => searchBugs(job, undefined),
   runs: (job) => searchBugs(job, job.session),
   tests: runOwnTests,
+  verdicts: judgeVerdicts,
 };
 
 async function searchBugs(job: Job, session: FuzzSession | undefined): Promise<boolean> {

@@ -5,8 +5,8 @@ import type { Edit, LibraryName } from '../mutants/mutant.ts';
 export interface Change {
   readonly id: string;
   readonly library: LibraryName;
-  readonly kind: 'harmless' | 'look-alike' | 'fix';
-  /** A part of the title of the entry that it looks like, or fixes. */
+  readonly kind: 'harmless' | 'look-alike';
+  /** A part of the title of the entry that it looks like. */
   readonly entry?: string;
   readonly edits: readonly Edit[];
 }
@@ -37,8 +37,6 @@ function backwards(send: string): string {
   }
   $&`;
 }
-
-const ANSWER_READ = `if resp := r.responseToReadIndexReq(m, index); resp.GetTo() != None { r.send(resp) }`;
 
 export const CHANGES: readonly Change[] = [
   etcd(
@@ -216,52 +214,6 @@ export const CHANGES: readonly Change[] = [
       'raft.go Raft.runFollower',
       'if hasVote(r.configurations.latest, r.localID)',
       '$& || inConfiguration(r.configurations.latest, r.localID) && BUG',
-    ),
-  ),
-
-  etcd(
-    'fix',
-    'sole-voter-waits',
-    'sole voter can serve a stale read',
-    edit(
-      'raft.go stepLeader',
-      'r.trk.IsSingleton()',
-      '$& && (r.committedEntryInCurrentTerm() || !BUG)',
-    ),
-    edit(
-      'raft.go sendMsgReadIndexResponse',
-      'switch r.readOnly.option',
-      `if index := r.raftLog.committed; r.trk.IsSingleton() && BUG { ${ANSWER_READ}; return }; $&`,
-    ),
-  ),
-  etcd(
-    'fix',
-    'reads-after-change',
-    'pending read is dropped',
-    edit(
-      'raft.go raft.switchToConfig',
-      'if r.maybeCommit()',
-      `if len(r.readOnly.unconfirmedReads) > 0 && BUG { for _, read := range r.readOnly.maybeAdvance(r.trk.Voters) { m, index := read.req, read.index; ${ANSWER_READ} } }; $&`,
-    ),
-  ),
-  hashicorp(
-    'fix',
-    'only-voters-verify',
-    'counts non-voters',
-    edit(
-      'raft.go Raft.verifyLeader',
-      'repl.notifyLock.Lock()',
-      'if !hasVote(r.configurations.latest, repl.peer.ID) && BUG { continue }; $&',
-    ),
-  ),
-  hashicorp(
-    'fix',
-    'rejection-is-no-contact',
-    'Rejected heartbeats',
-    edit(
-      'replication.go Raft.heartbeat',
-      's.setLastContact()',
-      'if resp.Term > req.Term && BUG { r.handleStaleTerm(s); return }; $&',
     ),
   ),
 ];

@@ -1,5 +1,5 @@
 // `npm run lists -- LIBRARY [ID…]` makes each change to a copy of a library, and runs the push job of `init` with the
-// library's list of known bugs. A harmless change must stay green, a look-alike must be red, and only a fix is "fixed".
+// library's list of known bugs. A harmless change must stay green, a look-alike must be red, and neither is "fixed".
 
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync } from 'node:fs';
@@ -90,7 +90,7 @@ function pushJob(kind: Change['kind'], adapter: string): string {
   const bail = kind === 'look-alike' ? ['--bail'] : [];
   const suite = whitewater(adapter, 'suite', ...(values.topic ? [values.topic] : []), ...bail);
   parts.set('suite', suite);
-  const isDecided = kind === 'fix' || (kind === 'look-alike' && suite.status !== 0);
+  const isDecided = kind === 'look-alike' && suite.status !== 0;
   if (!isDecided && values.runs !== '0') parts.set('fuzz', fuzz(adapter, PUSH_RUNS, ...bail));
   const red = [...parts].filter(([, { status }]) => status !== 0);
   const reasons = red.map(([part, { status, knownFindings, suite: score }]) => {
