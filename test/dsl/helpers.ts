@@ -72,6 +72,8 @@ export const RUNNING_LINES: readonly string[] = [
   'heal 0 1',
   'lose 10%',
   'duplicate 5%',
+  'duplicate next 2 append-request to 1 after 2 timeouts',
+  'delay next from 0 to 1 by 30',
   'delay 1..20 on 0 -> 2',
   'reorder 20%',
   'replay 5%',

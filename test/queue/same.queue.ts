@@ -44,6 +44,21 @@ test('with an adapter, findings, coverage, known findings, --bail and every repo
   expect((await working.ended).out).toMatch(/made \d+ runs and shrank [1-9]\d* failures?\n$/);
 });
 
+test('with files, which the worker does not have', async () => {
+  const redis = await startedRedis();
+  const files = { 'a.raft': 'cluster of 3\nelect 0\nclient a\ntick 5\n' };
+  const line = 'fuzz a.raft --runs 20 --json';
+  worker(redis);
+  const alone = await started(folderWith(files), `${line} --jobs 1`).ended;
+  const spread = await started(folderWith(files), `${line} --queue ${redis.url}`).ended;
+  const facts = (done: typeof alone) => {
+    const { hash, runs, status, moments } = resultOf(done).at(-1) ?? {};
+    return { hash, runs, status, tried: (moments as { tried: number }).tried };
+  };
+  expect(facts(alone)).toMatchObject({ runs: 20, status: 0 });
+  expect(facts(spread)).toEqual(facts(alone));
+});
+
 test('a time limit ends a campaign, with or without a worker', async () => {
   const redis = await startedRedis();
   const line = `fuzz --queue ${redis.url} --ticks 10 --json --seconds`;

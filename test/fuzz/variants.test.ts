@@ -1,0 +1,131 @@
+// A test with one more fault at each of its moments.
+
+import { describe, expect, test } from 'vitest';
+import { parseFile, type RunOptions, runTest, TestRun } from '../../dsl/index.ts';
+import { type Survey, SurveyRun, Variants } from '../../fuzz/index.ts';
+import type { TraceEvent } from '../../sim/index.ts';
+import { oddLibrary } from '../cli/odd-library.ts';
+
+const SHORT = 'edition 0.9\ncluster of 2\nelect 0\nclient a\neventually all has committed a\n';
+
+function testOf(text: string) {
+  const { tests, diagnostics } = parseFile('a.raft', text);
+  expect(diagnostics).toEqual([]);
+  return tests[0];
+}
+
+function surveyed(text: string, options: RunOptions = {}): { survey: Survey; hash: string } {
+  const run = new SurveyRun({ TestRun }, testOf(text), options);
+  while (!run.advance(1_000)) continue;
+  return { survey: run.survey(), hash: run.result().hash };
+}
+
+function variantsOf(text: string, options: RunOptions = {}) {
+  const variants = new Variants([surveyed(text, options).survey], '1');
+  return Array.from({ length: variants.length }, (_, index) => variants.at(index));
+}
+
+function traceOf(text: string): readonly TraceEvent[] {
+  const { trace = [] } = runTest(testOf(text), { trace: true });
+  return trace.slice(
+    0,
+    trace.findIndex(({ kind }) => kind === 'phase'),
+  );
+}
+
+describe('a single message', () => {
+  const arrivals = (line: string): number[] =>
+    traceOf(`cluster of 3\nelect 0\ntick 5\n${line}\nclient a\ntick 50\n`)
+      .filter(({ kind, node, text }) => kind === 'deliver' && node === 1 && text.includes('2@1'))
+      .filter(({ message }) => message?.kind === 'append-request' && message.entries.length > 0)
+      .map(({ tick }) => tick);
+  const [usual] = arrivals('');
+
+  test.each([
+    ['duplicate next with entries to 1', [0, 0]],
+    ['duplicate next with entries to 1 after 30', [0, 30]],
+    ['duplicate next with entries to 2', [0]],
+  ])('`%s`', (line, lateness) => {
+    expect(arrivals(line).map((tick) => tick - usual)).toEqual(lateness);
+  });
+
+  test('that is delayed arrives after a later one', () => {
+    const ticks = arrivals('delay next with entries to 1 by 30');
+    expect(ticks).not.toContain(usual);
+    expect(ticks[0]).toBeLessThan(usual + 30);
+    expect(ticks.at(-1)).toBe(usual + 30);
+  });
+});
+
+test('without its assertions, a test runs as before, although they are false', () => {
+  const { survey, hash } = surveyed(`
+    define write $value
+      client 1 writes x = $value
+      check 2.state is leader
+    end
+    cluster of 3
+    never 0.state is leader
+    elect 0
+    let $old = leader
+    repeat 2 times
+      write 5
+      client 1 reads x expecting 6
+    end
+    expect error not-leader: client 2 sends b to $old without redirects
+    eventually 1.state is leader within 7
+    when 1.state is candidate: check no leader
+    check all recover alone
+    run random 10 ticks with clients`);
+  if (survey.outcome !== 'passed') throw new Error(survey.outcome);
+  const { text } = new Variants([{ ...survey, outcome: 'failed' }], '1').at(0);
+  expect(runTest(testOf(text))).toMatchObject({ verdict: 'passed', hash });
+  expect(text).toContain('check all recover alone');
+  expect(text).not.toMatch(/check (?!.* recover alone)|never|expect|eventually/);
+});
+
+test.each([
+  ['between ticks', SHORT],
+  ['inside `settle`', 'edition 0.9\ncluster of 2\ncampaign 0\nsettle\nclient a\nsettle\ntick 2\n'],
+])('each fault hits its step %s, and the built-in Raft bears it', (_, text) => {
+  const signs: readonly (readonly [RegExp, RegExp])[] = [
+    [/^`drop/, /a rule drops it/],
+    [/^`duplicate/, /is duplicated|once more/],
+    [/^`delay/, /will delay/],
+    [/^`crash|fails next write/, /crashes/],
+    [/^`isolate/, /is isolated|cut off/],
+    [/fails next read/, /next read/],
+  ];
+  const met = new Set<RegExp>();
+  for (const { text: variant, fault, origin } of variantsOf(text)) {
+    const { verdict, trace = [] } = runTest(testOf(variant), { trace: true });
+    const [kind, sign] = signs.find(([one]) => one.test(fault ?? '')) ?? [/$^/, /$^/];
+    expect([verdict, trace.some((event) => sign.test(event.text))], origin).toEqual([
+      'passed',
+      true,
+    ]);
+    met.add(kind);
+  }
+  expect(met.size).toBe(signs.length);
+});
+
+test('idle time adds no moments', () => {
+  const [short, long] = [30, 300].map(
+    (ticks) => new Variants([surveyed(`${SHORT}tick ${ticks}\n`).survey], '1').moments,
+  );
+  expect(long).toBe(short);
+});
+
+test('a kind of moment that only one test has comes first, whatever the seed', () => {
+  const rare = surveyed(`${SHORT}snapshot 1\n`).survey;
+  const common = [surveyed(SHORT).survey, surveyed(SHORT).survey];
+  for (const seed of ['1', '2'])
+    expect(new Variants([...common, rare], seed).at(0).text).toContain('snapshot 1');
+});
+
+test('no fault leaves the model of a library', () => {
+  const model = { excludes: ['reordering', 'duplication', 'crashes', 'disk-faults'] } as const;
+  const raft = oddLibrary('no-entry', { protocol: 3, model: { excludes: [...model.excludes] } });
+  const variants = variantsOf(SHORT, { raft, failOn: 'outcome' });
+  const verbs = variants.map(({ fault }) => fault?.slice(1).split(' ')[0]);
+  expect([...new Set(verbs)].sort()).toEqual(['clog', 'drop', 'isolate']);
+});
