@@ -25,6 +25,9 @@ inputs:
   runs:
     description: How many random runs to make, unless `minutes` ends the search first
     default: ''
+  one-more-fault:
+    description: How many minutes to repeat the suite and your tests with one more fault (default is not at all)
+    default: ''
   seed:
     description: The seed of the random runs (default is the id of the workflow's run)
     default: ''
@@ -108,6 +111,7 @@ runs:
         KNOWN: ${{ inputs.known }}
         MINUTES: ${{ inputs.minutes }}
         WHITEWATER_FAIL_ON: ${{ inputs.fail-on }}
+        WHITEWATER_ONE_MORE_FAULT: ${{ inputs.one-more-fault }}
         WHITEWATER_RUNS: ${{ inputs.runs }}
         WHITEWATER_SEED: ${{ inputs.seed || github.run_id }}
         WHITEWATER_TESTS: ${{ inputs.tests }}

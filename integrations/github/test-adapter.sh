@@ -6,8 +6,8 @@
 #   test-adapter.sh ADAPTER [MINUTES [BUILD-COMMAND [KNOWN-FINDINGS]]]
 #
 # An empty ADAPTER stands for the one in whitewater.config.json.
-# WHITEWATER_TESTS, WHITEWATER_RUNS, WHITEWATER_SEED, WHITEWATER_FAIL_ON and WHITEWATER_WAIVE are the
-# other inputs of action.yml. Without a seed, one is drawn.
+# WHITEWATER_TESTS, WHITEWATER_RUNS, WHITEWATER_ONE_MORE_FAULT, WHITEWATER_SEED, WHITEWATER_FAIL_ON
+# and WHITEWATER_WAIVE are the other inputs of action.yml. Without a seed, one is drawn.
 set -uo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 adapter=${1:-} minutes=${2:-10} build=${3:-true} known=${4:-}
@@ -91,6 +91,11 @@ fi
 # A cancelled job leaves its progress in the cache, and that may be the progress of another commit.
 part 'Random runs' fuzz --fresh --minutes "$minutes" ${WHITEWATER_RUNS:+--runs "$WHITEWATER_RUNS"} \
   --seed "${WHITEWATER_SEED:-random}"
+if [[ -n ${WHITEWATER_ONE_MORE_FAULT:-} ]]; then
+  # With a folder of its own, it does not report the bugs of the random runs again.
+  part 'One more fault' fuzz --suite ${tests[@]+"${tests[@]}"} --fresh --minutes "$WHITEWATER_ONE_MORE_FAULT" \
+    --seed "${WHITEWATER_SEED:-random}" --out whitewater-out/one-more-fault
+fi
 test ! -f "$scratch/annotations" || cat "$scratch/annotations" >&2
 if ((failed == 1)); then
   echo "To accept a failure until it is fixed, repeat it with \`$accept\`." \

@@ -81,6 +81,16 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect(log).toContain(' fuzz --fresh --minutes 10 --runs 9 --seed 1 ');
   });
 
+  test('repeats the suite and the project’s tests with one more fault, if it is asked to', async () => {
+    const shell = repository({}, { fuzz: 'echo "$@"; [[ $3 != --suite ]]' });
+    expect(await ran(shell)).toMatchObject({ status: 0 });
+    const { log, status } = await ran(shell, { 'one-more-fault': '5', tests: 'a.raft', seed: '7' });
+    expect(log).toContain(
+      ' fuzz --suite a.raft --fresh --minutes 5 --seed 7 --out whitewater-out/',
+    );
+    expect(status).toBe(1);
+  });
+
   test.each<[Record<string, string>, boolean]>([
     [{ 'scenarios/login.feature': '' }, false],
     [{ 'scenarios/a.raft': '', 'scenarios/.whitewaterignore': 'a.raft' }, false],

@@ -90,10 +90,12 @@ export async function checkAction(shell: Shell): Promise<void> {
   const raft = readFileSync(project.path('raft.mjs'), 'utf8');
   project.write('raft.mjs', raft.replace('isFree && isUpToDate', 'isFree'));
   const later = await new Job(shell, shell.in('job-later'), { node: '24' }).run(
-    using({ 'working-directory': 'project', adapter: ADAPTER }, nightly).map((step) => ({
-      ...step,
-      uses: `./project/${String(step.uses)}`,
-    })),
+    using({ 'working-directory': 'project', adapter: ADAPTER, 'one-more-fault': '' }, nightly).map(
+      (step) => ({
+        ...step,
+        uses: `./project/${String(step.uses)}`,
+      }),
+    ),
   );
   const { status, log, summary } = later;
   assert.equal(status, 1, log);

@@ -52,7 +52,7 @@ test.each(Object.entries(LANGUAGES))('the project for %s is whole', async (name,
     cache: false,
   });
   expect(nightly).toMatchObject({ events: ['schedule', 'workflow_dispatch'], mayFail: false });
-  expect(nightly.action.with).toMatchObject({ adapter });
+  expect(nightly.action.with).toMatchObject({ adapter, 'one-more-fault': 15 });
   expect(nightly.action.with).not.toHaveProperty('seed');
 });
 

@@ -34,7 +34,7 @@ jobs:
   search:
     runs-on: ubuntu-latest
     steps:
-${steps(language, named, ['minutes: 30'])}
+${steps(language, named, ['minutes: 30', 'one-more-fault: 15 # minutes for the suite and your tests, each with one more fault'])}
 `;
   return [
     [PUSH_WORKFLOW, push],
