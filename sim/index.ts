@@ -265,7 +265,7 @@ export { openOperationNotes } from './server/own-operations.ts';
 export { lackOfSetting, SETTING_MAX, valueOfSetting } from './common/own-settings.ts';
 export { canLeave, partsOf, type WriteParts } from './server/partial-writes.ts';
 export { HELLO_DEFAULTS } from './common/contract.ts';
-export { type Design, designIn, designOf } from './common/design.ts';
+export { type Design, designIn, isFounder, designOf } from './common/design.ts';
 export { type BeforeEvent, ONLY_OURS, World } from './world.ts';
 export {
   DEFAULT_EDITION,

@@ -1,5 +1,6 @@
 import { faults, type Server } from '../../sim/index.ts';
 import { instruct } from '../run/each-node.ts';
+import { requireElection } from '../run/founder.ts';
 import { refusal } from '../run/members.ts';
 import type { Problem } from '../run/result.ts';
 import { flag, nodes, statement } from '../syntax/index.ts';
@@ -21,6 +22,7 @@ export const campaign = statement({
     const { world } = run;
     let ignored: Problem | undefined;
     const start = (id: number): boolean => {
+      requireElection(world, id);
       if (!faults.startCampaign(world, id, force ? { preVote: false, force } : {})) return false;
       const server = world.node(id);
       // An implementation may act only when its write is complete.

@@ -1,5 +1,6 @@
 import { faults, isReported, mayVote, type Server, type World } from '../../sim/index.ts';
 import { eachNode } from '../run/each-node.ts';
+import { requireElection } from '../run/founder.ts';
 import type { Problem } from '../run/result.ts';
 import { nodesOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
@@ -49,6 +50,7 @@ function expire(selectors: readonly Operand[], scope: Scope): Problem | undefine
   let idle: Problem | undefined;
   const problem = eachNode(selectors, scope, 'runs and does not lead', (id) => {
     const server = world.node(id);
+    requireElection(world, id);
     if (!server.isLive || server.state === 'leader') return false;
     const observed = runAhead(world, server);
     const { core, name } = server;

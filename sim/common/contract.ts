@@ -15,6 +15,7 @@ export const HELLO_DEFAULTS = {
     // With a `firstEntry`, a node with an empty log cannot know the members: see `contractOf`.
     joiners: 'first-members',
     firstEntry: 'none',
+    firstLeader: 'elected',
     snapshots: 'host',
     terms: 'plain',
     // An adapter cannot declare 0, which stands for "does not apply".

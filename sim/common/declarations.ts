@@ -11,6 +11,7 @@ const DECLARED_BY: Partial<Record<Capability, string | null>> = {
   'reads-beside-leases': '`lease-reads` in `can`',
   'members-on-append': '`contract.configuration`',
   'plain-terms': '`contract.terms`',
+  'first-election': '`contract.firstLeader`',
   'given-logs': '`contract.firstEntry`',
   'reused-ids': '`contract.ids`',
   demotions: '`contract.demotions`',

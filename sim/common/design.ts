@@ -1,6 +1,7 @@
 // The choices of an implementation where Raft allows several safe designs. A choice selects another
 // rule for the checks, and never turns one off. What can be seen from messages and writes is not here.
 
+import type { Configuration, NodeId } from '../../core/index.ts';
 import { HELLO_DEFAULTS } from './contract.ts';
 import type { Implementation } from './implementation.ts';
 
@@ -13,6 +14,8 @@ export interface Design {
   readonly joiners: 'empty' | 'first-members';
   /** `members`: each of the first members begins its log with an entry that names them. */
   readonly firstEntry: 'none' | 'members';
+  /** `founder`: one of the first members leads term 1 without votes. Left out, it is `elected`. */
+  readonly firstLeader?: 'elected' | 'founder';
   /** What each term of a given log begins with. Some logs can only change their term in a `no-op`. */
   readonly termStart: 'command' | 'no-op';
   /** Which side decides when a snapshot is taken, and how much of the log is removed. */
@@ -35,12 +38,13 @@ export function designIn(
   termStart: Design['termStart'],
 ): Design {
   const { removedLeader, commitQuorum, joiners, firstEntry } = contract;
-  const { snapshots, rpcTimeout, heartbeatsPerTimeout } = contract;
+  const { firstLeader, snapshots, rpcTimeout, heartbeatsPerTimeout } = contract;
   return {
     removedLeader,
     commitQuorum,
     joiners,
     firstEntry,
+    ...(firstLeader === 'founder' && { firstLeader }),
     termStart,
     snapshots,
     rpcTimeout,
@@ -55,4 +59,9 @@ const KEEPS_LEADING: Design = { ...PAPER, removedLeader: 'keeps-leading' };
 
 export function designOf({ design, removedLeaderStepsDown }: Implementation): Design {
   return design ?? (removedLeaderStepsDown ? PAPER : KEEPS_LEADING);
+}
+
+/** Whether a node may lead term 1 without votes. */
+export function isFounder(about: Implementation, id: NodeId, initial: Configuration): boolean {
+  return designOf(about).firstLeader === 'founder' && id === Math.min(...initial.voters);
 }

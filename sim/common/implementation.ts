@@ -48,6 +48,7 @@ export const CAPABILITIES = {
   'transfer-to-candidates': 'transfer leadership to a node that is asking for pre-votes',
   'no-op': 'begin each term with a no-op',
   'plain-terms': 'use consecutive integers as terms',
+  'first-election': 'begin without a leader',
   'given-logs': 'start from an empty log, or a log that the test provides',
   'reused-ids': 'reuse the id of a removed node',
   demotions: 'demote a voter to a learner',

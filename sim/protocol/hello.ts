@@ -115,6 +115,7 @@ function capabilitiesOf(
   if (contract.terms !== 'mapped') all.add('plain-terms');
   if (contract.firstEntry !== 'members' && (reports?.includes('writes') ?? true))
     all.add('given-logs');
+  if (contract.firstLeader !== 'founder') all.add('first-election');
   if (contract.ids !== 'never-reused') all.add('reused-ids');
   if (contract.demotions !== 'impossible' && all.has('learners')) all.add('demotions');
   if (contract.removedNodes === 'told') all.add('telling-removed');

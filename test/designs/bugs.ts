@@ -356,6 +356,13 @@ export const BUGS: readonly DesignBug[] = [
     shownBy: 1,
   },
   {
+    design: 'founder',
+    mistake: 'lets another node campaign for term 1',
+    edit: ['election.ts', 'node.enterTerm(1, ', 'if (node.id === founder) node.enterTerm(1, '],
+    rule: 'two-leaders',
+    shownBy: ['cluster of 3', 'isolate 0', 'campaign 1', 'tick 5'],
+  },
+  {
     design: 'sole-voter',
     mistake: 'commits before its entry is durable',
     edit: [

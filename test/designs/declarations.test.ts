@@ -37,6 +37,7 @@ const TRUTHS: Readonly<Record<string, Readonly<Record<string, Value>>>> = {
   'contract.commitQuorum': { paper: 'majority', 'half-commits': 'half' },
   'contract.joiners': { paper: 'first-members', 'empty-joiners': 'empty' },
   'contract.firstEntry': { paper: 'none', 'first-entry': 'members' },
+  'contract.firstLeader': { paper: 'elected', founder: 'founder' },
   'contract.snapshots': { paper: 'host', 'own-snapshots': 'library' },
   'contract.terms': { paper: 'plain', 'mapped-terms': 'mapped' },
   'contract.rpcTimeout': { paper: undefined, rpc: 2, 'lost-messages': 2 },

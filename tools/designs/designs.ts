@@ -21,7 +21,7 @@ export const VARIANTS: Readonly<Record<number, readonly (Switch | 'paper')[]>> =
   15: ['steps-down-later', 'keeps-leading', 'tells-removed', 'fresh-ids', 'no-demotions'],
   16: ['empty-joiners', 'first-entry'],
   17: ['log-end', 'silent-refusals'],
-  18: ['sole-voter'],
+  18: ['sole-voter', 'founder'],
   19: ['late-refusals', 'other-messages'],
   20: ['no-timers', 'derived-heartbeat', 'pre-vote-at-start', 'required-calls'],
 };

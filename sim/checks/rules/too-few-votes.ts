@@ -1,4 +1,5 @@
 import { configurationText } from '../../common/describe-requests.ts';
+import { isFounder } from '../../common/design.ts';
 import { endpointNames } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
 import { otherQuorum } from '../facts/causes.ts';
@@ -19,12 +20,19 @@ export const tooFewVotes = rule({
   exemptions: {
     'during-write': DEPOSED_DURING_WRITE,
     'late-leader': LATE_LEADER,
+    founder: {
+      when: 'the adapter declares `founder`, and the first voter with the lowest id leads term 1',
+      still: 'that term has no other leader, and every later term needs votes',
+    },
   },
   on: {
     votesCounted(check, server, _node, { term, configuration, voted, hasQuorum }) {
       const { id, name } = server;
       if (hasMajority(configuration, (voter) => voter === id || voted(voter))) return;
       if (hasQuorum) return check.waive('late-leader');
+      const { about } = check.world.raft;
+      if (term === 1 && isFounder(about, id, server.initialConfiguration))
+        return check.waive('founder');
       if (check.ledger.claim.putOff()) return check.waive('during-write');
       const pretence = pretenceOf(check.world, server, term, 'no quorum has voted for it');
       if (pretence !== undefined) return check.fail(id, { ...pretence, about: { term } });

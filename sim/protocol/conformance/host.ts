@@ -95,6 +95,8 @@ export class ConformanceHost {
   followersPull: () => boolean = () => false;
   /** Without a status: the node that has last taken a command and applied it. */
   presumedLeader: ConformanceNode | undefined;
+  /** Whether a founder is restarted at once. Most conformance checks need a cluster without a leader. */
+  deposesFounder: boolean;
   /** The ticks of `run` so far. */
   now = 0;
   private readonly about: { readonly reports: ReadonlySet<Report> };
@@ -123,6 +125,7 @@ export class ConformanceHost {
       hello.options.some((one) => one === name),
     );
     this.options = { ...OPTIONS, preVote, checkQuorum, ...Object.fromEntries(listed) };
+    this.deposesFounder = contractOf(hello).firstLeader === 'founder' && members.voters.length > 1;
     this.reportsLosses = hello.protocol > 1 && hello.can.includes('lost-messages');
   }
 
@@ -211,7 +214,15 @@ export class ConformanceHost {
     this.take(node, output, 'start');
     this.serve(node);
     node.firstLog = node.disk.entries;
-    return node;
+    const hasFounded = Object.keys(disk).length === 0 && node.status.role === 'leader';
+    return hasFounded && this.deposesFounder ? this.depose(id, { seed, verbose }) : node;
+  }
+
+  /** Restarts a founder as if it had crashed before its first entry as a leader. */
+  private depose(id: number, starting: Starting): ConformanceNode {
+    const { entries, ...disk } = this.stop(id);
+    const first = entries.filter(({ kind }) => kind === 'configuration');
+    return this.start(id, { ...disk, commit: 0, entries: first }, starting);
   }
 
   /** A crash. Returns what is left. */

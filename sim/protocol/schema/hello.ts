@@ -250,6 +250,10 @@ export const HelloAnswerSchema = object(
             ['none', 'members'],
             `With \`members\`, each initial node bootstraps by writing a \`configuration\` entry at index 1, in its first answer to \`start\`. ${byDefault(HELLO_DEFAULTS.contract.firstEntry)}.`,
           ),
+          firstLeader: choice(
+            ['elected', 'founder'],
+            `With \`founder\`, the initial voter with the lowest id leads term 1 without votes when it starts with an empty disk. No other node may win that term. ${byDefault(HELLO_DEFAULTS.contract.firstLeader)}.`,
+          ),
           snapshots: choice(
             ['host', 'library'],
             `Who decides when to take a snapshot and to compact. ${byDefault(HELLO_DEFAULTS.contract.snapshots)}.`,

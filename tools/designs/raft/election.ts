@@ -1,4 +1,4 @@
-// Elections (paper 5.2), with pre-vote (thesis 9.6), and the two ways to lead without one.
+// Elections (paper 5.2), with pre-vote (thesis 9.6), and the three ways to lead without one.
 
 import { hasMajority, isVoter, votersOf } from './members.ts';
 import type { Message } from './messages.ts';
@@ -112,6 +112,14 @@ export function maybeResume(node: Node): void {
   node.save({ resumptions: resumptions + 1 });
   node.serial = node.hard.resumptions * SERIALS_PER_START;
   becomeLeader(node);
+}
+
+/** Term 1 belongs to the first voter. Every first member starts in it, so nobody campaigns for it. */
+export function found(node: Node): void {
+  const founder = Math.min(...votersOf(node.members));
+  node.enterTerm(1, node.id === founder ? founder : NOBODY);
+  if (node.id !== founder) return;
+  node.become({ kind: 'candidate', votes: new Set(votersOf(node.members)) });
 }
 
 function becomeLeader(node: Node): void {

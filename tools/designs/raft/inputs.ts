@@ -5,6 +5,7 @@ import { apply } from './apply.ts';
 import {
   campaign,
   countVotes,
+  found,
   ignores,
   maybeResume,
   takeVote,
@@ -27,6 +28,7 @@ export function start(node: Node, { joins = false, members, snapshot }: Call<'st
     node.hard = { ...node.hard, term: 1 };
     node.store({ entries: log.after(0) });
   }
+  if (on.has('founder') && !joins && node.term === 0) found(node);
   if (on.has('resumes')) maybeResume(node);
   if (on.has('pre-vote-at-start')) campaign(node);
 }

@@ -26,6 +26,17 @@ export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
       return { value: 'members', because: 'n0 began its log with the configuration' };
     },
   }),
+  declaration('firstLeader', {
+    says: 'whether the first leader needs votes',
+    reports: ['status'],
+    voters: 'any',
+    watch(cluster) {
+      cluster.deposesFounder = false;
+      return cluster.start(0).status.role === 'leader'
+        ? { value: 'founder', because: 'n0 led as it started, without another node' }
+        : { value: 'elected', because: 'n0 did not lead as it started' };
+    },
+  }),
   ...setting('preVote', {
     says: 'whether a node asks for pre-votes',
     reports: ['messages'],

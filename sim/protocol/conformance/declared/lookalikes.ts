@@ -75,6 +75,10 @@ const LOOKALIKES: { readonly [Field in keyof Fields]: Record<Cases<Fields[Field]
     none: 'the entry of the bootstrap may never be stored',
     members: 'every node with an empty disk may bootstrap, even one that joins or was wiped',
   },
+  firstLeader: {
+    elected: 'the adapter may never tell the founding node to take the lead',
+    founder: 'a candidate may count only its own vote, or start with itself as the sole voter',
+  },
   snapshots: {
     host: 'the library may never store its snapshots, or the adapter may leave out `write.taken`',
     library:
