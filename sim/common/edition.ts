@@ -88,6 +88,8 @@ export interface Edition {
   readonly deposesStickyLeaders?: boolean;
   /** Random runs aim faults at events, cross operations, and spend little time on a cluster that cannot work. */
   readonly aimsFaults?: boolean;
+  /** A host that has stopped a removed leader three times lets it lead until its successors know of the removal, and then stops it for good. */
+  readonly sparesRemovedLeaders?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -175,6 +177,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     fallsBackToLogReads: true,
     deposesStickyLeaders: true,
     aimsFaults: true,
+    sparesRemovedLeaders: true,
   },
 };
 

@@ -59,6 +59,8 @@ const NODES = {
     { tick, index, isOfEdition }: Tick & { index: number; isOfEdition: boolean },
   ) =>
     `the simulated host stopped ${node} in tick ${tick}, because it led after its removal, and restarted it from a disk whose commit index is before that removal in entry ${index}${isOfEdition ? ' (with `edition 0.7`, the host stores the commit index first)' : ''}`,
+  'stopped-again': ([node]: Names, { times }: { times: number }) =>
+    `the simulated host stopped ${node} ${times} times, because it led after its removal, and no quorum of the new voters has applied that removal (with \`edition 0.9\`, the host lets it lead until they have)`,
   'no-time': () => 'no tick has passed yet',
 };
 

@@ -1,9 +1,15 @@
 // What a host does for its node without being asked by a test, because the manuals of libraries
 // leave it to their hosts. None of it may hide what a library does wrong.
 
-import { awaitsAddition, membersOf, type Message, type Node } from '../../core/index.ts';
+import {
+  awaitsAddition,
+  membersOf,
+  type Message,
+  type Node,
+  type NodeId,
+} from '../../core/index.ts';
 import { checkGap } from '../common/gaps.ts';
-import { isMember, mayVote } from '../common/majority.ts';
+import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
 import { crashNode } from './server-lifecycle.ts';
@@ -36,18 +42,37 @@ function restartRemovedLeader(world: World, server: Server, core: Node): void {
   if (server.core !== core || core.role.kind !== 'leader') return;
   if (mayVote(core.configuration, server.id) || core.lastApplied < core.configurationIndex) return;
   if (world.settings.hostsHelp === false) return;
+  const isCircle =
+    world.edition.sparesRemovedLeaders === true &&
+    server.removalStops.at(-1) === core.configurationIndex &&
+    stopsOf(server) >= STOPS_OF_A_CIRCLE;
+  if (isCircle && isStoppedInCircles(world, server)) return;
   world.noteGap(checkGap('removed-leader', 'left-to-host'));
   const help = 'stops it, because it leads although it was removed';
-  noteHelp(world, server, help, ', and restarts it one tick later');
+  noteHelp(world, server, help, isCircle ? '' : ', and restarts it one tick later');
   crashNode(world, server, 'it led, and applied its own removal');
   server.removalStops = [...server.removalStops, core.configurationIndex];
-  const stops = server.removalStops.filter((index) => index === core.configurationIndex).length;
-  if (world.edition.storesCommitOnRemoval || stops >= STOPS_OF_A_CIRCLE)
+  if (world.edition.storesCommitOnRemoval || stopsOf(server) >= STOPS_OF_A_CIRCLE)
     storeCommitIndex(server, core);
+  if (isCircle) return;
   server.restartAt = world.now + 1;
   const { configurationIndex: index } = core;
   if (server.disk.commitIndex < index)
     server.revival = { tick: world.now, index, incarnation: server.incarnation + 1 };
+}
+
+/** How often its host has stopped a node for its latest removal. */
+export function stopsOf({ removalStops }: Server): number {
+  return removalStops.filter((index) => index === removalStops.at(-1)).length;
+}
+
+/** Whether a host has stopped a removed leader again and again before its successors learnt that the removal is committed. */
+export function isStoppedInCircles(world: World, server: Server): boolean {
+  const index = server.removalStops.at(-1);
+  if (index === undefined || stopsOf(server) < STOPS_OF_A_CIRCLE) return false;
+  const { committedConfiguration: committed } = world.checker;
+  const knows = (id: NodeId): boolean => (world.nodes.at(id)?.core?.lastApplied ?? 0) >= index;
+  return committed.index === index && !hasMajority(committed.configuration, knows);
 }
 
 /** With an older commit index, the node would start as a voter, and could be elected and stopped for ever. */

@@ -8,6 +8,7 @@ import { runCase } from '../checks/case.ts';
 import { CASES } from '../checks/cases/index.ts';
 import { IS_LONG } from '../setup/sweep.ts';
 import { edited } from './planted.ts';
+import { runText } from './run-text.ts';
 
 /** Changes what one node answers. Each start of a node has its own. */
 type Habit = (id: number) => (output: AdapterOutput, call: Call) => void;
@@ -230,4 +231,31 @@ test('a removed leader that its host has stopped starts with the commit index th
     'keeps-leading',
   ]);
   expect([verdict, commit]).toEqual(['passed', 2]);
+});
+
+const RESTORES_MEMBERS = `if (entry.kind === 'configuration') entry.members ??= JSON.parse(entry.data);
+  const { index, members } = entry, data = '[]';`;
+
+describe('a removed leader that forgets its commit index, and is the first to time out', () => {
+  const edits = [
+    ['node.ts', 'Math.min(start.commit, this.log.last.index)', '0'],
+    ['node.ts', '(most - least + 1));', '(most - least + 1)) + 2 * this.id * least;'],
+    // Only the data of such an entry survives a restart.
+    ['requests.ts', 'JSON.stringify(retired)', 'JSON.stringify(members)'],
+    ['log.ts', 'const { index, members, data } = entry;', RESTORES_MEMBERS],
+  ] as const;
+  const outcomeIn = async (edition: string) =>
+    runText(
+      await edited('keeps-leading+members-on-apply', edits),
+      `edition ${edition}\ncluster of 2\nelect 0\nremove 0\ntick 100`,
+    );
+
+  test('is left to lead until the successor knows of the removal', async () => {
+    expect((await outcomeIn('0.9')).verdict).toBe('passed');
+  });
+
+  test('stalls in an older edition, and the report names the host', async () => {
+    const { failure } = await outcomeIn('0.8');
+    expect(failure?.reasons?.[0][0]).toMatchObject({ code: 'stopped-again', nodes: [0] });
+  });
 });

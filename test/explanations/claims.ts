@@ -143,6 +143,10 @@ const FAULTS: readonly Claim[] = [
     (w, [id, count]) => w.node(id).writes === count,
   ],
   [
+    'the simulated host stopped n# # times, because it led after its removal, .*',
+    (w, [id, times]) => w.faults(/^crash$/, id).length >= times,
+  ],
+  [
     'the simulated host stopped n# in tick #, because it led after its removal, .*',
     (w, [id, tick]) => w.faults(/^crash$/, id).some((each) => each.tick === tick),
   ],
