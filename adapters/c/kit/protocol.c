@@ -156,6 +156,9 @@ static const char *const contract_joiners_words[] = {
 static const char *const contract_first_entry_words[] = {
   "none", "members", NULL,
 };
+static const char *const contract_first_leader_words[] = {
+  "elected", "founder", NULL,
+};
 static const char *const contract_snapshots_words[] = {
   "host", "library", NULL,
 };
@@ -172,6 +175,7 @@ static const ww_field contract_fields[] = {
   {"commitQuorum", false, WW_VALUE, WW_WORD, offsetof(ww_contract, commit_quorum), 0, contract_commit_quorum_words, NULL},
   {"joiners", false, WW_VALUE, WW_WORD, offsetof(ww_contract, joiners), 0, contract_joiners_words, NULL},
   {"firstEntry", false, WW_VALUE, WW_WORD, offsetof(ww_contract, first_entry), 0, contract_first_entry_words, NULL},
+  {"firstLeader", false, WW_VALUE, WW_WORD, offsetof(ww_contract, first_leader), 0, contract_first_leader_words, NULL},
   {"snapshots", false, WW_VALUE, WW_WORD, offsetof(ww_contract, snapshots), 0, contract_snapshots_words, NULL},
   {"terms", false, WW_VALUE, WW_WORD, offsetof(ww_contract, terms), 0, contract_terms_words, NULL},
   {"rpcTimeout", false, WW_VALUE, WW_INTEGER, offsetof(ww_contract, rpc_timeout), 0, NULL, NULL},

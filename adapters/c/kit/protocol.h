@@ -263,6 +263,11 @@ typedef enum ww_contract_first_entry {
   WW_FIRST_ENTRY_MEMBERS = 2,
 } ww_contract_first_entry;
 
+typedef enum ww_contract_first_leader {
+  WW_FIRST_LEADER_ELECTED = 1,
+  WW_FIRST_LEADER_FOUNDER = 2,
+} ww_contract_first_leader;
+
 typedef enum ww_contract_snapshots {
   WW_SNAPSHOTS_HOST = 1,
   WW_SNAPSHOTS_LIBRARY = 2,
@@ -297,6 +302,9 @@ typedef struct ww_contract {
   // With `members`, each initial node bootstraps by writing a `configuration` entry at index 1, in
   // its first answer to `start`. Default `none`.
   ww_contract_first_entry first_entry;
+  // With `founder`, the initial voter with the lowest id leads term 1 without votes when it starts
+  // with an empty disk. No other node may win that term. Default `elected`.
+  ww_contract_first_leader first_leader;
   // Who decides when to take a snapshot and to compact. Default `host`.
   ww_contract_snapshots snapshots;
   // With `mapped`, a term of the library can have several leaders, and the adapter reports a

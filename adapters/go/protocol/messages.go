@@ -145,6 +145,7 @@ type Contract struct {
 	CommitQuorum         string `json:"commitQuorum,omitempty"`
 	Joiners              string `json:"joiners,omitempty"`
 	FirstEntry           string `json:"firstEntry,omitempty"`
+	FirstLeader          string `json:"firstLeader,omitempty"`
 	Snapshots            string `json:"snapshots,omitempty"`
 	Terms                string `json:"terms,omitempty"`
 	RPCTimeout           int    `json:"rpcTimeout,omitempty"`

@@ -536,6 +536,11 @@ export interface Contract {
    * its first answer to `start`. Default `none`.
    */
   firstEntry?: 'none' | 'members';
+  /**
+   * With `founder`, the initial voter with the lowest id leads term 1 without votes when it starts
+   * with an empty disk. No other node may win that term. Default `elected`.
+   */
+  firstLeader?: 'elected' | 'founder';
   /** Who decides when to take a snapshot and to compact. Default `host`. */
   snapshots?: 'host' | 'library';
   /**

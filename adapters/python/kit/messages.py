@@ -520,6 +520,9 @@ class Contract(TypedDict, total=False):
     # With `members`, each initial node bootstraps by writing a `configuration` entry at index 1, in
     # its first answer to `start`. Default `none`.
     firstEntry: Literal["none", "members"]
+    # With `founder`, the initial voter with the lowest id leads term 1 without votes when it starts
+    # with an empty disk. No other node may win that term. Default `elected`.
+    firstLeader: Literal["elected", "founder"]
     # Who decides when to take a snapshot and to compact. Default `host`.
     snapshots: Literal["host", "library"]
     # With `mapped`, a term of the library can have several leaders, and the adapter reports a

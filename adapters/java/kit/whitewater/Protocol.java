@@ -634,6 +634,11 @@ public final class Protocol {
       @SerializedName("members") MEMBERS,
     }
 
+    public enum FirstLeader {
+      @SerializedName("elected") ELECTED,
+      @SerializedName("founder") FOUNDER,
+    }
+
     public enum Snapshots {
       @SerializedName("host") HOST,
       @SerializedName("library") LIBRARY,
@@ -687,6 +692,12 @@ public final class Protocol {
      * at index 1, in its first answer to {@code start}. Default {@code none}.
      */
     public FirstEntry firstEntry;
+
+    /**
+     * With {@code founder}, the initial voter with the lowest id leads term 1 without votes when
+     * it starts with an empty disk. No other node may win that term. Default {@code elected}.
+     */
+    public FirstLeader firstLeader;
 
     /** Who decides when to take a snapshot and to compact. Default {@code host}. */
     public Snapshots snapshots;
@@ -753,6 +764,11 @@ public final class Protocol {
 
     public Contract firstEntry(FirstEntry firstEntry) {
       this.firstEntry = firstEntry;
+      return this;
+    }
+
+    public Contract firstLeader(FirstLeader firstLeader) {
+      this.firstLeader = firstLeader;
       return this;
     }
 

@@ -279,6 +279,8 @@ pub struct Contract {
     #[serde(default, skip_serializing_if = "is_default")]
     pub first_entry: Option<FirstEntry>,
     #[serde(default, skip_serializing_if = "is_default")]
+    pub first_leader: Option<FirstLeader>,
+    #[serde(default, skip_serializing_if = "is_default")]
     pub snapshots: Option<Snapshots>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub terms: Option<Terms>,
@@ -361,6 +363,14 @@ pub enum Joiners {
 pub enum FirstEntry {
     None,
     Members,
+}
+
+/// Whether the first leader needs votes.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FirstLeader {
+    Elected,
+    Founder,
 }
 
 /// Who decides on snapshots and compaction.
