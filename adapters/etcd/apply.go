@@ -36,3 +36,13 @@ func (n *node) skipUnapplied() {
 	}
 	n.unapplied = nil
 }
+
+// compact waits until the library has been told that the entries are applied, as `Compact` requires.
+func (n *node) compact(index uint64) error {
+	if index > n.BasicStatus().Applied {
+		n.compactTo = index
+		return nil
+	}
+	n.compactTo = 0
+	return n.Compact(index)
+}

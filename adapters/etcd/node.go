@@ -37,6 +37,8 @@ type node struct {
 	// The committed entries that wait, oldest first, and the last index that may be applied.
 	unapplied []batch
 	limit     uint64
+	// The index of a compaction that waits, or 0.
+	compactTo uint64
 	// The target of the transfer that was under way after the last call.
 	transferee uint64
 
@@ -157,7 +159,7 @@ func (n *node) Do(call *protocol.Call) error {
 		_, err := n.CreateSnapshot(s.Index, confStateOf(&s.Members), []byte(s.Data))
 		return err
 	case "compact":
-		return n.Compact(call.Index)
+		return n.compact(call.Index)
 	case "delivered":
 		status := raft.SnapshotFailure
 		if call.Arrived {

@@ -108,4 +108,7 @@ func (n *node) stepAll(messages []message) {
 	for _, m := range messages {
 		_ = n.Step(m) // an error says that the message came too late
 	}
+	if n.compactTo > 0 {
+		_ = n.compact(n.compactTo) // an error says that a snapshot has replaced those entries
+	}
 }
