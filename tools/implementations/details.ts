@@ -2,6 +2,7 @@
 
 import { basename, posix } from 'node:path';
 import { grouped } from '../../sim/view/index.ts';
+import { FIXES, fixFiles, loadFix } from '../fixes/fix.ts';
 import { type Finding, findingsOf, KINDS } from './findings.ts';
 import { LISTS_EDITION, optionsOf } from './known.ts';
 import { commands, distinct, table } from './markdown.ts';
@@ -35,10 +36,15 @@ function section({ title, entries, shown }: Finding): string[] {
     return `${one.version} (${grouped(fuzz.found[title] ?? 0)} of ${grouped(fuzz.runs)} runs)`;
   });
   const scenario = `[${basename(shown.file)}](${posix.relative(program.folder, shown.file)})`;
+  const fix = fixOf(program, title);
   const facts = [
     ['Versions', seen.join(', ')],
     exempt && ['Not counted', exempt[1]],
     report && ['Report', `[${report}](reports/${report}/README.md), with a test and a fix`],
+    fix && [
+      'Fix',
+      `[${basename(fix)}](${posix.relative(program.folder, fix)}), written by an AI model`,
+    ],
     ['Upstream', said('upstream') || 'We know of no report.'],
     ['Evidence', said('certainty')],
     ['Scenario', scenario],
@@ -49,6 +55,14 @@ function section({ title, entries, shown }: Finding): string[] {
     facts.flatMap((fact) => (fact ? `- **${fact[0]}:** ${fact[1]}` : [])).join('\n'),
     commands(['run', shown.target, ...shown.options]),
   ];
+}
+
+/** The file of our fix for a finding, if it has one. */
+function fixOf({ folder }: Program, title: string): string | undefined {
+  const fix = fixFiles('.')
+    .map(loadFix)
+    .find(({ library, bug, isHalf }) => library === basename(folder) && bug === title && !isHalf);
+  return fix && `${FIXES}/${fix.id}.json`;
 }
 
 function capitalized(text: string): string {

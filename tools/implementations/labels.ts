@@ -37,6 +37,9 @@ export const LABELS: Readonly<Record<string, Label | undefined>> = {
   'A pending read is dropped when the leader becomes the sole voter': {
     exempt: [BY_DESIGN, "etcd's documentation leaves it to the host to retry a ReadIndex request."],
   },
+  'An idle cluster stays in a joint configuration after a failed transfer': {
+    exempt: [BY_DESIGN, 'A comment in `appliedTo` leaves the proposal to the next applied entry.'],
+  },
   'Removing the last voter commits, and then panics': { exempt: [UNUSUAL_HOST, LAST_VOTER] },
   'The last voter can be removed': { exempt: [UNUSUAL_HOST, LAST_VOTER] },
   'A removed leader skips the ReadIndex quorum if one voter is left': {
