@@ -33,8 +33,9 @@ Run number N has the seed SEED.N, which \`replay\` repeats. Each bug is saved as
 shrunk scenario and as a recorded run, and the next fuzz session tries the saved
 scenarios first. After Ctrl-C, the same command continues the fuzz session.
 
-With files or --suite, each run is one of those tests with one more fault, such as
-a crash or a lost message, at the rarest moments first. Their assertions are off.
+With files or --suite, each run is one of those tests with one more fault, such
+as a crash or a lost message. The rarest moments come first. The tests' own
+assertions are off, and all rules are on.
 
 Profiles: clients, network, crash, disk, reconfiguration, clock, everything.
 
