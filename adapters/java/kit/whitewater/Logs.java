@@ -17,6 +17,8 @@ import org.slf4j.spi.SLF4JServiceProvider;
  * Each node prints it once. If it is a failed assertion, the node panics.
  */
 public final class Logs implements SLF4JServiceProvider {
+  static long errorCount;
+
   private static Host host;
 
   /** Called by SLF4J. */
@@ -93,6 +95,7 @@ public final class Logs implements SLF4JServiceProvider {
       String text = MessageFormatter.basicArrayFormat(pattern, arguments);
       String line = text.strip().replaceAll("\\s+", " ");
       host.log(level + " " + line + (failure == null ? "" : ": " + failure));
+      errorCount += level == Level.ERROR ? 1 : 0;
       if (failure != null && level == Level.ERROR) {
         if (failure instanceof AssertionError) {
           Printed.unlogged().println(line);

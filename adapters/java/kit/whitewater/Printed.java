@@ -14,6 +14,8 @@ final class Printed extends OutputStream {
   /** Of what a node prints in one call, the end is kept. */
   private static final int BYTES_MAX = 1 << 16;
 
+  static long byteCount;
+
   private static final ByteArrayOutputStream KEPT = new ByteArrayOutputStream();
   private static PrintStream standardError;
   private static volatile boolean isListening;
@@ -59,6 +61,7 @@ final class Printed extends OutputStream {
   public void write(byte[] bytes, int offset, int length) {
     standardError.write(bytes, offset, length);
     standardError.flush();
+    byteCount += length;
     if (isListening) {
       KEPT.write(bytes, offset, length);
       keepEnd(2 * BYTES_MAX);

@@ -16,12 +16,23 @@ import org.objectweb.asm.Opcodes;
 public final class Agent {
   private static final int JDK = 25;
   private static final String[] BOOT_CLASSES = {
-    "Kit", "Internals", "Fiber", "Jvm", "Monitors", "Statics", "ThreadHooks", "SystemHooks"
+    "Kit",
+    "Internals",
+    "Fiber",
+    "Jvm",
+    "Monitors",
+    "Layout",
+    "Statics",
+    "ThreadHooks",
+    "SystemHooks",
+    "ForkJoinHooks",
+    "ReflectionHooks"
   };
   private static final Set<String> OPENED_PACKAGES =
       Set.of(
           "jdk.internal.vm",
           "jdk.internal.misc",
+          "java.lang",
           "java.util.concurrent",
           "java.util.concurrent.locks",
           "sun.nio.ch");

@@ -13,7 +13,7 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
-import whitewater.boot.Statics;
+import whitewater.boot.Layout;
 
 /**
  * What the rewriting must know about a class. It is read from the class file, because the JVM would
@@ -32,7 +32,13 @@ final class ClassInfo extends ClassVisitor {
   private final List<String> constants = new ArrayList<>();
   private final List<String> fields = new ArrayList<>();
   private final List<Object> zeros = new ArrayList<>();
+  private final List<String> volatiles = new ArrayList<>();
+
+  /** Names and parameters, only of those that may have a hook. */
+  private final List<String> methods = new ArrayList<>();
+
   private boolean isInterface;
+  private boolean isEnum;
   private boolean mustBeShared;
   private boolean hasInitializer;
   private boolean declaresHashCode;
@@ -105,6 +111,36 @@ final class ClassInfo extends ClassVisitor {
     return false;
   }
 
+  static boolean isVolatile(String owner, String field) {
+    if (!isOfLibrary(owner)) {
+      return false;
+    }
+    ClassInfo info = of(owner);
+    return info.volatiles.contains(field)
+        || !info.parents.isEmpty() && isVolatile(info.parents.get(0), field);
+  }
+
+  /** The superclass from which a class inherits a method that may have a hook, or else null. */
+  static String inheritedFrom(String owner, String method) {
+    ClassInfo info = of(owner);
+    return info.methods.contains(method) || info.parents.isEmpty() ? null : info.parents.get(0);
+  }
+
+  /** The class that a node initializes before it runs code of this one, or null. */
+  ClassInfo initialized() {
+    if (isPerNode()) {
+      return this;
+    }
+    boolean inherits = isOfLibrary(name) && !mustBeShared && !isListedAsShared(name);
+    return inherits && !parents.isEmpty() && isOfLibrary(parents.get(0))
+        ? of(parents.get(0)).initialized()
+        : null;
+  }
+
+  boolean isUnlistedEnum() {
+    return isEnum && !isListedAsShared(name);
+  }
+
   boolean isPerNode() {
     return (hasInitializer || !fields.isEmpty())
         && !mustBeShared
@@ -123,7 +159,9 @@ final class ClassInfo extends ClassVisitor {
 
   int number() {
     if (number < 0) {
-      number = Statics.register(name.replace('/', '.'), zeros.toArray(), hasInitializer);
+      number =
+          Layout.register(
+              name.replace('/', '.'), fields, zeros.toArray(), hasInitializer, isPerNode());
     }
     return number;
   }
@@ -136,6 +174,7 @@ final class ClassInfo extends ClassVisitor {
     }
     parents.addAll(List.of(interfaces));
     isInterface = (access & Opcodes.ACC_INTERFACE) != 0;
+    isEnum = (access & Opcodes.ACC_ENUM) != 0;
     // The JDK caches the constants of an enum, synthetic classes hold the tables of switches, and
     // an old interface can have no method for its initializer.
     mustBeShared =
@@ -146,6 +185,9 @@ final class ClassInfo extends ClassVisitor {
   @Override
   public FieldVisitor visitField(
       int access, String field, String type, String signature, Object constant) {
+    if ((access & Opcodes.ACC_VOLATILE) != 0) {
+      volatiles.add(field);
+    }
     if (constant != null) {
       constants.add(field);
     } else if ((access & Opcodes.ACC_STATIC) != 0) {
@@ -158,17 +200,24 @@ final class ClassInfo extends ClassVisitor {
   @Override
   public MethodVisitor visitMethod(
       int access, String method, String type, String signature, String[] thrown) {
+    if (Redirects.CALLED_NAMES.contains(method)) {
+      methods.add(Redirects.signatureOf(method, type));
+    }
     hasInitializer |= method.equals("<clinit>");
     declaresHashCode |= method.equals("hashCode") && type.equals("()I");
     return null;
   }
 
-  /** Rewritten code unboxes every number through {@link Number}. */
   private static Object zeroOf(String type) {
     return switch (type.charAt(0)) {
       case 'L', '[' -> null;
       case 'Z' -> Boolean.FALSE;
       case 'C' -> Character.valueOf('\0');
+      case 'B' -> Byte.valueOf((byte) 0);
+      case 'S' -> Short.valueOf((short) 0);
+      case 'J' -> Long.valueOf(0);
+      case 'F' -> Float.valueOf(0);
+      case 'D' -> Double.valueOf(0);
       default -> Integer.valueOf(0);
     };
   }

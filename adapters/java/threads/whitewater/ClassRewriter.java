@@ -3,16 +3,18 @@ package whitewater;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
-import whitewater.boot.Statics;
+import whitewater.boot.Layout;
+import whitewater.boot.ReflectionHooks;
 
 /** Gives each method of a class the rewritings that it needs. */
 final class ClassRewriter extends ClassVisitor implements Opcodes {
-  private static final String HASH = "whitewater$hash";
+  private static final String HASH = ReflectionHooks.HASH;
 
   private final String name;
   private final ClassInfo info;
   private final boolean isOfLibrary;
   private final boolean getsHash;
+  private final boolean replacesMonitors;
   private boolean hasFrames;
 
   ClassRewriter(ClassVisitor next, String name, ClassInfo info, boolean isNew) {
@@ -23,6 +25,12 @@ final class ClassRewriter extends ClassVisitor implements Opcodes {
     // A pool keeps its workers in a HashSet, and interrupts them in that order.
     boolean isWorker = name.equals("java/util/concurrent/ThreadPoolExecutor$Worker");
     getsHash = (isOfLibrary || isWorker && isNew) && info.needsHashCode();
+    // The JVM lets no method of a loaded class lose its `synchronized`.
+    replacesMonitors = isOfLibrary || isNew && Redirects.JDK_MONITORS.contains(name);
+    if (info.isPerNode()) {
+      // Reflection may be the first to use it.
+      info.number();
+    }
   }
 
   @Override
@@ -38,42 +46,50 @@ final class ClassRewriter extends ClassVisitor implements Opcodes {
       int access, String method, String type, String signature, String[] thrown) {
     boolean isStatic = (access & ACC_STATIC) != 0;
     boolean isInitializer = method.equals("<clinit>");
-    boolean locks = isOfLibrary && (access & ACC_SYNCHRONIZED) != 0 && (access & ACC_NATIVE) == 0;
+    boolean isSynchronized = (access & ACC_SYNCHRONIZED) != 0 && (access & ACC_NATIVE) == 0;
+    boolean locks = replacesMonitors && isSynchronized;
     int newAccess = locks ? access & ~ACC_SYNCHRONIZED : access;
     boolean isRenamed = isInitializer && info.isPerNode();
     MethodVisitor next =
         isRenamed
             ? cv.visitMethod(
-                ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC, Statics.INITIALIZER, type, null, null)
+                ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC, Layout.INITIALIZER, type, null, null)
             : cv.visitMethod(newAccess, method, type, signature, thrown);
     Bracket.Place place = new Bracket.Place(name, isStatic, hasFrames);
     if (locks) {
       next = new Bracket(next, place, Redirects.MONITORS, "enter", "exit");
     } else if (isOfLibrary && isInitializer && !isRenamed) {
-      next = new Bracket(next, place, Redirects.STATICS, "beginShared", "endShared");
+      String begin = info.isUnlistedEnum() ? "beginEnum" : "beginShared";
+      next = new Bracket(next, place, Redirects.STATICS, begin, "endShared");
+    } else if (isSynchronized && !isStatic && Redirects.CHECKED_MONITORS.contains(name)) {
+      next = new DetourWriter(next, Detours.CHECK_MONITOR, type);
     }
-    Redirects.Detour detour = Redirects.DETOURS.get(Redirects.keyOf(name, method, type));
+    Detours.Detour detour = Detours.ALL.get(Redirects.keyOf(name, method, type));
     if (detour != null) {
       next = new DetourWriter(next, detour, type);
     }
     boolean isConstructor = method.equals("<init>");
-    boolean initializes = info.isPerNode() && (isConstructor || isStatic && !isInitializer);
-    return new CodeRewriter(next, name, method) {
-      @Override
-      public void visitCode() {
-        super.visitCode();
-        if (initializes) {
-          loadFields(info.number());
-          mv.visitInsn(POP);
-        }
-        if (isConstructor && getsHash) {
-          mv.visitVarInsn(ALOAD, 0);
-          mv.visitLdcInsn(info.number());
-          mv.visitMethodInsn(INVOKESTATIC, Redirects.STATICS, "nextHash", "(I)I", false);
-          mv.visitFieldInsn(PUTFIELD, name, HASH, "I");
-        }
-      }
-    };
+    ClassInfo initialized = isConstructor || isStatic && !isInitializer ? info.initialized() : null;
+    MethodVisitor code =
+        new CodeRewriter(next, name, method) {
+          @Override
+          public void visitCode() {
+            super.visitCode();
+            if (initialized != null) {
+              mv.visitLdcInsn(initialized.number());
+              mv.visitMethodInsn(
+                  INVOKESTATIC, Redirects.STATICS, "fieldsOf", "(I)[Ljava/lang/Object;", false);
+              mv.visitInsn(POP);
+            }
+            if (isConstructor && getsHash) {
+              mv.visitVarInsn(ALOAD, 0);
+              mv.visitLdcInsn(info.number());
+              mv.visitMethodInsn(INVOKESTATIC, Redirects.STATICS, "nextHash", "(I)I", false);
+              mv.visitFieldInsn(PUTFIELD, name, HASH, "I");
+            }
+          }
+        };
+    return isOfLibrary ? new LoopRewriter(code) : code;
   }
 
   @Override

@@ -1,7 +1,5 @@
 package whitewater;
 
-import java.util.HashSet;
-import java.util.Set;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -9,7 +7,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import whitewater.Redirects.Hook;
 
-/** Replaces single instructions: calls, monitors, static fields, and jumps that close a loop. */
+/** Replaces single instructions: calls, monitors and static fields. */
 class CodeRewriter extends MethodVisitor implements Opcodes {
   /** The most that any rewriting adds to the operand stack. */
   private static final int EXTRA_STACK = 4;
@@ -17,43 +15,51 @@ class CodeRewriter extends MethodVisitor implements Opcodes {
   private final String self;
   private final boolean isOfLibrary;
   private final boolean replacesMonitors;
+  private final boolean addsMonitors;
   private final boolean keepsCalls;
-  private final Set<Label> passed = new HashSet<>();
+
+  /** Whether the object of a real monitor that was just left is still on the operand stack. */
+  private boolean owesExit;
 
   CodeRewriter(MethodVisitor next, String self, String method) {
     super(ASM9, next);
     this.self = self;
     isOfLibrary = ClassInfo.isOfLibrary(self);
     replacesMonitors = isOfLibrary || Redirects.JDK_MONITORS.contains(self);
+    addsMonitors = Redirects.addsMonitors(self);
     // Most of these classes' code is about the real thread.
     keepsCalls =
         self.equals("java/lang/VirtualThread")
             || self.equals("java/lang/Thread")
                 && !method.equals("<init>")
-                && !method.equals("interrupted");
+                && !method.equals("interrupted")
+                && !method.equals("getStackTrace");
   }
 
   @Override
   public void visitInsn(int opcode) {
     if (replacesMonitors && (opcode == MONITORENTER || opcode == MONITOREXIT)) {
       call(Redirects.MONITORS, opcode == MONITORENTER ? "enter" : "exit", "(Ljava/lang/Object;)V");
-    } else {
-      mv.visitInsn(opcode);
+      return;
     }
+    if (addsMonitors && opcode == MONITORENTER) {
+      mv.visitInsn(DUP);
+      call(Redirects.MONITORS, "enter", "(Ljava/lang/Object;)V");
+    } else if (addsMonitors && opcode == MONITOREXIT) {
+      mv.visitInsn(DUP);
+      owesExit = true;
+    }
+    mv.visitInsn(opcode);
   }
 
+  /** A label ends each synchronized block. A call before it would keep the JIT from compiling. */
   @Override
   public void visitLabel(Label label) {
-    passed.add(label);
     mv.visitLabel(label);
-  }
-
-  @Override
-  public void visitJumpInsn(int opcode, Label target) {
-    if (isOfLibrary && passed.contains(target)) {
-      call(Redirects.JVM, "turn", "()V");
+    if (owesExit) {
+      owesExit = false;
+      call(Redirects.MONITORS, "exit", "(Ljava/lang/Object;)V");
     }
-    mv.visitJumpInsn(opcode, target);
   }
 
   @Override
@@ -70,18 +76,25 @@ class CodeRewriter extends MethodVisitor implements Opcodes {
     }
   }
 
-  /** References to static methods, such as {@code System::nanoTime}. */
+  /** References to methods, such as {@code System::nanoTime} and {@code lock::notifyAll}. */
   @Override
   public void visitInvokeDynamicInsn(String name, String type, Handle factory, Object... values) {
-    for (int i = 0; i < values.length; i++) {
-      if (values[i] instanceof Handle method && method.getTag() == H_INVOKESTATIC) {
-        Hook hook = hookOf(true, method.getOwner(), method.getName(), method.getDesc());
-        if (hook != null) {
-          values[i] = new Handle(H_INVOKESTATIC, hook.owner(), hook.name(), hook.type(), false);
+    String newType = type;
+    if (factory.getOwner().equals("java/lang/invoke/LambdaMetafactory")
+        && values[1] instanceof Handle method) {
+      boolean isStatic = method.getTag() == H_INVOKESTATIC;
+      Hook hook = hookOf(isStatic, method.getOwner(), method.getName(), method.getDesc());
+      if (hook != null) {
+        values[1] = new Handle(H_INVOKESTATIC, hook.owner(), hook.name(), hook.type(), false);
+        // A captured receiver must have exactly the type of the hook's parameter.
+        if (!isStatic && !type.startsWith("()")) {
+          newType =
+              Type.getMethodDescriptor(
+                  Type.getReturnType(type), Type.getArgumentTypes(hook.type())[0]);
         }
       }
     }
-    mv.visitInvokeDynamicInsn(name, type, factory, values);
+    mv.visitInvokeDynamicInsn(name, newType, factory, values);
   }
 
   /** With its type. Null if the call stays. */
@@ -89,20 +102,23 @@ class CodeRewriter extends MethodVisitor implements Opcodes {
     if (replacesMonitors && !isStatic && Redirects.MONITOR_CALLS.contains(name + type)) {
       return new Hook(Redirects.MONITORS, name + "On", "(Ljava/lang/Object;" + type.substring(1));
     }
-    if (keepsCalls || !owner.startsWith("java/") && !owner.startsWith("jdk/")) {
+    if (keepsCalls || addsMonitors || !Redirects.CALLED_NAMES.contains(name)) {
       return null;
     }
-    if (self.equals("java/lang/Enum") && name.equals("identityHashCode")) {
-      return new Hook(Redirects.SYSTEM, "hashOfEnum", type);
+    String method = Redirects.signatureOf(name, type);
+    // A call names the class through which it is made, as `currentThread()` in a subclass does.
+    for (String next = owner;
+        next != null;
+        next = isOfLibrary ? ClassInfo.inheritedFrom(next, method) : null) {
+      Hook hook = Redirects.hookOf(self, next + "." + method);
+      if (hook != null) {
+        String receiver = isStatic ? "" : "L" + next + ";";
+        return hook.type() != null
+            ? hook
+            : new Hook(hook.owner(), hook.name(), "(" + receiver + type.substring(1));
+      }
     }
-    String key = Redirects.keyOf(owner, name, type);
-    Hook hook = Redirects.CALLS.get(key);
-    hook = hook == null && isOfLibrary ? Redirects.LIBRARY_CALLS.get(key) : hook;
-    if (hook == null || hook.type() != null) {
-      return hook;
-    }
-    String receiver = isStatic ? "" : "L" + owner + ";";
-    return new Hook(hook.owner(), hook.name(), "(" + receiver + type.substring(1));
+    return null;
   }
 
   @Override
@@ -117,9 +133,9 @@ class CodeRewriter extends MethodVisitor implements Opcodes {
       mv.visitLdcInsn(slot.field());
       call(Redirects.STATICS, "put", "(Ljava/lang/Object;II)V");
     } else {
-      loadFields(slot.type());
+      mv.visitLdcInsn(slot.type());
       mv.visitLdcInsn(slot.field());
-      mv.visitInsn(AALOAD);
+      call(Redirects.STATICS, "get", "(II)Ljava/lang/Object;");
       unbox(Type.getType(descriptor));
     }
   }
@@ -127,11 +143,6 @@ class CodeRewriter extends MethodVisitor implements Opcodes {
   @Override
   public void visitMaxs(int stack, int locals) {
     mv.visitMaxs(stack + EXTRA_STACK, locals);
-  }
-
-  void loadFields(int type) {
-    mv.visitLdcInsn(type);
-    call(Redirects.STATICS, "fieldsOf", "(I)[Ljava/lang/Object;");
   }
 
   private void box(Type type) {

@@ -4,7 +4,7 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import whitewater.Redirects.Detour;
+import whitewater.Detours.Detour;
 import whitewater.Redirects.Hook;
 
 /** Puts a {@link Detour} before the code of one of the JDK's methods. */
@@ -22,6 +22,10 @@ final class DetourWriter extends MethodVisitor implements Opcodes {
   public void visitCode() {
     Label original = new Label();
     mv.visitCode();
+    if (detour.guard() == null) {
+      call(detour.hook(), detour.first());
+      return;
+    }
     call(detour.guard(), 0);
     mv.visitJumpInsn(IFEQ, original);
     if (detour.hook() != null) {

@@ -100,6 +100,11 @@ public final class RealThreads implements Scheduler.Runner, Kit {
   }
 
   @Override
+  public long complaints() {
+    return Logs.errorCount + Printed.byteCount;
+  }
+
+  @Override
   public String placeOf(StackTraceElement[] stack) {
     return Blame.placeOf(stack);
   }

@@ -2,16 +2,21 @@ package whitewater;
 
 import static java.util.Map.entry;
 
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which methods of JDK 25 lead to which hooks. */
+/** Which calls and monitors are replaced by which hooks. {@link Detours} has the rest. */
 final class Redirects {
   static final String JVM = "whitewater/boot/Jvm";
   static final String MONITORS = "whitewater/boot/Monitors";
   static final String STATICS = "whitewater/boot/Statics";
   static final String THREADS = "whitewater/boot/ThreadHooks";
   static final String SYSTEM = "whitewater/boot/SystemHooks";
+  static final String FORK_JOIN = "whitewater/boot/ForkJoinHooks";
+  static final String POOL = "java/util/concurrent/ForkJoinPool";
+  static final String REFLECTION = "whitewater/boot/ReflectionHooks";
   private static final String REAL_THREADS = "whitewater/RealThreads";
 
   /** A static method. Without a type, it has that of the call that it replaces. */
@@ -21,89 +26,37 @@ final class Redirects {
     }
   }
 
-  /**
-   * The method begins with {@code if (guard()) return hook(…)}. A guard may take the receiver, and
-   * the hook takes the method's local variables from {@code first} on.
-   */
-  record Detour(Hook guard, Hook hook, int first) {}
-
-  private static final String THREAD = "(Ljava/lang/Thread;)";
-  private static final String TASK = "(Ljava/util/concurrent/ForkJoinTask;)Ljava/lang/Object;";
-  private static final Hook INSIDE = new Hook(JVM, "isInside", "()Z");
-  private static final Hook SIMULATED = new Hook(THREADS, "isSimulated", THREAD + "Z");
-  private static final Hook STARTED = new Hook(THREADS, "isStarted", THREAD + "Z");
-  private static final Hook INTERRUPTS = new Hook(THREADS, "wakeForInterrupt", THREAD + "Z");
-  private static final Hook SEEDED = new Hook(SYSTEM, "drawsForNode", "()Z");
-  private static final Detour START = threads(SIMULATED, "start", THREAD + "V", 0);
-  private static final Hook SEED = new Hook(SYSTEM, "nextSeed", "()J");
-  private static final Detour EXIT = system("exit", "(I)V", 1);
-  private static final Detour SOCKET = system("openSocket", "()V", 0);
-
-  /** By class, name and parameters. */
-  static final Map<String, Detour> DETOURS =
-      Map.ofEntries(
-          entry("java/lang/Thread.start()", START),
-          entry("java/lang/Thread.start(Ljdk/internal/vm/ThreadContainer;)", START),
-          entry("java/lang/Thread.isAlive()", threads(STARTED, "isAlive", THREAD + "Z", 0)),
-          entry(
-              "java/lang/Thread.getState()",
-              threads(STARTED, "getState", THREAD + "Ljava/lang/Thread$State;", 0)),
-          entry("java/lang/Thread.join(J)", threads(STARTED, "join", "(Ljava/lang/Thread;J)V", 0)),
-          entry(
-              "java/lang/Thread.join(Ljava/time/Duration;)",
-              threads(STARTED, "join", "(Ljava/lang/Thread;Ljava/time/Duration;)Z", 0)),
-          entry("java/lang/Thread.interrupt()", new Detour(INTERRUPTS, null, 0)),
-          entry("java/lang/Thread.sleepNanos(J)", threads(INSIDE, "sleep", "(J)V", 0)),
-          entry("java/lang/Thread.yield()", threads(INSIDE, "giveWay", "()V", 0)),
-          entry(
-              "java/lang/VirtualThread.start(Ljdk/internal/vm/ThreadContainer;)",
-              threads(INSIDE, "startVirtual", "()V", 0)),
-          entry("java/util/concurrent/ForkJoinTask.fork()", threads(INSIDE, "fork", TASK, 0)),
-          entry(
-              "java/util/concurrent/ForkJoinPool.poolSubmit(ZLjava/util/concurrent/ForkJoinTask;)",
-              threads(INSIDE, "fork", TASK, 2)),
-          entry(
-              "java/util/concurrent/ForkJoinPool.scheduleDelayedTask"
-                  + "(Ljava/util/concurrent/DelayScheduler$ScheduledForkJoinTask;)",
-              threads(INSIDE, "schedule", TASK, 1)),
-          entry(
-              "java/time/Clock.currentInstant()",
-              system("currentInstant", "()Ljava/time/Instant;", 0)),
-          entry("java/util/Random.seedUniquifier()", new Detour(SEEDED, SEED, 0)),
-          entry("java/util/concurrent/ThreadLocalRandom.nextSeed()", new Detour(INSIDE, SEED, 0)),
-          entry("java/lang/Math.random()", system("random", "()D", 0)),
-          entry("java/util/UUID.randomUUID()", system("randomUuid", "()Ljava/util/UUID;", 0)),
-          entry(
-              "java/security/SecureRandom.nextBytes([B)",
-              new Detour(SEEDED, new Hook(SYSTEM, "nextBytes", "([B)V"), 1)),
-          entry("java/lang/Runtime.exit(I)", EXIT),
-          entry("java/lang/Runtime.halt(I)", EXIT),
-          entry("java/lang/ProcessBuilder.start()", system("startProcess", "()V", 0)),
-          entry("sun/nio/ch/Net.socket(Ljava/net/ProtocolFamily;Z)", SOCKET),
-          entry("sun/nio/ch/Net.serverSocket(Ljava/net/ProtocolFamily;)", SOCKET),
-          entry("sun/nio/ch/UnixDomainSockets.socket()", SOCKET),
-          entry("java/nio/channels/Selector.open()", SOCKET));
-
   /** Classes of the JDK that are rewritten besides those with detours, by their beginnings. */
   static final String[] JDK_CLASSES = {
     "java/lang/Enum",
+    "java/lang/ThreadGroup",
     "java/lang/ThreadLocal",
     "java/time/Clock",
     "java/util/Date",
     "java/util/GregorianCalendar",
-    "java/util/concurrent/"
+    "java/util/SplittableRandom",
+    "java/util/concurrent/",
+    "jdk/internal/random/"
   };
 
   /** Classes of the JDK that wait on monitors, and so are treated as the library's are. */
   static final Set<String> JDK_MONITORS =
       Set.of(
+          "java/io/PipedInputStream",
+          "java/io/PipedOutputStream",
+          "java/io/PipedReader",
+          "java/io/PipedWriter",
           "java/util/Timer",
           "java/util/Timer$ThreadReaper",
           "java/util/TimerThread",
           "java/util/concurrent/TimeUnit");
 
+  /** Classes of the JDK whose synchronized methods cannot wait for a thread of the node. */
+  static final Set<String> CHECKED_MONITORS =
+      Set.of("java/lang/StringBuffer", "java/util/Hashtable", "java/util/Vector");
+
   /** Replaced in all rewritten classes. */
-  static final Map<String, Hook> CALLS =
+  private static final Map<String, Hook> CALLS =
       Map.of(
           "jdk/internal/misc/Unsafe.park(ZJ)",
           new Hook(THREADS, "park", "(Ljava/lang/Object;ZJ)V"),
@@ -111,6 +64,10 @@ final class Redirects {
           new Hook(THREADS, "unpark", "(Ljava/lang/Object;Ljava/lang/Object;)V"),
           "java/lang/Thread.currentThread()",
           new Hook(THREADS, "currentThread"),
+          "java/lang/Thread.getAllThreads()",
+          new Hook(THREADS, "getAllThreads"),
+          "java/lang/Runtime.availableProcessors()",
+          new Hook(SYSTEM, "availableProcessors"),
           "java/lang/ref/Cleaner.register(Ljava/lang/Object;Ljava/lang/Runnable;)",
           new Hook(SYSTEM, "register"),
           "java/lang/System.nanoTime()",
@@ -119,15 +76,23 @@ final class Redirects {
           new Hook(SYSTEM, "currentTimeMillis"));
 
   /** Replaced in the library's classes. */
-  static final Map<String, Hook> LIBRARY_CALLS =
+  private static final Map<String, Hook> LIBRARY_CALLS =
       Map.ofEntries(
           entry("java/lang/Thread.holdsLock(Ljava/lang/Object;)", new Hook(MONITORS, "holdsLock")),
           entry("java/lang/Thread.onSpinWait()", new Hook(THREADS, "giveWay")),
           entry("java/lang/Thread.getId()", new Hook(THREADS, "threadId")),
           entry("java/lang/Thread.threadId()", new Hook(THREADS, "threadId")),
           call("java/util/Collections", "shuffle", "Ljava/util/List;"),
-          call("java/lang/Runtime", "availableProcessors", ""),
+          entry("java/lang/Class.forName(Ljava/lang/String;)", new Hook(REFLECTION, "forName")),
+          entry(
+              "java/lang/Class.forName(Ljava/lang/String;ZLjava/lang/ClassLoader;)",
+              new Hook(REFLECTION, "forName")),
+          entry(
+              "java/lang/invoke/MethodHandles$Lookup.findStaticVarHandle"
+                  + "(Ljava/lang/Class;Ljava/lang/String;Ljava/lang/Class;)",
+              new Hook(REFLECTION, "findStaticVarHandle")),
           call("java/lang/Runtime", "addShutdownHook", "Ljava/lang/Thread;"),
+          call("java/lang/Runtime", "removeShutdownHook", "Ljava/lang/Thread;"),
           call("java/lang/ProcessHandle", "pid", ""),
           entry(
               "java/lang/management/RuntimeMXBean.getName()",
@@ -154,18 +119,62 @@ final class Redirects {
   static final Set<String> MONITOR_CALLS =
       Set.of("wait()V", "wait(J)V", "wait(JI)V", "notify()V", "notifyAll()V");
 
+  private static final String IDENTITY = "java/lang/System.identityHashCode(Ljava/lang/Object;)";
+  private static final String CARRIER = "jdk/internal/access/JavaLangAccess.currentCarrierThread()";
+  private static final String NEXT_SEED = "java/util/concurrent/atomic/AtomicLong.getAndAdd(J)";
+
+  /** Of all methods for which {@link #hookOf} may have a hook. */
+  static final Set<String> CALLED_NAMES =
+      namesOf(
+          List.of(CALLS.keySet(), LIBRARY_CALLS.keySet(), Set.of(IDENTITY, CARRIER, NEXT_SEED)));
+
   private Redirects() {}
 
+  /** What replaces a call in the class {@code caller}, or null. */
+  static Hook hookOf(String caller, String key) {
+    if (key.equals(IDENTITY) && caller.equals("java/lang/Enum")) {
+      return new Hook(SYSTEM, "hashOfEnum");
+    } else if (key.equals(IDENTITY)) {
+      // A shared class may keep a hash for longer than a node lives.
+      boolean isOwn = ClassInfo.isOfLibrary(caller) && !ClassInfo.isListedAsShared(caller);
+      return isOwn ? new Hook(REFLECTION, "identityHashCode") : null;
+    } else if (key.equals(CARRIER) && caller.equals(POOL)) {
+      return new Hook(FORK_JOIN, "currentCarrierThread", "(Ljava/lang/Object;)Ljava/lang/Thread;");
+    } else if (key.equals(NEXT_SEED)) {
+      boolean isGenerator =
+          caller.startsWith("jdk/internal/random/") || caller.equals("java/util/SplittableRandom");
+      return isGenerator ? new Hook(SYSTEM, "nextDefaultSeed") : null;
+    }
+    // The id of a thread decides in which order a pool cancels its tasks.
+    boolean seesNode =
+        ClassInfo.isOfLibrary(caller) || caller.equals(POOL) && key.endsWith(".threadId()");
+    return CALLS.getOrDefault(key, seesNode ? LIBRARY_CALLS.get(key) : null);
+  }
+
+  /**
+   * Whether this class of the JDK holds a monitor while it calls the library, or shares one with
+   * it. Real threads use it too, so it takes the node's monitor and then the real one.
+   */
+  static boolean addsMonitors(String name) {
+    return name.startsWith("java/util/Collections$Synchronized")
+        || name.equals("java/util/concurrent/ConcurrentHashMap")
+        || name.startsWith("java/util/concurrent/CopyOnWriteArrayList");
+  }
+
   static String keyOf(String owner, String name, String type) {
-    return owner + "." + name + type.substring(0, type.indexOf(')') + 1);
+    return owner + "." + signatureOf(name, type);
   }
 
-  private static Detour threads(Hook guard, String name, String type, int first) {
-    return new Detour(guard, new Hook(THREADS, name, type), first);
+  static String signatureOf(String name, String type) {
+    return name + type.substring(0, type.indexOf(')') + 1);
   }
 
-  private static Detour system(String name, String type, int first) {
-    return new Detour(INSIDE, new Hook(SYSTEM, name, type), first);
+  private static Set<String> namesOf(List<Set<String>> tables) {
+    Set<String> names = new HashSet<>();
+    for (Set<String> keys : tables) {
+      keys.forEach(key -> names.add(key.substring(key.indexOf('.') + 1, key.indexOf('('))));
+    }
+    return names;
   }
 
   private static Map.Entry<String, Hook> call(String owner, String name, String parameters) {

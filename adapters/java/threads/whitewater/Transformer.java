@@ -15,7 +15,7 @@ import whitewater.boot.Jvm;
 /** Decides which classes are rewritten as the JVM loads them. It knows no library by name. */
 final class Transformer implements ClassFileTransformer {
   private static final Set<String> WITH_DETOURS =
-      Redirects.DETOURS.keySet().stream()
+      Detours.ALL.keySet().stream()
           .map(key -> key.substring(0, key.indexOf('.')))
           .collect(Collectors.toSet());
 
@@ -55,6 +55,9 @@ final class Transformer implements ClassFileTransformer {
   }
 
   private static boolean isRewrittenInJdk(String name) {
+    if (Redirects.addsMonitors(name) || Redirects.CHECKED_MONITORS.contains(name)) {
+      return true;
+    }
     if (name.startsWith("java/util/concurrent/Concurrent")
         || name.startsWith("java/util/concurrent/atomic/")) {
       return false;

@@ -15,6 +15,9 @@ final class Fiber implements Kit.Step {
 
   private static final long PAUSE_NANOS = 1_000_000;
 
+  /** So many turns of polling loops in a row count as waiting. */
+  private static final int POLLS_MAX = 1000;
+
   final Thread thread;
   final int number;
   final List<Fiber> joiners = new ArrayList<>();
@@ -24,6 +27,12 @@ final class Fiber implements Kit.Step {
 
   /** The monitor that it waits to enter, or null. */
   Monitors.Monitor wanted;
+
+  /** What its handler is dealing with, or null. */
+  Throwable uncaught;
+
+  /** See {@link ForkJoinHooks#probe}. */
+  int probe;
 
   private final Jvm jvm;
   private final Object continuation;
@@ -35,11 +44,14 @@ final class Fiber implements Kit.Step {
   private long alarm = FOREVER;
 
   private int yields;
+  private int polls;
+  private boolean isBusyWaiting;
 
   Fiber(Jvm jvm, Thread thread, int number, Runnable body) {
     this.jvm = jvm;
     this.thread = thread;
     this.number = number;
+    probe = number * 0x9e3779b9;
     continuation =
         Internals.newContinuation(
             () -> {
@@ -75,13 +87,14 @@ final class Fiber implements Kit.Step {
 
   /** Without the numbers that the JDK counts through the whole process. */
   String name() {
-    return thread.getName().replaceFirst("^(Thread|pool|Timer)-\\d+", "$1");
+    return thread.getName().replaceFirst("^(Thread|pool|Timer|ForkJoinPool)-\\d+", "$1");
   }
 
   /** Lets it check again what it waits for. */
   void wake() {
     if (isBlocked) {
       isBlocked = false;
+      jvm.wakeCount++;
       jvm.kit.post(this);
     }
   }
@@ -98,6 +111,8 @@ final class Fiber implements Kit.Step {
       }
       isBlocked = true;
       yields = 0;
+      polls = 0;
+      isBusyWaiting = false;
       checkDeadlock();
       jvm.suspend();
     }
@@ -120,6 +135,23 @@ final class Fiber implements Kit.Step {
       waitUntil(() -> false, PAUSE_NANOS);
     }
     return wasWriting;
+  }
+
+  /** Notes a turn of a loop that polls. */
+  void poll() {
+    if (++polls > POLLS_MAX && isBusyWaiting) {
+      waitBusily();
+    }
+  }
+
+  /** Lets time pass while it polls, from now until it blocks. False if it has not been polling. */
+  boolean waitBusily() {
+    if (polls <= POLLS_MAX) {
+      return false;
+    }
+    waitUntil(() -> false, PAUSE_NANOS);
+    isBusyWaiting = true;
+    return true;
   }
 
   private void ring(long due) {

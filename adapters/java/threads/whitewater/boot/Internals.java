@@ -22,6 +22,7 @@ final class Internals {
   private static final MethodHandle EXECUTE;
   private static final MethodHandle PARK;
   private static final MethodHandle UNPARK;
+  private static final MethodHandle THREADS;
   private static final Field PATH;
 
   static {
@@ -43,6 +44,7 @@ final class Internals {
       Class<?> unsafe = Class.forName("jdk.internal.misc.Unsafe");
       PARK = handleOf(unsafe.getMethod("park", boolean.class, long.class));
       UNPARK = handleOf(unsafe.getMethod("unpark", Object.class));
+      THREADS = handleOf(Thread.class.getDeclaredMethod("getAllThreads"));
       PATH = opened(Class.forName("sun.nio.ch.FileChannelImpl").getDeclaredField("path"));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
@@ -112,6 +114,14 @@ final class Internals {
   static void unpark(Object unsafe, Object thread) {
     try {
       UNPARK.invokeExact(unsafe, thread);
+    } catch (Throwable e) {
+      throw rethrow(e);
+    }
+  }
+
+  static Thread[] realThreads() {
+    try {
+      return (Thread[]) (Object) THREADS.invokeExact();
     } catch (Throwable e) {
       throw rethrow(e);
     }

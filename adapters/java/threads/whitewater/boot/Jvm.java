@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -20,6 +21,12 @@ public final class Jvm {
   /** So that threads which wake each other without end also reach the limit. */
   private static final int TURNS_PER_SWITCH = 50;
 
+  /** A loop that counts, such as over the bytes of an array, is likely to end. */
+  private static final int COUNTS_PER_TURN = 16;
+
+  /** Above the numbers of a node's fibers. */
+  private static final long FIRST_EARLY_ID = 1_000_000;
+
   /** Null between the tasks of nodes. */
   static Jvm current;
 
@@ -28,16 +35,29 @@ public final class Jvm {
 
   private static Thread carrier;
   private static int turns;
+  private static int counts;
 
   final Kit kit;
   final Monitors monitors = new Monitors();
   final List<FileChannel> files = new ArrayList<>();
+  final List<Thread> shutdownHooks = new ArrayList<>();
   Consumer<Path> fileListener = path -> {};
+  Thread.UncaughtExceptionHandler defaultHandler;
+
+  /** How often a thread or a task of the common pool was started or woken. */
+  long wakeCount;
+
+  /** That of {@code Node.status}: see {@link ForkJoinHooks#probe}. */
+  int probe = 1;
 
   /** Its own, unless the initializer of a shared class is running. */
   Statics statics;
 
   private final Map<Thread, Fiber> fibers = new IdentityHashMap<>();
+
+  /** Of threads that were asked for their id before they started. */
+  private final Map<Thread, Long> earlyIds = new IdentityHashMap<>();
+
   private final Deque<Caller> idle = new ArrayDeque<>();
   private long lastTime;
 
@@ -60,7 +80,7 @@ public final class Jvm {
 
   public Jvm(Kit kit, long seed) {
     this.kit = kit;
-    statics = new Statics(seed, null);
+    statics = new Statics(seed);
   }
 
   /** Initializes what the hooks need, before the JDK calls them. */
@@ -82,6 +102,7 @@ public final class Jvm {
   public void run(Runnable task) {
     boolean isStep = task instanceof Kit.Step;
     turns = isStep && kit.now() == lastTime ? turns + TURNS_PER_SWITCH : 0;
+    counts = 0;
     lastTime = kit.now();
     inspect(isStep ? task : () -> call(task));
   }
@@ -119,10 +140,24 @@ public final class Jvm {
   public static void turn() {
     if (++turns > TURNS_MAX) {
       turns = 0;
-      if (isInside() && running != null && !running.outwaitWrites()) {
+      if (isInside() && running != null && !running.outwaitWrites() && !running.waitBusily()) {
         current.panic("loops without blocking");
       }
     }
+  }
+
+  public static void countingTurn() {
+    if (++counts % COUNTS_PER_TURN == 0) {
+      turn();
+    }
+  }
+
+  /** For a loop that reads the clock, or what another thread may change. */
+  public static void pollingTurn() {
+    if (running != null && isInside()) {
+      running.poll();
+    }
+    turn();
   }
 
   private void call(Runnable task) {
@@ -133,6 +168,7 @@ public final class Jvm {
 
   void submit(long delay, Runnable task) {
     requireOwnStatics("uses a pool");
+    wakeCount++;
     if (delay > 0) {
       kit.postAfter(delay, () -> call(task));
     } else {
@@ -145,6 +181,7 @@ public final class Jvm {
     if (fibers.containsKey(thread)) {
       throw new IllegalThreadStateException();
     }
+    wakeCount++;
     kit.post(add(thread, () -> runToEnd(thread)));
   }
 
@@ -152,8 +189,27 @@ public final class Jvm {
     try {
       thread.run();
     } catch (Throwable failure) {
-      kit.uncaught(running.name(), failure);
+      if (failure instanceof Error || !isHandled(thread, failure)) {
+        kit.uncaught(running.name(), failure);
+      }
     }
+  }
+
+  /** Calls the thread's handler. One that only logs or prints has handled nothing. */
+  private boolean isHandled(Thread thread, Throwable failure) {
+    Thread.UncaughtExceptionHandler handler = thread.getUncaughtExceptionHandler();
+    if (handler.getClass() == ThreadGroup.class && defaultHandler == null) {
+      return false;
+    }
+    long complaints = kit.complaints();
+    long wakes = wakeCount;
+    running.uncaught = failure;
+    try {
+      handler.uncaughtException(thread, failure);
+    } catch (Throwable again) {
+      return false;
+    }
+    return kit.complaints() == complaints || wakeCount > wakes;
   }
 
   private Fiber add(Thread thread, Runnable body) {
@@ -165,6 +221,22 @@ public final class Jvm {
   /** Null if this node has not started the thread. */
   Fiber fiberOf(Thread thread) {
     return fibers.get(thread);
+  }
+
+  long idOf(Thread thread) {
+    if (fibers.containsKey(thread) && !earlyIds.containsKey(thread)) {
+      return fibers.get(thread).number;
+    }
+    earlyIds.putIfAbsent(thread, FIRST_EARLY_ID + earlyIds.size());
+    return earlyIds.get(thread);
+  }
+
+  Thread[] liveThreads() {
+    return fibers.values().stream()
+        .filter(fiber -> !fiber.isDone() && idle.stream().noneMatch(one -> one.fiber == fiber))
+        .sorted(Comparator.comparingInt(fiber -> fiber.number))
+        .map(fiber -> fiber.thread)
+        .toArray(Thread[]::new);
   }
 
   /** The fiber that is about to block. */
@@ -189,7 +261,9 @@ public final class Jvm {
 
   /** Ends the node with an error of the adapter. */
   Error refuse(String what, String remedy) {
-    kit.refuse(describe(what, new Throwable()) + ", which the kit cannot control: " + remedy);
+    String why = describe(what, new Throwable()) + ", which the kit cannot control: " + remedy;
+    statics.remember(why);
+    kit.refuse(why);
     return abandon();
   }
 

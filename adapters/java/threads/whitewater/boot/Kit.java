@@ -21,6 +21,9 @@ public interface Kit {
   /** Ends the node, and blames the library or the adapter. */
   void uncaught(String thread, Throwable failure);
 
+  /** Grows whenever a node logs an error or prints. */
+  long complaints();
+
   /** The innermost line outside the JDK and the kit, such as {@code Node.java:12}. */
   String placeOf(StackTraceElement[] stack);
 

@@ -83,6 +83,16 @@ public final class Monitors {
     }
   }
 
+  /** For a method that has the real monitor already, and would keep it from the owner. */
+  public static void requireFree(Object object) {
+    Fiber owner = isInFiber() ? Jvm.current.monitors.ownerOf(object) : null;
+    if (owner != null && owner != Jvm.running) {
+      throw Jvm.current.refuse(
+          "waits for the monitor of a " + object.getClass().getName(),
+          "put that call into a synchronized block on the same object");
+    }
+  }
+
   public static boolean holdsLock(Object object) {
     return !isInFiber() || Jvm.current.monitors.ownerOf(object) == Jvm.running;
   }

@@ -1,66 +1,66 @@
 package whitewater.boot;
 
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 
 /**
  * The static fields, random numbers and identity hashes of a node. Each node runs the initializer
  * of a class when it first uses the class.
  */
 public final class Statics {
-  /** The name that such an initializer gets. */
-  public static final String INITIALIZER = "whitewater$initialize";
-
-  private static final List<Layout> LAYOUTS = new ArrayList<>();
+  /** Classes of which any instance with the same contents does as well. */
+  private static final Pattern VALUES =
+      Pattern.compile(
+          "java\\.lang\\.(String|Boolean|Character|Byte|Short|Integer|Long|Float|Double|Class)"
+              + "|(java\\.math|java\\.time|java\\.util\\.regex|sun\\.nio\\.cs)\\..*"
+              + "|whitewater\\.Logs.*");
 
   /** For code that runs outside every node. */
-  private static final Statics OUTSIDE = new Statics(0, null);
+  private static final Statics OUTSIDE = new Statics(0);
+
+  /** By the JVM's message for a shared class whose initializer the kit has ended. */
+  private static final Map<String, String> REFUSALS = new HashMap<>();
 
   final SplittableRandom random;
 
   /** The statics that these replace while a shared class is initialized, or null. */
   final Statics outer;
 
+  private final Class<?> shared;
+
+  /** Whether that class is an enum, and the adapter has not asked to share it. */
+  private final boolean isOfEnum;
+
+  /** Of the classes that are initialized. */
   private Object[][] values = new Object[0][];
+
+  private final Map<Layout, Initialization> unfinished = new IdentityHashMap<>();
+  private final Map<Object, Integer> identities = new IdentityHashMap<>();
   private int[] instanceCounts = new int[0];
 
-  private static final class Layout {
-    final String name;
-    final Object[] zeros;
-    final boolean hasInitializer;
-    MethodHandle initializer;
+  /** Its monitor makes other threads wait for the initializer. */
+  private static final class Initialization {
+    final Object[] fields;
+    Throwable failure;
 
-    Layout(String name, Object[] zeros, boolean hasInitializer) {
-      this.name = name;
-      this.zeros = zeros;
-      this.hasInitializer = hasInitializer;
-    }
-
-    void initialize() throws Throwable {
-      if (initializer == null) {
-        Class<?> type = Class.forName(name, false, ClassLoader.getSystemClassLoader());
-        initializer =
-            MethodHandles.privateLookupIn(type, MethodHandles.lookup())
-                .findStatic(type, INITIALIZER, MethodType.methodType(void.class));
-      }
-      initializer.invokeExact();
+    Initialization(Object[] fields) {
+      this.fields = fields;
     }
   }
 
-  Statics(long seed, Statics outer) {
+  Statics(long seed) {
+    this(seed, null, null, false);
+  }
+
+  private Statics(long seed, Statics outer, Class<?> shared, boolean isOfEnum) {
     random = new SplittableRandom(seed);
     this.outer = outer;
-  }
-
-  /** Returns the number by which rewritten code names the class. */
-  public static synchronized int register(String name, Object[] zeros, boolean hasInitializer) {
-    LAYOUTS.add(new Layout(name, zeros, hasInitializer));
-    return LAYOUTS.size() - 1;
+    this.shared = shared;
+    this.isOfEnum = isOfEnum;
   }
 
   private static Statics own() {
@@ -68,39 +68,98 @@ public final class Statics {
   }
 
   public static Object[] fieldsOf(int type) {
+    return own().fields(type);
+  }
+
+  public static Object get(int type, int field) {
     Statics own = own();
-    Object[] fields = type < own.values.length ? own.values[type] : null;
-    return fields == null ? own.initialize(type) : fields;
+    Object value = own.fields(type)[field];
+    if (own.isOfEnum && !isValue(value)) {
+      own.refuseInEnum(type, field);
+    }
+    return value;
   }
 
   public static void put(Object value, int type, int field) {
-    fieldsOf(type)[field] = value;
+    Statics own = own();
+    own.fields(type)[field] = value;
+    if (own.isOfEnum) {
+      own.refuseInEnum(type, field);
+    }
   }
 
-  private Object[] initialize(int type) {
-    if (type >= values.length) {
-      values = Arrays.copyOf(values, LAYOUTS.size());
-    }
-    Layout layout = LAYOUTS.get(type);
-    Object[] fields = layout.zeros.clone();
-    values[type] = fields;
-    try {
-      if (layout.hasInitializer) {
-        layout.initialize();
+  private Object[] fields(int type) {
+    Object[] fields = type < values.length ? values[type] : null;
+    return fields == null ? initialize(Layout.ALL.get(type)) : fields;
+  }
+
+  /** Follows section 12.4.2 of the Java Language Specification. */
+  private Object[] initialize(Layout layout) {
+    Initialization begun = unfinished.get(layout);
+    if (begun != null) {
+      Monitors.enter(begun);
+      Monitors.exit(begun);
+      if (begun.failure != null) {
+        throw (Error) new NoClassDefFoundError(messageFor(layout.name)).initCause(begun.failure);
       }
-    } catch (Throwable e) {
-      throw e instanceof Error error ? error : new ExceptionInInitializerError(e);
+      return begun.fields;
     }
-    return fields;
+    Initialization own = new Initialization(layout.zeros.clone());
+    unfinished.put(layout, own);
+    Monitors.enter(own);
+    try {
+      layout.runInitializers();
+    } catch (Throwable e) {
+      own.failure = e;
+      throw e instanceof Error error ? error : new ExceptionInInitializerError(e);
+    } finally {
+      Monitors.exit(own);
+    }
+    unfinished.remove(layout);
+    if (layout.number >= values.length) {
+      values = Arrays.copyOf(values, Layout.ALL.size());
+    }
+    values[layout.number] = own.fields;
+    return own.fields;
+  }
+
+  private static String messageFor(String failedClass) {
+    return "Could not initialize class " + failedClass;
+  }
+
+  private static boolean isValue(Object value) {
+    return value == null
+        || value instanceof Enum
+        || VALUES.matcher(value.getClass().getName()).matches();
+  }
+
+  /** The enum would get a copy that no node has. Each node repeats what other initializers do. */
+  private void refuseInEnum(int type, int field) {
+    if (unfinished.isEmpty()) {
+      Layout layout = Layout.ALL.get(type);
+      throw Jvm.current.refuse(
+          "uses %s.%s in the initializer of an enum"
+              .formatted(layout.name, layout.fields.get(field)),
+          ("nodes share enums, so add %s to whitewater-shared.txt if they may share its static"
+                  + " fields too, or %s if a copy of that field does no harm")
+              .formatted(layout.name, shared.getName()));
+    }
   }
 
   /** Counts for each class, so that objects which only a logger creates shift no other hash. */
   public static int nextHash(int type) {
     Statics own = own();
     if (type >= own.instanceCounts.length) {
-      own.instanceCounts = Arrays.copyOf(own.instanceCounts, LAYOUTS.size());
+      own.instanceCounts = Arrays.copyOf(own.instanceCounts, Layout.ALL.size());
     }
     return ++own.instanceCounts[type];
+  }
+
+  /** For an object whose {@code hashCode} is not its identity. */
+  static int identityOf(Object object) {
+    Map<Object, Integer> identities = own().identities;
+    identities.putIfAbsent(object, identities.size() + 1);
+    return identities.get(object);
   }
 
   /**
@@ -108,14 +167,37 @@ public final class Statics {
    * the node, and take nothing from it.
    */
   public static void beginShared(Object type) {
+    begin(type, false);
+  }
+
+  public static void beginEnum(Object type) {
+    begin(type, true);
+  }
+
+  private static void begin(Object type, boolean isEnum) {
     if (Jvm.isInside()) {
-      Jvm.current.statics = new Statics(0, Jvm.current.statics);
+      Jvm.current.statics = new Statics(0, Jvm.current.statics, (Class<?>) type, isEnum);
     }
   }
 
   public static void endShared(Object type) {
     if (Jvm.isInside()) {
       Jvm.current.statics = Jvm.current.statics.outer;
+    }
+  }
+
+  /** The JVM will not try again to initialize the shared classes that this refusal interrupts. */
+  void remember(String refusal) {
+    for (Statics next = this; next.outer != null; next = next.outer) {
+      REFUSALS.putIfAbsent(messageFor(next.shared.getName()), refusal);
+    }
+  }
+
+  /** Called for each new {@link NoClassDefFoundError}, which must not count as the library's. */
+  public static void repeatRefusal(String message) {
+    if (Jvm.isInside() && REFUSALS.containsKey(message)) {
+      Jvm.current.statics.remember(REFUSALS.get(message));
+      Jvm.current.kit.refuse(REFUSALS.get(message));
     }
   }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Replaces time, randomness, and what a node sees of its process and its files. */
 public final class SystemHooks {
@@ -72,13 +73,24 @@ public final class SystemHooks {
     Jvm.current.statics.random.nextBytes(bytes);
   }
 
+  public static byte[] generateSeed(int length) {
+    byte[] bytes = new byte[length];
+    nextBytes(bytes);
+    return bytes;
+  }
+
+  /** Replaces the counter from which a generator without a seed takes one. */
+  public static long nextDefaultSeed(AtomicLong counter, long step) {
+    return drawsForNode() ? nextSeed() : counter.getAndAdd(step);
+  }
+
   /** The JDK caches the result in the constant. */
   public static int hashOfEnum(Object constant) {
     return ((Enum<?>) constant).name().hashCode();
   }
 
   public static int availableProcessors(Runtime runtime) {
-    return 2;
+    return Jvm.isInside() ? 2 : runtime.availableProcessors();
   }
 
   public static long pid(ProcessHandle process) {
@@ -89,8 +101,16 @@ public final class SystemHooks {
     return "1@node";
   }
 
-  /** Nodes only crash, and the hook would keep this one in memory. */
-  public static void addShutdownHook(Runtime runtime, Thread hook) {}
+  /** It never runs, because a node has no process that could exit. */
+  public static void addShutdownHook(Runtime runtime, Thread hook) {
+    if (Jvm.isInside()) {
+      Jvm.current.shutdownHooks.add(hook);
+    }
+  }
+
+  public static boolean removeShutdownHook(Runtime runtime, Thread hook) {
+    return Jvm.isInside() && Jvm.current.shutdownHooks.remove(hook);
+  }
 
   /** Runs only if it is asked to. The JDK's cleaner would keep a crashed node in memory. */
   public static Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
@@ -108,6 +128,9 @@ public final class SystemHooks {
   public static void deleteOnExit(File file) {}
 
   public static void exit(int status) {
+    if (Jvm.running != null && Jvm.running.uncaught != null) {
+      Jvm.current.kit.uncaught(Jvm.running.name(), Jvm.running.uncaught);
+    }
     throw Jvm.current.panic("exits with status " + status);
   }
 
@@ -118,6 +141,20 @@ public final class SystemHooks {
 
   public static void startProcess() {
     throw Jvm.current.refuse("starts a process", "turn that part of the library off");
+  }
+
+  /** Without an executor, real threads of the JDK would do the work. */
+  public static void openAsynchronous(Object executor) {
+    if (Jvm.isInside() && executor == null) {
+      throw Jvm.current.refuse(
+          "opens an AsynchronousFileChannel without an executor", "give the channel an executor");
+    }
+  }
+
+  public static void watchFiles() {
+    if (Jvm.isInside()) {
+      throw Jvm.current.refuse("opens a WatchService", "turn that part of the library off");
+    }
   }
 
   public static FileChannel open(Path path, OpenOption... options) throws IOException {

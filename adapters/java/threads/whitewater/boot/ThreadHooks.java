@@ -1,9 +1,6 @@
 package whitewater.boot;
 
 import java.time.Duration;
-import java.util.concurrent.Delayed;
-import java.util.concurrent.ForkJoinTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Replaces the JDK's threads. Its locks, queues, futures and pools all end in these methods. */
@@ -32,7 +29,12 @@ public final class ThreadHooks {
   }
 
   public static long threadId(Thread thread) {
-    return isStarted(thread) ? Jvm.current.fiberOf(thread).number : 0;
+    return Jvm.isInside() ? Jvm.current.idOf(thread) : 0;
+  }
+
+  /** Those among which a {@link ThreadGroup} looks for its own. */
+  public static Thread[] getAllThreads() {
+    return Jvm.isInside() ? Jvm.current.liveThreads() : Internals.realThreads();
   }
 
   public static boolean isAlive(Thread thread) {
@@ -115,16 +117,12 @@ public final class ThreadHooks {
     return thread.getState() == Thread.State.NEW && LockSupport.getBlocker(thread) != null;
   }
 
-  /** Each task of a ForkJoinPool gets a thread of the node. */
-  public static Object fork(ForkJoinTask<?> task) {
-    Jvm.current.submit(0, () -> Internals.execute(task));
-    return task;
+  public static void setDefaultHandler(Thread.UncaughtExceptionHandler handler) {
+    Jvm.current.defaultHandler = handler;
   }
 
-  public static Object schedule(ForkJoinTask<?> task) {
-    long delay = ((Delayed) task).getDelay(TimeUnit.NANOSECONDS);
-    Jvm.current.submit(delay, () -> Internals.execute(task));
-    return task;
+  public static Thread.UncaughtExceptionHandler defaultHandler() {
+    return Jvm.current.defaultHandler;
   }
 
   static void checkInterrupt() throws InterruptedException {

@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Date;
 import java.util.HashSet;
@@ -33,12 +34,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import whitewater.Host;
 import whitewater.Node;
 import whitewater.Protocol.Write;
 
-/** A library that knows nothing of the kit's executors. A command names the method to run. */
+/**
+ * A library that knows nothing of the kit's executors. A command names one of its methods, or an
+ * idiom as `CLASS#METHOD`.
+ */
 public final class Scripts implements Node {
   private static final ExecutorService POOL = Executors.newFixedThreadPool(2);
   private static final ThreadLocal<String> LOCAL = ThreadLocal.withInitial(() -> "unset");
@@ -86,7 +93,12 @@ public final class Scripts implements Node {
   @Override
   public CompletionStage<?> propose(String data) {
     try {
-      Scripts.class.getDeclaredMethod(data).invoke(this);
+      String[] names = data.split("#");
+      if (names.length == 1) {
+        Scripts.class.getDeclaredMethod(data).invoke(this);
+      } else {
+        say(Class.forName(names[0]).getDeclaredMethod(names[1]).invoke(null));
+      }
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e.getCause());
     }
@@ -188,6 +200,10 @@ public final class Scripts implements Node {
     say(ThreadLocalRandom.current().nextLong());
     say(Math.random());
     say(UUID.randomUUID());
+    say(RandomGenerator.getDefault().nextLong());
+    say(RandomGenerator.of("Xoshiro256PlusPlus").nextLong());
+    say(Stream.generate(SplittableRandom::new).findFirst().orElseThrow().nextLong());
+    say(Arrays.toString(new SecureRandom().generateSeed(8)));
   }
 
   void orders() {
@@ -195,6 +211,7 @@ public final class Scripts implements Node {
     say(keys.stream().map(key -> key.number).toList());
     say(new HashSet<>(List.of(Colour.values())));
     say(IntStream.range(0, 100).parallel().sum());
+    say(System.identityHashCode(new Key(0)) + " " + System.identityHashCode(keys));
   }
 
   void clocks() {
@@ -264,7 +281,21 @@ public final class Scripts implements Node {
   }
 
   void spins() {
-    start("worker", this::spin);
+    start("worker", () -> loop(List.of(1)));
+  }
+
+  private static Object loop(List<Integer> list) {
+    while (!list.isEmpty()) {
+      count--;
+    }
+    return null;
+  }
+
+  void onlyLogs() {
+    Thread worker = new Thread(() -> Set.of().iterator().next(), "worker");
+    worker.setUncaughtExceptionHandler(
+        (thread, failure) -> LoggerFactory.getLogger("library").error("lost"));
+    worker.start();
   }
 
   private Object spin() {

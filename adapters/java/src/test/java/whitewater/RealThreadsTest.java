@@ -10,10 +10,12 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.Writer;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -22,9 +24,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
+import threaded.ClassIdioms;
+import threaded.Gives;
+import threaded.LockIdioms;
+import threaded.RefusedIdioms;
+import threaded.ThreadIdioms;
 import whitewater.Protocol.Output;
 import whitewater.Protocol.TickAnswer;
 
@@ -129,6 +139,46 @@ class RealThreadsTest {
     assertTrue(line.startsWith("error: the thread caller " + what + ", which the kit"), line);
   }
 
+  private static Stream<DynamicTest> idioms(Class<?> type, ThrowingConsumer<Method> check) {
+    return DynamicTest.stream(
+        Stream.of(type.getDeclaredMethods())
+            .filter(idiom -> idiom.isAnnotationPresent(Gives.class))
+            .sorted(Comparator.comparing(Method::getName)),
+        Method::getName,
+        check);
+  }
+
+  private static List<String> linesOf(Method idiom) throws IOException {
+    List<String> lines = linesOf(idiom.getDeclaringClass().getName() + "#" + idiom.getName(), 1);
+    return lines.stream().filter(line -> !line.startsWith("ERROR")).toList();
+  }
+
+  /** Twice, because the first node might leave something behind. */
+  @TestFactory
+  Stream<DynamicTest> anIdiomGivesWhatItGivesOnAPlainJvm() {
+    ThrowingConsumer<Method> check =
+        idiom -> {
+          List<String> expected = List.of(idiom.getAnnotation(Gives.class).value());
+          assertEquals(expected, linesOf(idiom), idiom.getName());
+          assertEquals(expected, linesOf(idiom), idiom.getName());
+        };
+    return Stream.of(ThreadIdioms.class, LockIdioms.class, ClassIdioms.class)
+        .flatMap(type -> idioms(type, check));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> anIdiomBeyondTheKitIsAnErrorOfTheAdapterInEveryNode() {
+    return idioms(
+        RefusedIdioms.class,
+        idiom -> {
+          List<String> lines = linesOf(idiom);
+          String what = idiom.getAnnotation(Gives.class).value();
+          String start = "error: the thread " + what + " at RefusedIdioms.java:";
+          assertTrue(lines.get(0).startsWith(start), lines.toString());
+          assertEquals(lines, linesOf(idiom));
+        });
+  }
+
   @Test
   void everyKindOfTimerRunsOnTheNodesClock() throws IOException {
     assertLines("timers", "timer 10", "pool 20", "future 30", "TERMINATED 40");
@@ -162,7 +212,7 @@ class RealThreadsTest {
     List<String> first = linesOf("draws", 1);
     assertEquals(firstDraws, first);
     List<String> other = linesOf("draws", 2);
-    assertEquals(7, first.size());
+    assertEquals(11, first.size());
     for (int i = 0; i < first.size(); i++) {
       assertNotEquals(first.get(i), other.get(i));
     }
@@ -170,7 +220,7 @@ class RealThreadsTest {
 
   @Test
   void hashesDoNotDependOnTheProcess() throws IOException {
-    assertLines("orders", "[0, 1, 2, 3, 4]", "[RED, BLUE, BLACK, GREEN]", "4950");
+    assertLines("orders", "[0, 1, 2, 3, 4]", "[RED, BLUE, BLACK, GREEN]", "4950", "6 1");
   }
 
   @Test
@@ -203,6 +253,15 @@ class RealThreadsTest {
   }
 
   @Test
+  void aHandlerThatOnlyLogsHidesNoException() throws IOException {
+    assertLines(
+        "onlyLogs",
+        "ERROR lost",
+        "panic: java.util.NoSuchElementException, uncaught in the thread worker at "
+            + at("Set.of().iterator()"));
+  }
+
+  @Test
   void aDeadlockNamesItsThreadsAndLines() throws IOException {
     assertLines(
         "deadlocks",
@@ -213,7 +272,7 @@ class RealThreadsTest {
 
   @Test
   void anEndlessLoopNamesItsThreadAndLine() throws IOException {
-    assertLines("spins", "panic: the thread worker loops without blocking at " + at("count++"));
+    assertLines("spins", "panic: the thread worker loops without blocking at " + at("count--"));
   }
 
   @Test
