@@ -10,6 +10,11 @@ export const EARLIER_REQUEST = {
   still: 'the recent answers to its later requests are no quorum',
 };
 
+export const LATER_TERM = {
+  when: 'a response has shown the leader a later term, which it need not enter',
+  still: 'that was within an election timeout, apart from its writes',
+};
+
 export const DISK_EXEMPTIONS = {
   'stalled-disk': {
     when: 'the leader’s disk has stalled',

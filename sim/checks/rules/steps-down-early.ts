@@ -6,7 +6,13 @@ import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { blockedCommit, rpcTicksOf } from '../design.ts';
 import { isUndisturbedSince } from '../facts/leaderships.ts';
-import { DISK_EXEMPTIONS, EARLIER_REQUEST, noteError, useError } from '../facts/step-downs.ts';
+import {
+  DISK_EXEMPTIONS,
+  EARLIER_REQUEST,
+  LATER_TERM,
+  noteError,
+  useError,
+} from '../facts/step-downs.ts';
 import { rule } from '../rule.ts';
 
 export const stepsDownEarly = rule({
@@ -37,6 +43,7 @@ export const stepsDownEarly = rule({
       when: 'a library with `rpcTimeout` may have ignored answers after a fault',
       still: 'the answers that came in turn within half an election timeout are no quorum',
     },
+    'later-term': LATER_TERM,
     'earlier-request': EARLIER_REQUEST,
     ...DISK_EXEMPTIONS,
   },
@@ -84,6 +91,8 @@ export const stepsDownEarly = rule({
       const mayBeDisk = reason === 'stalled-disk' || (reason === 'unknown' && watchesDisk);
       if (mayBeDisk && leaderships.hasStalledDisk(server)) return check.waive('stalled-disk');
       if (quorum !== undefined) return check.waive(quorum);
+      const isOutdated = check.ledger.causes.ofLeader(id, node.currentTerm).length > 0;
+      if (isOutdated && leaderships.isOutdated(server)) return check.waive('later-term');
       if (useError(state.errors, server)) return check.waive('storage-error');
       check.fail(id, {
         message: `${name} steps down in term ${node.currentTerm} before its removal is committed`,

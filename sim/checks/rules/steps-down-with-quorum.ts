@@ -3,7 +3,13 @@ import { hasMajority, isJoint, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
 import { reasonToMakeWay } from '../facts/contacts.ts';
-import { DISK_EXEMPTIONS, EARLIER_REQUEST, noteError, useError } from '../facts/step-downs.ts';
+import {
+  DISK_EXEMPTIONS,
+  EARLIER_REQUEST,
+  LATER_TERM,
+  noteError,
+  useError,
+} from '../facts/step-downs.ts';
 import { rule } from '../rule.ts';
 
 export const stepsDownWithQuorum = rule({
@@ -14,10 +20,7 @@ export const stepsDownWithQuorum = rule({
   says: 'A leader that hears a quorum steps down only for a removal, a transfer or its shutdown.',
   source: 'thesis 6.2',
   exemptions: {
-    'later-term': {
-      when: 'a response has shown the leader a later term, which it need not enter',
-      still: 'that was within an election timeout, apart from its writes',
-    },
+    'later-term': LATER_TERM,
     'new-configuration': {
       when: 'the leader’s configuration has changed within an election timeout',
       still: 'its quorum needs a new voter, or is no quorum of an earlier configuration',

@@ -57,6 +57,12 @@ const KEEPS_TERM: Edit = before(
   'if (message.term > node.term &&',
   "if (message.term > node.term && message.kind === 'append-response') return node.become({ kind: 'follower' });",
 );
+/** Makes a leader with `KEEPS_TERM` only note the time of that response. */
+const IGNORES_TERM: Edit = [
+  'inputs.ts',
+  "return node.become({ kind: 'follower' });",
+  'return void (node.rejectedAt = node.now);',
+];
 /** A leader steps down before it stores a later term, and shows that term only afterwards. */
 const RESIGNS_FIRST = before(
   'inputs.ts',
@@ -65,6 +71,8 @@ const RESIGNS_FIRST = before(
 );
 const OUTDATED =
   'cluster of 3 with preVote off; no convergence; elect 0; tick 25; drop all vote-request; campaign 2; tick 6; isolate 2; tick 30';
+/** The same while n0 cannot commit its removal, although a quorum answers its heartbeats. */
+const OUTDATED_WHILE_REMOVING = `cluster of 5 with preVote off; no convergence; elect 0; tick 25; disk {2 3} slow 200; ${TRY} remove 0; drop all vote-request; tick 3; campaign 4; tick 6; isolate 4; tick 30`;
 
 function stalledDisk(given: string): ExemptionCases {
   const watchesDisk = [
@@ -147,6 +155,16 @@ export const STEP_DOWNS = {
       lines: `${LED}; shut down 2 cleanly; remove 0; tick 3`,
     },
   ),
+  'steps-down-early/later-term': pair(
+    { design: 'paper', edits: [KEEPS_TERM], lines: OUTDATED_WHILE_REMOVING },
+    {
+      mistake: 'ignores that response, and leaves early much later',
+      edits: [
+        IGNORES_TERM,
+        resignsIf('!isVoter(node.members, node.id) && now > node.rejectedAt + 20'),
+      ],
+    },
+  ),
   'steps-down-early/not-promised': pair(
     { design: 'paper', edits: [checksWithin(0.6)], lines: `${REMOVING}; isolate 0; tick 12` },
     { mistake: 'leaves although a quorum has just answered', edits: [RESIGNS_AT_REMOVAL] },
@@ -185,14 +203,7 @@ export const STEP_DOWNS = {
     { design: 'paper', edits: [KEEPS_TERM], lines: OUTDATED },
     {
       mistake: 'ignores that response, and steps down much later',
-      edits: [
-        [
-          'inputs.ts',
-          "return node.become({ kind: 'follower' });",
-          'return void (node.rejectedAt = node.now);',
-        ],
-        resignsIf('now > node.rejectedAt + 20'),
-      ],
+      edits: [IGNORES_TERM, resignsIf('now > node.rejectedAt + 20')],
     },
   ),
   'steps-down-with-quorum/ordered-campaign': pair(
