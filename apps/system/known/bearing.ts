@@ -6,23 +6,36 @@ import { acceptorsOf, type Finding, isCorrupting, matchesFinding } from '../../.
 import type { Bearing } from '../failures/more-faults.ts';
 import { findingsOf, type KnownPattern } from './match.ts';
 
+/** A finding of a run, and the entries that fit it best. */
+export interface Attribution {
+  readonly finding: Finding;
+  readonly entries: readonly number[];
+}
+
 /**
- * The first finding of a run that is the bug of an entry; undefined if none is. It is not if another entry's case names
- * more of its circumstances, or if another entry's bug has made the nodes disagree before, after which anything can follow.
+ * Of the cases that accept a finding, those fit best that name most of its circumstances. Once a bug has made the nodes
+ * disagree, anything can follow, so later findings are left out.
  */
+export function attributionsIn(patterns: readonly KnownPattern[], result: TestResult): Attribution[] {
+  const findings = findingsOf(result);
+  const acceptors = acceptorsOf(patterns, findings);
+  const corrupting = acceptors.findIndex((some) => some.some(isCorrupting));
+  return acceptors.slice(0, corrupting < 0 ? Infinity : corrupting + 1).map((some, at) => {
+    const closest = Math.max(...some.map(closenessOf));
+    const entries = some.filter((one) => closenessOf(one) === closest).map(({ entry }) => entry);
+    return { finding: findings[at], entries: [...new Set(entries)] };
+  });
+}
+
+/** The first finding of a run that only this entry fits best. */
 export function ownFinding(
   entry: number,
   patterns: readonly KnownPattern[],
   result: TestResult,
 ): Finding | undefined {
-  const findings = findingsOf(result);
-  for (const [at, acceptors] of acceptorsOf(patterns, findings).entries()) {
-    const closest = Math.max(...acceptors.map(closenessOf));
-    if (acceptors.some((one) => one.entry === entry && closenessOf(one) === closest))
-      return findings[at];
-    if (acceptors.some(isCorrupting)) return undefined;
-  }
-  return undefined;
+  return attributionsIn(patterns, result).find(
+    ({ entries }) => entries.length === 1 && entries[0] === entry,
+  )?.finding;
 }
 
 /** What a run with one more fault says about an entry. */
@@ -32,8 +45,9 @@ export function bearingOn(
   result: TestResult,
 ): Bearing {
   if (ownFinding(entry, patterns, result) !== undefined) return 'shows';
+  const isShared = attributionsIn(patterns, result).some(({ entries }) => entries.includes(entry));
   const { finding } = result.failure ?? {};
-  if (finding === undefined) return 'silent';
+  if (finding === undefined) return isShared ? 'other-bug' : 'silent';
   const acceptors = acceptorsOf(patterns, findingsOf(result));
   // An added fault changes the circumstances, so the signature of another entry is enough.
   const isOfOther = (one: KnownPattern): boolean =>

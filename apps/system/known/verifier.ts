@@ -12,7 +12,7 @@ import {
 import type { Bearing, FaultSearch } from '../failures/more-faults.ts';
 import { type Checks, isKilled, onlyWarns } from '../failures/recheck-run.ts';
 import type { Recheck, Search } from '../failures/recheck.ts';
-import { bearingOn, ownFinding } from './bearing.ts';
+import { attributionsIn, bearingOn } from './bearing.ts';
 import { casesOf, formsOf, isOfLine, type Listed, patternOf, restate, runKeyOf } from './cases.ts';
 import { recheckEntry, searchFor } from './entry-recheck.ts';
 import type { KnownCase, KnownFile } from './format.ts';
@@ -52,7 +52,7 @@ export class Verifier {
   readonly answers = new Map<number, Recheck<KnownCase>>();
   /** The panics that their own scenarios now show in other words. */
   readonly inexact: Inexact[] = [];
-  /** By entry: how it has shown when the scenario of another entry got one more fault. */
+  /** By entry: a failure that fits it, and the scenario that leads there with one more fault. */
   readonly metWithFaults = new Map<number, { finding: Finding; scenario: KnownCase }>();
   private readonly file: KnownFile;
   private readonly scenarios: Scenarios;
@@ -182,7 +182,7 @@ export class Verifier {
       testOf: (one) => this.scenarios.testOf(one),
       run: (one, seed) => this.rerun(one, seed, signal),
       shows: (own, result) =>
-        ownFinding(entry, this.rulesFor(own), result) !== undefined ||
+        attributionsIn(this.rulesFor(own), result).some(({ entries }) => entries.includes(entry)) ||
         cases.some(
           (one) =>
             isOfLine(one) &&
@@ -211,10 +211,8 @@ export class Verifier {
     });
     const bearingOf = (one: KnownCase, result: TestResult): Bearing => {
       const patterns = this.rulesFor(one);
-      for (const other of this.file.findings.keys()) {
-        const finding = other === entry ? undefined : ownFinding(other, patterns, result);
-        if (finding !== undefined) this.metWithFaults.set(other, { finding, scenario: one });
-      }
+      for (const { finding, entries } of attributionsIn(patterns, result))
+        for (const other of entries) this.metWithFaults.set(other, { finding, scenario: one });
       return bearingOn(entry, patterns, result);
     };
     return { modules: this.scenarios.modules, scenarios, bearingOf, signal };

@@ -87,6 +87,7 @@ describe('an entry of a list', () => {
 
   test.each<[string, KnownCase, Injected[], Injected[]]>([
     ['another entry has its signature', caseOf(OTHER, 'pair.raft'), [OTHER], [OTHER]],
+    ['another entry that still shows has the same signature', caseOf(OWN, 'pair.raft'), [OWN], [OWN]],
     [
       'another entry names more of its circumstances',
       caseOf(OWN, 'pair.raft', { details: ['a-detail'] }),
@@ -109,6 +110,12 @@ describe('an entry of a list', () => {
     const summary = await project([caseOf(OTHER, 'pair.raft')]).summary('--update-known');
     const command = 'whitewater fuzz own.raft --known k.json';
     expect(summary).toMatchObject({ fixed: [{ entry: 0 }], undecided: [{ entry: 1, command }] });
+  });
+
+  test('is undecided, like another with its signature, if that shows although both seem fixed', async () => {
+    breaks([OWN]);
+    const summary = await project([caseOf(OWN, 'pair.raft')]).summary('--update-known');
+    expect(summary).toMatchObject({ fixed: [], undecided: [{ entry: 0 }, { entry: 1 }] });
   });
 
   test.each([
