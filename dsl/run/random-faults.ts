@@ -28,6 +28,8 @@ export interface FaultRecord {
   readonly causes?: readonly ExcludableFault[];
   /** Only editions with this switch draw it, unless a test names it. */
   readonly drawnIf?: keyof World['edition'];
+  /** Whether the runs of an implementation that lacks its `needs` are as if it did not exist. Other kinds are drawn all the same. */
+  readonly isDrawnOnlyIfPossible?: boolean;
 }
 
 /** The options that nodes restart with other values of. */
@@ -676,6 +678,17 @@ const RECORDS = {
     weight: 5,
     isSequence: true,
     drawnIf: 'aimsFaults',
+  },
+  'own-operations': {
+    help: 'Nodes get calls of their adapter’s operations, also during writes, shutdowns and each other.',
+    family: 'operators',
+    likelihood: 65,
+    weight: 6,
+    isSequence: true,
+    needs: ({ operations = [] }: Implementation): boolean =>
+      operations.some(({ scripted }) => scripted !== true),
+    drawnIf: 'aimsFaults',
+    isDrawnOnlyIfPossible: true,
   },
 } as const satisfies Record<string, FaultRecord>;
 

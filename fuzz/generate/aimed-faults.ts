@@ -18,6 +18,7 @@ import {
   wait,
 } from './fault-sequences/parts.ts';
 import { reconfigurations } from './operations.ts';
+import { callAt } from './own-operations.ts';
 
 /** How often an event gets a fault, in percent. The rarer an event is, the higher that is, so that all get a similar share. */
 const PERCENTS: Partial<Record<NodeEventKind, number>> = {
@@ -61,6 +62,8 @@ export function strikeAt(context: Context, event: NodeEvent): Strike | null {
   const { kind, node } = event;
   const factor = world.node(node).disk.pending.length > 0 ? WRITING_FACTOR : 1;
   const percent = PERCENTS[kind] ?? 0;
+  const call = kind === 'node-crashed' ? null : callAt(context, node, factor * percent);
+  if (call !== null) return { lines: [call], sequel: null };
   if (!dice.chance(factor * percent)) {
     // A read disturbs nothing, so it can meet far more steps than a fault.
     const isRead = kind !== 'read-requested' && kind !== 'node-crashed';

@@ -34,6 +34,7 @@ import * as hosts from './host-faults.ts';
 import * as network from './network-faults.ts';
 import * as nodes from './node-faults.ts';
 import * as operations from './operations.ts';
+import { ownOperations } from './own-operations.ts';
 
 /** One kind of fault or operation. */
 export interface FaultKind {
@@ -137,12 +138,24 @@ const CHOOSERS: Readonly<Record<RandomFault, Fault>> = {
   'missed-changes': sequences.withLeader(sequences.missedChanges),
   'overdue-messages': sequences.withLeader(sequences.overdueMessages),
   'long-backlogs': sequences.withLeader(sequences.longBacklogs),
+  'own-operations': ownOperations,
 };
 
 /** Whether the runs of an edition draw a kind. */
 export function isDrawnIn(edition: World['edition'], fault: RandomFault): boolean {
   const { drawnIf } = FAULT_RECORDS[fault];
   return drawnIf === undefined || edition[drawnIf] === true;
+}
+
+/** Whether a kind is drawn for an implementation, or for an unknown one. */
+export function isDrawnFor(
+  about: Implementation | undefined,
+  fault: RandomFault,
+  edition: World['edition'],
+): boolean {
+  if (!isDrawnIn(edition, fault)) return false;
+  if (FAULT_RECORDS[fault].isDrawnOnlyIfPossible !== true) return true;
+  return about !== undefined && canDoFault(about, fault, edition);
 }
 
 /** Whether an implementation can do a kind of fault or operation. */

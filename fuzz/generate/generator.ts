@@ -60,8 +60,9 @@ export function createRandomPort(
       // At a stepwise pace, a run would hardly last long enough to cover everything.
       const pace = order.until === null ? 'steady' : overrides.pace;
       const { length } = world.nodes;
-      const profile = drawProfile(seed, order.words, length, { ...overrides, pace }, world.edition);
       const { about } = world.raft;
+      const chosen = { ...overrides, pace };
+      const profile = drawProfile(seed, order.words, length, chosen, world.edition, about);
       const gap = modelGap(about);
       if (gap !== undefined) world.noteGap(gap);
       const possible = profileWithin(

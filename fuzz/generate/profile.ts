@@ -4,9 +4,9 @@
 // "Swarm testing", 2012.
 
 import { currentName, RANDOM_PROFILES } from '../../dsl/index.ts';
-import { DEFAULT_EDITION, EDITIONS, type World } from '../../sim/index.ts';
+import { DEFAULT_EDITION, EDITIONS, type Implementation, type World } from '../../sim/index.ts';
 import { type Streams, streamsOf } from './dice.ts';
-import { FAULT_KINDS, type FaultKind, isDrawnIn, PROFILES } from './fault-kinds.ts';
+import { FAULT_KINDS, type FaultKind, isDrawnFor, PROFILES } from './fault-kinds.ts';
 
 /**
  * How time passes between two faults. `steady`: time goes on, and faults strike every few ticks.
@@ -77,10 +77,11 @@ export function drawProfile(
   size: number,
   overrides: ProfileOverrides = {},
   edition = EDITIONS[DEFAULT_EDITION],
+  about?: Implementation,
 ): Profile {
   const dice = streamsOf(seed, 'profile');
   const isQuiet = dice('quiet').chance(30);
-  const faults = drawFaults(dice, words, edition);
+  const faults = drawFaults(dice, words, edition, about);
   const hasFaults = faults.some(([{ family }]) => family !== 'clients');
   return {
     pace: currentName(overrides.pace) ?? drawPace(seed),
@@ -110,6 +111,7 @@ function drawFaults(
   dice: Streams,
   words: readonly string[],
   edition: World['edition'],
+  about: Implementation | undefined,
 ): Profile['faults'] {
   const profiles = RANDOM_PROFILES.filter((profile) => words.includes(profile));
   if (words.length === 0) profiles.push('everything');
@@ -125,7 +127,7 @@ function drawFaults(
     const isDrawn =
       kinds.at(place).chance(likelihood) &&
       families.has(kind.family) &&
-      isDrawnIn(edition, kind.name);
+      isDrawnFor(about, kind.name, edition);
     const factor = kinds.pick([1, 1, 2, 4]) * (kind.isSequence === true ? emphasis : 1);
     return isDrawn || words.includes(kind.name) ? [[kind, kind.weight * factor] as const] : [];
   });

@@ -86,7 +86,10 @@ export class RandomRun {
     const { seed, profile, overrides } = this.spec;
     const { world } = this.run.scope;
     const { edition, raft } = world;
-    const drawn = withinReports(drawProfile(seed, [profile], 1, overrides, edition), world);
+    const drawn = withinReports(
+      drawProfile(seed, [profile], 1, overrides, edition, raft.about),
+      world,
+    );
     const lines = profileLines(profileWithin(raft.about, drawn, [profile]));
     return recordingText(this.test, this.run.recording, { comments: [...comments, ...lines] });
   }

@@ -90,18 +90,44 @@ await serve((call) => {
 `;
 
 function project() {
-  const folder = folderWith({ 'a.mjs': ADAPTER, 'a.raft': 'cluster of 3\ncall keep 9 on 0\n' });
-  const adapter = ['--adapter', `"${process.execPath}" "${folder}/a.mjs"`, '--no-cause'];
+  const folder = folderWith({ 'a.mjs': ADAPTER, 'a.raft': 'cluster of 2\ncall keep 9 on 0\n' });
+  const adapter = ['--adapter', `"${process.execPath}" "${folder}/a.mjs"`];
   return { folder, type: (...words: string[]) => whitewater(folder, [...words, ...adapter]) };
 }
 
 test('its message and its stack stay text in the terminal and in JUnit', async () => {
   const { folder, type } = project();
-  const { status, out } = await type('run', 'a.raft', '--reporter', 'junit', '-o', 'a.xml');
+  const { status, out } = await type(
+    'run',
+    'a.raft',
+    '--no-cause',
+    '--reporter',
+    'junit',
+    '-o',
+    'a.xml',
+  );
   const xml = readFileSync(join(folder, 'a.xml'), 'utf8');
   expect(status).toBe(1);
   expect(out).toContain('n0 reports: <script>]]>&·[2J ∷error∷x');
   expect(out).toContain('at <script>␛ (a.js)');
   expect(xml).toContain('adapter-keeps-few');
   for (const markup of ['<script>', ']]>', '\u001b']) expect(xml).not.toContain(markup);
+});
+
+test('a failure shrinks to its call, with the lowest number that fails', async () => {
+  const { folder, type } = project();
+  await type('shrink', 'a.raft');
+  const text = readFileSync(join(folder, 'a.shrunk.raft'), 'utf8');
+  expect(text.match(/^(?:cluster|call) .*/gm)).toEqual(['cluster of 1', 'call keep 3 on 0']);
+});
+
+test('`fuzz` finds it by a call, and a shard can hold its waiver', async () => {
+  const { folder, type } = project();
+  const fuzz = ['fuzz', '--jobs', '1', '--ticks', '40', '--no-shrink', '--no-cause'];
+  const found = await type(...fuzz, '--runs', '50', '--bail');
+  expect([found.status, found.out]).toEqual([1, expect.stringContaining('adapter-keeps-few')]);
+  const waived = ['--runs', '2', '--waive', 'adapter-keeps-few', '--out', 'shards'];
+  expect((await type(...fuzz, ...waived, '--shard', '1/1')).status).toBe(0);
+  const { status, err } = await whitewater(folder, ['merge', 'shards', '--out', 'merged']);
+  expect(status, err).toBe(0);
 });

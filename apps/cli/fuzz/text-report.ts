@@ -1,6 +1,6 @@
 // A fuzz session as text for people. Each bug gets a part of one screen, and `--verbose` adds all else.
 
-import { RANDOM_FAULTS, type RandomFault } from '../../../dsl/index.ts';
+import { FAULT_RECORDS, RANDOM_FAULTS, type RandomFault } from '../../../dsl/index.ts';
 import {
   type Column,
   commandName,
@@ -352,5 +352,8 @@ function faultLines({ faults, runs: all }: Totals, style: Style): string[] {
       mark: (fault, { bad }) => (runsWith(fault) * 100 < all ? bad : (text) => text),
     },
   ];
-  return renderTable(columns, RANDOM_FAULTS, style);
+  const shown = RANDOM_FAULTS.filter(
+    (fault) => runsWith(fault) > 0 || FAULT_RECORDS[fault].isDrawnOnlyIfPossible !== true,
+  );
+  return renderTable(columns, shown, style);
 }

@@ -213,7 +213,7 @@ test('a campaign that must reach every situation fails if one never occurs', () 
   expect(missingIn(settings, { ...totals, runs: 999 }).reason).toBe('below 1,000 runs');
   expect(missingIn(settings, totals)).toEqual({
     missing: SITUATIONS.map(({ id }) => id),
-    missingFaults: RANDOM_FAULTS,
+    missingFaults: RANDOM_FAULTS.filter((fault) => fault !== 'own-operations'),
     reason: null,
   });
   expect(missingIn({ ...settings, profile: 'clients' }, totals).reason).toMatchInlineSnapshot(
