@@ -13,6 +13,7 @@ import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import { breathe, type Host, sentenceWidth, writeJson } from '../system/host.ts';
 import {
   checkAdapterLine,
+  counted,
   printable,
   quoted,
   type Style,
@@ -21,8 +22,9 @@ import {
 } from '../../sim/view/index.ts';
 import { nextStep, summaryOf } from './conformance-summary.ts';
 import { paintFor } from './paint.ts';
-import { checkPlantedFault, PLANTED_FAULT } from './planted-fault.ts';
+import { checkPlantedFault, type CheckResult, PLANTED_FAULT } from './planted-fault.ts';
 import { isBeyond, isOfStub, type Stage, withStageName } from '../../sim/index.ts';
+import { renderFailure, reportLook } from './report/failure.ts';
 import { stageAdvice, stageLines } from './report/suggested-stage.ts';
 
 /** Options as they were typed. */
@@ -60,19 +62,26 @@ export async function checkAdapterCommand(
   const counts = { passed: 0, failed: 0, skipped: 0 };
   const results: ConformanceResult[] = [];
   let firstFailure: ConformanceResult | undefined;
+  let repeatedCount = 0;
   const abilities = new Abilities();
   for (const result of allResults(open, grep, stage)) {
     abilities.see(result.exchanges);
     counts[result.outcome] += 1;
+    const isRepeated = !trace && results.some((earlier) => failAlike(earlier, result));
     results.push({ ...result, exchanges: [] });
     const isFirstFailure = result.outcome === 'failed' && firstFailure === undefined;
     if (isFirstFailure) firstFailure = result;
     if (json) {
       writeJson(out, objectOf(result));
+    } else if (isRepeated) {
+      repeatedCount += 1;
     } else if (result.outcome !== 'skipped') {
       const lines = trace || isFirstFailure ? transcript(result.exchanges) : [];
       const shown = trace ? lines : lines.slice(-SHOWN_LINES).map((line) => cut(line, width - 4));
       out.write(`${[...linesOf(result, style, width), ...callLines(shown, style)].join('\n')}\n`);
+      const report =
+        result.run && renderFailure({ result: result.run, replay: null }, reportLook(out, style));
+      if (report?.length) out.write(`\n${report.join('\n')}\n`);
     }
     await breathe();
     if (interrupted.aborted) return EXIT.interrupted;
@@ -82,6 +91,10 @@ export async function checkAdapterCommand(
       `no conformance check has ${quoted(grep)} in its name`,
       'leave out --grep',
     );
+  }
+  if (repeatedCount > 0) {
+    const more = counted(repeatedCount, 'more check');
+    out.write(`${style.bad(`✗ ${more} failed with an answer that is shown above`)}\n`);
   }
   const status = counts.passed === 0 || firstFailure !== undefined ? EXIT.failed : EXIT.ok;
   // Only all checks together show what a Raft never does.
@@ -106,7 +119,7 @@ function* allResults(
   open: () => Connection,
   grep: string,
   stage: Stage | undefined,
-): Generator<ConformanceResult> {
+): Generator<CheckResult> {
   const connection = open();
   let isSound = PLANTED_FAULT.name.includes(grep);
   for (const result of checkConformance(connection, grep, pause, open, stage)) {
@@ -122,6 +135,11 @@ function* allResults(
   else yield { ...PLANTED_FAULT, outcome: 'skipped', beyond: stage, exchanges: [] };
 }
 
+function failAlike(one: ConformanceResult, other: ConformanceResult): boolean {
+  const haveFailed = one.outcome === 'failed' && other.outcome === 'failed';
+  return haveFailed && one.answered === other.answered && one.advice === other.advice;
+}
+
 function pause(milliseconds: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
@@ -130,8 +148,8 @@ function pageOf({ section }: ConformanceResult): string {
   return `docs/reference/protocol.md#${section}`;
 }
 
-function objectOf(result: ConformanceResult): object {
-  const { failure, exchanges, section: _, correction: __, ...rest } = result;
+function objectOf(result: CheckResult): object {
+  const { failure, exchanges, section: _, correction: __, run: ___, ...rest } = result;
   const line = { type: 'conversation', ...rest, page: pageOf(result) };
   if (result.outcome !== 'failed') return line;
   return { ...line, lastOutput: failure?.lastOutput ?? '', exchanges };

@@ -14,6 +14,8 @@ import {
   votersFor,
 } from '../../sim/protocol/index.ts';
 
+const FILE = 'planted-fault.raft';
+
 /** Messages from before the crash are lost, because they would show a node what it has lost. */
 const SCENARIO = `
 client 1 writes x = 5
@@ -49,20 +51,33 @@ const LOSSES: readonly ((start: Start) => Start)[] = [
 /** The log of an adapter that does not report writes is somewhere in `state`. */
 const loseState = ({ state: _, ...start }: Start): Start => start;
 
+export interface CheckResult extends ConformanceResult {
+  /** The run that has failed although it had no fault. */
+  readonly run?: TestResult;
+}
+
 /** Whether the checks notice the fault. `open` starts the adapter. */
-export function checkPlantedFault(open: () => Connection): ConformanceResult {
+export function checkPlantedFault(open: () => Connection): CheckResult {
   const exchanges: Exchange[] = [];
   const failed = { ...PLANTED_FAULT, outcome: 'failed', exchanges } as const;
-  const adapter = new Adapter(open);
-  const sound = runScenario(adapter);
+  const adapter = new Adapter(() => forgetful(open(), (start) => start, exchanges));
+  const sizes = adapter.about.model?.clusterSizes ?? [3];
+  const size = Math.min(votersFor({ voters: 'any' }, adapter.hello), Math.max(...sizes));
+  const scenario = `cluster of ${size}${SCENARIO}`;
+  const sound = runScenario(scenario, adapter);
   if (sound.verdict !== 'passed') {
     const why = sound.failure?.message ?? sound.skipped?.reason ?? sound.verdict;
-    return { ...failed, answered: `even without the fault, a run failed: ${why}` };
+    const advice = `for a timeline, save these lines as ${FILE}, and give that file to \`run\`:\n${scenario}`;
+    const answered = `even without the fault, a run failed: ${why}`;
+    return { ...failed, answered, advice, run: sound };
   }
   const hasLog = isReported(adapter.about, 'writes');
   for (const lose of hasLog ? LOSSES : [loseState]) {
     exchanges.length = 0;
-    const { verdict } = runScenario(new Adapter(() => forgetful(open(), lose, exchanges)));
+    const { verdict } = runScenario(
+      scenario,
+      new Adapter(() => forgetful(open(), lose, exchanges)),
+    );
     if (verdict === 'violated') return { ...PLANTED_FAULT, outcome: 'passed', exchanges };
   }
   const answered = hasLog
@@ -72,10 +87,8 @@ export function checkPlantedFault(open: () => Connection): ConformanceResult {
 }
 
 /** Ends the adapter afterwards. */
-function runScenario(adapter: Adapter): TestResult {
-  const sizes = adapter.about.model?.clusterSizes ?? [3];
-  const size = Math.min(votersFor({ voters: 'any' }, adapter.hello), Math.max(...sizes));
-  const [test] = parseFile('planted-fault.raft', `cluster of ${size}${SCENARIO}`).tests;
+function runScenario(scenario: string, adapter: Adapter): TestResult {
+  const [test] = parseFile(FILE, scenario).tests;
   // How a library confirms reads says nothing about its adapter. The suite checks that.
   const disabled = ['confirmed-reads'];
   const run = new TestRun(test, { raft: adapter, random: createRandomPort(), disabled });

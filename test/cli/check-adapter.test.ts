@@ -95,6 +95,40 @@ test.runIf(IS_LONG)('an adapter that hides a lost log fails the last check', asy
   expect(out).toMatchSnapshot();
 });
 
+test('an error that fails every check is shown once', async () => {
+  const command = adapterWith('', `if (call.call === 'start') return { adapterError: 'no disk' }`);
+  const { status, out } = await whitewater('.', ['check-adapter', command]);
+  expect(status).toBe(1);
+  expect(linesWith(out, /^✗|answered/).replace(/\d+/, 'N')).toMatchInlineSnapshot(`
+    "✗ a node starts
+        answered  the adapter’s own code failed in \`start\`: no disk
+    ✗ N more checks failed with an answer that is shown above"
+  `);
+});
+
+test('a run that fails without the planted fault is reported', async () => {
+  const command = adapterWith(`if (call.call === 'start' && call.term > 0) answer.status.term = 0`);
+  const { status, out } = await whitewater('.', ['check-adapter', command, '-g', 'planted']);
+  expect(status).toBe(1);
+  expect(out.slice(out.indexOf('hint'), out.indexOf('docs/'))).toContain('  restart all\n');
+  expect(out.slice(out.lastIndexOf('✗'), out.indexOf('0 passed'))).toMatchInlineSnapshot(`
+    "✗ Term goes backwards
+      n0’s term falls from 1 to 0
+      where     planted-fault.raft:6: restart all
+      violates  term and vote monotonicity (paper section 5.1, Figure 2)
+      level     invariant violation
+      expected  a term of at least 1
+      observed  term 0
+
+      node  state     term  vote  log  commit
+      n0    follower     0  n1    2@1       0
+      n1    follower     1  n1    2@1       0
+      n2    follower     1  n1    2@1       0
+
+    "
+  `);
+});
+
 test('a conversation that does not exist', async () => {
   const { status, err } = await whitewater('.', ['check-adapter', adapterWith(''), '-g', 'xyz']);
   expect(status).toBe(2);
