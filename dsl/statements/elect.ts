@@ -129,8 +129,24 @@ function defeat(world: World, server: Server, ticks: number, deposes: boolean): 
       ...(leader === undefined ? [] : [`${leader.name} still leads`]),
       ...(isBlocked(world, id) ? whyNotDeposed(world, deposes) : []),
       ...whyOfRole(world, server),
+      ...whyNoCampaign(world, server, ticks),
     ],
   };
+}
+
+/** Only if a library's node has stayed a follower for much longer than its timeout. */
+function whyNoCampaign(world: World, server: Server, ticks: number): readonly string[] {
+  const { name, state, roleSince } = server;
+  const hasWaited = state === 'follower' && roleSince <= world.now - ticks;
+  if (
+    !hasWaited ||
+    world.raft.library === undefined ||
+    ticks < ROUNDS * faults.electionRound(world)
+  )
+    return [];
+  return [
+    `${name} never became a candidate, and \`elect\` waits for that; if a coordinator appoints this library’s leaders, write \`tick until one leader\` instead`,
+  ];
 }
 
 function whyNotDeposed({ raft: { about } }: World, deposes: boolean): readonly string[] {

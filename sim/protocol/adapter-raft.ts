@@ -140,10 +140,16 @@ export class AdapterRaft implements Raft {
     handOut(mirrored(node), out);
   }
 
-  private countWriteInRow({ id, mirror }: MirroredNode): void {
+  private countWriteInRow({ id, mirror, currentTerm }: MirroredNode): void {
+    if (mirror.writesInRow === 0) mirror.termOfFirstWrite = currentTerm;
     mirror.writesInRow += 1;
     if (mirror.writesInRow < WRITES_IN_ROW_MAX) return;
-    const message = `n${id} answers \`written\` with another write ${WRITES_IN_ROW_MAX} times in a row: report each write once`;
+    const seen = `n${id} answers \`written\` with another write ${WRITES_IN_ROW_MAX} times in a row`;
+    // One write that is reported again and again may bring one new term.
+    const message =
+      currentTerm > mirror.termOfFirstWrite + 1
+        ? `${seen}, and goes from term ${mirror.termOfFirstWrite} to ${currentTerm} while no time passes: look for an election that starts again without waiting for its timeout`
+        : `${seen}: report each write once`;
     throw new AdapterFailure('unclear', message);
   }
 

@@ -53,6 +53,31 @@ test('writes without end are a finding, and no overflow of the stack', () => {
   );
 });
 
+test('writes that each raise the term are not taken for one write', () => {
+  let term = 1;
+  const { failure } = run('cluster of 3; campaign 0; tick 10', (answer, { call }) => {
+    if (call === 'start') term = 1;
+    if (call !== 'written') return answer;
+    term += 1;
+    return { status: { role: 'candidate', term, vote: 0, leader: -1, commit: 0 }, write: {} };
+  });
+  expect(failure?.message).toMatchInlineSnapshot(
+    `"n0 answers \`written\` with another write 500 times in a row, and goes from term 1 to 500 while no time passes: look for an election that starts again without waiting for its timeout"`,
+  );
+});
+
+test('`elect` says that it cannot choose a node that never campaigns', () => {
+  const { failure } = run('cluster of 3; elect 1', (answer, call) =>
+    call.call === 'tick' ? { ticks: call.count } : answer,
+  );
+  expect(failure?.why).toMatchInlineSnapshot(`
+    [
+      "n1 is a follower in term 0",
+      "n1 never became a candidate, and \`elect\` waits for that; if a coordinator appoints this library’s leaders, write \`tick until one leader\` instead",
+    ]
+  `);
+});
+
 test('the library gets a transfer that it must refuse', () => {
   const calls: string[] = [];
   const { verdict } = run(

@@ -53,6 +53,8 @@ export class Mirror {
   writes: readonly number[] = [];
   /** How often the end of a write has led to another, since any other call. */
   writesInRow = 0;
+  /** The node's term at the first of them. */
+  termOfFirstWrite = 0;
   waiting: readonly WaitingCommit[] = [];
   /** If its writes are not reported: how many commands it has applied, or loaded with a snapshot. */
   commandCount = 0;
