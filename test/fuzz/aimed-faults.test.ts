@@ -1,0 +1,113 @@
+// What random runs do since edition 0.9: faults at events, overdue messages and long backlogs.
+
+import { describe, expect, it } from 'vitest';
+import { parseFile, printStatements, runTest, TestRun } from '../../dsl/index.ts';
+import { createRandomPort } from '../../fuzz/index.ts';
+import { HOST_EVENT_KINDS, type Packet } from '../../sim/index.ts';
+import { NO_FILES } from '../dsl/helpers.ts';
+
+function testOf(...lines: string[]) {
+  const { tests, diagnostics } = parseFile('aimed.raft', lines.join('\n'), NO_FILES);
+  expect(diagnostics.map(({ message }) => message)).toEqual([]);
+  return tests[0];
+}
+
+const HEAD = ['edition 0.9', 'cluster of 3'];
+
+function start(faults: string, ticks: number, seed: number): TestRun {
+  const test = testOf(...HEAD, `run random ${ticks} ticks with ${faults}`);
+  const random = createRandomPort({ pace: 'steady', gap: 5 });
+  return new TestRun(test, { random, seed: `${seed}`, record: true });
+}
+
+function finish(run: TestRun): readonly string[] {
+  while (!run.advance(1_000)) continue;
+  expect(run.result().verdict).toBe('passed');
+  return printStatements(run.recording.statements);
+}
+
+describe('the events that the host sees', () => {
+  const lines = [
+    ...['elect 0', 'tick 5', 'isolate 0', 'client 1 sends lost to 0 without redirects', 'tick 2'],
+    ...['elect 1', 'heal', 'tick 10', 'crash 2', 'client a b', 'tick 15', 'compact 1', 'restart 2'],
+    ...['tick 20', 'client 2 reads x from 1', 'tick 5', 'transfer leadership to 0', 'tick 10'],
+  ];
+
+  it('happen on the nodes that take these steps, with and without a trace', () => {
+    const places = [false, true].map((trace) => {
+      const run = new TestRun(testOf('edition 0.9', 'plan', 'cluster of 3', ...lines), { trace });
+      finish(run);
+      const { nodes } = run.scope.world;
+      const where = (kind: string) =>
+        nodes.filter(({ eventCounts }) => [...eventCounts.keys()].some((one) => one === kind));
+      return Object.fromEntries(
+        HOST_EVENT_KINDS.map((kind) => [kind, where(kind).map(({ id }) => id)]),
+      );
+    });
+    expect(places[1]).toEqual(places[0]);
+    expect(places[0]).toMatchObject({
+      'vote-requested': [0, 1],
+      'term-raised': [0, 1, 2],
+      elected: [0, 1],
+      'log-truncated': [0],
+      'snapshot-sent': [1],
+      'timeout-now-sent': [1],
+      'read-requested': [1],
+      'node-crashed': [2],
+      'node-started': [0, 1, 2],
+    });
+  });
+});
+
+describe('aimed faults', () => {
+  const SEEDS = [1, 2, 3, 4];
+
+  it('are recorded as `when` lines that repeat the run', () => {
+    const events = SEEDS.flatMap((seed) => {
+      const run = start('aimed-faults, crossed-operations', 400, seed);
+      const lines = finish(run);
+      const plan = testOf('edition 0.9', 'plan', `seed ${seed}`, 'cluster of 3', ...lines);
+      expect([seed, runTest(plan).hash]).toEqual([seed, run.hash]);
+      return lines.flatMap((line) => /^when event (\S+) on \d+: (?!client)/.exec(line)?.[1] ?? []);
+    });
+    expect(events).toEqual(expect.arrayContaining(['log-truncated', 'snapshot-sent', 'elected']));
+  });
+
+  it('go on alike in a copy that is made during a wait', () => {
+    const run = start('aimed-faults', 300, 1);
+    const copies = [30, 7, 31, 13].map((ticks) => (run.advance(ticks), run.copy()));
+    const lines = finish(run);
+    for (const copy of copies) expect([finish(copy), copy.hash]).toEqual([lines, run.hash]);
+  });
+});
+
+describe('overdue messages', () => {
+  it('arrive more than two timeouts after later ones on their link', () => {
+    const run = start('overdue-messages', 1_500, 1);
+    const { world } = run.scope;
+    const arrivals: { packet: Packet; tick: number }[] = [];
+    const delivered = (packet: Packet): void => void arrivals.push({ packet, tick: world.now });
+    world.listen({ delivered, copy: () => null });
+    finish(run);
+    const requests = arrivals.flatMap(({ packet, tick }) =>
+      packet.kind === 'append-request' ? { ...packet, tick } : [],
+    );
+    const isOverdue = ({ id, from, to, tick }: (typeof requests)[number]): boolean =>
+      requests.some((one) => one.from === from && one.to === to && one.id > id && one.tick < tick - 20);
+    expect(requests.some(isOverdue)).toBe(true);
+  });
+});
+
+describe('a long backlog', () => {
+  it('leaves a node more than 256 entries behind', () => {
+    const run = start('long-backlogs', 100, 1);
+    const { nodes } = run.scope.world;
+    let most = 0;
+    while (!run.advance(5)) {
+      const ends = nodes.map(({ disk }) => disk.lastIndex);
+      most = Math.max(most, Math.max(...ends) - Math.min(...ends));
+    }
+    expect(run.result().verdict).toBe('passed');
+    expect(most).toBeGreaterThan(256);
+  });
+});
