@@ -3,7 +3,7 @@
 
 import { NOBODY, type NodeId } from '../../core/index.ts';
 import { type NodeEvent, type NodeEventKind, presumedLeader } from '../../sim/index.ts';
-import { type Context, group, ids, leaderAndOthers, present, running } from './context.ts';
+import { type Context, group, ids, leaderAndOthers, present } from './context.ts';
 import type { Step } from './context.ts';
 import { operation } from './fault-sequences/index.ts';
 import {
@@ -11,11 +11,12 @@ import {
   burstTo,
   election,
   exposure,
-  fullCompaction,
+  outrun,
   readFrom,
   requestsToLeader,
   timeoutOf,
   wait,
+  waitUntil,
 } from './fault-sequences/parts.ts';
 import { reconfigurations } from './operations.ts';
 import { callAt } from './own-operations.ts';
@@ -29,7 +30,7 @@ const PERCENTS: Partial<Record<NodeEventKind, number>> = {
   'vote-refused': 1,
   elected: 8,
   'stepped-down': 8,
-  'append-refused': 6,
+  'append-refused': 10,
   'log-truncated': 40,
   'configuration-adopted': 6,
   'configuration-changed': 6,
@@ -39,15 +40,23 @@ const PERCENTS: Partial<Record<NodeEventKind, number>> = {
   'log-compacted': 3,
   'snapshot-sent': 30,
   'snapshot-installed': 30,
-  'transfer-started': 15,
-  'timeout-now-sent': 25,
+  'transfer-started': 10,
+  'timeout-now-sent': 20,
   'transfer-aborted': 20,
   'read-requested': 3,
   'node-crashed': 6,
   'node-started': 6,
 };
 
-/** The same for a node that is in the middle of a write, since that is over so soon. */
+/** The message that is on its way after an event. */
+const MESSAGES: Partial<Record<NodeEventKind, string>> = {
+  'vote-requested': 'vote-request',
+  'vote-granted': 'vote-response',
+  'snapshot-sent': 'snapshot-request',
+  'timeout-now-sent': 'timeout-now',
+};
+
+/** The factor for a node that is in the middle of a write, since that is over so soon. */
 const WRITING_FACTOR = 2;
 
 /** What is done at an event, and what follows the present fault so that the harm shows. */
@@ -78,7 +87,7 @@ export function strikeAt(context: Context, event: NodeEvent): Strike | null {
   const isOnPeer = dice.chance(event.peer === NOBODY ? 25 : 55);
   const [id, other] = isOnPeer ? [peer, node] : [node, peer];
   const request = dice.chance(35) ? [operation(context, node, peer)] : [];
-  const fault = request.length > 0 && dice.chance(40) ? [] : faultOn(context, id, other);
+  const fault = request.length > 0 && dice.chance(40) ? [] : faultOn(context, event, id, other);
   return {
     lines: [...request, ...fault],
     sequel: dice.chance(50) && exposure(dice.pick([id, node])),
@@ -96,7 +105,7 @@ function peerOf(context: Context, { node, peer }: NodeEvent): NodeId {
 }
 
 /** Each fault ends by itself, so that the interrupted sequence can go on. */
-function faultOn(context: Context, id: NodeId, other: NodeId): readonly string[] {
+function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId): readonly string[] {
   const { dice, world } = context;
   const { can } = world.raft.about;
   const timeout = timeoutOf(context);
@@ -110,17 +119,30 @@ function faultOn(context: Context, id: NodeId, other: NodeId): readonly string[]
   const rest = ids(present(context)).filter((one) => one !== id);
   const links = id === other ? 0 : 1;
   const link = dice.pick([`from ${id} to ${other}`, `from ${other} to ${id}`]);
+  const message = MESSAGES[event.kind];
+  // What a step is about fails more often than the rest of the storage.
+  const isOfSnapshot = event.kind.startsWith('snapshot');
+  const isOfRepair = ['append-refused', 'log-truncated', 'snapshot-sent'].includes(event.kind);
   return dice.weighted<readonly string[]>([
+    [
+      [
+        `hold ${message} from ${event.node} to ${event.peer} for ${dice.between(timeout, 5 * timeout)}`,
+      ],
+      message === undefined ? 0 : 7,
+    ],
     [
       [...writes, `crash ${id} for ${dice.pick([1, 1, 3, timeout, 4 * timeout])}`],
       isWriting ? 8 : 4,
     ],
     [[`crash ${id} before next sync for ${dice.pick([1, 3, timeout])}`], 1],
-    [[...writes.slice(1), `disk ${id} fails next write${stored}`], can.has('write-errors') ? 7 : 0],
-    [[`disk ${id} fails next read`], can.has('read-errors') ? 2 : 0],
     [
-      [`disk ${id} fails next snapshot ${dice.pick(['save', 'load'])}`],
-      can.has('snapshot-errors') ? 1 : 0,
+      [...writes.slice(1), `disk ${id} fails next write${stored}`],
+      can.has('write-errors') ? (isOfRepair ? 16 : 6) : 0,
+    ],
+    [[`disk ${id} fails next read`], can.has('read-errors') ? (isOfRepair ? 8 : 2) : 0],
+    [
+      [`disk ${id} fails next snapshot ${dice.pick(['save', 'load', 'load'])}`],
+      can.has('snapshot-errors') && isOfSnapshot ? 8 : 0,
     ],
     // The writes that follow become steps of their own.
     [[`disk ${id} slow ${dice.pick([1, 2, 4, timeout])} for ${2 * timeout}`], 2],
@@ -155,30 +177,41 @@ export function rareSteps(context: Context): Step {
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const follower = dice.pick(others);
-  const rest = ids(running(context)).filter((id) => id !== follower);
   const timeout = timeoutOf(context);
   const slow = (id: NodeId): Step => dice.chance(70) && `disk ${id} slow 1 for ${3 * timeout}`;
-  const progress = [burst(dice.between(1, 4)), `tick ${dice.between(4, 8)}`];
+  const progress = [burst(dice.between(1, 4)), 'settle', 'tick 1'];
   const repair = [
     `isolate ${leader.id}`,
     dice.chance(30) && operation(context, leader.id, follower),
-    burstTo(leader.id, dice.between(1, 4)),
-    'tick 2',
+    burstTo(leader.id, dice.pick([1, 2, 4, 10])),
+    'settle',
     election(others, 85),
-    progress,
-    dice.chance(30) && fullCompaction(others),
+    dice.chance(60) ? progress : outrun(leader.id),
+    // Another leader knows nothing of that log yet.
+    dice.chance(20) && election(others, 85),
     slow(leader.id),
-    `heal ${leader.id}`,
+    returnOf(context, leader.id),
   ];
   const snapshot = [
     `isolate ${follower}`,
-    progress,
-    dice.chance(40) && [reconfigurations, 'tick 6'],
-    progress,
-    fullCompaction(rest),
+    dice.chance(40) && [progress, reconfigurations, 'settle', 'tick 2'],
+    outrun(follower),
     dice.chance(50) && requestsToLeader,
     slow(follower),
-    `heal ${follower}`,
+    returnOf(context, follower),
   ];
-  return [dice.pick([repair, snapshot]), `tick ${timeout}`, wait(context)];
+  return dice.pick([repair, repair, snapshot]);
+}
+
+/** A node is reconnected, and has the time to catch up, until a leader's back-off is over. */
+function returnOf(context: Context, id: NodeId): Step {
+  const hasCaughtUp = ({ world }: Context): boolean =>
+    world.node(id).disk.lastIndex === world.leader()?.disk.lastIndex &&
+    world.node(id).core?.log.lastTerm === world.leader()?.core.log.lastTerm;
+  return [
+    `heal ${id}`,
+    waitUntil(hasCaughtUp, 3 * timeoutOf(context)),
+    wait(context),
+    context.dice.chance(30) && exposure(id),
+  ];
 }

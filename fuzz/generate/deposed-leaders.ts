@@ -4,7 +4,7 @@
 import { hasMajority, type Server, type World } from '../../sim/index.ts';
 import { key } from './client-requests.ts';
 import type { Context, Step } from './context.ts';
-import { freeClient } from './fault-sequences/parts.ts';
+import { freeClient, timeoutOf, waitUntil } from './fault-sequences/parts.ts';
 
 /** A node that acts as the leader of an earlier term than `world.leader()`. */
 export function deposedLeader(world: World): Server | undefined {
@@ -21,11 +21,19 @@ export function isLeaderCutOff(world: World): boolean {
   return !hasMajority(core.configuration, (voter) => !world.network.isCut(id, voter));
 }
 
+/** A leader that is cut off notices that later if its clock stops. Leases must not rely on such a clock. */
+export function delayedStepDown(context: Context): Step {
+  const leader = context.world.leader();
+  if (leader === undefined || leader.options.leaseReads || !context.dice.chance(25)) return null;
+  return `clock ${leader.id} stops ${6 * timeoutOf(context)}`;
+}
+
 export function requestsToBothLeaders(context: Context): Step {
   const { dice, world, newValue } = context;
   const [old, leader] = [deposedLeader(world), world.leader()];
   if (old === undefined || leader === undefined || dice.chance(30)) return null;
   const name = key(context);
+  const timeout = timeoutOf(context);
   const lease = old.options.leaseReads && dice.chance(80) ? ' by lease' : '';
   const request =
     (words: string): Step =>
@@ -37,5 +45,13 @@ export function requestsToBothLeaders(context: Context): Step {
     request(`reads ${name}${lease} from ${old.id}`),
     dice.chance(40) && request(`writes ${name} = ${newValue()} to ${old.id}`),
     dice.chance(70) && 'settle',
+    // It learns of its successor from a heartbeat, and gets the next request before any entry.
+    dice.chance(25) && [
+      `drop all append-request to ${old.id} with entries for ${timeout}`,
+      `heal ${old.id}`,
+      waitUntil((later) => later.world.node(old.id).state !== 'leader', timeout),
+      request(`writes ${name} = ${newValue()} to ${old.id}`),
+      'settle',
+    ],
   ];
 }

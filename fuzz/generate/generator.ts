@@ -19,7 +19,12 @@ import {
 import { strikeAt } from './aimed-faults.ts';
 import { steadyLoad } from './client-requests.ts';
 import { type Context, isOn, type Step } from './context.ts';
-import { deposedLeader, isLeaderCutOff, requestsToBothLeaders } from './deposed-leaders.ts';
+import {
+  delayedStepDown,
+  deposedLeader,
+  isLeaderCutOff,
+  requestsToBothLeaders,
+} from './deposed-leaders.ts';
 import { type Dice, gapAround, streamsOf } from './dice.ts';
 import { canDoFault } from './fault-kinds.ts';
 import { busyPhases } from './fault-sequences/index.ts';
@@ -104,6 +109,8 @@ export class Generator implements RandomStream {
   private hasEnded = false;
   /** The last term whose leader has met a deposed one. */
   private successorTerm = 0;
+  /** The last term whose leader was cut off. */
+  private cutOffTerm = 0;
   private hasOverlapped = false;
   /** Whether an aimed fault has added steps to this decision. Only one does, or these could go on for ever. */
   private hasSequel = false;
@@ -184,12 +191,17 @@ export class Generator implements RandomStream {
     }
   }
 
-  /** Once for each successor. */
+  /** Each of these happens once in a term. */
   private meetDeposedLeader(world: World): void {
     const term = world.leader()?.core.currentTerm ?? 0;
-    if (term <= this.successorTerm || deposedLeader(world) === undefined) return;
-    this.successorTerm = term;
-    this.queue.unshift(requestsToBothLeaders);
+    if (this.aims && term > this.cutOffTerm && isLeaderCutOff(world)) {
+      this.cutOffTerm = term;
+      this.queue.unshift(delayedStepDown);
+    }
+    if (term > this.successorTerm && deposedLeader(world) !== undefined) {
+      this.successorTerm = term;
+      this.queue.unshift(requestsToBothLeaders);
+    }
   }
 
   /** As much of a line as this run may carry out. Null if that is nothing. */
@@ -214,6 +226,7 @@ export class Generator implements RandomStream {
     copy.hasOverlapped = this.hasOverlapped;
     copy.hasSequel = this.hasSequel;
     copy.successorTerm = this.successorTerm;
+    copy.cutOffTerm = this.cutOffTerm;
     copy.events = this.events;
     copy.covered = this.covered;
     copy.coveredAt = this.coveredAt;

@@ -23,6 +23,7 @@ import {
 import {
   compaction,
   election,
+  outrun,
   requestsToLeader,
   wait,
   waitUntil,
@@ -140,9 +141,11 @@ export function snapshotErrors(context: Context): Step {
   const progress = [requestsToLeader(context), wait(context, [-1, 5, 8])];
   if (id === presumedLeader(world)?.id || dice.chance(30))
     return [`disk ${id} fails next snapshot save`, dice.chance(80) && [progress, compaction([id])]];
+  const absence =
+    world.edition.aimsFaults === true ? outrun(id) : [progress, progress, compaction(others)];
   return [
     `disk ${id} fails next snapshot load`,
-    dice.chance(80) && [`isolate ${id}`, progress, progress, compaction(others), `heal ${id}`],
+    dice.chance(80) && [`isolate ${id}`, absence, `heal ${id}`],
   ];
 }
 

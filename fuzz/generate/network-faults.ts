@@ -37,6 +37,23 @@ export const MESSAGE_WEIGHTS = {
 };
 const WEIGHTED_MESSAGES = Object.entries(MESSAGE_WEIGHTS);
 
+/** Since edition 0.9, without the kinds of messages that this cluster cannot send. */
+export function inUse(
+  { world: { edition, raft, nodes } }: Context,
+  kinds: readonly (readonly [string, number])[],
+): readonly (readonly [string, number])[] {
+  if (edition.aimsFaults !== true) return kinds;
+  const { can } = raft.about;
+  const unused = [
+    !can.has('read-only-peers') && 'fetch',
+    !can.has('snapshots') && 'snapshot',
+    !can.has('transfer') && 'timeout',
+    !can.has('reads') && 'read',
+    !nodes.some(({ options }) => options.preVote) && 'pre',
+  ];
+  return kinds.filter(([kind]) => !unused.includes(kind.split('-')[0]));
+}
+
 /** Affects a share of the messages, on all links or on one. */
 export function messageFaults(verb: 'lose' | 'duplicate' | 'reorder' | 'replay'): Fault {
   return (context) => {
@@ -175,7 +192,7 @@ function filter(
   receiverPercent: number,
 ): { readonly kind: string | null; readonly ends: string } {
   const { dice } = context;
-  const drawn = dice.weighted(WEIGHTED_MESSAGES);
+  const drawn = dice.weighted(inUse(context, WEIGHTED_MESSAGES));
   const ends = pair(context);
   const isOfClient = drawn.startsWith('client');
   const hasFrom = dice.chance(55) && drawn !== 'client-request';

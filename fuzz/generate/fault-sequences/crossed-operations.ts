@@ -6,7 +6,16 @@ import { newestConfiguration } from '../../../sim/index.ts';
 import { key } from '../client-requests.ts';
 import { type Context, group, ids, leaderAndOthers, present, type Step } from '../context.ts';
 import { outsidersOf } from '../operations.ts';
-import { exposure, freeClient, readFrom, requestsToLeader, timeoutOf, wait } from './parts.ts';
+import {
+  exposure,
+  freeClient,
+  nextTerm,
+  readFrom,
+  recoveryAround,
+  requestsToLeader,
+  timeoutOf,
+  wait,
+} from './parts.ts';
 
 export function crossedOperations(context: Context): Step {
   const { dice, world } = context;
@@ -17,29 +26,38 @@ export function crossedOperations(context: Context): Step {
   const timeout = timeoutOf(context);
   const first = operation(context, leader, other);
   const steps: Step[] = [first];
-  for (let count = dice.pick([0, 1, 1, 1, 2, 2, 3]); count > 0; count--) {
-    // An operator who sees no result asks again.
-    const isRepeated = !first.startsWith('client') && dice.chance(15);
-    steps.push([
-      wait(context, isRepeated ? [2, timeout + 5] : [0, 0, 1, 1, 2, 3, timeout + 2]),
-      isRepeated ? first : (later) => operation(later, leader, other),
-    ]);
+  // An operator who sees no result asks again.
+  const isRepeated = first.startsWith('transfer') && dice.chance(40);
+  if (isRepeated) steps.push([wait(context, [2, timeout + 3, timeout + 3]), first]);
+  for (let count = dice.pick([0, 1, 1, 1, 2, 2, 3]) - Number(isRepeated); count > 0; count--) {
+    const gap = wait(context, [0, 0, 1, 1, 2, 3, timeout + 2]);
+    steps.push([gap, (later) => operation(later, leader, other)]);
   }
   const [fault, end] = obstacle(context, leader, other);
-  const isEarly = dice.chance(60);
   // With time, the other node falls behind, and the leader backs off.
-  const lead = dice.chance(40) && [requestsToLeader, wait(context, [-1, 3, timeout, 4 * timeout])];
-  if (isEarly) steps.unshift([fault, lead]);
+  const lead = (later: Context): Step =>
+    later.world.leader()?.id === leader &&
+    later.dice.chance(45) && [
+      requestsToLeader,
+      wait(later, [-1, 3, timeout]),
+      (last) =>
+        last.world.leader()?.id === leader &&
+        last.dice.chance(35) &&
+        `tick ${last.dice.pick([4, 12]) * timeout}`,
+    ];
+  if (dice.chance(65)) steps.unshift([fault, lead]);
   else steps.splice(dice.between(1, steps.length), 0, [wait(context, [0, 1, 1, 2, 3]), fault]);
-  const [second, secondEnd] = dice.chance(35) ? obstacle(context, leader, other) : [null, null];
+  const [second, secondEnd] = dice.chance(30) ? obstacle(context, leader, other) : [null, null];
   return [
     steps,
-    wait(context, [-1, 1, 2, 4, timeout + 2]),
-    second !== null && [dice.chance(40) && [requestsToLeader, 'tick 3'], second],
-    wait(context, [-1, 3, timeout, 3 * timeout]),
+    wait(context, [-1, 1, 2, 4, timeout + 2, timeout + 2]),
+    dice.chance(40) && [requestsToLeader, 'tick 3'],
+    second,
+    wait(context, [-1, 3, timeout, 2 * timeout]),
+    dice.chance(35) && recoveryAround(other),
     end,
     secondEnd,
-    dice.chance(70) && exposure(dice.pick([leader, other])),
+    dice.chance(35) ? nextTerm(leader) : dice.chance(40) && exposure(dice.pick([leader, other])),
   ];
 }
 
@@ -57,7 +75,7 @@ export function operation(context: Context, id: NodeId, other: NodeId): string {
     [readFrom(context, asked), 5],
     [`${client} writes ${key(context)} = ${newValue()} to ${id} without redirects`, 2],
     [change(context, id, other), weight('changes', 8)],
-    [`transfer leadership to ${target}`, weight('transfer', 4)],
+    [`transfer leadership to ${target}`, weight('transfer', 5)],
     [`compact ${asked}`, weight('snapshots', 1)],
     [`campaign ${target}${force}`, weight('campaign', 2)],
   ]);
@@ -101,7 +119,7 @@ function obstacle(context: Context, leader: NodeId, other: NodeId): readonly [St
     [[`cut ${id} -> ${id === leader ? other : leader}`, `heal ${id}`], leader === other ? 0 : 2],
     [[`crash ${id}`, `restart ${id}`], 4],
     [[`pause ${id}`, `resume ${id} in any order`], 2],
-    [[`disk ${id} slow ${slow}`, `disk ${id} works`], 3],
+    [[`disk ${id} slow ${slow}`, `disk ${id} works`], 5],
     [[`disk ${id} fails next write${stored}`, null], can.has('write-errors') ? 4 : 0],
     [[`pause apply on ${id}`, `resume apply on ${id}`], 1],
     // Heartbeats still arrive, so the node stays a follower.

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../core/index.ts';
 import { canLoseDisk, type Context, group, ids, isOn, present, type Step } from '../context.ts';
 import { outsidersOf, reconfigurations } from '../operations.ts';
 import { resumption } from '../node-faults.ts';
-import { compaction, election, requests, slowDisk, wait } from './parts.ts';
+import { compaction, election, outrun, requests, slowDisk, wait } from './parts.ts';
 
 /** Some nodes are cut off, down or paused. The others continue and often compact their logs. */
 export function laggingFollowers(context: Context): Step {
@@ -20,6 +20,7 @@ export function laggingFollowers(context: Context): Step {
     [[`pause ${nodes}`, resumption(context, nodes)], 2],
   ]);
   const others = all.filter((id) => !lagging.includes(id));
+  const isAimed = context.world.edition.aimsFaults === true;
   return [
     leave,
     dice.chance(30) && election(others),
@@ -28,7 +29,7 @@ export function laggingFollowers(context: Context): Step {
     requests(context),
     dice.chance(35) && reconfiguration(context, lagging),
     wait(context),
-    dice.chance(70) && compaction(others),
+    dice.chance(70) && (isAimed && dice.chance(60) ? outrun(lagging[0]) : compaction(others)),
     wait(context),
     dice.chance(30) && slowDisk(context, group(lagging)),
     mayDamage(context) && damagedSource,

@@ -3,7 +3,7 @@
 
 import type { NodeId } from '../../../core/index.ts';
 import { type Context, ids, present, type Step } from '../context.ts';
-import { MESSAGE_WEIGHTS } from '../network-faults.ts';
+import { inUse, MESSAGE_WEIGHTS } from '../network-faults.ts';
 import { transfers } from '../operations.ts';
 import {
   aftermath,
@@ -28,7 +28,7 @@ export function lateMessages(context: Context): Step {
   if (all.length < 2) return null;
   const leader = presumedLeader(world)?.id ?? dice.pick(all);
   const others = all.filter((id) => id !== leader);
-  const kind = dice.weighted(LATE_WEIGHTS);
+  const kind = dice.weighted(inUse(context, LATE_WEIGHTS));
   const other = dice.pick(others);
   const ends = kind.startsWith('client') ? '' : dice.pick(linksBetween(leader, other));
   const isOpaque = !kind.startsWith('client') && !isReported(world.raft.about, 'messages');

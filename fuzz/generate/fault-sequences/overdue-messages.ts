@@ -9,8 +9,8 @@ import {
   compaction,
   election,
   exposure,
-  fullCompaction,
   laterRead,
+  outrun,
   requestsToLeader,
   timeoutOf,
   waitUntil,
@@ -24,7 +24,7 @@ export function overdueMessages(context: Context): Step {
   const follower = dice.pick(others);
   const timeout = timeoutOf(context);
   const { before = null, messages, cause } = exchange(context, leader.id, follower, others);
-  const ticks = dice.between(2 * timeout + 2, 5 * timeout);
+  const ticks = dice.between(2 * timeout + 5, 5 * timeout);
   const [, ends] = /((?: (?:from|to) \d+)+)/.exec(messages) ?? [];
   const meanwhile = dice.weighted<Step>([
     [null, 4],
@@ -69,7 +69,6 @@ function exchange(
   const { can } = world.raft.about;
   const [down, up] = [`from ${leader} to ${follower}`, `from ${follower} to ${leader}`];
   const isRequest = dice.chance(70);
-  const rest = [leader, ...others.filter((id) => id !== follower)];
   const vote = `${world.node(follower).options.preVote && dice.chance(40) ? 'pre-' : ''}vote`;
   const append = (request: string): string => (isRequest ? request : `append-response ${up}`);
   return dice.weighted<Exchange>([
@@ -83,7 +82,7 @@ function exchange(
     [{ messages: append(`append-request ${down} with entries`), cause: requestsToLeader }, 3],
     [
       {
-        before: [`isolate ${follower}`, burst(4), 'tick 6', fullCompaction(rest)],
+        before: [`isolate ${follower}`, outrun(follower)],
         messages: isRequest ? `snapshot-request ${down}` : `snapshot-response ${up}`,
         cause: `heal ${follower}`,
       },
@@ -100,7 +99,7 @@ function exchange(
     ],
     [
       { messages: `timeout-now ${down}`, cause: `transfer leadership to ${follower}` },
-      can.has('transfer') ? 1 : 0,
+      can.has('transfer') ? 2 : 0,
     ],
   ]);
 }

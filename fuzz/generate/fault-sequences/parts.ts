@@ -6,6 +6,7 @@ import type { NodeId } from '../../../core/index.ts';
 import {
   drawIsolatedQuorum,
   faults,
+  hasMajority,
   isReported,
   mayVote,
   presumedLeader,
@@ -146,6 +147,27 @@ export function fullCompaction(among: readonly NodeId[]): Step {
   };
 }
 
+/** The leader commits and compacts until only a snapshot can help a node that is away. Libraries keep some of their log. */
+export function outrun(absent: NodeId, rounds = 4): Step {
+  return ({ dice, world }) => {
+    const leader = presumedLeader(world);
+    if (leader === undefined || leader.id === absent || rounds === 0) return null;
+    if (!world.raft.about.can.has('snapshots') || !isReported(world.raft.about, 'writes'))
+      return compaction([leader.id]);
+    const { disk } = world.node(absent);
+    const { base } = leader.core.log;
+    if (base.index > disk.lastIndex || base.term > (disk.writtenAt(disk.lastIndex) ?? disk.base).term)
+      return null;
+    const others = ids(world.nodes).filter((id) => id !== absent && world.node(id).isLive);
+    return [
+      [burst(dice.between(1, 11 - 2 * rounds)), 'settle', 'tick 1', 'settle'],
+      `compact ${dice.chance(60) ? leader.id : group(others)}`,
+      'settle',
+      outrun(absent, rounds - 1),
+    ];
+  };
+}
+
 /** One of these nodes campaigns, unless all of them lead or are down. */
 export function election(among: readonly NodeId[], forcedPercent = 70): Step {
   return ({ dice, world }) => {
@@ -155,6 +177,7 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
     const id = dice.pick(prefersWinners ? likelyWinners(world, able) : able);
     if (!isReported(world.raft.about, 'status')) return unseenElection(world.node(id));
     if (world.edition.electsWithoutCampaigns && !world.raft.about.can.has('campaign')) {
+      if (world.edition.aimsFaults === true) return steeredElection(id, forcedPercent);
       return `elect ${id} within ${faults.electionRound(world)}`;
     }
     const isForced = dice.chance(forcedPercent);
@@ -163,6 +186,35 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
     }
     // Without force, voters refuse until they have not heard from a leader for some time.
     return [`tick ${world.node(id).options.electionTimeoutTicksMin}`, `campaign ${id}`, 'settle'];
+  };
+}
+
+/** Without campaigns, an election takes several timeouts. A transfer is faster, and a hopeless election is mostly left out. */
+function steeredElection(id: NodeId, transferPercent: number): Step {
+  return ({ dice, world }) => {
+    const leads = (later: Context): boolean => later.world.leader()?.id === id;
+    const elect = (later: Context): Step =>
+      !leads(later) && `elect ${id} within ${faults.electionRound(world)}`;
+    const { core, options } = world.node(id);
+    const reaches = (other: NodeId): boolean =>
+      world.nodes.at(other)?.isLive === true &&
+      !world.network.isCut(id, other) &&
+      !world.network.isCut(other, id);
+    if (
+      core === null ||
+      !mayVote(core.configuration, id) ||
+      !hasMajority(core.configuration, reaches)
+    )
+      return dice.chance(40) && `tick ${options.electionTimeoutTicksMax}`;
+    const leader = world.leader()?.id;
+    const mayTransfer =
+      leader !== undefined && reaches(leader) && world.raft.about.can.has('transfer');
+    const transfer = [`transfer leadership to ${id}`, 'settle', waitUntil(leads, 3)];
+    return [
+      mayTransfer && dice.chance(transferPercent) && transfer,
+      elect,
+      dice.chance(70) && 'settle',
+    ];
   };
 }
 
@@ -307,23 +359,37 @@ export function recoveryWithoutLeader({ world }: Context): Step {
   return recoveryOf((majority) => majority.every((id) => id !== leader));
 }
 
+/** A node leads a new term, and gets requests. */
+export function nextTerm(id: NodeId): Step {
+  return (context) => {
+    const others = ids(running(context)).filter((other) => other !== id);
+    return [
+      wait(context, [-1, 5, 12]),
+      ({ world }) => presumedLeader(world)?.id === id && election(others, 85),
+      election([id], 85),
+      requestsToLeader,
+      'tick 5',
+    ];
+  };
+}
+
+/** A majority with this node, and if possible without another one that leads, has to recover. */
+export function recoveryAround(id: NodeId): Step {
+  return ({ world }) => {
+    const leader = presumedLeader(world)?.id;
+    return recoveryOf(
+      (some) => some.includes(id) && some.every((one) => one === id || one !== leader),
+    );
+  };
+}
+
 /** What a fault has done to a node stays hidden until the cluster relies on it: as its leader, in a majority, or for a read. */
 export function exposure(id: NodeId): Step {
-  return (context) => {
-    const { dice, world } = context;
-    const leader = presumedLeader(world)?.id;
-    const others = ids(running(context)).filter((other) => other !== id);
-    const leads = [leader === id && election(others, 85), election([id], 85)];
-    return dice.weighted<Step>([
-      [[wait(context, [-1, 5, 12]), leads, requestsToLeader, 'tick 5'], 3],
-      [
-        recoveryOf(
-          (some) => some.includes(id) && !some.some((one) => one === leader && one !== id),
-        ),
-        3,
-      ],
+  return ({ dice }) =>
+    dice.weighted<Step>([
+      [nextTerm(id), 3],
+      [recoveryAround(id), 3],
       [(later) => writeThenRead(later, id), 2],
       [[`crash ${id}`, `restart ${id}`], 1],
     ]);
-  };
 }
