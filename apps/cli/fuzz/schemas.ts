@@ -64,6 +64,8 @@ const TestsSchema = closed({
   /** As they were typed. They are only shown, and never opened. */
   files: Texts,
   suite: Type.Boolean(),
+  /** Present only if it was typed, because it then changes what the files mean. */
+  edition: optional(oneOf(EDITION_NAMES)),
   /** How many tests are repeated, and how many cannot be. */
   repeated: Count,
   skipped: Count,

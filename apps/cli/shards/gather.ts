@@ -69,8 +69,8 @@ export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: Whole) 
   const { pace, unrestricted, branches: _branches, ...numbers } = overrides;
   const { tests } = session;
   return {
-    ...(tests && { files: tests.files, ...(tests.suite && { suite: true }) }),
     ...{ profile, seed, runs, edition, stage, pace, unrestricted },
+    ...(tests && { files: tests.files, suite: tests.suite || undefined, edition: tests.edition }),
     // Without the option, an adapter decides.
     failOn: failOn ?? (session.implementation === undefined ? undefined : ('convention' as const)),
     waive,

@@ -46,6 +46,9 @@ test('jobs, shards and an interruption change nothing, and an edited test starts
   const audited = await campaign(hostIn(folder), { ...OPTIONS, jobs: 3, checkDeterminism: true });
   expect(summaryIn(audited).facts).toEqual(facts);
   const names = await shards(folder, 3, OPTIONS);
+  // The hint for a missing shard must give one that fits the others.
+  const hint = /make it: .* (fuzz .*)/.exec((await merge(folder, names.slice(1))).err)?.[1] ?? '';
+  await whitewater(folder, [...hint.split(' '), '--out', names[0]]);
   expect(summaryIn(await merge(folder, names, { json: true })).facts).toEqual(facts);
 
   const resumed = async (between: () => void) => {

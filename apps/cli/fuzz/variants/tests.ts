@@ -89,7 +89,7 @@ export async function surveyTests(
   given: readonly GivenTest[],
   surveying: Surveying,
 ): Promise<Repeated | null> {
-  const { files = [], suite = false, seed } = surveying.options;
+  const { files = [], suite = false, seed, edition } = surveying.options;
   const surveys = await surveysOf(given, surveying);
   if (surveying.host.interrupted.aborted) return null;
   const skipped = given.flatMap(({ test: { file, line, name } }, at) => {
@@ -104,7 +104,8 @@ export async function surveyTests(
   );
   const counts = { repeated: given.length - skipped.length, skipped: skipped.length };
   const sizes = { moments: variants.moments, runs: variants.length };
-  const tests = { files: [...files], suite, ...counts, ...sizes, checksum: checksumOf(sums) };
+  const typed = { files: [...files], suite, ...(edition && { edition }) };
+  const tests = { ...typed, ...counts, ...sizes, checksum: checksumOf(sums) };
   return { tests, variants, skipped };
 }
 
