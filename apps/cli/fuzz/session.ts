@@ -40,8 +40,17 @@ export function searchText({
   failOn,
   waive,
   stage,
+  tests,
 }: FuzzSession): string {
-  return typedLine('fuzz', { edition, profile, ...overrides, failOn, waive, stage });
+  // Repeated tests say nothing about a bug's rate in random runs.
+  return typedLine(tests === undefined ? 'fuzz' : 'fuzz FILES', {
+    edition,
+    profile,
+    ...overrides,
+    failOn,
+    waive,
+    stage,
+  });
 }
 
 /** What tells fuzz sessions in one folder apart. A fuzz session keeps its file when Whitewater is upgraded. */
