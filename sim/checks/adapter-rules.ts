@@ -1,8 +1,5 @@
 // The rules that an adapter adds. It only reports their violations, so all else follows from a rule's name.
 
-import type { RuleBroken } from '../common/library.ts';
-import type { Violation } from '../common/violation.ts';
-import type { Server } from '../server/server.ts';
 import type { Rule } from './rule.ts';
 
 /** No code in `rules/` begins like this. */
@@ -31,20 +28,5 @@ export function adapterRule(code: string): Rule | undefined {
     exemptions: {},
     on: {},
     place: Infinity,
-  };
-}
-
-export function adapterViolation(
-  { id: node, name }: Server,
-  { rule, message, frames }: RuleBroken,
-): Omit<Violation, 'tick'> {
-  return {
-    property: 'assertion',
-    rule,
-    node,
-    message: `${name} reports: ${message || `a violation of ${rule}`}`,
-    expected: '',
-    observed: '',
-    ...(frames.length > 0 && { reportedAt: { node, frames } }),
   };
 }

@@ -15,7 +15,7 @@ import type {
 } from '../../core/index.ts';
 import type { OtherMessage } from './packet.ts';
 import type { PausedGoroutine } from './places.ts';
-import type { Stack, StackFrame } from './stack.ts';
+import type { Stack } from './stack.ts';
 import type { Violation } from './violation.ts';
 
 /** What a write stores besides the log. It may lag behind the node's memory, or be ahead of it. */
@@ -61,21 +61,11 @@ export type Notice =
   /** What was `seen` suggests a mistake of the adapter, but does not prove one. */
   | { readonly kind: 'adapter-sign'; readonly seen: string; readonly advice: string }
   /** One of the adapter's own operations has ended. */
-  | { readonly kind: 'returned'; readonly request: string; readonly error?: string }
-  | RuleBroken
+  | { readonly kind: 'returned'; readonly request: string; readonly error: string | undefined }
   | StoredMembers
   | CoveredApply
-  /** A `Raft` of a program has found a violation by itself. */
+  /** An adapter, or a `Raft` of a program, has found a violation by itself. */
   | { readonly kind: 'violation'; readonly violation: Omit<Violation, 'tick' | 'node'> };
-
-/** The node has broken one of its adapter's own rules. */
-export interface RuleBroken {
-  readonly kind: 'rule-broken';
-  /** With the prefix. */
-  readonly rule: string;
-  readonly message: string;
-  readonly frames: readonly StackFrame[];
-}
 
 /** The library gives up. The rest of that answer is dropped, so its log may not show why. */
 export interface Stopped {

@@ -24,6 +24,7 @@ import {
 import {
   type Ahead,
   designOf,
+  harmless,
   type Implementation,
   isReported,
   isSameRequest,
@@ -315,7 +316,8 @@ function libraryOf(adapter: Adapter, { ownNames }: Extent): Library {
       // Any opaque message may be one of its leader.
       if (order.call === 'step' && !isReported(about, 'messages'))
         mirrored(node).mirror.unheardTicks = 0;
-      return act(node, order as NodeCall, out, packet);
+      const refused = act(node, order as NodeCall, out, packet);
+      return refused && order.call === 'operate' ? harmless(refused) : refused;
     },
     tickAhead(node, most) {
       const { remote } = mirrored(node);

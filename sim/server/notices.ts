@@ -1,7 +1,6 @@
 // What a host does with the notices of a library, before the checks see what the call changed.
 
 import type { AppendResponse, Bag, Message, Node } from '../../core/index.ts';
-import { adapterViolation } from '../checks/adapter-rules.ts';
 import { isBeingRemoved, whyMayStop } from './stops.ts';
 import type { Library, Stopped } from '../common/library.ts';
 import type { World } from '../world.ts';
@@ -76,9 +75,6 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         break;
       case 'returned':
         endOperation(world, server, notice.request, notice.error);
-        break;
-      case 'rule-broken':
-        world.reportViolation(adapterViolation(server, notice));
         break;
       case 'raised':
         server.hasStorageError = true;

@@ -1,6 +1,5 @@
 // The end of an adapter's own operations. An error is a legal result, so it is only shown.
 
-import { harmless } from '../trace/library-text.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 
@@ -11,11 +10,10 @@ export function endOperation(world: World, server: Server, request: string, erro
   server.operations = server.operations.filter((one) => one !== ended);
   const what = `\`call ${ended.text}\` on ${server.name} returns`;
   if (error === undefined) return world.remark('note', what);
-  const why = harmless(error);
-  world.remark('note', `${what} an error: ${why}`);
+  world.remark('note', `${what} an error: ${error}`);
   // A random run makes many calls, so a report has only the first error of each operation.
   const place = `${server.name}, tick ${world.now}`;
-  world.note(`\`${ended.name}\` has returned an error`, `${why} (${place})`);
+  world.note(`\`${ended.name}\` has returned an error`, `${error} (${place})`);
 }
 
 /** A sentence for each node on which an operation has not returned. */

@@ -1,7 +1,7 @@
 // Writes the answers of a node into its mirror, and what they ask for into the world's output.
 
 import type { LogIndex, Message, Output } from '../../../core/index.ts';
-import { isInFormerName } from '../../index.ts';
+import { harmless, isInFormerName } from '../../index.ts';
 import { isFormerSoleVoter } from '../former-names.ts';
 import type { AdapterEntry, AdapterMessage, AdapterOutput } from '../messages.ts';
 import { configurationFrom, entryFrom, readRequest } from '../translate.ts';
@@ -96,7 +96,8 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   }
   takeOutcomes(node, output, node.leaderId !== leaderId, out);
   if (output.returned !== undefined)
-    for (const returned of output.returned) mirror.notify({ kind: 'returned', ...returned });
+    for (const { request, error } of output.returned)
+      mirror.notify({ kind: 'returned', request, error: error && harmless(error) });
   if (output.shutDown !== undefined) mirror.notify({ kind: 'shut-down', ...output.shutDown });
   if (output.wantsSnapshot === true) mirror.wantsSnapshot = true;
   if (output.transferAborted === true && node.role.kind === 'leader') {

@@ -22,11 +22,14 @@ export function takeViolations(
     }
     if (taken.has(rule)) continue;
     taken.add(rule);
-    mirror.notify({
-      kind: 'rule-broken',
+    const violation = {
+      property: 'assertion',
       rule,
-      message: harmless(message),
-      frames: topFrames(frames, FRAMES_MAX),
-    });
+      message: `n${id} reports: ${harmless(message) || `a violation of ${rule}`}`,
+      expected: '',
+      observed: '',
+      ...(frames.length > 0 && { reportedAt: { node: id, frames: topFrames(frames, FRAMES_MAX) } }),
+    } as const;
+    mirror.notify({ kind: 'violation', violation });
   }
 }
