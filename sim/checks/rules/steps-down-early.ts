@@ -5,6 +5,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { blockedCommit, rpcTicksOf } from '../design.ts';
+import { deferForNewerLeader, writtenTerm } from '../facts/hidden-terms.ts';
 import { isUndisturbedSince } from '../facts/leaderships.ts';
 import {
   DISK_EXEMPTIONS,
@@ -44,6 +45,11 @@ export const stepsDownEarly = rule({
       still: 'the answers that came in turn within half an election timeout are no quorum',
     },
     'later-term': LATER_TERM,
+    'hidden-term': {
+      when: 'the leader is storing a later term, or a later leader’s request waits for its write',
+      still:
+        'that term is in its write, or its status shows a later one once its writes have ended',
+    },
     'earlier-request': EARLIER_REQUEST,
     ...DISK_EXEMPTIONS,
   },
@@ -72,6 +78,7 @@ export const stepsDownEarly = rule({
     leadershipEnded(check, server, node, leaderships) {
       const { world, state } = check;
       const { id, name, disk, configurations } = server;
+      const term = node.currentTerm;
       const newest = configurations.at(-1);
       if (newest === undefined || newest.configuration.voters.includes(id)) return;
       // A removed leader that steps down later may have begun another change.
@@ -79,7 +86,7 @@ export const stepsDownEarly = rule({
         const committed = configurations.findLast(({ index }) => index <= commit);
         return committed !== undefined && !mayVote(committed.configuration, id);
       };
-      if (isRemovedAt(node.commitIndex) || state.toldIn[id] === node.currentTerm) return;
+      if (isRemovedAt(node.commitIndex) || state.toldIn[id] === term) return;
       const reason = reasonOf(world, node);
       const quorum = quorumCheckOf(world, server, node, { reason, hadQuorum: state.hadQuorum });
       if (quorum === 'lost') return;
@@ -91,14 +98,18 @@ export const stepsDownEarly = rule({
       const mayBeDisk = reason === 'stalled-disk' || (reason === 'unknown' && watchesDisk);
       if (mayBeDisk && leaderships.hasStalledDisk(server)) return check.waive('stalled-disk');
       if (quorum !== undefined) return check.waive(quorum);
-      const isOutdated = check.ledger.causes.ofLeader(id, node.currentTerm).length > 0;
+      const isOutdated = check.ledger.causes.ofLeader(id, term).length > 0;
       if (isOutdated && leaderships.isOutdated(server)) return check.waive('later-term');
-      if (useError(state.errors, server)) return check.waive('storage-error');
-      check.fail(id, {
-        message: `${name} steps down in term ${node.currentTerm} before its removal is committed`,
+      const breach = {
+        message: `${name} steps down in term ${term} before its removal is committed`,
         expected: 'it leads until it has committed a configuration in which it has no vote',
         observed: `entry ${newest.index} has the configuration ${configurationText(newest.configuration)}, and its commitIndex is ${node.commitIndex}`,
-      });
+      };
+      const deferred = { id, term, code: 'steps-down-early', breach };
+      if (isWriting && writtenTerm(check, server) > term) return check.waive('hidden-term');
+      if (useError(state.errors, server)) return check.waive('storage-error');
+      if (isWriting && deferForNewerLeader(check, deferred)) return check.waive('hidden-term');
+      check.fail(id, breach);
     },
   },
 });

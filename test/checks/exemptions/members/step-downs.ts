@@ -165,6 +165,23 @@ export const STEP_DOWNS = {
       ],
     },
   ),
+  'steps-down-early/hidden-term': pair(
+    {
+      design: 'blocking',
+      edits: [RESIGNS_FIRST],
+      lines: `cluster of 3 with checkQuorum off; no convergence; elect 0; tick 12; isolate 0; ${TRY} remove 0; tick 3; elect 1; disk 0 slow 3; heal; cut 0 -> 1; cut 0 -> 2; tick 12`,
+    },
+    {
+      mistake: 'leaves early for a later leader’s request, and writes, but stays in its term',
+      edits: [
+        before(
+          'inputs.ts',
+          'if (message.term > node.term &&',
+          "if (message.term > node.term && !node.members.voters.includes(node.id)) { node.become({ kind: 'follower' }); node.save({}); return; }",
+        ),
+      ],
+    },
+  ),
   'steps-down-early/not-promised': pair(
     { design: 'paper', edits: [checksWithin(0.6)], lines: `${REMOVING}; isolate 0; tick 12` },
     { mistake: 'leaves although a quorum has just answered', edits: [RESIGNS_AT_REMOVAL] },
