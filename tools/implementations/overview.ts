@@ -80,7 +80,7 @@ function reportRow(finding: Finding): string[] {
 
 function listItem(finding: Finding): string {
   const programs = finding.entries.map(({ program }) => program);
-  const versions = programs.map(({ version }) => version).join(' and ');
+  const versions = new Intl.ListFormat('en-GB').format(programs.map(({ version }) => version));
   return `- ${programs[0].library} ${versions}: ${detailsLink(finding)}`;
 }
 
