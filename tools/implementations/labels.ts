@@ -110,6 +110,9 @@ export const LABELS: Readonly<Record<string, Label | undefined>> = {
   },
 
   // libraft.
+  'A follower with a newer snapshot than its leader does not catch up': {
+    exempt: [UNUSUAL_HOST, 'The follower must take snapshots more often than its leader.'],
+  },
   'A snapshot stores an uncommitted configuration': {
     shownBy: ['snapshot-with-later-members.raft'],
   },
