@@ -656,8 +656,8 @@ const RECORDS = {
   'missed-changes': {
     help: 'A node misses several membership changes, and then a majority needs it.',
     family: 'operators',
-    likelihood: 35,
-    weight: 6,
+    likelihood: 40,
+    weight: 7,
     isSequence: true,
     needs: ['status', 'changes'],
     drawnIf: 'aimsFaults',
@@ -677,6 +677,15 @@ const RECORDS = {
     likelihood: 6,
     weight: 5,
     isSequence: true,
+    drawnIf: 'aimsFaults',
+  },
+  'strained-leases': {
+    help: 'A leader with a lease is cut off, while its last voters restart, campaign or get TimeoutNow.',
+    family: 'nodes',
+    likelihood: 80,
+    weight: 10,
+    isSequence: true,
+    needs: ['status', 'lease-reads'],
     drawnIf: 'aimsFaults',
   },
   'own-operations': {

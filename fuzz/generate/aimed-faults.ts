@@ -24,7 +24,7 @@ import { callAt } from './own-operations.ts';
 /** How often an event gets a fault, in percent. The rarer an event is, the higher that is, so that all get a similar share. */
 const PERCENTS: Partial<Record<NodeEventKind, number>> = {
   'campaign-started': 1,
-  'term-raised': 2,
+  'term-raised': 1,
   'vote-requested': 3,
   'vote-granted': 3,
   'vote-refused': 1,
@@ -44,7 +44,7 @@ const PERCENTS: Partial<Record<NodeEventKind, number>> = {
   'timeout-now-sent': 20,
   'transfer-aborted': 20,
   'read-requested': 3,
-  'node-crashed': 6,
+  'node-crashed': 15,
   'node-started': 6,
 };
 
@@ -81,7 +81,10 @@ export function strikeAt(context: Context, event: NodeEvent): Strike | null {
       ? { lines: [readFrom(context, node)], sequel: null }
       : null;
   }
-  if (kind === 'node-crashed') return { lines: startError(context, node), sequel: null };
+  if (kind === 'node-crashed') {
+    const lines = world.raft.about.can.has('start-errors') ? storageError(context, node) : [];
+    return { lines, sequel: null };
+  }
   const peer = peerOf(context, event);
   // The receiver of a message has yet to act on it, so its first write can fail.
   const isOnPeer = dice.chance(event.peer === NOBODY ? 25 : 55);
@@ -156,18 +159,20 @@ function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId):
   ]);
 }
 
-/** A node that is down gets an error as it starts. */
-function startError({ dice, world }: Context, id: NodeId): readonly string[] {
+/** An error at a node's next access of any kind that can fail. */
+function storageError({ dice, world }: Context, id: NodeId): readonly string[] {
   const { can } = world.raft.about;
-  const hasSnapshot = world.node(id).disk.snapshot !== null;
+  const [own, leaders] = [world.node(id).disk, world.leader()?.disk];
+  const mayLoad =
+    world.node(id).core === null
+      ? own.snapshot !== null
+      : (leaders?.base.index ?? 0) > own.lastIndex;
   const accesses = [
     can.has('read-errors') && 'read',
     can.has('write-errors') && 'write',
-    can.has('snapshot-errors') && hasSnapshot && 'snapshot load',
+    ...Array<string>(can.has('snapshot-errors') && mayLoad ? 2 : 0).fill('snapshot load'),
   ].filter((access) => access !== false);
-  return can.has('start-errors') && accesses.length > 0
-    ? [`disk ${id} fails next ${dice.pick(accesses)}`]
-    : [];
+  return accesses.length > 0 ? [`disk ${id} fails next ${dice.pick(accesses)}`] : [];
 }
 
 /** Brings about the rare steps in the plainest way, so that a run has them whatever other kinds it has drawn. */
@@ -209,6 +214,8 @@ function returnOf(context: Context, id: NodeId): Step {
     world.node(id).disk.lastIndex === world.leader()?.disk.lastIndex &&
     world.node(id).core?.log.lastTerm === world.leader()?.core.log.lastTerm;
   return [
+    // Its first access comes before any event.
+    (later) => later.dice.chance(35) && storageError(later, id),
     `heal ${id}`,
     waitUntil(hasCaughtUp, 3 * timeoutOf(context)),
     wait(context),

@@ -3,7 +3,7 @@
 
 import { hasMajority, type Server, type World } from '../../sim/index.ts';
 import { key } from './client-requests.ts';
-import type { Context, Step } from './context.ts';
+import { type Context, group, ids, type Step } from './context.ts';
 import { freeClient, timeoutOf, waitUntil } from './fault-sequences/parts.ts';
 
 /** A node that acts as the leader of an earlier term than `world.leader()`. */
@@ -49,6 +49,7 @@ export function requestsToBothLeaders(context: Context): Step {
     dice.chance(25) && [
       `drop all append-request to ${old.id} with entries for ${timeout}`,
       `heal ${old.id}`,
+      `cut ${old.id} -> ${group(ids(world.nodes).filter((id) => id !== old.id))} for ${timeout}`,
       waitUntil((later) => later.world.node(old.id).state !== 'leader', timeout),
       request(`writes ${name} = ${newValue()} to ${old.id}`),
       'settle',

@@ -138,6 +138,7 @@ const CHOOSERS: Readonly<Record<RandomFault, Fault>> = {
   'missed-changes': sequences.withLeader(sequences.missedChanges),
   'overdue-messages': sequences.withLeader(sequences.overdueMessages),
   'long-backlogs': sequences.withLeader(sequences.longBacklogs),
+  'strained-leases': sequences.withLeader(sequences.strainedLeases),
   'own-operations': ownOperations,
 };
 

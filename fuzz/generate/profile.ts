@@ -3,7 +3,7 @@
 // has its own stream of draws, so overriding one changes no other. Source: A. Groce and others,
 // "Swarm testing", 2012.
 
-import { currentName, RANDOM_PROFILES } from '../../dsl/index.ts';
+import { currentName, RANDOM_PROFILES, type RandomFault } from '../../dsl/index.ts';
 import { DEFAULT_EDITION, EDITIONS, type Implementation, type World } from '../../sim/index.ts';
 import { type Streams, streamsOf } from './dice.ts';
 import { FAULT_KINDS, type FaultKind, isDrawnFor, PROFILES } from './fault-kinds.ts';
@@ -106,6 +106,14 @@ export function drawProfile(
   };
 }
 
+/** These are in twice as many runs since edition 0.9, because no newer kind does their work. */
+const RAISED: readonly RandomFault[] = [
+  'sole-voters',
+  'snapshot-errors',
+  'errors-under-load',
+  'lost-acknowledgements',
+];
+
 /** A kind that is named always occurs. Of the other kinds in a profile, the seed selects some. */
 function drawFaults(
   dice: Streams,
@@ -123,7 +131,8 @@ function drawFaults(
   // The hardest bugs need a sequence of faults, and single faults mostly disturb it.
   const emphasis = edition.favoursSequences ? dice('emphasis').pick([1, 4, 8, 16, 32]) : 1;
   return FAULT_KINDS.flatMap((kind, place) => {
-    const likelihood = Math.min(95, Math.trunc((kind.likelihood * width) / 100));
+    const isRaised = edition.aimsFaults === true && RAISED.includes(kind.name);
+    const likelihood = Math.min(95, Math.trunc((kind.likelihood * width) / (isRaised ? 50 : 100)));
     const isDrawn =
       kinds.at(place).chance(likelihood) &&
       families.has(kind.family) &&

@@ -143,7 +143,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const options = [
     ...learnersOption(dice, overrides.learners ?? (isBeyond(spec, 'changes') ? 0 : undefined)),
     ...paperOptions(dice),
-    ...sizeOptions(dice),
+    ...sizeOptions(dice, aimsFaults ? 35 : 25),
     ...(excludes('crashes') || excludes('clients') ? [] : logsOption(dice, profile, size)),
     ...timing.options,
     ...(variesHosts ? hostOptions(dice, staged) : []),
@@ -212,8 +212,8 @@ function isBasicRaft(dice: Streams): boolean {
 }
 
 /** Small batches and windows make states in between last longer; short terms end leaders early. */
-function sizeOptions(dice: Streams): string[] {
-  const hasSmallBatches = dice('batch').chance(25);
+function sizeOptions(dice: Streams, smallBatchPercent: number): string[] {
+  const hasSmallBatches = dice('batch').chance(smallBatchPercent);
   return [
     hasSmallBatches && `batch ${dice('batch size').pick([1, 2, 3])}`,
     dice('bytes').chance(8) && `batchSize ${dice('batch bytes').pick([3, 5, 10, 20])}`,

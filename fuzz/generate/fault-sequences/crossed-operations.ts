@@ -96,7 +96,7 @@ function change(context: Context, id: NodeId, other: NodeId): string {
   const line = dice.weighted([
     [`remove ${member}`, 6],
     [`demote ${member}`, can.has('learners') ? 2 : 0],
-    [`promote ${learners.at(0)}`, learners.length > 0 ? 3 : 0],
+    [`promote ${learners.at(0) ?? member}`, learners.length > 0 ? 3 : 0],
     [`add ${newcomer}`, 3 * adds],
     [`add ${newcomer} as learner`, can.has('learners') ? adds : 0],
     [`reconfigure to {${next.join(' ')}}`, can.has('joint-consensus') && next.length > 0 ? 4 : 0],
@@ -115,7 +115,7 @@ function obstacle(context: Context, leader: NodeId, other: NodeId): readonly [St
   return dice.weighted<readonly [Step, Step]>([
     [[null, null], 2],
     [[`isolate ${id}`, `heal ${id}`], 6],
-    [[`cut {${leader} ${other}} <-> ${group(rest)}`, 'heal'], rest.length > 0 ? 2 : 0],
+    [[`cut {${leader} ${other}} <-> ${group(rest)}`, 'heal'], rest.length > 0 ? 3 : 0],
     [[`cut ${id} -> ${id === leader ? other : leader}`, `heal ${id}`], leader === other ? 0 : 2],
     [[`crash ${id}`, `restart ${id}`], 4],
     [[`pause ${id}`, `resume ${id} in any order`], 2],

@@ -25,3 +25,4 @@ export { secondTerms } from './second-terms.ts';
 export { soleVoters } from './sole-voter.ts';
 export { splitReconfigurations } from './split-reconfigurations.ts';
 export { staleLeaders } from './stale-leader.ts';
+export { strainedLeases } from './strained-leases.ts';

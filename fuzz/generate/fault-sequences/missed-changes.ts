@@ -34,15 +34,38 @@ export function missedChanges(context: Context): Step {
     [...later.clients.values()].every(({ outstanding }) => outstanding === null);
   const done = ['settle', waitUntil(isDone, timeoutOf(context)), 'tick 2'];
   const oneChange = [(later: Context) => change(later, absent), done];
+  // Newcomers join and old voters leave by turns, until the node knows nobody in some majority.
+  const exchange =
+    (left: number): Step =>
+    (later) => {
+      const known = rest(later).filter((id) => voters.includes(id));
+      if (left === 0 || strangers(later).length >= known.length) return null;
+      const newcomer = outsidersOf(later).find((id) => !voters.includes(id));
+      const adds =
+        newcomer !== undefined && (strangers(later).length === 0 || later.dice.chance(35));
+      return [
+        adds ? `add ${newcomer}` : `remove ${later.dice.pick(known)}`,
+        done,
+        exchange(left - 1),
+      ];
+    };
   return [
     // Otherwise a learner is too rare to be promoted in its absence.
     voters.length > 2 && voters.includes(absent) && dice.chance(20) && [`demote ${absent}`, done],
     leave,
-    Array<Step>(dice.pick([1, 2, 2, 3])).fill(oneChange),
+    voters.includes(absent) && dice.chance(45)
+      ? exchange(4)
+      : Array<Step>(dice.pick([1, 1, 2, 3])).fill(oneChange),
     dice.chance(50) && [burst(1), 'tick 4'],
     dice.chance(50) && ((later) => election(strangers(later), 85)),
     dice.chance(25) && ((later) => rest(later).length > 0 && fullCompaction(rest(later))),
-    wait(context, [0, 0, 2 * timeoutOf(context)]),
+    // Without pre-vote, its term rises meanwhile.
+    wait(
+      context,
+      world.node(absent).options.preVote
+        ? [0, 3]
+        : [0, 5 * timeoutOf(context), 5 * timeoutOf(context)],
+    ),
     (later) => {
       const known = rest(later).filter((id) => voters.includes(id));
       const fewest = Math.max(0, ((rest(later).length + 1) >> 1) - strangers(later).length);

@@ -27,7 +27,8 @@ export function overdueMessages(context: Context): Step {
   const ticks = dice.between(2 * timeout + 5, 5 * timeout);
   const [, ends] = /((?: (?:from|to) \d+)+)/.exec(messages) ?? [];
   const meanwhile = dice.weighted<Step>([
-    [null, 4],
+    // Only another term makes these messages stale.
+    [null, /vote|timeout/.test(messages) ? 0 : 4],
     [election(others, 85), 2],
     [[election(others, 85), election([leader.id], 85)], 2],
     [compaction([follower]), 1],

@@ -3,7 +3,15 @@
 
 import { newestConfiguration } from '../../../sim/index.ts';
 import type { Context, Step } from '../context.ts';
-import { requestsToLeader, slowDisk, wait } from './parts.ts';
+import {
+  burst,
+  readFrom,
+  requestsToLeader,
+  slowDisk,
+  timeoutOf,
+  wait,
+  waitUntil,
+} from './parts.ts';
 
 export function soleVoters(context: Context): Step {
   const { dice, world } = context;
@@ -13,14 +21,19 @@ export function soleVoters(context: Context): Step {
   const others = newestConfiguration(world).voters.filter((voter) => voter !== id);
   const verb = dice.pick(['demote', 'remove']);
   const crash = dice.pick([`crash ${id}`, `crash ${id}`, `crash ${id} with torn tail`]);
+  const isAimed = world.edition.aimsFaults === true;
+  const leads = (later: Context): boolean => later.world.leader()?.id === id;
   return [
     others.map((voter) => [`${verb} ${voter}`, 'tick 12']),
+    isAimed && [burst(1), 'settle'],
     dice.chance(80) && slowDisk(context, String(id)),
     requestsToLeader(context),
     wait(context, [1, 2, 3, 5, 12]),
     crash,
     wait(context),
     `restart ${id}`,
+    // A sole voter needs no answer to confirm a read, but it does not know yet what is committed.
+    isAimed && [waitUntil(leads, 8 * timeoutOf(context)), (later) => readFrom(later, id), 'tick 2'],
     wait(context),
     dice.chance(50) && others.map((voter) => [`add ${voter}`, 'tick 12']),
   ];

@@ -32,8 +32,7 @@ export function staleLeaders(context: Context): Step {
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
   const { leader, others: followers } = cluster;
-  const doubtsLease = context.world.edition.aimsFaults === true && leader.options.leaseReads;
-  const isChallenged = followers.length > 1 && dice.chance(doubtsLease ? 65 : 30);
+  const isChallenged = followers.length > 1 && dice.chance(30);
   const hasCompanion = !isChallenged && followers.length > 2 && dice.chance(40);
   const companions = hasCompanion ? dice.take(followers, 1) : [];
   const isBehind = hasCompanion && dice.chance(40);
@@ -130,13 +129,6 @@ function challenge(context: Context, { leader, others, timeout }: Roles): Step {
     `tick ${timeout + ticks}`,
     `isolate ${leader}`,
     dice.chance(40) && [`crash ${voters}`, `restart ${voters}`],
-    dice.chance(70) ? candidacy(context, challenger, others) : `tick ${dice.between(1, timeout)}`,
+    dice.chance(70) ? election([challenger], 20) : `tick ${dice.between(1, timeout)}`,
   ];
-}
-
-/** A node that has just heard from the leader may campaign too, and get the challenger's vote. */
-function candidacy(context: Context, challenger: NodeId, others: readonly NodeId[]): Step {
-  if (context.world.edition.aimsFaults !== true) return election([challenger], 20);
-  const voters = others.filter((id) => id !== challenger);
-  return election(context.dice.chance(60) ? [challenger] : voters, 0);
 }
