@@ -127,5 +127,5 @@ test('no fault leaves the model of a library', () => {
   const raft = oddLibrary('no-entry', { protocol: 3, model: { excludes: [...model.excludes] } });
   const variants = variantsOf(SHORT, { raft, failOn: 'outcome' });
   const verbs = variants.map(({ fault }) => fault?.slice(1).split(' ')[0]);
-  expect([...new Set(verbs)].sort()).toEqual(['clog', 'drop', 'isolate']);
+  expect(new Set(verbs)).toEqual(new Set(['clog', 'drop', 'isolate']));
 });

@@ -41,7 +41,7 @@ function startVariant(modules: Modules, variant: Variant, options: RunOptions): 
   const { text, staysInModel, origin } = variant;
   const { tests, diagnostics } = modules.parseFile('variant', text, { read: () => undefined });
   const test = tests.at(0);
-  if (test === undefined) throw new Error(`${origin} is no test: ${diagnostics.at(0)?.message}`);
+  if (test === undefined) throw new Error(`${origin} is no test: ${diagnostics[0].message}`);
   const run = new modules.TestRun(test, { ...options, staysInModel });
   return {
     advance: (ticks) => run.advance(ticks),
