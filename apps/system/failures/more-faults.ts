@@ -2,7 +2,7 @@
 // often covers just the path that a scenario takes, and a crash or a lost message next to that path still finds the bug.
 
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
-import type { Survey } from '../../../fuzz/index.ts';
+import type { Survey, Variants } from '../../../fuzz/index.ts';
 import { detailedName } from '../../../sim/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
@@ -33,8 +33,10 @@ type Surveyed = Exclude<Survey, { outcome: 'skipped' }>;
 const RECOVERY = 'calm\ntick 3 timeouts\n';
 
 /** The budget for all scenarios of one bug together. */
-const RUNS_MAX = 200;
-const TICKS_MAX = 60_000;
+const RUNS_MAX = 300;
+const TICKS_MAX = 100_000;
+/** About so many of the rarest moments get all their faults. */
+const EVEN_MOMENTS = 10;
 
 /** `checked`: what has passed so far. An unexplained failure does not end the search, because a later run may show the bug itself. */
 export async function withOneMoreFault<Scenario>(
@@ -53,12 +55,17 @@ export async function withOneMoreFault<Scenario>(
   const variants = new modules.Variants(surveys, '1');
   let doubt: Recheck<Scenario> | undefined;
   let [silent, ticks] = [0, 0];
-  for (let at = 0; at < Math.min(variants.length, RUNS_MAX) && ticks < TICKS_MAX; at += 1) {
+  for (const at of sampleOf(variants)) {
     const { text, fault, staysInModel } = variants.at(at);
     const { scenario, options } = origins.get(variants.scriptAt(at)) ?? scenarios[0];
     const variant = { text, fault: fault ?? '' };
-    const result = await resultOf(text, { known: options.known, staysInModel }, search);
-    if (signal.aborted) break;
+    const run = (impatient: boolean) =>
+      resultOf(text, { known: options.known, staysInModel, impatient }, search);
+    // The stalls of other bugs would use up the budget, so only a failure that counts gets the whole time to recover.
+    const quick = await run(true);
+    const counts = quick.failure !== undefined && search.bearingOf(scenario, quick) !== 'other-bug';
+    const result = counts ? await run(false) : quick;
+    if (signal.aborted || ticks > TICKS_MAX) break;
     ticks += result.ticks;
     // An added fault can take a run out of the library's model.
     if (result.skipped !== undefined) continue;
@@ -81,7 +88,24 @@ export async function withOneMoreFault<Scenario>(
   return doubt ?? { answer: 'fixed', checked: { ...checked, faults: silent } };
 }
 
-/** The moments of a test after its first statement, which mostly elects a leader, and those of its recovery. */
+/**
+ * The places of the variants that fit the budget. All faults of the rarest moments would leave out most other moments, so
+ * the later a moment comes, the fewer of its faults are tried.
+ */
+function sampleOf(variants: Variants): number[] {
+  const ranked: { readonly at: number; readonly rank: number }[] = [];
+  for (let [moment, first] = [0, 0]; first < variants.length && moment < RUNS_MAX; moment += 1) {
+    let count = 1;
+    while (!variants.at(first + count - 1).endsMoment) count += 1;
+    // Each moment begins with another kind of fault.
+    for (let turn = 0; turn < count; turn += 1)
+      ranked.push({ at: first + ((moment + turn) % count), rank: (moment + EVEN_MOMENTS) * (turn + 1) });
+    first += count;
+  }
+  return ranked.sort((one, other) => one.rank - other.rank).slice(0, RUNS_MAX).map(({ at }) => at);
+}
+
+/** The moments of a test, and those of its recovery. */
 async function surveysOf<Scenario>(
   { test, options }: ScenarioTest<Scenario>,
   search: FaultSearch<Scenario>,
@@ -89,10 +113,9 @@ async function surveysOf<Scenario>(
   const own = await surveyOf(test, options, search);
   if (own.outcome === 'skipped') return [];
   const { head, statements } = own.script;
-  const [second, end] = [statements.at(1)?.tick ?? 0, statements.at(-1)?.tick ?? 0];
   const text = [head, ...statements.flatMap(({ lines }) => lines), RECOVERY].join('\n');
   const longer = await surveyOf(testIn(text, search.modules), options, search);
-  return [...momentsFrom(own, second < end ? second : 0), ...momentsFrom(longer, end)];
+  return [...momentsFrom(own, 0), ...momentsFrom(longer, statements.at(-1)?.tick ?? 0)];
 }
 
 function momentsFrom(survey: Survey, tick: number): Surveyed[] {
