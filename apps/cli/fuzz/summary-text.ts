@@ -5,7 +5,6 @@ import {
   commandName,
   counted,
   grouped,
-  hanging,
   printable,
   quoted,
   type Style,
@@ -21,7 +20,7 @@ import {
   isWholeTest,
   nextStepLine,
 } from '../report/account.ts';
-import { riseBlocks, risenCount } from '../report/known-lines.ts';
+import { riseBlocks, risenCount, wrappedLine } from '../report/known-lines.ts';
 import { commonCauseReminder } from '../report/common-cause.ts';
 import { warningLines } from '../report/warnings.ts';
 import { shardText } from './shard.ts';
@@ -63,7 +62,7 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
       ...rest,
       '',
     ]),
-    ...account.flatMap((line) => hanging(printable(line), width)),
+    ...account.flatMap((line) => wrappedLine(line, width)),
     ...(account.length > 0 ? [''] : []),
     ...warningLines(ruleWarnings, style, width),
     ...(printed > SCREEN_LINES || head.verbose === true

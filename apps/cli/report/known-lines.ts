@@ -1,9 +1,18 @@
 // What reports say about a list of known findings.
 
-import { commandName, counted, grouped, printable, quoted } from '../../../sim/view/index.ts';
+import {
+  commandName,
+  counted,
+  grouped,
+  hanging,
+  printable,
+  quoted,
+} from '../../../sim/view/index.ts';
 import { checkedText } from '../../system/failures/verdict-words.ts';
 import type { Rise } from '../../system/known/rates.ts';
 import type { KnownSummary, StaleCase } from '../../system/known/summary.ts';
+
+const BEFORE_COMMAND = 'to find out, type ';
 
 export function knownLines(summary: KnownSummary): string[] {
   const { seen, inexact = [], unfixed = [], undecided = [], named = [], recorded } = summary;
@@ -18,7 +27,7 @@ export function knownLines(summary: KnownSummary): string[] {
     ...unfixed.map(({ reason, why }) => `not fixed: ${reason} (${why})`),
     ...undecided.flatMap(({ reason, why, command }) => [
       `cannot tell: ${reason} (${why})`,
-      ...(command === undefined ? [] : [`to find out, type ${command}`]),
+      ...(command === undefined ? [] : [`${BEFORE_COMMAND}${command}`]),
     ]),
     ...staleIn(summary).map(
       ({ scenario, finding, problem, reason }) =>
@@ -28,6 +37,11 @@ export function knownLines(summary: KnownSummary): string[] {
     ...(recorded?.raised ?? []).map((rise) => `raised a rate: ${riseText(rise)}`),
     ...nextSteps(summary),
   ];
+}
+
+/** A line of an account, for a terminal. A command stays in one line, because it is copied. */
+export function wrappedLine(line: string, width: number): string[] {
+  return line.startsWith(BEFORE_COMMAND) ? [printable(line)] : hanging(printable(line), width);
 }
 
 /** The cases that accept nothing, although their entry is not fixed: their scenarios cannot be read. */

@@ -37,6 +37,7 @@ import {
   isWholeTest,
   nextStepLine,
 } from './account.ts';
+import { wrappedLine } from './known-lines.ts';
 import { type CommonCause, commonCauseLines, commonCausePointer } from './common-cause.ts';
 import { renderFailure, renderInconclusive, reportLook } from './failure.ts';
 import { isUndecided } from './inconclusive.ts';
@@ -199,7 +200,7 @@ export class TextReporter implements Reporter {
     });
     if (verbose) account.unshift(...exemptionLines(summary));
     if (account.length > 0)
-      lines.push(...account.flatMap((line) => hanging(printable(line), this.width)), '');
+      lines.push(...account.flatMap((line) => wrappedLine(line, this.width)), '');
     if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width, verbose));
     else if (this.failed.length > 0 && this.tests > 1) {
       const names = this.failed.map(({ result: { file, line, test }, sameCause }) => {
