@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { step } from '../../core/index.ts';
 import { ignores, instead, LED as CORE_LED } from './bugs.ts';
 import { outcomeOf, runCase } from './case.ts';
-import { before, LED, paper } from './exemptions/progress/edits.ts';
+import { before, LED, onInput, paper } from './exemptions/progress/edits.ts';
 import { runTrial } from './exemptions/trial.ts';
 
 test('a backlog extends the deadline of the final check only while it shrinks', () => {
@@ -44,3 +44,18 @@ test.each([
   );
   expect((await runTrial(trial)).map(outcomeOf)).toEqual([outcome, outcome]);
 });
+
+test.each([
+  ['answers', 'input = node.held', 'passed'],
+  ['drops', '', 'unanswered-read'],
+])(
+  'a sole voter holds a read back until it needs a new voter, and %s it',
+  async (_, then, outcome) => {
+    const trial = paper(
+      'cluster of 1 with 1 learner; elect 0; tick 9; set client.retry to 1000; client 1 reads x from 0; tick 5; promote 1; tick 120',
+      onInput(`if (input.call === 'read' && node.id === 0 && !node.hasHeld) return void (node.held = node.hasHeld = input);
+      if (node.held && node.now > 45) { ${then}; node.held = undefined; }`),
+    );
+    expect((await runTrial(trial)).map(outcomeOf)).toEqual([outcome, outcome]);
+  },
+);

@@ -66,6 +66,21 @@ export interface Open {
 
 export const UNKNOWN: Wait = { for: 'unknown' };
 
+const ALONE = 'it is a quorum by itself';
+
+function isQuorumAlone({ id, configuration }: NodeView): boolean {
+  return hasMajority(configuration, (voter) => voter === id);
+}
+
+/** A sole voter may take a read only after a change that adds a voter. Then the read waits for that voter. */
+export function resumeForNewVoter(world: World, node: NodeView, open: Open): void {
+  const { wait, ledTerm: term } = open;
+  if (wait.for !== 'nothing' || wait.because !== ALONE) return;
+  if (!leads(node, term) || isQuorumAlone(node)) return;
+  const { now: since, lastMessageId: sent } = world;
+  open.wait = { for: 'clear-links', term, configuration: node.configuration, since, sent };
+}
+
 /** Why a leader could have confirmed a read by now; undefined while it may still be waiting. */
 export function endOfClearLinks(
   world: World,
@@ -81,9 +96,7 @@ export function endOfClearLinks(
     return undefined;
   }
   const isEstablished = node.log.termAt(node.commitIndex) === term;
-  if (isEstablished && hasMajority(configuration, (id) => id === server.id)) {
-    return 'it is a quorum by itself';
-  }
+  if (isEstablished && isQuorumAlone(node)) return ALONE;
   const couldConfirm =
     configuration === wait.configuration &&
     isEstablished &&

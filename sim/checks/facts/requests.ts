@@ -17,7 +17,15 @@ import type { RuleBook } from '../rule-book.ts';
 import { INTERVAL } from './clear-link.ts';
 import { blocksOnWrites } from '../design.ts';
 import { hindranceOf } from './hindrances.ts';
-import { endOfClearLinks, leads, locate, type Open, UNKNOWN, type Wait } from './request-waits.ts';
+import {
+  endOfClearLinks,
+  leads,
+  locate,
+  type Open,
+  resumeForNewVoter,
+  UNKNOWN,
+  type Wait,
+} from './request-waits.ts';
 
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
@@ -193,6 +201,7 @@ export class Requests {
 
   private look(server: Server, core: NodeView, open: Open): void {
     if (!this.isPrompt && kindOf(open.packet) === 'command') locate(server, core, open);
+    resumeForNewVoter(this.world, core, open);
     const { wait } = open;
     const { ownTicks } = server;
     if (wait.for !== 'nothing') {
