@@ -183,6 +183,7 @@ export class Checks implements Partial<Events> {
     this.checker.delivered(packet);
     this.contacts.delivered(packet);
     this.receivers.delivered(packet);
+    this.leaderships.delivered(packet);
     this.rules.delivered(packet);
   }
 

@@ -3,6 +3,7 @@
 import type { Configuration, CoreEvent, MessageId, NodeId, Term } from '../../../core/index.ts';
 import { haveSameMembers, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
+import type { Packet } from '../../common/packet.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
@@ -42,6 +43,10 @@ export class Leaderships {
   private confirmedAt: number[][] = [];
   /** By leader: the last request of any node before it took office. */
   private lastEarlier: (MessageId | undefined)[] = [];
+  /** By node: its last request that arrived with an earlier term than it had by then. Only for libraries. */
+  private lastStale: (MessageId | undefined)[] = [];
+  /** By leader: its own clock when it last got an answer to a request of an earlier term. */
+  private answeredLateAt: number[] = [];
   /** `confirmedAt`, without the answers that arrived while it was blocked. Only where writes block. */
   private takenAt: number[][] = [];
   /** By leader: its own clock when it last got a response of a later term, or waited to read that. */
@@ -99,13 +104,30 @@ export class Leaderships {
     return ownTicks - this.outdatedAt[id] <= options.electionTimeoutTicksMin;
   }
 
+  /** Whether a library's leader got an answer to a request of an earlier term since its disk was last idle. */
+  hasLateAnswer({ id, ownTicks }: Server): boolean {
+    const idleAt = this.seen[id]?.hasIdleDisk ?? ownTicks;
+    return this.answeredLateAt[id] >= Math.min(idleAt, ownTicks);
+  }
+
+  delivered(packet: Packet): void {
+    if (!this.isLibrary || (packet.kind !== 'append-request' && packet.kind !== 'snapshot-request'))
+      return;
+    const { id, from, term } = packet;
+    if (term < (this.world.nodes[from].core?.currentTerm ?? 0))
+      this.lastStale[from] = Math.max(this.lastStale[from] ?? 0, id);
+  }
+
   answered(server: Server, core: NodeView, by: NodeId, term: Term, request: MessageId): void {
     const { id, ownTicks } = server;
     if (term > core.currentTerm) this.outdatedAt[id] = ownTicks;
     if (term !== core.currentTerm) return;
     (this.answeredAt[id] ??= [])[by] = ownTicks;
     if (this.isLibrary) {
-      if (request <= (this.lastEarlier[id] ?? 0)) return;
+      const lastEarlier = this.lastEarlier[id] ?? 0;
+      if (request <= Math.max(lastEarlier, this.lastStale[id] ?? 0))
+        this.answeredLateAt[id] = ownTicks;
+      if (request <= lastEarlier) return;
       (this.confirmedAt[id] ??= [])[by] = ownTicks;
     }
     if (this.blocks && !isBlocked(server, core)) (this.takenAt[id] ??= [])[by] = ownTicks;
@@ -194,6 +216,8 @@ export class Leaderships {
     copy.answeredAt = this.answeredAt.map((answered) => answered.slice());
     copy.confirmedAt = this.confirmedAt.map((confirmed) => confirmed.slice());
     copy.lastEarlier = this.lastEarlier.slice();
+    copy.answeredLateAt = this.answeredLateAt.slice();
+    copy.lastStale = this.lastStale.slice();
     copy.takenAt = this.takenAt.map((taken) => taken.slice());
     copy.outdatedAt = this.outdatedAt.slice();
     copy.seen = this.seen.map((seen) => seen && { ...seen });

@@ -82,6 +82,7 @@ export const stepsDownWithQuorum = rule({
           server,
           ...world.nodes.filter(({ state }) => state === 'candidate'),
         ),
+        details: leaderships.hasLateAnswer(server) ? ['earlier-request-answered'] : [],
         about: { term },
         message: `${name} steps down in term ${term} although a quorum answered it within ${span} ticks`,
         expected: 'a leader that a quorum answers continues to lead',
