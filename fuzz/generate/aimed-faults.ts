@@ -13,11 +13,13 @@ import {
   exposure,
   outrun,
   readFrom,
+  recoveryAround,
   requestsToLeader,
   timeoutOf,
   wait,
   waitUntil,
 } from './fault-sequences/parts.ts';
+import { partialWritesOf } from './host-faults.ts';
 import { reconfigurations } from './operations.ts';
 import { callAt } from './own-operations.ts';
 
@@ -59,9 +61,12 @@ const MESSAGES: Partial<Record<NodeEventKind, string>> = {
 /** The factor for a node that is in the middle of a write, since that is over so soon. */
 const WRITING_FACTOR = 2;
 
-/** What is done at an event, and what follows the present fault so that the harm shows. */
+/** What is done at an event, and what follows so that the harm shows. */
 export interface Strike {
   readonly lines: readonly string[];
+  /** Follows the statement that is running. */
+  readonly next?: Step;
+  /** Follows the fault or sequence that is running. */
   readonly sequel: Step;
 }
 
@@ -93,7 +98,9 @@ export function strikeAt(context: Context, event: NodeEvent): Strike | null {
   const fault = request.length > 0 && dice.chance(40) ? [] : faultOn(context, event, id, other);
   return {
     lines: [...request, ...fault],
-    sequel: dice.chance(50) && exposure(dice.pick([id, node])),
+    // This check runs on a copy, so it can see the fault at work without ending it.
+    next: dice.chance(20) && [burst(1), 'tick 4', recoveryAround(id)],
+    sequel: dice.chance(40) && exposure(dice.pick([id, node])),
   };
 }
 
@@ -122,6 +129,7 @@ function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId):
   const rest = ids(present(context)).filter((one) => one !== id);
   const links = id === other ? 0 : 1;
   const link = dice.pick([`from ${id} to ${other}`, `from ${other} to ${id}`]);
+  const parts = partialWritesOf(context, world.node(id));
   const message = MESSAGES[event.kind];
   // What a step is about fails more often than the rest of the storage.
   const isOfSnapshot = event.kind.startsWith('snapshot');
@@ -136,6 +144,10 @@ function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId):
     [
       [...writes, `crash ${id} for ${dice.pick([1, 1, 3, timeout, 4 * timeout])}`],
       isWriting ? 8 : 4,
+    ],
+    [
+      [`crash ${id} keeping ${dice.pick(parts)} for ${dice.pick([1, 3, timeout])}`],
+      parts.length > 0 ? 4 : 0,
     ],
     [[`crash ${id} before next sync for ${dice.pick([1, 3, timeout])}`], 1],
     [

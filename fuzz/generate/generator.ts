@@ -152,8 +152,9 @@ export class Generator implements RandomStream {
       .filter(({ action }) => lackForStatement(action, about, world.edition) === undefined);
     if (answers.length === 0) return [];
     this.onFault('aimed-faults');
-    if (!this.hasSequel && strike.sequel) {
-      this.queue.push(strike.sequel);
+    const { next = null, sequel } = strike;
+    if (!this.hasSequel && (next || sequel)) {
+      this.queue = [next, ...this.queue, sequel];
       this.hasSequel = true;
     }
     return answers;

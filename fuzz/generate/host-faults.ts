@@ -65,12 +65,22 @@ export function partialWrites(context: Context): Step {
   ];
 }
 
-function crashKeeping(context: Context, { id, disk }: Server): Step {
-  const { dice, world } = context;
+export function crashKeeping(context: Context, server: Server): Step {
+  const { dice } = context;
+  const choices = partialWritesOf(context, server);
+  if (choices.length === 0) return null;
+  return [
+    `crash ${server.id} keeping ${dice.pick(choices)}`,
+    `restart ${server.id}${dice.pick(['', '', ' after 10'])}`,
+  ];
+}
+
+/** What a crash can leave of a node's oldest write, in the words of `crash … keeping`. */
+export function partialWritesOf({ dice, world }: Context, { disk }: Server): readonly string[] {
   const all = partsOf(disk);
-  if (all === undefined) return null;
+  if (all === undefined) return [];
   const counts = [...new Set([0, dice.between(0, all.entries), all.entries])];
-  const choices = [0, 1, 2, 3, 4, 5, 6, 7]
+  return [0, 1, 2, 3, 4, 5, 6, 7]
     .flatMap((bits) =>
       counts.map((entries) => ({
         term: bits % 2 > 0,
@@ -83,11 +93,6 @@ function crashKeeping(context: Context, { id, disk }: Server): Step {
     .filter((kept) => canLeave(world.raft.about.writeOrder ?? HELLO_DEFAULTS.writeOrder, all, kept))
     .map(partsText)
     .filter((text) => text !== '');
-  if (choices.length === 0) return null;
-  return [
-    `crash ${id} keeping ${dice.pick(choices)}`,
-    `restart ${id}${dice.pick(['', '', ' after 10'])}`,
-  ];
 }
 
 const NAMES = ['term', 'vote', 'commit'] as const;

@@ -3,18 +3,26 @@
 
 import type { NodeId } from '../../../core/index.ts';
 import { newestConfiguration } from '../../../sim/index.ts';
-import { type Context, leaderAndOthers, type Step } from '../context.ts';
+import { type Context, group, ids, leaderAndOthers, type Step } from '../context.ts';
+import { crashKeeping } from '../host-faults.ts';
 import { outsidersOf } from '../operations.ts';
 import {
   burst,
+  burstTo,
   election,
   exposure,
-  fullCompaction,
+  outrun,
   recoveryOf,
   timeoutOf,
   wait,
   waitUntil,
 } from './parts.ts';
+
+/** The node that is away, and the voters that it knows. */
+interface Absence {
+  readonly absent: NodeId;
+  readonly known: readonly NodeId[];
+}
 
 export function missedChanges(context: Context): Step {
   const { dice, world } = context;
@@ -22,65 +30,112 @@ export function missedChanges(context: Context): Step {
   if (cluster === null) return null;
   const { learners, voters } = newestConfiguration(world);
   const absent = dice.pick(learners.length > 0 && dice.chance(60) ? learners : cluster.others);
+  const absence = { absent, known: voters };
+  const isVoter = voters.includes(absent);
+  const timeout = timeoutOf(context);
   const [leave, comeBack] = dice.weighted([
     [[`isolate ${absent}`, `heal ${absent}`], 3],
     [[`crash ${absent}`, `restart ${absent}`], 1],
   ]);
-  const rest = ({ world: later }: Context): readonly NodeId[] =>
-    newestConfiguration(later).voters.filter((id) => id !== absent);
-  const strangers = (later: Context): readonly NodeId[] =>
-    rest(later).filter((id) => !voters.includes(id));
-  const isDone = ({ world: later }: Context): boolean =>
-    [...later.clients.values()].every(({ outstanding }) => outstanding === null);
-  const done = ['settle', waitUntil(isDone, timeoutOf(context)), 'tick 2'];
-  const oneChange = [(later: Context) => change(later, absent), done];
-  // Newcomers join and old voters leave by turns, until the node knows nobody in some majority.
-  const exchange =
-    (left: number): Step =>
-    (later) => {
-      const known = rest(later).filter((id) => voters.includes(id));
-      if (left === 0 || strangers(later).length >= known.length) return null;
-      const newcomer = outsidersOf(later).find((id) => !voters.includes(id));
-      const adds =
-        newcomer !== undefined && (strangers(later).length === 0 || later.dice.chance(35));
-      return [
-        adds ? `add ${newcomer}` : `remove ${later.dice.pick(known)}`,
-        done,
-        exchange(left - 1),
-      ];
-    };
+  const changes = dice.weighted<Step>([
+    [Array<Step>(dice.pick([1, 1, 2, 3])).fill([(later) => change(later, absent), untilDone]), 4],
+    [exchange(absence, 4), isVoter ? 4 : 0],
+    // After two changes in the same direction, old and new quorums may miss each other.
+    [[addition, untilDone, addition, untilDone], isVoter && voters.length < 5 ? 3 : 0],
+  ]);
   return [
     // Otherwise a learner is too rare to be promoted in its absence.
-    voters.length > 2 && voters.includes(absent) && dice.chance(20) && [`demote ${absent}`, done],
+    isVoter && voters.length > 2 && dice.chance(20) && [`demote ${absent}`, untilDone],
     leave,
-    voters.includes(absent) && dice.chance(45)
-      ? exchange(4)
-      : Array<Step>(dice.pick([1, 1, 2, 3])).fill(oneChange),
+    changes,
     dice.chance(50) && [burst(1), 'tick 4'],
-    dice.chance(50) && ((later) => election(strangers(later), 85)),
-    dice.chance(25) && ((later) => rest(later).length > 0 && fullCompaction(rest(later))),
+    dice.chance(50) && ((later) => election(votersOf(later, absence).strangers, 85)),
+    dice.chance(25) && outrun(absent),
     // Without pre-vote, its term rises meanwhile.
-    wait(
-      context,
-      world.node(absent).options.preVote
-        ? [0, 3]
-        : [0, 5 * timeoutOf(context), 5 * timeoutOf(context)],
-    ),
-    (later) => {
-      const known = rest(later).filter((id) => voters.includes(id));
-      const fewest = Math.max(0, ((rest(later).length + 1) >> 1) - strangers(later).length);
-      const leader = later.world.leader()?.id;
-      const spared = known.length > fewest ? known.filter((id) => id === leader) : [];
-      return recoveryOf(
-        (some) =>
-          some.includes(absent) &&
-          some.filter((id) => known.includes(id)).length <= fewest &&
-          !spared.some((id) => some.includes(id)),
+    wait(context, world.node(absent).options.preVote ? [0, 3] : [0, 5 * timeout, 5 * timeout]),
+    (later) => recoveryAmongStrangers(later, absence),
+    dice.chance(35) ? interruptedReturn(absence, comeBack) : [comeBack, wait(context)],
+    dice.chance(30) && exposure(absent),
+  ];
+}
+
+/** The other voters of the newest configuration, by whether the absent node knows them. */
+function votersOf({ world }: Context, { absent, known }: Absence) {
+  const others = newestConfiguration(world).voters.filter((id) => id !== absent);
+  return {
+    acquaintances: others.filter((id) => known.includes(id)),
+    strangers: others.filter((id) => !known.includes(id)),
+  };
+}
+
+function untilDone(context: Context): Step {
+  const isDone = ({ world }: Context): boolean =>
+    [...world.clients.values()].every(({ outstanding }) => outstanding === null);
+  return ['settle', waitUntil(isDone, timeoutOf(context)), 'tick 2'];
+}
+
+function addition(context: Context): Step {
+  const newcomer = outsidersOf(context).at(0);
+  return newcomer !== undefined && `add ${newcomer}`;
+}
+
+/** Newcomers join and old voters leave, until the absent node knows nobody in some majority. */
+function exchange(absence: Absence, changes: number): Step {
+  return (context) => {
+    const { dice } = context;
+    const { acquaintances, strangers } = votersOf(context, absence);
+    if (changes === 0 || strangers.length >= acquaintances.length) return null;
+    const newcomer = outsidersOf(context).find((id) => !absence.known.includes(id));
+    const adds = newcomer !== undefined && (strangers.length === 0 || dice.chance(35));
+    const line = adds ? `add ${newcomer}` : `remove ${dice.pick(acquaintances)}`;
+    return [line, untilDone, exchange(absence, changes - 1)];
+  };
+}
+
+/** The majority has the absent node, as few as possible of those it knows, and if possible no leader among these. */
+function recoveryAmongStrangers(context: Context, absence: Absence): Step {
+  const { acquaintances, strangers } = votersOf(context, absence);
+  const needed = (acquaintances.length + strangers.length + 1) >> 1;
+  const fewest = Math.max(0, needed - strangers.length);
+  const spared = acquaintances.length > fewest ? context.world.leader()?.id : undefined;
+  return recoveryOf((majority) => {
+    const known = majority.filter((id) => acquaintances.includes(id));
+    return (
+      majority.includes(absence.absent) &&
+      known.length <= fewest &&
+      known.every((id) => id !== spared)
+    );
+  });
+}
+
+/** The node crashes as it catches up. Then it campaigns among a majority of the voters that it knew. */
+function interruptedReturn({ absent, known }: Absence, comeBack: string): Step {
+  const storesEntries = ({ world }: Context): boolean =>
+    world.node(absent).disk.pending.some(({ entries }) => entries.length > 0);
+  return (context) => [
+    `disk ${absent} slow 2`,
+    comeBack,
+    waitUntil(storesEntries, 3 * timeoutOf(context)),
+    (later) =>
+      crashKeeping(later, later.world.node(absent)) ?? [`crash ${absent}`, `restart ${absent}`],
+    `disk ${absent} works`,
+    ({ dice, world }) => {
+      const followers = known.filter((id) => id !== absent && id !== world.leader()?.id);
+      const side = [absent, ...dice.take(followers, known.length >> 1)];
+      const rest = ids(world.nodes).filter((id) => !side.includes(id));
+      return (
+        rest.length > 0 && [
+          `cut ${group(side)} <-> ${group(rest)}`,
+          election([absent], 85),
+          rest
+            .concat(absent)
+            .map((id) => (later) => later.world.node(id).state === 'leader' && burstTo(id, 1)),
+          'settle',
+          'tick 3',
+          'heal',
+        ]
       );
     },
-    comeBack,
-    wait(context),
-    dice.chance(40) && exposure(absent),
   ];
 }
 
