@@ -1,7 +1,7 @@
 // `fuzz FILE…` repeats tests with one more fault.
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { type JobHead, problemInJob } from '../../../apps/cli/fleet/jobs.ts';
 import { objectsOf, useOddLibrary } from '../odd-library.ts';
@@ -69,6 +69,17 @@ test('jobs, shards and an interruption change nothing, and an edited test starts
   expect(objectsIn(edited)[0].resumed).toBe(0);
   await shards(folder, 3, { ...OPTIONS, out: 'other' });
   expect((await merge(folder, [...names, 'other'])).err).toContain('instead of the tests');
+});
+
+test('a bug that needs one more fault is saved as a shrunk scenario', async () => {
+  const bug = resolve('fixtures/bugs/truncate-on-stale-append');
+  const options = { ...OPTIONS, runs: 200, bug, bail: true, shrinkRuns: 20, cause: false };
+  const objects = objectsIn(await campaign(hostIn(folderWith(FILES)), options));
+  const found = objects.find(({ type }) => type === 'bug');
+  expect(found).toHaveProperty('smallest.origin', expect.stringContaining('a.raft:1 with `'));
+  const saved = objects.find(({ type }) => type === 'test');
+  expect(saved).toMatchObject({ file: found?.shrunk, verdict: 'broken' });
+  expect(objects.at(-1)).toMatchObject({ status: 1, failed: 1 });
 });
 
 test('a test that fails as it is counts once, and a list accepts it without rates', async () => {
