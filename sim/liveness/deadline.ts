@@ -12,6 +12,7 @@ import {
   remainingTicks,
   usualTicks,
 } from './recovery-time.ts';
+import { ticksToWinRace } from './term-race.ts';
 import { Traffic } from './traffic.ts';
 
 /** The nodes of the newest generation; with `among`, only these. */
@@ -41,6 +42,7 @@ export class Deadline {
   /** The last tick in which the members had much left to copy, and what was committed then. */
   private backlogAt = 0;
   private committedIndex = 0;
+  private hasRaced = false;
 
   constructor(world: World, among: readonly NodeId[] | null = null) {
     const servers = recoveringServers(world, among);
@@ -100,6 +102,11 @@ export class Deadline {
     if (from + usual <= world.now && remaining < this.remaining) {
       this.remaining = remaining;
       from = remaining > 0 ? world.now + remaining : this.backlogAt;
+    }
+    if (from + usual <= world.now && !this.hasRaced) {
+      this.hasRaced = true;
+      const ticks = ticksToWinRace(world, servers);
+      if (ticks !== undefined) from = world.now + ticks;
     }
     if (from + usual <= world.now) return false;
     this.at = from + usual;
