@@ -39,6 +39,8 @@ export class Reads {
   private readonly rules: RuleBook;
   /** By node. A read may have been confirmed by these just before they changed. Never changed. */
   private former: (readonly Former[] | undefined)[] = [];
+  /** By leader: the most that former members confirmed while they still counted. That does not expire. */
+  private settled: (FormerQuorum | undefined)[] = [];
   /** By node that forwards reads: a leader has confirmed those that began before this message. */
   private vouched: (MessageId | undefined)[] = [];
   /** The same by former members of that leader. Never changed. */
@@ -71,12 +73,13 @@ export class Reads {
     });
   }
 
-  changed({ id }: Server, node: NodeView, { configuration }: Before): void {
+  changed({ id }: Server, node: NodeView, { configuration, role }: Before): void {
     if (node.configuration === configuration) return;
-    this.former[id] = [
-      ...this.recent(id),
-      { configuration, until: this.world.now, nextIndex: node.configurationIndex },
-    ];
+    const former = { configuration, until: this.world.now, nextIndex: node.configurationIndex };
+    this.former[id] = [...this.recent(id), former];
+    if (role !== 'leader') return;
+    const quorum = this.quorumBy(node, former);
+    if (quorum.confirmed > (this.settled[id]?.confirmed ?? 0)) this.settled[id] = quorum;
   }
 
   sent(packet: Packet): void {
@@ -120,7 +123,7 @@ export class Reads {
     return Math.max(this.confirmedBy(node), this.vouched[node.id] ?? 0) > messageId;
   }
 
-  /** The same by members that have just been replaced, but still counted when the read began. */
+  /** The same by members that have been replaced, but still counted when the read began. */
   wasConfirmed(node: NodeView, start: ReadStart): boolean {
     return this.formerQuorumsOf(node).some(
       (one) => one.confirmed > start.messageId && countsFor(one, start),
@@ -134,11 +137,13 @@ export class Reads {
   }
 
   private formerQuorumsOf(node: NodeView): readonly FormerQuorum[] {
-    const own = this.recent(node.id).map((former) => ({
-      ...former,
-      confirmed: Math.min(this.confirmedBy(node, former), this.world.lastMessageId + 1),
-    }));
-    return [...own, ...(this.vouchedFormerly[node.id] ?? [])];
+    const own = this.recent(node.id).map((former) => this.quorumBy(node, former));
+    return own.concat(this.settled[node.id] ?? [], this.vouchedFormerly[node.id] ?? []);
+  }
+
+  private quorumBy(node: NodeView, former: Former): FormerQuorum {
+    const confirmed = Math.min(this.confirmedBy(node, former), this.world.lastMessageId + 1);
+    return { ...former, confirmed };
   }
 
   /** The newest message of a node that a quorum has answered. */
@@ -163,6 +168,7 @@ export class Reads {
   copy(world: World, rules: RuleBook): Reads {
     const copy = new Reads(world, rules);
     copy.former = this.former.slice();
+    copy.settled = this.settled.slice();
     copy.vouched = this.vouched.slice();
     copy.vouchedFormerly = this.vouchedFormerly.slice();
     copy.starts = new Map(this.starts);
