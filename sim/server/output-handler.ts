@@ -7,6 +7,7 @@ import {
   type LogIndex,
   type Node,
   type NodeId,
+  type Output,
   type RoleKind,
   type Snapshot,
   type WritePosition,
@@ -65,7 +66,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     on.called[offset].called(server, core, before);
   }
   if (out.install !== null) install(world, server, core, out.install);
-  const changedFrom = firstChange(before, core, out.write.fromIndex);
+  const changedFrom = firstChange(before, core, reportedChange(core, out));
   countTruncation(world, server, changedFrom);
   const hasAdvanced =
     core.currentTerm !== before.term ||
@@ -120,6 +121,12 @@ function install(world: World, server: Server, core: Node, snapshot: Snapshot): 
   before.skipTo(core.snapshot ?? snapshot);
   hash.add(snapshot.index);
   hash.add(snapshot.dataChecksum);
+}
+
+/** A library may change entries in the same call in which a snapshot then replaces them. */
+function reportedChange({ log }: Node, { install, write: { fromIndex } }: Output): LogIndex {
+  if (install === null || fromIndex === 0 || fromIndex > log.baseIndex) return fromIndex;
+  return log.lastIndex > log.baseIndex ? log.baseIndex + 1 : 0;
 }
 
 /** Adds a node's term, vote, commitIndex and role to the hash of the run. */
