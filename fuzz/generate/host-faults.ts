@@ -65,7 +65,7 @@ export function partialWrites(context: Context): Step {
   ];
 }
 
-export function crashKeeping(context: Context, server: Server): Step {
+function crashKeeping(context: Context, server: Server): Step {
   const { dice } = context;
   const choices = partialWritesOf(context, server);
   if (choices.length === 0) return null;

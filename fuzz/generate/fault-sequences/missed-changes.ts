@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../core/index.ts';
 import { newestConfiguration } from '../../../sim/index.ts';
 import { type Context, group, ids, leaderAndOthers, type Step } from '../context.ts';
-import { crashKeeping } from '../host-faults.ts';
+import { partialWritesOf } from '../host-faults.ts';
 import { outsidersOf } from '../operations.ts';
 import {
   burst,
@@ -32,6 +32,8 @@ export function missedChanges(context: Context): Step {
   const absent = dice.pick(learners.length > 0 && dice.chance(60) ? learners : cluster.others);
   const absence = { absent, known: voters };
   const isVoter = voters.includes(absent);
+  // The others could change nothing without it.
+  if (isVoter && voters.length < 3) return null;
   const timeout = timeoutOf(context);
   const [leave, comeBack] = dice.weighted([
     [[`isolate ${absent}`, `heal ${absent}`], 3],
@@ -43,18 +45,19 @@ export function missedChanges(context: Context): Step {
     // After two changes in the same direction, old and new quorums may miss each other.
     [[addition, untilDone, addition, untilDone], isVoter && voters.length < 5 ? 3 : 0],
   ]);
+  const isInterrupted = dice.chance(40);
   return [
     // Otherwise a learner is too rare to be promoted in its absence.
-    isVoter && voters.length > 2 && dice.chance(20) && [`demote ${absent}`, untilDone],
+    isVoter && dice.chance(15) && [`demote ${absent}`, untilDone],
     leave,
     changes,
     dice.chance(50) && [burst(1), 'tick 4'],
     dice.chance(50) && ((later) => election(votersOf(later, absence).strangers, 85)),
-    dice.chance(25) && outrun(absent),
+    !isInterrupted && dice.chance(35) && outrun(absent),
     // Without pre-vote, its term rises meanwhile.
     wait(context, world.node(absent).options.preVote ? [0, 3] : [0, 5 * timeout, 5 * timeout]),
     (later) => recoveryAmongStrangers(later, absence),
-    dice.chance(35) ? interruptedReturn(absence, comeBack) : [comeBack, wait(context)],
+    isInterrupted ? interruptedReturn(absence, comeBack) : [comeBack, wait(context)],
     dice.chance(30) && exposure(absent),
   ];
 }
@@ -111,13 +114,20 @@ function recoveryAmongStrangers(context: Context, absence: Absence): Step {
 /** The node crashes as it catches up. Then it campaigns among a majority of the voters that it knew. */
 function interruptedReturn({ absent, known }: Absence, comeBack: string): Step {
   const storesEntries = ({ world }: Context): boolean =>
-    world.node(absent).disk.pending.some(({ entries }) => entries.length > 0);
+    (world.node(absent).disk.pending.at(0)?.entries.length ?? 0) > 0;
   return (context) => [
     `disk ${absent} slow 2`,
     comeBack,
     waitUntil(storesEntries, 3 * timeoutOf(context)),
-    (later) =>
-      crashKeeping(later, later.world.node(absent)) ?? [`crash ${absent}`, `restart ${absent}`],
+    (later) => {
+      // The longer its log is, the more likely it wins.
+      const all = `${later.world.node(absent).disk.pending.at(0)?.entries.length ?? 0} entries`;
+      const parts = partialWritesOf(later, later.world.node(absent)).filter((kept) =>
+        kept.endsWith(all),
+      );
+      return `crash ${absent}${parts.length > 0 ? ` keeping ${later.dice.pick(parts)}` : ''}`;
+    },
+    `restart ${absent}`,
     `disk ${absent} works`,
     ({ dice, world }) => {
       const followers = known.filter((id) => id !== absent && id !== world.leader()?.id);

@@ -338,7 +338,7 @@ export function recoveryWith(leader: NodeId): Step {
 }
 
 /** A copy of a cluster replays all calls of its nodes, so older clusters are checked less often. */
-const CHEAP_COPY_TICKS = 200;
+const CHEAP_COPY_TICKS = 120;
 
 /** Checks that a majority recovers alone: the first of a few draws that is wanted, or else the last of them. */
 export function recoveryOf(isWanted: (majority: readonly NodeId[]) => boolean): Step {
