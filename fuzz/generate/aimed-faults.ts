@@ -99,7 +99,7 @@ export function strikeAt(context: Context, event: NodeEvent): Strike | null {
   return {
     lines: [...request, ...fault],
     // This check runs on a copy, so it can see the fault at work without ending it.
-    next: dice.chance(20) && [burst(1), 'tick 4', recoveryAround(id)],
+    next: dice.chance(12) && [burst(1), 'tick 4', recoveryAround(id)],
     sequel: dice.chance(40) && exposure(dice.pick([id, node])),
   };
 }

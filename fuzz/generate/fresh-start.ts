@@ -15,7 +15,7 @@ export function afterFreshStart(context: Context, sequence: Fault): Step {
     return growth ? [growth, sequence] : sequence(context);
   }
   // A deadlock among a majority would go unnoticed once all nodes are back.
-  const repair = [dice.chance(25) && recoveryWithoutLeader, 'calm', 'settle'];
+  const repair = [dice.chance(15) && recoveryWithoutLeader, 'calm', 'settle'];
   return [isRepaired && repair, withLeader(sequence)];
 }
 

@@ -81,10 +81,14 @@ export function drawProfile(
 ): Profile {
   const dice = streamsOf(seed, 'profile');
   const isQuiet = dice('quiet').chance(30);
-  const faults = drawFaults(dice, words, edition, about);
+  const pace = currentName(overrides.pace) ?? drawPace(seed);
+  // A long run would pay for the long log in every later snapshot and copy.
+  const isAffordable = (name: RandomFault): boolean =>
+    name !== 'long-backlogs' || pace === 'stepwise' || words.includes(name);
+  const faults = drawFaults(dice, words, edition, about).filter(([{ name }]) => isAffordable(name));
   const hasFaults = faults.some(([{ family }]) => family !== 'clients');
   return {
-    pace: currentName(overrides.pace) ?? drawPace(seed),
+    pace,
     gap: overrides.gap ?? dice('gap').pick([3, 5, 8, 12, 20, 35]),
     quiet: isQuiet ? dice('quiet length').pick([20, 50, 100]) : 0,
     quietEvery: dice('quiet distance').pick([100, 200, 400]),

@@ -11,7 +11,7 @@ const BURST = 40;
 export function longBacklogs(context: Context): Step {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
-  if (cluster === null || cluster.others.length < 2) return null;
+  if (cluster === null || cluster.others.length < 2 || cluster.others.length > 4) return null;
   if (world.entriesAsked > ENTRIES_MAX) return null;
   const { leader, others } = cluster;
   const absent = dice.pick(others);
@@ -28,7 +28,7 @@ export function longBacklogs(context: Context): Step {
   return [
     'calm',
     leave,
-    Array<Step>(dice.pick([7, 7, 14])).fill(round),
+    Array<Step>(dice.pick([7, 7, 7, 14])).fill(round),
     `tick ${3 * timeout}`,
     dice.chance(30) && compaction(rest),
     dice.chance(25) && election(rest, 85),

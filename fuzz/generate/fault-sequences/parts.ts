@@ -156,7 +156,10 @@ export function outrun(absent: NodeId, rounds = 4): Step {
       return compaction([leader.id]);
     const { disk } = world.node(absent);
     const { base } = leader.core.log;
-    if (base.index > disk.lastIndex || base.term > (disk.writtenAt(disk.lastIndex) ?? disk.base).term)
+    if (
+      base.index > disk.lastIndex ||
+      base.term > (disk.writtenAt(disk.lastIndex) ?? disk.base).term
+    )
       return null;
     const others = ids(world.nodes).filter((id) => id !== absent && world.node(id).isLive);
     return [
@@ -338,12 +341,13 @@ export function recoveryWith(leader: NodeId): Step {
 }
 
 /** A copy of a cluster replays all calls of its nodes, so older clusters are checked less often. */
-const CHEAP_COPY_TICKS = 120;
+const CHEAP_COPY_TICKS = 140;
 
 /** Checks that a majority recovers alone: the first of a few draws that is wanted, or else the last of them. */
 export function recoveryOf(isWanted: (majority: readonly NodeId[]) => boolean): Step {
   return ({ dice, world }) => {
-    if (dice.between(0, world.now) > CHEAP_COPY_TICKS) return null;
+    if (world.now > CHEAP_COPY_TICKS && dice.between(0, 2 * world.now) > CHEAP_COPY_TICKS)
+      return null;
     let majority = null;
     for (let tries = 0; tries < 16 && (majority === null || !isWanted(majority)); tries++) {
       const salt = saltOf(String(dice.between(0, 999)), 'isolated quorum');
