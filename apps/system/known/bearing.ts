@@ -13,16 +13,19 @@ export interface Attribution {
 }
 
 /**
- * Of the cases that accept a finding, those fit best that name most of its circumstances. Once a bug has made the nodes
+ * Of the cases that accept a finding, each fits best unless another is narrower. Once a bug has made the nodes
  * disagree, anything can follow, so later findings are left out.
  */
-export function attributionsIn(patterns: readonly KnownPattern[], result: TestResult): Attribution[] {
+export function attributionsIn(
+  patterns: readonly KnownPattern[],
+  result: TestResult,
+): Attribution[] {
   const findings = findingsOf(result);
   const acceptors = acceptorsOf(patterns, findings);
   const corrupting = acceptors.findIndex((some) => some.some(isCorrupting));
   return acceptors.slice(0, corrupting < 0 ? Infinity : corrupting + 1).map((some, at) => {
-    const closest = Math.max(...some.map(closenessOf));
-    const entries = some.filter((one) => closenessOf(one) === closest).map(({ entry }) => entry);
+    const best = some.filter((one) => !some.some((other) => isNarrower(other, one)));
+    const entries = best.map(({ entry }) => entry);
     return { finding: findings[at], entries: [...new Set(entries)] };
   });
 }
@@ -56,6 +59,8 @@ export function bearingOn(
   return isExplained ? 'other-bug' : 'unexplained';
 }
 
-function closenessOf({ details = [], after }: KnownPattern): number {
-  return details.length + after.length;
+/** Whether a case needs all the circumstances that another needs, and more. */
+function isNarrower(one: KnownPattern, other: KnownPattern): boolean {
+  const [own, others] = [one, other].map(({ details = [], after }) => [...details, ...after]);
+  return own.length > others.length && others.every((name) => own.includes(name));
 }

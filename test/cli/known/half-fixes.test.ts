@@ -87,7 +87,12 @@ describe('an entry of a list', () => {
 
   test.each<[string, KnownCase, Injected[], Injected[]]>([
     ['another entry has its signature', caseOf(OTHER, 'pair.raft'), [OTHER], [OTHER]],
-    ['another entry that still shows has the same signature', caseOf(OWN, 'pair.raft'), [OWN], [OWN]],
+    [
+      'another entry that still shows has the same signature',
+      caseOf(OWN, 'pair.raft'),
+      [OWN],
+      [OWN],
+    ],
     [
       'another entry names more of its circumstances',
       caseOf(OWN, 'pair.raft', { details: ['a-detail'] }),
@@ -103,6 +108,15 @@ describe('an entry of a list', () => {
   ])('is fixed in spite of a failure if %s', async (_, other, afterRestart, inPair) => {
     breaks(afterRestart, inPair);
     expect((await project([other]).summary()).fixed).toMatchObject([{ entry: 0 }]);
+  });
+
+  test('is fixed if another entry fits by other circumstances, even by fewer', async () => {
+    breaks([[OWN, 'one', 'two', 'three']], [[OWN, 'three']]);
+    const findings = [
+      { reason: 'A', cases: [caseOf(OWN, 'own.raft', { details: ['one', 'two'] })] },
+      { reason: 'B', cases: [caseOf(OWN, 'pair.raft', { details: ['three'] })] },
+    ];
+    expect((await project([], { findings }).summary()).fixed).toMatchObject([{ entry: 0 }]);
   });
 
   test('is not fixed if the scenario of another entry shows it with one more fault', async () => {
