@@ -135,7 +135,9 @@ export class Generator implements RandomStream {
   }
 
   get isAiming(): boolean {
-    return this.aims && !this.hasEnded;
+    // A fault would excuse an operation that does not succeed in a busy phase.
+    const isBusyPhase = this.decisions === 1 && isOn({ profile: this.profile }, 'busy-phases');
+    return this.aims && !this.hasEnded && !isBusyPhase;
   }
 
   aimAt(event: NodeEvent, world: World): readonly Statement[] {
