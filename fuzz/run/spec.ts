@@ -141,7 +141,11 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     ? { ...USUAL_TIMING, shortest: delays }
     : drawTiming(dice, isFixed && fitsClusters, excludes('disk-faults'), delays);
   const options = [
-    ...learnersOption(dice, overrides.learners ?? (isBeyond(spec, 'changes') ? 0 : undefined)),
+    ...learnersOption(
+      dice,
+      overrides.learners ?? (isBeyond(spec, 'changes') ? 0 : undefined),
+      aimsFaults ? 20 : 12,
+    ),
     ...paperOptions(dice),
     ...sizeOptions(dice, aimsFaults ? 35 : 25),
     ...(excludes('crashes') || excludes('clients') ? [] : logsOption(dice, profile, size)),
@@ -184,8 +188,8 @@ function randomLines(profile: RandomProfile, ticks: number, branches: readonly B
   return [...lines, `run random ${ticks - from} ticks with ${profile}`];
 }
 
-function learnersOption(dice: Streams, given: number | undefined): string[] {
-  const drawn = dice('learners').chance(12) ? dice('count').between(1, 2) : 0;
+function learnersOption(dice: Streams, given: number | undefined, percent: number): string[] {
+  const drawn = dice('learners').chance(percent) ? dice('count').between(1, 2) : 0;
   const learners = given ?? drawn;
   return learners > 0 ? [learners === 1 ? '1 learner' : `${learners} learners`] : [];
 }
