@@ -647,8 +647,8 @@ const RECORDS = {
   'crossed-operations': {
     help: 'Reads, membership changes and transfers overlap, and meet a fault.',
     family: 'operators',
-    likelihood: 70,
-    weight: 12,
+    likelihood: 65,
+    weight: 11,
     isSequence: true,
     needs: ['status'],
     drawnIf: 'aimsFaults',
@@ -682,8 +682,8 @@ const RECORDS = {
   'strained-leases': {
     help: 'A leader with a lease is cut off, while its last voters restart, campaign or get TimeoutNow.',
     family: 'nodes',
-    likelihood: 80,
-    weight: 10,
+    likelihood: 70,
+    weight: 9,
     isSequence: true,
     needs: ['status', 'lease-reads'],
     drawnIf: 'aimsFaults',

@@ -93,6 +93,7 @@ export class Generator implements RandomStream {
   private readonly laterSteps: Dice;
   private readonly overlap: Dice;
   private readonly aim: Dice;
+  private readonly extra: Dice;
   private readonly aims: boolean;
   /** Events that it has heard of so far. */
   private events = 0;
@@ -131,13 +132,17 @@ export class Generator implements RandomStream {
     this.laterSteps = dice('later steps');
     this.overlap = dice('overlap');
     this.aim = dice('aim');
+    this.extra = dice('extra faults');
     this.aims = isOn({ profile }, 'aimed-faults');
   }
 
   get isAiming(): boolean {
-    // A fault would excuse an operation that does not succeed in a busy phase.
-    const isBusyPhase = this.decisions === 1 && isOn({ profile: this.profile }, 'busy-phases');
-    return this.aims && !this.hasEnded && !isBusyPhase;
+    return this.aims && !this.hasEnded && !this.isBusyPhase;
+  }
+
+  /** No other fault comes then, because it would excuse an operation that does not succeed. */
+  private get isBusyPhase(): boolean {
+    return this.decisions === 1 && isOn({ profile: this.profile }, 'busy-phases');
   }
 
   aimAt(event: NodeEvent, world: World): readonly Statement[] {
@@ -248,7 +253,7 @@ export class Generator implements RandomStream {
       if (this.decisions === 1 && isOn({ profile: this.profile }, 'steady-load'))
         this.queue.push(steadyLoad);
       const pause = goroutinePause(world, this.seed, this.order.words, this.decisions);
-      this.queue.push(pause, this.fault(world), this.wait(world, until));
+      this.queue.push(pause, this.extraFault(world), this.fault(world), this.wait(world, until));
     } else if (this.order.until !== null && world.now < until) {
       this.queue.push(until);
     } else {
@@ -296,13 +301,31 @@ export class Generator implements RandomStream {
     return { world, dice, profile: this.profile, newValue };
   }
 
+  /** A fault that is no sequence, and takes no time of the run. */
+  private extraFault(world: World): Step {
+    const { extraFaultPercent = 0, faults } = this.profile;
+    if (this.isBusyPhase || !this.extra.at(this.decisions).chance(extraFaultPercent)) return null;
+    const singles = faults.filter(
+      ([{ name, isSequence }]) =>
+        isSequence !== true &&
+        name !== 'busy-phases' &&
+        canDoFault(world.raft.about, name, world.edition),
+    );
+    if (singles.length === 0 || world.nodes.every(({ condition }) => condition === 'absent'))
+      return null;
+    const { name, choose } = this.extra.weighted(singles);
+    const steps = choose(this.context(world, this.extra));
+    if (steps !== null && steps !== false && isCarriedOut(world, name, steps)) this.onFault(name);
+    return steps;
+  }
+
   /** The steps of a fault, or of a repair. */
   private fault(world: World): Step {
     const { profile, choice } = this;
     const context = this.context(world, this.steps.at(this.decisions));
     if (world.nodes.every(({ condition }) => condition === 'absent')) return null;
     // Some faults leave traces for good, so only the start of a run is certain to be healthy.
-    if (this.decisions === 1 && isOn(context, 'busy-phases')) {
+    if (this.isBusyPhase) {
       this.onFault('busy-phases');
       this.hasOverlapped = true;
       return busyPhases;
@@ -317,6 +340,8 @@ export class Generator implements RandomStream {
     if (profile.faults.length === 0) return null;
     for (let tries = 0; tries < TRIES; tries += 1) {
       const { name, choose, isSequence } = choice.weighted(profile.faults);
+      // Without leases, this kind would only elect a leader.
+      if (name === 'strained-leases' && !world.nodes[0].options.leaseReads) continue;
       const { aimsFaults = false } = world.edition;
       const isFresh = aimsFaults && isSequence === true && !this.hasOverlapped;
       const steps = isFresh ? afterFreshStart(context, choose) : choose(context);

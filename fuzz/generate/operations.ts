@@ -77,8 +77,10 @@ export function readOnlyPeers(context: Context): Step {
   const sources = ids(running(context)).filter((id) => id !== node);
   if (sources.length === 0) return false;
   const attach = `attach ${node} to ${context.dice.pick(sources)}`;
-  // Where single operations are rare, two of them would hardly ever make a chain.
+  // Where single operations are rare, two of them would hardly ever make a chain, or add a peer.
   const { edition, raft } = context.world;
+  const mayJoin = edition.aimsFaults === true && raft.about.can.has('read-only-peers');
+  if (mayJoin && context.dice.chance(35)) return [attach, 'tick 8', `add ${node}`, 'tick 8'];
   const next = outsiders.find((id) => id !== node);
   const mayChain = edition.favoursSequences && raft.about.can.has('read-only-peers');
   return mayChain && next !== undefined && context.dice.chance(50)

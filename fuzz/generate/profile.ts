@@ -35,6 +35,8 @@ export interface Profile {
   readonly overlapPercent?: number;
   /** A cluster that does not work is repaired before a sequence of faults. */
   readonly freshStartPercent?: number;
+  /** A single fault comes before a decision. Sequences take so long that single faults would be rare otherwise. */
+  readonly extraFaultPercent?: number;
   readonly clients: number;
   /** How many keys the clients use: 1 to 3. */
   readonly keys: number;
@@ -99,6 +101,7 @@ export function drawProfile(
     repairPercent: hasFaults ? dice('repair').pick([5, 10, 20, 30]) : 0,
     ...(edition.overlapsFaults === true && { overlapPercent: dice('overlap').pick([0, 0, 5, 15]) }),
     ...(edition.aimsFaults === true && {
+      extraFaultPercent: dice('extra faults').pick([0, 0, 20, 50, 100]),
       freshStartPercent: dice('fresh start').pick([0, 40, 80, 80, 100]),
     }),
     clients: overrides.clients ?? dice('clients').between(1, 4),
