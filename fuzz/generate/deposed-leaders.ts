@@ -3,7 +3,7 @@
 
 import { hasMajority, type Server, type World } from '../../sim/index.ts';
 import { key } from './client-requests.ts';
-import { type Context, group, ids, type Step } from './context.ts';
+import { type Context, group, ids, isOn, type Step } from './context.ts';
 import { freeClient, timeoutOf, waitUntil } from './fault-sequences/parts.ts';
 
 /** A node that acts as the leader of an earlier term than `world.leader()`. */
@@ -43,6 +43,9 @@ export function requestsToBothLeaders(context: Context): Step {
     request(`writes ${name} = ${newValue()} to ${leader.id}`),
     'settle',
     request(`reads ${name}${lease} from ${old.id}`),
+    isOn(context, 'stale-reads') &&
+      world.raft.about.can.has('inner-state') &&
+      request(`reads ${name} stale from ${old.id}`),
     dice.chance(40) && request(`writes ${name} = ${newValue()} to ${old.id}`),
     dice.chance(70) && 'settle',
     // It learns of its successor from a heartbeat, and gets the next request before any entry.
