@@ -130,7 +130,7 @@ function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId):
   const links = id === other ? 0 : 1;
   const link = dice.pick([`from ${id} to ${other}`, `from ${other} to ${id}`]);
   const parts = partialWritesOf(context, world.node(id));
-  const message = MESSAGES[event.kind];
+  const message = MESSAGES[event.kind] ?? '';
   // What a step is about fails more often than the rest of the storage.
   const isOfSnapshot = event.kind.startsWith('snapshot');
   const isOfRepair = ['append-refused', 'log-truncated', 'snapshot-sent'].includes(event.kind);
@@ -139,7 +139,7 @@ function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId):
       [
         `hold ${message} from ${event.node} to ${event.peer} for ${dice.between(timeout, 5 * timeout)}`,
       ],
-      message === undefined ? 0 : 7,
+      message === '' ? 0 : 7,
     ],
     [
       [...writes, `crash ${id} for ${dice.pick([1, 1, 3, timeout, 4 * timeout])}`],

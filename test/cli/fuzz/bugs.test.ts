@@ -13,6 +13,7 @@ import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { campaign, localSetup, objectsIn, withoutThreads } from './local-workers.ts';
 
 const PLANTED = {
+  edition: '0.8',
   runs: 12,
   ticks: '60',
   cause: false,
@@ -56,7 +57,7 @@ test('a bug is on disk and on standard error before the next runs are made', asy
   const done = await campaign(host, { ...PLANTED, jobs: 1, shrink: false, json: true }, setup);
   const [first] = objectsIn(done).filter(({ type }) => type === 'run');
   expect(early.err).toContain(String(first.headline));
-  expect(early.err).toContain('whitewater replay 1.0 --ticks 60 --bug');
+  expect(early.err).toContain('whitewater replay 1.0 --ticks 60 --edition 0.8 --bug');
   expect(early.files).toContainEqual(expect.stringMatching(/-1\.0-\w+\.plan\.raft$/));
   // In the end, each bug has only its shortest run.
   const plans = objectsIn(done).flatMap(({ type, plan }) => (type === 'bug' ? String(plan) : []));

@@ -15,7 +15,7 @@ import { IS_LONG } from '../../setup/sweep.ts';
 
 /** A bug that shows in about every fourth run. */
 const BUG = resolve('fixtures/bugs/quorum-too-small');
-const FINDS = { runs: 12, ticks: '60', shrinkRuns: 8, cause: false, bug: BUG };
+const FINDS = { edition: '0.8', runs: 12, ticks: '60', shrinkRuns: 8, cause: false, bug: BUG };
 
 /** The files of a campaign with their contents. */
 function filesIn(folder: string): Record<string, string> {
@@ -57,7 +57,7 @@ describe('a campaign that finds bugs', () => {
     expect(first.out).not.toContain(` --bug ${BUG}`);
     expect(first.out.replaceAll(typed, '<bug>')).toMatchSnapshot();
     expect(first.out).toMatch(/whitewater view found\/commit-durability-\S+\.raft --bug/);
-    expect(first.out).toMatch(/whitewater replay 1\.\d+ --ticks 60 --bug/);
+    expect(first.out).toMatch(/whitewater replay 1\.\d+ --ticks 60 --edition 0.8 --bug/);
     const saved = filesIn(join(folder, 'found'));
     const again = await campaign(hostIn(folder), { ...FINDS, seed: 'other' });
     expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
@@ -141,7 +141,7 @@ describe('a campaign with invalid files or folders', () => {
 
   test('reports a saved file with errors, and continues', async () => {
     const folder = folderWith({ 'found/bad.raft': 'clutser of 3\n' });
-    const done = await campaign(hostIn(folder), { runs: 2, profile: 'clients' });
+    const done = await campaign(hostIn(folder), { edition: '0.8', runs: 2, profile: 'clients' });
     expect(done.out).toMatchInlineSnapshot(`
       "! saved before: found/bad.raft cannot run: found/bad.raft:1:1: there is no command \`clutser\`; restore the file, or move it out of this folder
       ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash e1f42ebf7ca99470, <time>)
@@ -159,14 +159,18 @@ describe('a campaign with invalid files or folders', () => {
       asked.push(task);
       return asked.length === 1 ? { kind: 'stuck', megabytes: null } : undefined;
     });
-    const done = await campaign(hostIn(folder), { runs: 2, profile: 'clients' }, hanging);
+    const done = await campaign(
+      hostIn(folder),
+      { edition: '0.8', runs: 2, profile: 'clients' },
+      hanging,
+    );
     expect(done.out).toMatchSnapshot();
     expect([done.status, asked.slice(0, 3)]).toEqual([1, ['test', 'test', 'batch']]);
   });
 
   test('reports a saved file without a test', async () => {
     const folder = folderWith({ 'found/empty.raft': '# nothing\n' });
-    const done = await campaign(hostIn(folder), { runs: 2, profile: 'clients' });
+    const done = await campaign(hostIn(folder), { edition: '0.8', runs: 2, profile: 'clients' });
     expect(done.out).toMatchInlineSnapshot(`
       "! saved before: found/empty.raft cannot run: there are no tests in found/empty.raft; restore the file, or move it out of this folder
       ✗ 2 runs on the built-in Raft: 2 passed  (seed 1, hash e1f42ebf7ca99470, <time>)

@@ -8,7 +8,7 @@ import { campaign } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { filesIn, merge, type Options, shards } from './sharded.ts';
 
-const CLEAN = { runs: 4, ticks: '10' };
+const CLEAN = { edition: '0.8', runs: 4, ticks: '10' };
 const bug = resolve('fixtures/bugs/quorum-too-small');
 
 test.each([
@@ -33,7 +33,7 @@ test('missing shards are named, with the command that makes the first', async ()
   expect([status, out]).toEqual([2, '']);
   expect(err).toMatchInlineSnapshot(`
     "whitewater: shards 2/4, 4/4 are missing
-    hint: add the folder of each, or make it: whitewater fuzz --shard 2/4 --profile everything --seed 1 --runs 4 --edition <newest> --ticks 10
+    hint: add the folder of each, or make it: whitewater fuzz --shard 2/4 --profile everything --seed 1 --runs 4 --edition 0.8 --ticks 10
     cannot read gone: there is no such file or folder
     "
   `);
