@@ -57,14 +57,18 @@ export async function mergeCommand(
   const reporter = fuzzReporter(options, engineOf(subject.modules), host);
   const workers = spareWorker(setup, subject.tested, host.interrupted);
   try {
+    const mergeLine = (given: TypedMergeOptions): string =>
+      typedLine(`${commandName()} merge ${paths.map(quoted).join(' ')}`, {
+        ...given,
+        cause: typed.cause === false ? false : undefined,
+      });
+    const command = mergeLine(typed);
+    // `--built-in` may be what has left out the project's adapter.
+    const withoutChoice = mergeLine({ ...typed, builtIn: undefined });
     const examiner =
       lacking === null
         ? await localExaminer(subject, { session, options, workers, host })
-        : recordedExaminer(shards, lacking, host);
-    const command = typedLine(`${commandName()} merge ${paths.map(quoted).join(' ')}`, {
-      ...typed,
-      cause: typed.cause === false ? false : undefined,
-    });
+        : recordedExaminer(shards, { lacking, fullMerge: `${withoutChoice} ${lacking}` }, host);
     const commandWith = (tested: Tested): string =>
       fuzzLine({ ...optionsOf(whole), ...tested, edition });
     const commandForAll =
@@ -143,8 +147,15 @@ function shardRunner({ whole, shards }: Gathered): Runner {
   };
 }
 
-/** Without the implementation, it answers with what the shards have seen. */
-function recordedExaminer(shards: readonly ShardFile[], lacking: string, { err }: Host): Examiner {
+/**
+ * Without the implementation, it answers with what the shards have seen. They hold no commands, so an entry that they leave
+ * undecided gets `fullMerge`, which has the options that are `lacking` and judges it by the runs of all shards.
+ */
+function recordedExaminer(
+  shards: readonly ShardFile[],
+  { lacking, fullMerge }: Readonly<Record<'lacking' | 'fullMerge', string>>,
+  { err }: Host,
+): Examiner {
   const [{ reach, known }] = shards;
   const seen = shards.flatMap((shard) => shard.known?.seen ?? []);
   const reasons = new Map(seen.map(({ entry, reason }) => [entry, reason]));
@@ -176,6 +187,7 @@ function recordedExaminer(shards: readonly ShardFile[], lacking: string, { err }
         ...jointStanding(
           shards.flatMap((shard) => shard.known ?? []),
           totals.seen,
+          fullMerge,
         ),
         seen: Object.entries(totals.seen).map(([place, runs]) => {
           return { entry: Number(place), reason: reasons.get(Number(place)) ?? '', runs };

@@ -61,13 +61,14 @@ export function standingOf(
   return { fixed, unfixed, undecided };
 }
 
-/** The same from the shards of a fuzz session, each of which has seen only its own runs. */
+/** The same from the shards of a fuzz session, each of which has seen only its own runs. `command` would tell more. */
 export function jointStanding(
   parts: readonly KnownSummary[],
   runs: Readonly<Record<string, number>>,
+  command: string,
 ): Pick<KnownSummary, 'fixed' | 'undecided'> {
   const doubts = new Map(
-    parts.flatMap((part) => part.undecided ?? []).map((one) => [one.entry, one]),
+    parts.flatMap((part) => part.undecided ?? []).map((one) => [one.entry, { ...one, command }]),
   );
   if (doubts.size === 0) return {};
   const undecided = [...doubts.values()].filter(({ entry }) => !(entry in runs));

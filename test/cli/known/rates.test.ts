@@ -207,6 +207,18 @@ describe('a fuzz session', () => {
     ]);
   });
 
+  test('whose shards leave an entry undecided names the merge that tells', async () => {
+    const { fuzz, type, summaryOf, path } = project('seed 7\ncluster of 2\ntick 3\n');
+    plant(2);
+    await fuzz('-n 10 --update-known');
+    plant(Infinity);
+    for (const shard of ['1/2', '2/2']) await fuzz(`-n 12 --shard ${shard} --out shards`);
+    const { out } = await type('merge shards --out merged');
+    const command = /^\s*to find out, type whitewater (.*)$/m.exec(out)?.[1] ?? '';
+    expect(command).toBe('merge shards --out merged --known FILE');
+    expect((await summaryOf(command.replace('FILE', path))).fixed).toMatchObject([{ entry: 0 }]);
+  });
+
   test('that is long enough shows that an entry is fixed whose scenario needs its seed', async () => {
     const { fuzz, list } = project('seed 7\ncluster of 2\ntick 3\n');
     plant(2);
