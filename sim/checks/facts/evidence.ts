@@ -32,6 +32,16 @@ interface ArrivedVote {
   readonly earlier: ArrivedVote | undefined;
 }
 
+/** The pre-votes that have reached a node since it first asked for them for `term`. */
+interface PreVotes {
+  readonly term: Term;
+  readonly voters: readonly NodeId[];
+  /** Those that arrived before that, during the write for which its requests waited. */
+  readonly early?: readonly NodeId[] | undefined;
+  /** Those that arrived during its latest writes, and the tick in which these end. */
+  readonly duringWrite?: { readonly voters: readonly NodeId[]; readonly due: number } | undefined;
+}
+
 /** What has reached the leader of `term`. */
 interface Acknowledgements {
   readonly term: Term;
@@ -61,9 +71,8 @@ export class Evidence implements Listener {
   private campaigns: (Campaign | undefined)[] = [];
   /** By candidate. They outlast its campaigns and its crashes. */
   private votes: (ArrivedVote | undefined)[] = [];
-  /** By candidate: the term of its last request for pre-votes, and those that have arrived. Never changed. */
-  private preVotes: ({ readonly term: Term; readonly voters: readonly NodeId[] } | undefined)[] =
-    [];
+  /** By candidate. Never changed. */
+  private preVotes: (PreVotes | undefined)[] = [];
   /** By leader. */
   private acknowledgements: (Acknowledgements | undefined)[] = [];
   /** By leader: those of its last terms and lives, and of peers that were wiped since. Never changed. */
@@ -97,6 +106,15 @@ export class Evidence implements Listener {
     // A request may carry the term that its sender was in.
     const isCurrent = known?.term === term || this.campaigns[candidate]?.pre === true;
     return isCurrent ? (known?.voters ?? []) : [];
+  }
+
+  /**
+   * The nodes whose pre-votes arrived during the write that held back a candidate's requests for a term.
+   * @internal
+   */
+  earlyPreVotersOf(candidate: NodeId, term: Term): readonly NodeId[] {
+    const known = this.preVotes[candidate];
+    return (known?.term === term ? known.early : undefined) ?? [];
   }
 
   /** The highest index that `peer` has acknowledged to a node in that node's term; 0 for none. */
@@ -151,7 +169,8 @@ export class Evidence implements Listener {
     if (kind !== 'vote-request' && kind !== 'pre-vote-request') return;
     const { from, to, term } = packet;
     const pre = kind === 'pre-vote-request';
-    if (pre && this.preVotes[from]?.term !== term) this.preVotes[from] = { term, voters: [] };
+    if (pre && this.preVotes[from]?.term !== term)
+      this.preVotes[from] = { term, voters: [], early: this.preVotersDuringWrite(from) };
     let campaign = this.campaigns[from];
     if (campaign?.term !== term || campaign.pre !== pre) {
       campaign = this.campaigns[from] = {
@@ -182,13 +201,24 @@ export class Evidence implements Listener {
   private noteVote({ kind, from: voter, to, term }: Answer): void {
     if (kind === 'pre-vote-response') {
       const known = this.preVotes[to];
-      if (known?.voters.includes(voter) === false)
-        this.preVotes[to] = { term: known.term, voters: [...known.voters, voter] };
+      if (known === undefined) return;
+      const due = this.world.nodes[to].disk.pending.at(-1)?.due;
+      const writers = [...new Set([...(this.preVotersDuringWrite(to) ?? []), voter])];
+      this.preVotes[to] = {
+        ...known,
+        voters: [...new Set([...known.voters, voter])],
+        duringWrite: due === undefined ? undefined : { voters: writers, due },
+      };
       return;
     }
     const earlier = this.votes[to];
     const highestTerm = Math.max(term, earlier?.highestTerm ?? 0);
     this.votes[to] = { term, voter, highestTerm, earlier };
+  }
+
+  private preVotersDuringWrite(id: NodeId): readonly NodeId[] | undefined {
+    const during = this.preVotes[id]?.duringWrite;
+    return during !== undefined && this.world.now <= during.due ? during.voters : undefined;
   }
 
   private noteBallot({ kind, from, to, term, granted }: Answer, stage: 'sent' | 'received'): void {

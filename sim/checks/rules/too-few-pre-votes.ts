@@ -17,6 +17,10 @@ export const tooFewPreVotes = rule({
       when: 'the test or a TimeoutNow has just told the node to campaign without a pre-vote',
       still: 'an order explains one campaign, within one election timeout',
     },
+    'during-write': {
+      when: 'pre-votes arrived during the write that held back the node’s requests, so its round may have begun before them',
+      still: 'those and the later pre-votes are a quorum',
+    },
   },
   on: {
     preVoteEnded(check, { id, name }, { currentTerm: term, configuration }) {
@@ -26,6 +30,9 @@ export const tooFewPreVotes = rule({
       if ([configuration, before.configuration].some((one) => hasMajority(one, hasGranted))) return;
       if (check.ledger.orders.openTo(id).some(({ skipsPreVote }) => skipsPreVote))
         return check.waive('hurried');
+      const early = evidence.earlyPreVotersOf(id, term);
+      if (hasMajority(configuration, (voter) => hasGranted(voter) || early.includes(voter)))
+        return check.waive('during-write');
       const peers = [...nodes.keys()].filter((peer) => peer !== id && hasGranted(peer));
       check.fail(id, {
         about: { term },

@@ -93,6 +93,24 @@ const staysIf = (condition: string): Edit => [
   `node.role.kind !== 'follower' && !(${condition})`,
 ];
 
+/** As in etcd's raft. */
+const COUNTS_LATE_PRE_VOTES = [
+  [
+    'election.ts',
+    'vote.serial !== node.serial',
+    "(vote.kind === 'vote-response' && vote.serial !== node.serial)",
+  ],
+  ['election.ts', ' && vote.term === nextTerm(node)', ''],
+] as const;
+
+/** n0 begins its second round while it writes term 1. Only n1 hears of that round, and n3's first answer is late. */
+const lateGrant = (line: string): string =>
+  [
+    'cluster of 5 with preVote on, electionTimeout 100..200; no convergence; disk 0 slow 6; isolate 4',
+    'hold pre-vote-response from 3; drop all vote-request; campaign 0; tick until 0.term is 1',
+    `campaign 0; drop all pre-vote-request to {2 3}; ${line}; tick 12`,
+  ].join('; ');
+
 export const TIMERS = {
   'vote-restarts-no-timer/hurried': shortTimer(VOTE),
   'times-out-early/hurried': shortTimer(HEARTBEAT),
@@ -153,6 +171,20 @@ export const TIMERS = {
         ),
       ],
       lines: `${LED}; set 1.leaderTimeout to 12; disk 1 slow 2; isolate 1; tick 5; heal; client 1 sends a to 0; tick 2; isolate 1; tick 10`,
+    },
+  ),
+  'too-few-pre-votes/during-write': beside(
+    { design: 'paper', edits: COUNTS_LATE_PRE_VOTES, lines: lateGrant('release') },
+    {
+      mistake: 'keeps a pre-vote of the round before',
+      edits: [
+        [
+          'election.ts',
+          "'pre-candidate', votes: new Set([node.id",
+          "'pre-candidate', votes: new Set([node.term > 0 ? 2 : node.id, node.id",
+        ],
+      ],
+      lines: lateGrant('tick 1'),
     },
   ),
   'too-few-pre-votes/hurried': beside(
