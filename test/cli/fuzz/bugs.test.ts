@@ -13,7 +13,7 @@ import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { campaign, localSetup, objectsIn, withoutThreads } from './local-workers.ts';
 
 const PLANTED = {
-  edition: '0.8',
+  edition: '0.8' as const,
   runs: 12,
   ticks: '60',
   cause: false,

@@ -15,7 +15,14 @@ import { IS_LONG } from '../../setup/sweep.ts';
 
 /** A bug that shows in about every fourth run. */
 const BUG = resolve('fixtures/bugs/quorum-too-small');
-const FINDS = { edition: '0.8', runs: 12, ticks: '60', shrinkRuns: 8, cause: false, bug: BUG };
+const FINDS = {
+  edition: '0.8' as const,
+  runs: 12,
+  ticks: '60',
+  shrinkRuns: 8,
+  cause: false,
+  bug: BUG,
+};
 
 /** The files of a campaign with their contents. */
 function filesIn(folder: string): Record<string, string> {

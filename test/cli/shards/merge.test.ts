@@ -13,7 +13,7 @@ import { IS_LONG, sampleOf, sweep } from '../../setup/sweep.ts';
 const bug = resolve('fixtures/bugs/quorum-too-small');
 const FINDS = { runs: sweep(14, 7), ticks: '60', shrinkRuns: sweep(8, 1), bug, cause: false };
 const SAME = { bug, cause: false };
-const CLEAN = { edition: '0.8', runs: 7, ticks: '10', nodes: '1' };
+const CLEAN = { edition: '0.8' as const, runs: 7, ticks: '10', nodes: '1' };
 
 const withoutTests = (lines: Record<string, unknown>[]) =>
   lines.filter(({ type }) => type !== 'test');

@@ -8,7 +8,7 @@ import { campaign } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { filesIn, merge, type Options, shards } from './sharded.ts';
 
-const CLEAN = { edition: '0.8', runs: 4, ticks: '10' };
+const CLEAN = { edition: '0.8' as const, runs: 4, ticks: '10' };
 const bug = resolve('fixtures/bugs/quorum-too-small');
 
 test.each([
