@@ -94,7 +94,7 @@ test('it says what is fixed even if all chosen tests are skipped', async () => {
   const findings = [{ reason: 'A', cases: [{ property: 'election-safety', scenario }] }];
   writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, 'utf8')), findings }));
   const { status, out } = await suite('learners/never-campaign.raft', '--known', 'known.json');
-  expect(out).toMatch(/^fixed: A$/m);
+  expect(out).toMatch(/^fixed: A \(/m);
   expect(status).toBe(2);
 });
 

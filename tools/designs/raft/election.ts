@@ -119,7 +119,7 @@ export function found(node: Node): void {
   const founder = Math.min(...votersOf(node.members));
   node.enterTerm(1, node.id === founder ? founder : NOBODY);
   if (node.id !== founder) return;
-  node.become({ kind: 'candidate', votes: new Set(votersOf(node.members)) });
+  node.role = { kind: 'candidate', votes: new Set(votersOf(node.members)) };
 }
 
 function becomeLeader(node: Node): void {
