@@ -43,6 +43,7 @@ export function isLeftOut({ action }: Statement, world: World, words: readonly s
 function isBeyondStage(action: Statement['action'], { raft: { about }, edition }: World): boolean {
   if (about.stage === undefined) return false;
   if (causes(action, 'crashes') && isBeyond(about, 'restarts')) return true;
+  if (action.kind === 'diskWorks' && isBeyond(about, 'disks')) return true;
   return isStageLack(lackForStatement(action, about, edition));
 }
 
