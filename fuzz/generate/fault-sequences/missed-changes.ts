@@ -39,25 +39,28 @@ export function missedChanges(context: Context): Step {
     [[`isolate ${absent}`, `heal ${absent}`], 3],
     [[`crash ${absent}`, `restart ${absent}`], 1],
   ]);
+  if (isVoter && dice.chance(35)) {
+    const followers = voters.filter((id) => id !== absent && id !== cluster.leader.id);
+    const side = [absent, ...dice.take(followers, voters.length >> 1)];
+    return [leave, outvote(side, 4), interruptedReturn(side, comeBack)];
+  }
   const changes = dice.weighted<Step>([
     [Array<Step>(dice.pick([1, 1, 2, 3])).fill([(later) => change(later, absent), untilDone]), 4],
     [exchange(absence, 4), isVoter ? 4 : 0],
-    // After two changes in the same direction, old and new quorums may miss each other.
-    [[addition, untilDone, addition, untilDone], isVoter && voters.length < 5 ? 3 : 0],
   ]);
-  const isInterrupted = dice.chance(40);
   return [
     // Otherwise a learner is too rare to be promoted in its absence.
-    isVoter && dice.chance(15) && [`demote ${absent}`, untilDone],
+    isVoter && dice.chance(20) && [`demote ${absent}`, untilDone],
     leave,
     changes,
     dice.chance(50) && [burst(1), 'tick 4'],
     dice.chance(50) && ((later) => election(votersOf(later, absence).strangers, 85)),
-    !isInterrupted && dice.chance(35) && outrun(absent),
+    dice.chance(25) && outrun(absent),
     // Without pre-vote, its term rises meanwhile.
     wait(context, world.node(absent).options.preVote ? [0, 3] : [0, 5 * timeout, 5 * timeout]),
     (later) => recoveryAmongStrangers(later, absence),
-    isInterrupted ? interruptedReturn(absence, comeBack) : [comeBack, wait(context)],
+    comeBack,
+    wait(context),
     dice.chance(30) && exposure(absent),
   ];
 }
@@ -77,9 +80,33 @@ function untilDone(context: Context): Step {
   return ['settle', waitUntil(isDone, timeoutOf(context)), 'tick 2'];
 }
 
-function addition(context: Context): Step {
-  const newcomer = outsidersOf(context).at(0);
-  return newcomer !== undefined && `add ${newcomer}`;
+/** Asks for a change, and goes on only if the voters have changed. */
+function changeThen(line: string, next: Step): Step {
+  return ({ world }) => {
+    const before = newestConfiguration(world).voters.join();
+    return [
+      line,
+      untilDone,
+      (later) => newestConfiguration(later.world).voters.join() !== before && next,
+    ];
+  };
+}
+
+/** The voters change until a majority of the former ones, the absent node first, is a minority. */
+function outvote(side: readonly NodeId[], changes: number): Step {
+  return (context) => {
+    const { dice, world } = context;
+    const { voters } = newestConfiguration(world);
+    const inside = side.filter((id) => voters.includes(id));
+    if (changes === 0 || 2 * inside.length < voters.length) return null;
+    const newcomer = outsidersOf(context).find((id) => !side.includes(id));
+    const leavers = inside.filter((id) => id !== side[0]);
+    // The others must remain a majority without the absent node.
+    const mayRemove = leavers.length > 0 && voters.length > 3;
+    if (mayRemove && (newcomer === undefined || dice.chance(60)))
+      return changeThen(`remove ${dice.pick(leavers)}`, outvote(side, changes - 1));
+    return newcomer !== undefined && changeThen(`add ${newcomer}`, outvote(side, changes - 1));
+  };
 }
 
 /** Newcomers join and old voters leave, until the absent node knows nobody in some majority. */
@@ -91,7 +118,7 @@ function exchange(absence: Absence, changes: number): Step {
     const newcomer = outsidersOf(context).find((id) => !absence.known.includes(id));
     const adds = newcomer !== undefined && (strangers.length === 0 || dice.chance(35));
     const line = adds ? `add ${newcomer}` : `remove ${dice.pick(acquaintances)}`;
-    return [line, untilDone, exchange(absence, changes - 1)];
+    return changeThen(line, exchange(absence, changes - 1));
   };
 }
 
@@ -112,26 +139,27 @@ function recoveryAmongStrangers(context: Context, absence: Absence): Step {
 }
 
 /** The node crashes as it catches up. Then it campaigns among a majority of the voters that it knew. */
-function interruptedReturn({ absent, known }: Absence, comeBack: string): Step {
+function interruptedReturn(side: readonly NodeId[], comeBack: string): Step {
+  const [absent] = side;
   const storesEntries = ({ world }: Context): boolean =>
     (world.node(absent).disk.pending.at(0)?.entries.length ?? 0) > 0;
   return (context) => [
     `disk ${absent} slow 2`,
     comeBack,
-    waitUntil(storesEntries, 3 * timeoutOf(context)),
+    waitUntil(storesEntries, 2 * timeoutOf(context)),
     (later) => {
       // The longer its log is, the more likely it wins.
       const all = `${later.world.node(absent).disk.pending.at(0)?.entries.length ?? 0} entries`;
       const parts = partialWritesOf(later, later.world.node(absent)).filter((kept) =>
         kept.endsWith(all),
       );
-      return `crash ${absent}${parts.length > 0 ? ` keeping ${later.dice.pick(parts)}` : ''}`;
+      // The less else it keeps, the more its log and its other state disagree.
+      const kept = later.dice.chance(70) ? parts.slice(0, 1) : parts;
+      return `crash ${absent}${kept.length > 0 ? ` keeping ${later.dice.pick(kept)}` : ''}`;
     },
     `restart ${absent}`,
     `disk ${absent} works`,
-    ({ dice, world }) => {
-      const followers = known.filter((id) => id !== absent && id !== world.leader()?.id);
-      const side = [absent, ...dice.take(followers, known.length >> 1)];
+    ({ world }) => {
       const rest = ids(world.nodes).filter((id) => !side.includes(id));
       return (
         rest.length > 0 && [
