@@ -1,10 +1,12 @@
 // A cluster has only one voter, maybe with learners. What it loses in a crash, it cannot get back
 // from others.
 
+import type { NodeId } from '../../../core/index.ts';
 import { newestConfiguration } from '../../../sim/index.ts';
 import type { Context, Step } from '../context.ts';
 import {
   burst,
+  burstTo,
   readFrom,
   requestsToLeader,
   slowDisk,
@@ -24,7 +26,13 @@ export function soleVoters(context: Context): Step {
   const isAimed = world.edition.aimsFaults === true;
   const leads = (later: Context): boolean => later.world.leader()?.id === id;
   return [
-    others.map((voter) => [`${verb} ${voter}`, 'tick 12']),
+    others.map((voter) =>
+      isAimed && dice.chance(50)
+        ? hastyDeparture(`${verb} ${voter}`, id, voter)
+        : [`${verb} ${voter}`, 'tick 12'],
+    ),
+    // The leader has to refuse this.
+    isAimed && dice.chance(60) && [`${verb} ${id} through ${id}`, 'settle'],
     isAimed && [burst(1), 'settle'],
     dice.chance(80) && slowDisk(context, String(id)),
     requestsToLeader(context),
@@ -37,4 +45,26 @@ export function soleVoters(context: Context): Step {
     wait(context),
     dice.chance(50) && others.map((voter) => [`add ${voter}`, 'tick 12']),
   ];
+}
+
+/** A voter hears nothing after the change that takes its vote. So the requests that follow depend on the smaller quorum. */
+function hastyDeparture(change: string, leader: NodeId, voter: NodeId): Step {
+  return (context) => {
+    const { dice, world } = context;
+    const { lastIndex } = world.node(voter).disk;
+    return [
+      `hold append-response from ${voter}`,
+      change,
+      'settle',
+      waitUntil((later) => later.world.node(voter).disk.lastIndex > lastIndex, 5),
+      `cut ${leader} -> ${voter}`,
+      dice.chance(80) && burstTo(leader, 1),
+      dice.chance(40) && ((later) => readFrom(later, leader)),
+      'settle',
+      'release',
+      `tick ${dice.pick([1, 1, 3]) * timeoutOf(context)}`,
+      `heal ${voter}`,
+      'tick 3',
+    ];
+  };
 }
