@@ -113,12 +113,11 @@ const AIMED = {
     [15, 4],
     [40, 6],
     [70, 5],
-    [120, 1],
   ],
   steady: [
     [150, 14],
-    [400, 11],
-    [1000, 4],
+    [400, 4],
+    [1000, 11],
     [2000, 1],
   ],
 } as const;
@@ -147,7 +146,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
       aimsFaults ? 20 : 12,
     ),
     ...paperOptions(dice),
-    ...sizeOptions(dice, aimsFaults ? 35 : 25),
+    ...sizeOptions(dice, aimsFaults),
     ...(excludes('crashes') || excludes('clients') ? [] : logsOption(dice, profile, size)),
     ...timing.options,
     ...(variesHosts ? hostOptions(dice, staged) : []),
@@ -216,10 +215,10 @@ function isBasicRaft(dice: Streams): boolean {
 }
 
 /** Small batches and windows make states in between last longer; short terms end leaders early. */
-function sizeOptions(dice: Streams, smallBatchPercent: number): string[] {
-  const hasSmallBatches = dice('batch').chance(smallBatchPercent);
+function sizeOptions(dice: Streams, aimsFaults: boolean): string[] {
+  const hasSmallBatches = dice('batch').chance(aimsFaults ? 35 : 25);
   return [
-    hasSmallBatches && `batch ${dice('batch size').pick([1, 2, 3])}`,
+    hasSmallBatches && `batch ${dice('batch size').pick(aimsFaults ? [1, 1, 1, 2, 3] : [1, 2, 3])}`,
     dice('bytes').chance(8) && `batchSize ${dice('batch bytes').pick([3, 5, 10, 20])}`,
     dice('window').chance(hasSmallBatches ? 50 : 12) &&
       `window ${dice('window size').pick([1, 1, 2, 3])}`,

@@ -333,21 +333,27 @@ export function writeThenRead(context: Context, node: NodeId): Step {
 
 /** A leader that cannot work goes unnoticed if it is replaced before the run ends. */
 export function recoveryWith(leader: NodeId): Step {
-  return ({ dice, world }) => {
+  return (context) => {
+    const { dice, world } = context;
+    if (world.edition.aimsFaults === true && !affordsCopy(context)) return null;
     const salt = saltOf(String(dice.between(0, 999)), 'isolated quorum');
     const majority = drawIsolatedQuorum(world, salt, 0);
     return majority?.includes(leader) === true && `check {${majority.join(' ')}} recover alone`;
   };
 }
 
-/** A copy of a cluster replays all calls of its nodes, so older clusters are checked less often. */
 const CHEAP_COPY_TICKS = 140;
+
+/** A copy of a cluster replays all calls of its nodes, so older clusters are checked less often. */
+function affordsCopy({ dice, world }: Context): boolean {
+  return world.now <= CHEAP_COPY_TICKS || dice.between(0, 2 * world.now) <= CHEAP_COPY_TICKS;
+}
 
 /** Checks that a majority recovers alone: the first of a few draws that is wanted, or else the last of them. */
 export function recoveryOf(isWanted: (majority: readonly NodeId[]) => boolean): Step {
-  return ({ dice, world }) => {
-    if (world.now > CHEAP_COPY_TICKS && dice.between(0, 2 * world.now) > CHEAP_COPY_TICKS)
-      return null;
+  return (context) => {
+    const { dice, world } = context;
+    if (!affordsCopy(context)) return null;
     let majority = null;
     for (let tries = 0; tries < 16 && (majority === null || !isWanted(majority)); tries++) {
       const salt = saltOf(String(dice.between(0, 999)), 'isolated quorum');
