@@ -4,8 +4,8 @@ import { checkInFlight } from './bounds.ts';
 import type { Endpoint } from './common/endpoint.ts';
 import type { Packet } from './common/packet.ts';
 import { linkKey, type Sending } from './network/network.ts';
-import { reportLoss } from './server/host-duties.ts';
 import { countSending } from './server/node-events.ts';
+import { reportLoss } from './server/send-reports.ts';
 import type { World } from './world.ts';
 
 /** Sends a packet. Requests get an id; answers carry the one of their request, and an order needs none. */

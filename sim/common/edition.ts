@@ -90,6 +90,8 @@ export interface Edition {
   readonly aimsFaults?: boolean;
   /** A host that has stopped a removed leader three times lets it lead until its successors know of the removal, and then stops it for good. */
   readonly sparesRemovedLeaders?: boolean;
+  /** A sender also learns of a snapshot that is discarded while it waits, as by the crash of a paused receiver. */
+  readonly reportsDiscardedSnapshots?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -178,6 +180,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     deposesStickyLeaders: true,
     aimsFaults: true,
     sparesRemovedLeaders: true,
+    reportsDiscardedSnapshots: true,
   },
 };
 

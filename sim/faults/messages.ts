@@ -12,6 +12,7 @@ import {
 } from '../network/network.ts';
 import type { Range } from '../common/latency.ts';
 import type { Packet, Travelling } from '../common/packet.ts';
+import { reportDiscarded } from '../server/send-reports.ts';
 import type { World } from '../world.ts';
 
 /** Catches packets as they arrive: the next `count`, or all (Infinity) until the rule ends. */
@@ -118,21 +119,25 @@ export function isOnItsWay(world: World, filter: PacketFilter): boolean {
   return firstOnItsWay(world, filter) !== undefined;
 }
 
-function firstOnItsWay({ network, now }: World, filter: PacketFilter): Packet | undefined {
+function firstOnItsWay(world: World, filter: PacketFilter): Packet | undefined {
+  return allOnTheirWay(world).find(({ packet }) => matches(filter, packet))?.packet;
+}
+
+function allOnTheirWay({ network, now }: World): readonly Travelling[] {
   const moving = [...network.wheel.list(now), ...network.clogs.list()];
-  const all = [...network.held, ...moving.map(({ travelling }) => travelling)];
-  return all.find(({ packet }) => matches(filter, packet))?.packet;
+  return [...network.held, ...moving.map(({ travelling }) => travelling)];
 }
 
 /** Drops everything that matches and is held or in flight now. Returns how many. */
 export function dropInFlight(world: World, filter: PacketFilter): number {
-  const { network } = world;
-  const held = network.held.length;
-  network.held = network.held.filter(({ packet }) => !matches(filter, packet));
-  let count = held - network.held.length;
+  const { network, now } = world;
   const isHit = (packet: Packet): boolean => matches(filter, packet);
+  for (const { packet } of allOnTheirWay(world)) if (isHit(packet)) reportDiscarded(world, packet);
+  const held = network.held.length;
+  network.held = network.held.filter(({ packet }) => !isHit(packet));
+  let count = held - network.held.length;
   while (network.clogs.takeFirst(isHit) !== undefined) count++;
-  while (network.wheel.takeFirst(world.now, isHit) !== undefined) count++;
+  while (network.wheel.takeFirst(now, isHit) !== undefined) count++;
   world.noteFault(WORLD, 'drop-in-flight', `${count} messages in flight are dropped`);
   return count;
 }

@@ -10,7 +10,6 @@ import {
 } from '../../core/index.ts';
 import { checkGap } from '../common/gaps.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
-import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
 import { crashNode } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
@@ -105,34 +104,6 @@ function noteHelp(world: World, { name }: Server, help: string, more = ''): void
     'a host helps unasked',
     `in tick ${world.now}, ${text}${more}; \`no host help\` turns that off`,
   );
-}
-
-/** A server that sends a snapshot learns from the connection whether it arrived. */
-export function reportSnapshot(world: World, packet: Packet, arrived: boolean): void {
-  if (packet.kind !== 'snapshot-request') return;
-  const sender = world.nodes[packet.from].core;
-  if (sender !== null) world.raft.snapshotSent(sender, packet.to, arrived);
-}
-
-/** The network has lost a packet. Its sender learns that with its next tick, if it wants to. */
-export function reportLoss(world: World, packet: Packet): void {
-  reportSnapshot(world, packet, false);
-  if (world.raft.library?.hearsOfLosses !== true || !('body' in packet && 'incarnation' in packet))
-    return;
-  const sender = world.nodes[packet.from];
-  // Connections end with their process, so a node never hears of what it sent before a restart.
-  if (sender.core === null || packet.incarnation !== sender.incarnation) return;
-  sender.lostBodies = [...sender.lostBodies, packet.body];
-}
-
-/** Tells a node which of its messages were lost since its last tick. */
-export function tellLosses(world: World, server: Server, core: Node): void {
-  const { lostBodies } = server;
-  server.lostBodies = [];
-  for (const body of lostBodies) {
-    if (server.core !== core || world.halted) return;
-    world.call(server, core, (out) => world.raft.library?.order(core, { call: 'lost', body }, out));
-  }
 }
 
 /**

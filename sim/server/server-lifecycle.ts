@@ -16,6 +16,7 @@ import type { World } from '../world.ts';
 import { appliedIn, keepApplied } from './durable-machine.ts';
 import { afterBoot } from './injected-errors.ts';
 import { countEvent } from './node-events.ts';
+import { reportDiscarded } from './send-reports.ts';
 import type { Server } from './server.ts';
 import { StateMachine } from './state-machine.ts';
 
@@ -255,6 +256,7 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   server.reason = reason;
   server.restartAt = 0;
   server.pausedSince = -1;
+  for (const { packet } of server.backlog) reportDiscarded(world, packet);
   server.backlog = [];
   server.lostBodies = [];
   server.crashesBeforeSync = false;

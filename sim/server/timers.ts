@@ -3,8 +3,8 @@
 
 import { type Node, UNDRAWN } from '../../core/index.ts';
 import { drawBetween } from '../common/random.ts';
-import { tellLosses } from './host-duties.ts';
 import { afterCall } from './output-handler.ts';
+import { tellLosses } from './send-reports.ts';
 import type { Server } from './server.ts';
 import type { World } from '../world.ts';
 

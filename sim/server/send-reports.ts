@@ -1,0 +1,48 @@
+// What a host tells its node about the messages that the node has sent.
+
+import type { Node, NodeId } from '../../core/index.ts';
+import type { Packet } from '../common/packet.ts';
+import type { World } from '../world.ts';
+import type { Server } from './server.ts';
+
+/** A server that sends a snapshot learns from the connection whether it arrived. */
+export function reportSnapshot(world: World, packet: Packet, arrived: boolean): void {
+  if (packet.kind !== 'snapshot-request') return;
+  const sender = world.nodes[packet.from].core;
+  if (sender !== null) world.raft.snapshotSent(sender, packet.to, arrived);
+}
+
+/** The network has lost a packet. Its sender learns that with its next tick, if it wants to. */
+export function reportLoss(world: World, packet: Packet): void {
+  reportSnapshot(world, packet, false);
+  if (world.raft.library?.hearsOfLosses !== true || !('body' in packet && 'incarnation' in packet))
+    return;
+  const sender = world.nodes[packet.from];
+  // Connections end with their process, so a node never hears of what it sent before a restart.
+  if (sender.core === null || packet.incarnation !== sender.incarnation) return;
+  sender.lostBodies = [...sender.lostBodies, packet.body];
+}
+
+/**
+ * A packet is discarded before its receiver has read it. A leader may send that receiver nothing more
+ * until it learns what became of a snapshot, as etcd's documentation of `ReportSnapshot` warns.
+ */
+export function reportDiscarded(world: World, packet: Packet): void {
+  if (world.edition.reportsDiscardedSnapshots === true) reportSnapshot(world, packet, false);
+  else if (packet.kind === 'snapshot-request' && isLibraryRunning(world, packet.from))
+    world.noteHost('before edition 0.9, a leader is not told that its snapshot was discarded');
+}
+
+function isLibraryRunning({ raft, nodes }: World, id: NodeId): boolean {
+  return raft.library !== undefined && nodes[id].core !== null;
+}
+
+/** Tells a node which of its messages were lost since its last tick. */
+export function tellLosses(world: World, server: Server, core: Node): void {
+  const { lostBodies } = server;
+  server.lostBodies = [];
+  for (const body of lostBodies) {
+    if (server.core !== core || world.halted) return;
+    world.call(server, core, (out) => world.raft.library?.order(core, { call: 'lost', body }, out));
+  }
+}
