@@ -5,22 +5,25 @@ import { NOBODY, type NodeId } from '../../core/index.ts';
 import { type NodeEvent, type NodeEventKind, presumedLeader } from '../../sim/index.ts';
 import { type Context, group, ids, leaderAndOthers, present } from './context.ts';
 import type { Step } from './context.ts';
-import { operation } from './fault-sequences/index.ts';
+import { change, operation } from './fault-sequences/crossed-operations.ts';
+import { betweenWrites, leaderAndVoters } from './fault-sequences/interruptions.ts';
 import {
   burst,
   burstTo,
   election,
   exposure,
+  nextTerm,
   outrun,
   readFrom,
   recoveryAround,
+  recoveryOf,
   requestsToLeader,
   timeoutOf,
   wait,
   waitUntil,
 } from './fault-sequences/parts.ts';
 import { partialWritesOf } from './host-faults.ts';
-import { reconfigurations } from './operations.ts';
+import { outsidersOf, reconfigurations } from './operations.ts';
 import { callAt } from './own-operations.ts';
 
 /** How often an event gets a fault, in percent. The rarer an event is, the higher that is, so that all get a similar share. */
@@ -189,48 +192,139 @@ function storageError({ dice, world }: Context, id: NodeId): readonly string[] {
 
 /** Brings about the rare steps in the plainest way, so that a run has them whatever other kinds it has drawn. */
 export function rareSteps(context: Context): Step {
-  const { dice } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
   const { leader, others } = cluster;
-  const follower = dice.pick(others);
-  const timeout = timeoutOf(context);
-  const slow = (id: NodeId): Step => dice.chance(70) && `disk ${id} slow 1 for ${3 * timeout}`;
-  const progress = [burst(dice.between(1, 4)), 'settle', 'tick 1'];
-  const repair = [
-    `isolate ${leader.id}`,
-    dice.chance(30) && operation(context, leader.id, follower),
-    burstTo(leader.id, dice.pick([1, 2, 4, 10])),
-    'settle',
-    election(others, 85),
-    dice.chance(60) ? progress : outrun(leader.id),
-    // Another leader knows nothing of that log yet.
-    dice.chance(20) && election(others, 85),
-    slow(leader.id),
-    returnOf(context, leader.id),
-  ];
-  const snapshot = [
-    `isolate ${follower}`,
-    dice.chance(40) && [progress, reconfigurations, 'settle', 'tick 2'],
-    outrun(follower),
-    dice.chance(50) && requestsToLeader,
-    slow(follower),
-    returnOf(context, follower),
-  ];
-  return dice.pick([repair, repair, snapshot]);
+  const { length: voters } = leaderAndVoters(context)?.voters ?? [];
+  // With small batches, a repair has more steps.
+  const repairs = leader.options.batchEntriesMax <= 3 ? 9 : 4;
+  const steps = context.dice.weighted([
+    [logRepair, voters > 1 ? repairs : 0],
+    [snapshotInstallation, others.length > 1 ? 4 : 1],
+    [failedOperation, 2],
+  ]);
+  return steps(context, leader.id, others);
 }
 
-/** A node is reconnected, and has the time to catch up, until a leader's back-off is over. */
-function returnOf(context: Context, id: NodeId): Step {
+const progress: Step = ({ dice }) => [burst(dice.between(1, 4)), 'settle', 'tick 1'];
+
+function logRepair(context: Context, id: NodeId, others: readonly NodeId[]): Step {
+  const { dice, world } = context;
+  const { can } = world.raft.about;
+  const heal = `heal ${id}`;
+  const timeout = timeoutOf(context);
+  const afterTruncation = [
+    `disk ${id} slow 2 for ${4 * timeout}`,
+    heal,
+    untilEvent('log-truncated', id, 3 * timeout),
+    can.has('write-errors') && dice.chance(75)
+      ? `disk ${id} fails next write`
+      : [`disk ${id} completes 1 write`, `crash ${id} for 1`],
+    'tick 4',
+  ];
+  return [
+    `isolate ${id}`,
+    dice.chance(30) && operation(context, id, dice.pick(others)),
+    burstTo(id, dice.pick([1, 2, 4, 10])),
+    'settle',
+    election(others, 85),
+    dice.chance(75) ? progress : outrun(id),
+    // Another leader knows nothing of that log yet.
+    dice.chance(20) && election(others, 85),
+    dice.weighted<Step>([
+      [[slowDisk(context, id), heal], 2],
+      // Its first access comes before any event.
+      [[`disk ${id} fails next read`, heal], can.has('read-errors') ? 5 : 0],
+      [afterTruncation, 3],
+      [betweenWrites(id, heal), 1],
+    ]),
+    catchUp(context, id),
+    dice.chance(30) && exposure(id),
+  ];
+}
+
+function snapshotInstallation(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
+  const { dice } = context;
+  const id = dice.pick(others);
+  const timeout = timeoutOf(context);
+  const heal = `heal ${id}`;
+  const afterAbsence = [
+    `isolate ${id}`,
+    dice.chance(40) && [progress, reconfigurations, 'settle', 'tick 2'],
+    outrun(id),
+    dice.chance(50) && requestsToLeader,
+    dice.chance(15)
+      ? betweenWrites(id, heal)
+      : [
+          slowDisk(context, id),
+          (later: Context) => later.dice.chance(45) && storageError(later, id),
+          heal,
+        ],
+  ];
+  // The snapshot waits behind a write, together with the node's own work.
+  const afterStall = [
+    `disk ${id} full`,
+    outrun(id),
+    untilEvent('snapshot-sent', leader, 4 * timeout),
+    'tick 2',
+    dice.chance(80) ? `snapshot ${id}` : operation(context, id, leader),
+    'tick 1',
+    `disk ${id} works`,
+    slowDisk(context, id),
+  ];
+  return [
+    [progress, 'tick 3'],
+    dice.chance(55) ? afterAbsence : afterStall,
+    catchUp(context, id),
+    dice.chance(60) ? newcomerOf(id) : dice.chance(40) && exposure(id),
+  ];
+}
+
+/** Waits for a node's next event of a kind, but at most so many ticks. */
+function untilEvent(kind: NodeEventKind, id: NodeId, ticks: number): Step {
+  const count = ({ world }: Context): number => {
+    const counts: ReadonlyMap<NodeEventKind, number> = world.node(id).eventCounts;
+    return counts.get(kind) ?? 0;
+  };
+  return (context) => {
+    const before = count(context);
+    return waitUntil((later) => count(later) > before, ticks);
+  };
+}
+
+/** A leader cannot store what it was asked for, and may still have it in memory when it leads again. */
+function failedOperation(context: Context, id: NodeId, others: readonly NodeId[]): Step {
+  const { dice, world } = context;
+  const isChange = world.raft.about.can.has('changes') && dice.chance(65);
+  const request = isChange ? change(context, id, dice.pick(others)) : burstTo(id, 2);
+  return [
+    betweenWrites(id, request, [0, 0, 0, 0, 1]),
+    'tick 2',
+    dice.chance(75) ? nextTerm(id) : exposure(id),
+  ];
+}
+
+function slowDisk(context: Context, id: NodeId): Step {
+  return context.dice.chance(70) && `disk ${id} slow 1 for ${3 * timeoutOf(context)}`;
+}
+
+/** A node has the time to catch up, until a leader's back-off is over. If it does not, a majority has to recover with it. */
+function catchUp(context: Context, id: NodeId): Step {
   const hasCaughtUp = ({ world }: Context): boolean =>
     world.node(id).disk.lastIndex === world.leader()?.disk.lastIndex &&
     world.node(id).core?.log.lastTerm === world.leader()?.core.log.lastTerm;
   return [
-    // Its first access comes before any event.
-    (later) => later.dice.chance(35) && storageError(later, id),
-    `heal ${id}`,
     waitUntil(hasCaughtUp, 3 * timeoutOf(context)),
+    (later) => !hasCaughtUp(later) && recoveryOf((some) => some.includes(id)),
     wait(context),
-    context.dice.chance(30) && exposure(id),
   ];
+}
+
+/** A node leads, and has to hand all that it has stored to a new member. */
+function newcomerOf(id: NodeId): Step {
+  return (context) => {
+    const newcomer = outsidersOf(context).at(0);
+    if (newcomer === undefined || !context.world.raft.about.can.has('changes')) return exposure(id);
+    return [election([id], 85), 'tick 2', `add ${newcomer}`, 'tick 2', catchUp(context, newcomer)];
+  };
 }

@@ -24,7 +24,7 @@ export function isLeaderCutOff(world: World): boolean {
 /** A leader that is cut off notices that later if its clock stops. Leases must not rely on such a clock. */
 export function delayedStepDown(context: Context): Step {
   const leader = context.world.leader();
-  if (leader === undefined || leader.options.leaseReads || !context.dice.chance(25)) return null;
+  if (leader === undefined || leader.options.leaseReads || !context.dice.chance(30)) return null;
   return `clock ${leader.id} stops ${6 * timeoutOf(context)}`;
 }
 
@@ -49,7 +49,7 @@ export function requestsToBothLeaders(context: Context): Step {
     dice.chance(40) && request(`writes ${name} = ${newValue()} to ${old.id}`),
     dice.chance(70) && 'settle',
     // It learns of its successor from a heartbeat, and gets the next request before any entry.
-    dice.chance(25) && [
+    dice.chance(45) && [
       `drop all append-request to ${old.id} with entries for ${timeout}`,
       `heal ${old.id}`,
       `cut ${old.id} -> ${group(ids(world.nodes).filter((id) => id !== old.id))} for ${timeout}`,

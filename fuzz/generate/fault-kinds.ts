@@ -140,6 +140,8 @@ const CHOOSERS: Readonly<Record<RandomFault, Fault>> = {
   'long-backlogs': sequences.withLeader(sequences.longBacklogs),
   'strained-leases': sequences.withLeader(sequences.strainedLeases),
   'own-operations': ownOperations,
+  'interrupted-elections': sequences.withLeader(sequences.interruptedElections),
+  'silent-followers': sequences.withLeader(sequences.silentFollowers),
 };
 
 /** Whether the runs of an edition draw a kind. */

@@ -34,17 +34,10 @@ export function crossedOperations(context: Context): Step {
     steps.push([gap, (later) => operation(later, leader, other)]);
   }
   const [fault, end] = obstacle(context, leader, other);
-  // With time, the other node falls behind, and the leader backs off.
+  // With time, the other node falls behind.
   const lead = (later: Context): Step =>
     later.world.leader()?.id === leader &&
-    later.dice.chance(45) && [
-      requestsToLeader,
-      wait(later, [-1, 3, timeout]),
-      (last) =>
-        last.world.leader()?.id === leader &&
-        last.dice.chance(35) &&
-        `tick ${last.dice.pick([4, 12]) * timeout}`,
-    ];
+    later.dice.chance(45) && [requestsToLeader, wait(later, [-1, 3, timeout])];
   if (dice.chance(65)) steps.unshift([fault, lead]);
   else steps.splice(dice.between(1, steps.length), 0, [wait(context, [0, 1, 1, 2, 3]), fault]);
   const [second, secondEnd] = dice.chance(30) ? obstacle(context, leader, other) : [null, null];
@@ -81,7 +74,8 @@ export function operation(context: Context, id: NodeId, other: NodeId): string {
   ]);
 }
 
-function change(context: Context, id: NodeId, other: NodeId): string {
+/** A membership change that concerns one of two nodes, or a new one. */
+export function change(context: Context, id: NodeId, other: NodeId): string {
   const { dice, world } = context;
   const { can } = world.raft.about;
   const { voters, learners } = newestConfiguration(world);

@@ -1,8 +1,20 @@
 // A leadership transfer meets an obstacle: messages are late, or the target is slow or unreachable.
 
+import type { NodeId } from '../../../core/index.ts';
 import { type Context, leaderAndOthers, type Step } from '../context.ts';
 import { resumption } from '../node-faults.ts';
-import { aftermath, election, requests, slowDisk, wait, writeThenRead } from './parts.ts';
+import { operation } from './crossed-operations.ts';
+import {
+  aftermath,
+  election,
+  readFrom,
+  requests,
+  slowDisk,
+  timeoutOf,
+  wait,
+  waitUntil,
+  writeThenRead,
+} from './parts.ts';
 
 /** Ticks to wait for the transfer, often until it is aborted; -1 waits for a settled cluster. */
 const TRANSFER_WAITS: readonly number[] = [-1, 3, 12, 25, 25, 45];
@@ -13,6 +25,8 @@ export function disturbedTransfers(context: Context): Step {
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const target = dice.pick(others);
+  if (context.world.edition.aimsFaults === true && dice.chance(50))
+    return roundTrip(context, leader.id, target);
   const message = dice.pick([
     'timeout-now',
     'timeout-now',
@@ -41,5 +55,28 @@ export function disturbedTransfers(context: Context): Step {
     obstacle === `pause ${target}` && resumption(context, String(target)),
     wait(context),
     dice.chance(50) ? writeThenRead(context, leader.id) : aftermath(context, leader.id),
+  ];
+}
+
+/** The leadership moves away and back so fast that requests of the first term have not timed out when they arrive. */
+function roundTrip(context: Context, leader: NodeId, target: NodeId): Step {
+  const { dice, world } = context;
+  const term = world.node(leader).core?.currentTerm ?? 0;
+  const handOver = (id: NodeId): Step => [
+    `transfer leadership to ${id}`,
+    waitUntil((later) => later.world.leader()?.id === id, timeoutOf(context)),
+    wait(context, [-1, 2, 3]),
+  ];
+  return [
+    `hold append-${dice.chance(70) ? 'request' : 'response'} of term ${term}`,
+    wait(context, [0, 1, 2]),
+    dice.chance(70) ? readFrom(context, leader) : operation(context, leader, target),
+    wait(context, [-1, -1, 1]),
+    handOver(target),
+    handOver(leader),
+    dice.chance(40) && ((later) => readFrom(later, leader)),
+    'release',
+    'tick 4',
+    aftermath(context, leader),
   ];
 }

@@ -1,0 +1,107 @@
+// An election stops at one of its steps, and the cluster moves on. What is left of it, such as a role, a message or half of a
+// stored vote, then meets the next leader or the next candidate.
+
+import type { NodeId } from '../../../core/index.ts';
+import { type Context, group, type Step } from '../context.ts';
+import { betweenWrites, heartbeatsFirst, leaderAndVoters } from './interruptions.ts';
+import { burst, election, exposure, recoveryAround, timeoutOf, wait, waitUntil } from './parts.ts';
+
+export function interruptedElections(context: Context): Step {
+  const { dice, world } = context;
+  const cluster = leaderAndVoters(context);
+  if (cluster === null) return null;
+  const { leader, voters } = cluster;
+  // With pre-vote, a node that is behind seldom gets to ask for a vote.
+  const isOfVoter = voters.length > 1 && dice.chance(world.node(leader).options.preVote ? 8 : 70);
+  return (isOfVoter ? interruptedVote : stalledCampaign)(context, leader, voters);
+}
+
+/** Makes a node campaign, and does not wait for the result. */
+function campaign({ dice, world }: Context, id: NodeId): Step {
+  const { can } = world.raft.about;
+  if (
+    can.has('transfer') &&
+    world.leader() !== undefined &&
+    dice.chance(can.has('campaign') ? 50 : 90)
+  )
+    return `transfer leadership to ${id}`;
+  if (can.has('campaign')) return `campaign ${id}${can.has('forced-campaigns') ? ' by force' : ''}`;
+  const { electionTimeoutTicksMax: timeout } = world.node(id).options;
+  return [
+    `drop all append-request for ${timeout}`,
+    `tick ${world.node(id).options.electionTimeoutTicksMin - 1}`,
+  ];
+}
+
+function campaigns(id: NodeId): (context: Context) => boolean {
+  return ({ world }) => world.node(id).state === 'candidate';
+}
+
+/** A campaign waits for its order, its disk, its requests or their answers. */
+function stalledCampaign(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
+  const { dice, world } = context;
+  const id = dice.pick(others);
+  const rivals = others.filter((other) => other !== id);
+  const timeout = timeoutOf(context);
+  const [obstacle, end, isReplaced] = dice.weighted<readonly [string, string, boolean]>([
+    [[`hold timeout-now to ${id}`, 'release', true], world.raft.about.can.has('transfer') ? 1 : 0],
+    [[`disk ${id} full`, `disk ${id} works`, dice.chance(15)], 4],
+    [[`hold vote-request from ${id}`, 'release', dice.chance(80)], 2],
+    [[`hold vote-response to ${id}`, 'release', dice.chance(80)], 3],
+  ]);
+  const start = [obstacle, campaign(context, id), waitUntil(campaigns(id), timeout)];
+  if (!isReplaced || rivals.length === 0) {
+    return [
+      start,
+      // A leader takes no writes until it has given up a transfer.
+      `tick ${timeout + dice.between(2, 5)}`,
+      [burst(dice.between(1, 3)), 'tick 4'],
+      dice.chance(85) && recoveryAround(id),
+      end,
+      wait(context),
+    ];
+  }
+  // A campaign lasts longer if its clock stops. Leases must not rely on such a clock.
+  const isSlow = !world.node(id).options.leaseReads && dice.chance(80);
+  return [
+    start,
+    isSlow && `clock ${id} stops ${7 * timeout}`,
+    wait(context, [-1, -1, 2, 4]),
+    `isolate ${id}`,
+    election([leader, ...rivals], 85),
+    dice.chance(50) && [burst(1), 'settle'],
+    dice.chance(70) ? heartbeatsFirst(context, id) : [`heal ${id}`, wait(context, [0, 2, 5])],
+    end,
+    wait(context, [-1, 3, 5]),
+    dice.chance(25) && exposure(id),
+  ];
+}
+
+/** A node fails while it stores a vote. An earlier leader, which has missed entries since, is the next to ask for one. */
+function interruptedVote(context: Context, earlier: NodeId, others: readonly NodeId[]): Step {
+  const { dice, world } = context;
+  const voter = dice.pick(others);
+  const rest = others.filter((other) => other !== voter);
+  const successor = dice.pick(rest);
+  const candidate = rest.length > 1 && dice.chance(30) ? dice.pick(rest) : voter;
+  const timeout = timeoutOf(context);
+  const { can } = world.raft.about;
+  const hasHeard = ({ world: later }: Context): boolean =>
+    later.node(voter).core?.leaderId === successor;
+  return [
+    // Its latest vote then stays the one for the earlier leader.
+    dice.chance(85) && `drop all vote-request to ${voter} for ${timeout}`,
+    election([successor], 100),
+    waitUntil(hasHeard, timeout),
+    `crash ${earlier}`,
+    [burst(dice.between(1, 2)), 'settle', 'tick 2'],
+    betweenWrites(voter, (later) => campaign(later, candidate)),
+    `cut {${earlier} ${voter}} <-> ${group(rest)}`,
+    `restart ${earlier}`,
+    can.has('campaign')
+      ? `campaign ${earlier}`
+      : [`clock ${voter} stops ${2 * timeout}`, waitUntil(campaigns(earlier), 2 * timeout)],
+    wait(context, [3, 5, 8]),
+    'heal',
+  ];
+}

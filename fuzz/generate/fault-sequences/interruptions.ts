@@ -1,0 +1,57 @@
+// Parts of sequences that stop a node halfway through something: between the writes of one request, or between the news of
+// a leader and its entries.
+
+import type { NodeId } from '../../../core/index.ts';
+import { mayVote } from '../../../sim/index.ts';
+import { type Context, leaderAndOthers, type Step } from '../context.ts';
+import { timeoutOf, waitUntil } from './parts.ts';
+
+/** The leader and the other voters that run; null unless there are some of both. */
+export function leaderAndVoters(context: Context): { leader: NodeId; voters: NodeId[] } | null {
+  const cluster = leaderAndOthers(context);
+  if (cluster === null) return null;
+  const { id, core } = cluster.leader;
+  const voters = cluster.others.filter((other) => mayVote(core.configuration, other));
+  return voters.length === 0 ? null : { leader: id, voters };
+}
+
+/** Waits until a node has begun a write. A leader that has backed off may take some timeouts to cause one. */
+function nextWrite(id: NodeId): Step {
+  return (context) =>
+    waitUntil(({ world }) => world.node(id).disk.pending.length > 0, 3 * timeoutOf(context));
+}
+
+/** Some of the writes that `cause` leads to succeed. Then the next one fails, or the node crashes. */
+export function betweenWrites(
+  id: NodeId,
+  cause: Step,
+  counts: readonly number[] = [0, 1, 2, 2, 2],
+): Step {
+  return ({ dice, world }) => {
+    const { can } = world.raft.about;
+    const count = dice.pick(counts);
+    const stored = can.has('late-write-errors') && dice.chance(25) ? ' after storing it' : '';
+    const completions = (length: number): Step =>
+      Array.from({ length }, () => [`disk ${id} completes 1 write`, 'settle']);
+    const error = `disk ${id} fails next write${stored}`;
+    const start = [`disk ${id} full`, cause, nextWrite(id)];
+    if (!can.has('write-errors') || dice.chance(30))
+      return [start, completions(count), `crash ${id}`, `disk ${id} works`, `restart ${id}`];
+    // An error strikes the next write that begins, and not the one that is under way.
+    return count === 0
+      ? [error, cause]
+      : [start, completions(count - 1), error, `disk ${id} works`];
+  };
+}
+
+/** A node is reconnected, and learns of the leader from a heartbeat, before any entry arrives. */
+export function heartbeatsFirst(context: Context, id: NodeId): Step {
+  const timeout = timeoutOf(context);
+  const knowsLeader = ({ world }: Context): boolean =>
+    world.node(id).core?.leaderId === world.leader()?.id;
+  return [
+    `drop all append-request to ${id} with entries for ${timeout}`,
+    `heal ${id}`,
+    waitUntil(knowsLeader, timeout),
+  ];
+}

@@ -1,0 +1,71 @@
+// Followers stop answering a leader that stays in office. Its requests time out and its retries become rare, while it
+// needs these followers for an operation or for its quorum.
+
+import type { NodeId } from '../../../core/index.ts';
+import { type Context, group, type Step } from '../context.ts';
+import { operation } from './crossed-operations.ts';
+import { leaderAndVoters } from './interruptions.ts';
+import { burst, nextTerm, recoveryOf, timeoutOf } from './parts.ts';
+
+export function silentFollowers(context: Context): Step {
+  const cluster = leaderAndVoters(context);
+  if (cluster === null) return null;
+  const { leader, voters } = cluster;
+  const isLong = voters.length > 1 && context.dice.chance(60);
+  return (isLong ? longSilence : dwindlingQuorum)(context, leader, voters);
+}
+
+/** One follower is silent until the leader has backed off. */
+function longSilence(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
+  const { dice, world } = context;
+  const id = dice.pick(others);
+  const timeout = timeoutOf(context);
+  const [fault, end] = dice.weighted([
+    [[`isolate ${id}`, `heal ${id}`], 8],
+    [[`crash ${id}`, `restart ${id}`], 1],
+    [[`drop all append-request to ${id} with entries`, 'calm'], 1],
+  ]);
+  const silence = [fault, burst(1), `tick ${Math.ceil(6.5 * timeout)}`];
+  // Without pre-vote, the follower returns with a later term.
+  if (dice.chance(world.node(id).options.preVote ? 10 : 55)) {
+    const rest = others.filter((other) => other !== id);
+    const lost = dice.take(rest, Math.floor(others.length / 2));
+    return [silence, end, `isolate ${group(lost)}`, burst(1), `tick ${3 * timeout}`, 'heal'];
+  }
+  const request =
+    world.raft.about.can.has('transfer') && dice.chance(70)
+      ? `transfer leadership to ${id}`
+      : (later: Context) => operation(later, leader, id);
+  return [
+    silence,
+    // An operator who sees no result asks again.
+    Array.from({ length: dice.pick([1, 1, 2]) }, () => [request, `tick ${timeout + 2}`]),
+    [request, 'tick 2'],
+    end,
+    dice.chance(85) && [nextTerm(leader), recoveryOf((some) => some.includes(leader))],
+  ];
+}
+
+/** The followers fall silent one after the other, so that the leader's requests time out at different times. */
+function dwindlingQuorum(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
+  const { dice } = context;
+  const timeout = timeoutOf(context);
+  const lasting = `for ${4 * timeout}`;
+  const silence = dice.weighted<(id: NodeId) => string>([
+    // Such a follower may still answer heartbeats.
+    [(id) => `disk ${id} full ${lasting}`, 6],
+    [(id) => `pause ${id} ${lasting}`, 1],
+    [(id) => `cut ${id} -> ${leader} ${lasting}`, 1],
+  ]);
+  const half = Math.ceil(others.length / 2);
+  return [
+    'tick 2',
+    [others.slice(0, half), others.slice(half)].map((some) => [
+      some.map(silence),
+      burst(1),
+      `tick ${Math.ceil((dice.between(50, 80) * timeout) / 100)}`,
+    ]),
+    dice.chance(90) && `isolate ${leader} for ${3 * timeout}`,
+    `tick ${3 * timeout}`,
+  ];
+}
