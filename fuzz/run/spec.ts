@@ -98,7 +98,10 @@ const STEADY_TICKS: Weights = [
   [2000, 2],
 ];
 
-/** Since edition 0.9, fewer ticks are lost on clusters that cannot work, and a stepwise run has several sequences of faults. */
+/**
+ * Since edition 0.9, fewer ticks are lost on clusters that cannot work, and a stepwise run has several sequences of faults.
+ * A tick of a working cluster costs more, so the long runs are as many as 1.25 times the cost of edition 0.8 allows.
+ */
 const AIMED = {
   sizes: [
     [3, 46],
@@ -115,10 +118,9 @@ const AIMED = {
     [70, 5],
   ],
   steady: [
-    [150, 14],
-    [400, 4],
-    [1000, 11],
-    [2000, 1],
+    [150, 21],
+    [400, 2],
+    [1000, 7],
   ],
 } as const;
 
