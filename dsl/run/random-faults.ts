@@ -666,7 +666,7 @@ const RECORDS = {
     help: 'One message arrives after its timeout, and after later ones.',
     causes: ['reordering'],
     family: 'network',
-    likelihood: 30,
+    likelihood: 45,
     weight: 5,
     isSequence: true,
     drawnIf: 'aimsFaults',

@@ -274,13 +274,13 @@ function snapshotInstallation(context: Context, leader: NodeId, others: readonly
   ];
   return [
     [progress, 'tick 3'],
-    dice.chance(55) ? afterAbsence : afterStall,
+    dice.chance(65) ? afterAbsence : afterStall,
     catchUp(context, id),
-    dice.chance(60) ? newcomerOf(id) : dice.chance(40) && exposure(id),
+    dice.chance(40) ? newcomerOf(id) : dice.chance(40) && exposure(id),
   ];
 }
 
-/** Waits for a node's next event of a kind, but at most so many ticks. */
+/** Waits for a node's next event of a kind while there is a leader, but at most so many ticks. */
 function untilEvent(kind: NodeEventKind, id: NodeId, ticks: number): Step {
   const count = ({ world }: Context): number => {
     const counts: ReadonlyMap<NodeEventKind, number> = world.node(id).eventCounts;
@@ -288,7 +288,7 @@ function untilEvent(kind: NodeEventKind, id: NodeId, ticks: number): Step {
   };
   return (context) => {
     const before = count(context);
-    return waitUntil((later) => count(later) > before, ticks);
+    return waitUntil((later) => count(later) > before || later.world.leader() === undefined, ticks);
   };
 }
 
@@ -315,7 +315,10 @@ function catchUp(context: Context, id: NodeId): Step {
     world.node(id).core?.log.lastTerm === world.leader()?.core.log.lastTerm;
   return [
     waitUntil(hasCaughtUp, 3 * timeoutOf(context)),
-    (later) => !hasCaughtUp(later) && recoveryOf((some) => some.includes(id)),
+    (later) =>
+      later.world.leader() !== undefined &&
+      !hasCaughtUp(later) &&
+      recoveryOf((some) => some.includes(id)),
     wait(context),
   ];
 }
@@ -325,6 +328,7 @@ function newcomerOf(id: NodeId): Step {
   return (context) => {
     const newcomer = outsidersOf(context).at(0);
     if (newcomer === undefined || !context.world.raft.about.can.has('changes')) return exposure(id);
-    return [election([id], 85), 'tick 2', `add ${newcomer}`, 'tick 2', catchUp(context, newcomer)];
+    const addition = ['tick 2', `add ${newcomer}`, 'tick 2', catchUp(context, newcomer)];
+    return [election([id], 85), ({ world }) => world.leader()?.id === id && addition];
   };
 }

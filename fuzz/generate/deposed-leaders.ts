@@ -24,14 +24,16 @@ export function isLeaderCutOff(world: World): boolean {
 /** A leader that is cut off notices that later if its clock stops. Leases must not rely on such a clock. */
 export function delayedStepDown(context: Context): Step {
   const leader = context.world.leader();
-  if (leader === undefined || leader.options.leaseReads || !context.dice.chance(30)) return null;
+  if (leader === undefined || leader.options.leaseReads || !context.dice.chance(35)) return null;
   return `clock ${leader.id} stops ${6 * timeoutOf(context)}`;
 }
 
 export function requestsToBothLeaders(context: Context): Step {
   const { dice, world, newValue } = context;
   const [old, leader] = [deposedLeader(world), world.leader()];
-  if (old === undefined || leader === undefined || dice.chance(30)) return null;
+  if (old === undefined || leader === undefined) return null;
+  const isStopped = old.clock.stoppedUntil > world.now;
+  if (dice.chance(isStopped ? 10 : 30)) return null;
   const name = key(context);
   const timeout = timeoutOf(context);
   const lease = old.options.leaseReads && dice.chance(80) ? ' by lease' : '';
@@ -49,7 +51,7 @@ export function requestsToBothLeaders(context: Context): Step {
     dice.chance(40) && request(`writes ${name} = ${newValue()} to ${old.id}`),
     dice.chance(70) && 'settle',
     // It learns of its successor from a heartbeat, and gets the next request before any entry.
-    dice.chance(45) && [
+    dice.chance(isStopped ? 70 : 25) && [
       `drop all append-request to ${old.id} with entries for ${timeout}`,
       `heal ${old.id}`,
       `cut ${old.id} -> ${group(ids(world.nodes).filter((id) => id !== old.id))} for ${timeout}`,

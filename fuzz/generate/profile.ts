@@ -119,6 +119,7 @@ const RAISED: readonly RandomFault[] = [
   'snapshot-errors',
   'errors-under-load',
   'lost-acknowledgements',
+  'disturbed-transfers',
 ];
 
 /** A kind that is named always occurs. Of the other kinds in a profile, the seed selects some. */

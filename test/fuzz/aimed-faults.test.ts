@@ -93,8 +93,34 @@ describe('overdue messages', () => {
       packet.kind === 'append-request' ? { ...packet, tick } : [],
     );
     const isOverdue = ({ id, from, to, tick }: (typeof requests)[number]): boolean =>
-      requests.some((one) => one.from === from && one.to === to && one.id > id && one.tick < tick - 20);
+      requests.some(
+        (one) => one.from === from && one.to === to && one.id > id && one.tick < tick - 20,
+      );
     expect(requests.some(isOverdue)).toBe(true);
+  });
+});
+
+describe('an interrupted election', () => {
+  it('leaves a candidate behind while a later term has a leader', () => {
+    const run = start('interrupted-elections', 600, 1);
+    const { world } = run.scope;
+    const isBehind = (): boolean =>
+      world.nodes.some(
+        ({ state, core }) =>
+          state === 'candidate' &&
+          (core?.currentTerm ?? 0) < (world.leader()?.core.currentTerm ?? 0),
+      );
+    let ticks = 0;
+    while (!run.advance(1)) ticks += Number(isBehind());
+    expect(run.result().verdict).toBe('passed');
+    expect(ticks).toBeGreaterThan(0);
+  });
+});
+
+describe('a silent follower', () => {
+  it('is asked twice to take over, before it is back', () => {
+    const lines = finish(start('silent-followers', 1_000, 1)).join('\n');
+    expect(lines).toMatch(/^tick 50\n(transfer leadership to \d)\ntick 12\n\1$/m);
   });
 });
 

@@ -46,8 +46,8 @@ function stalledCampaign(context: Context, leader: NodeId, others: readonly Node
   const [obstacle, end, isReplaced] = dice.weighted<readonly [string, string, boolean]>([
     [[`hold timeout-now to ${id}`, 'release', true], world.raft.about.can.has('transfer') ? 1 : 0],
     [[`disk ${id} full`, `disk ${id} works`, dice.chance(15)], 4],
-    [[`hold vote-request from ${id}`, 'release', dice.chance(80)], 2],
-    [[`hold vote-response to ${id}`, 'release', dice.chance(80)], 3],
+    [[`hold vote-request from ${id}`, 'release', dice.chance(80)], 1],
+    [[`hold vote-response to ${id}`, 'release', dice.chance(90)], 4],
   ]);
   const start = [obstacle, campaign(context, id), waitUntil(campaigns(id), timeout)];
   if (!isReplaced || rivals.length === 0) {
@@ -62,7 +62,7 @@ function stalledCampaign(context: Context, leader: NodeId, others: readonly Node
     ];
   }
   // A campaign lasts longer if its clock stops. Leases must not rely on such a clock.
-  const isSlow = !world.node(id).options.leaseReads && dice.chance(80);
+  const isSlow = !world.node(id).options.leaseReads && dice.chance(90);
   return [
     start,
     isSlow && `clock ${id} stops ${7 * timeout}`,
@@ -70,10 +70,10 @@ function stalledCampaign(context: Context, leader: NodeId, others: readonly Node
     `isolate ${id}`,
     election([leader, ...rivals], 85),
     dice.chance(50) && [burst(1), 'settle'],
-    dice.chance(70) ? heartbeatsFirst(context, id) : [`heal ${id}`, wait(context, [0, 2, 5])],
+    dice.chance(80) ? heartbeatsFirst(context, id) : [`heal ${id}`, wait(context, [0, 2, 5])],
     end,
     wait(context, [-1, 3, 5]),
-    dice.chance(25) && exposure(id),
+    dice.chance(15) && exposure(id),
   ];
 }
 

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../core/index.ts';
 import { type Context, group, type Step } from '../context.ts';
 import { operation } from './crossed-operations.ts';
 import { leaderAndVoters } from './interruptions.ts';
-import { burst, nextTerm, recoveryOf, timeoutOf } from './parts.ts';
+import { burst, nextTerm, recoveryOf, timeoutOf, waitUntil } from './parts.ts';
 
 export function silentFollowers(context: Context): Step {
   const cluster = leaderAndVoters(context);
@@ -25,25 +25,35 @@ function longSilence(context: Context, leader: NodeId, others: readonly NodeId[]
     [[`crash ${id}`, `restart ${id}`], 1],
     [[`drop all append-request to ${id} with entries`, 'calm'], 1],
   ]);
-  const silence = [fault, burst(1), `tick ${Math.ceil(6.5 * timeout)}`];
+  const isReplaced = ({ world: later }: Context): boolean => later.leader()?.id !== leader;
+  // Without that leader, the long wait would be for nothing.
+  const afterSilence = (steps: Step): Step => [
+    [fault, burst(1), `tick ${Math.ceil(1.5 * timeout)}`],
+    (later) => (isReplaced(later) ? end : [`tick ${5 * timeout}`, steps]),
+  ];
   // Without pre-vote, the follower returns with a later term.
   if (dice.chance(world.node(id).options.preVote ? 10 : 55)) {
     const rest = others.filter((other) => other !== id);
     const lost = dice.take(rest, Math.floor(others.length / 2));
-    return [silence, end, `isolate ${group(lost)}`, burst(1), `tick ${3 * timeout}`, 'heal'];
+    return afterSilence([
+      end,
+      `isolate ${group(lost)}`,
+      burst(1),
+      waitUntil(isReplaced, 3 * timeout),
+      'heal',
+    ]);
   }
   const request =
     world.raft.about.can.has('transfer') && dice.chance(70)
       ? `transfer leadership to ${id}`
       : (later: Context) => operation(later, leader, id);
-  return [
-    silence,
+  return afterSilence([
     // An operator who sees no result asks again.
     Array.from({ length: dice.pick([1, 1, 2]) }, () => [request, `tick ${timeout + 2}`]),
     [request, 'tick 2'],
     end,
     dice.chance(85) && [nextTerm(leader), recoveryOf((some) => some.includes(leader))],
-  ];
+  ]);
 }
 
 /** The followers fall silent one after the other, so that the leader's requests time out at different times. */
@@ -66,6 +76,6 @@ function dwindlingQuorum(context: Context, leader: NodeId, others: readonly Node
       `tick ${Math.ceil((dice.between(50, 80) * timeout) / 100)}`,
     ]),
     dice.chance(90) && `isolate ${leader} for ${3 * timeout}`,
-    `tick ${3 * timeout}`,
+    waitUntil(({ world }) => world.node(leader).state !== 'leader', 3 * timeout),
   ];
 }
