@@ -11,7 +11,7 @@ export type Miscount = 'earlier-requests-answered' | 'non-voter-answered' | 'lea
 
 /** The only mistake that makes a quorum of the answers, or that needs the one which has just arrived. Otherwise undefined. */
 export function decisiveMiscount(
-  { evidence, nodes, raft, now }: World,
+  { checks, evidence, nodes, raft, now }: World,
   leader: NodeView,
   start: ReadStart,
 ): Miscount | undefined {
@@ -38,6 +38,9 @@ export function decisiveMiscount(
       isQuorum(peers.filter(isFresh), mayVote(configuration, id) ? 0 : 1),
   };
   const fitting = (Object.keys(suffices) as Miscount[]).filter((one) => suffices[one](answered));
+  // A leader that allows a read as it arrives has not waited for any answer.
+  if (fitting.length > 1 && checks.staleReads.isAtOnce(nodes[id]))
+    return fitting.find((one) => suffices[one]([]));
   const last = evidence.lastToAnswer(leader);
   const earlier = answered.filter((peer) => peer !== last || nodes[id].answeredAt[peer] !== now);
   const decisive = fitting.length > 1 ? fitting.filter((one) => !suffices[one](earlier)) : fitting;

@@ -175,8 +175,11 @@ export class StaleReads {
     return [...lease, isForgotten ? 'commit-lost-in-restart' : 'index-behind-commit'];
   }
 
-  /** Whether a node has waited for nothing since a read reached it. */
-  private isAtOnce({ id }: Server): boolean {
+  /**
+   * Whether a node has waited for nothing since a read reached it.
+   * @internal
+   */
+  isAtOnce({ id }: Server): boolean {
     const arrival = this.arrivals[id];
     return arrival?.tick === this.world.now && arrival.answers === this.world.evidence.answers;
   }
