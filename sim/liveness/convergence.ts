@@ -335,9 +335,11 @@ export class Convergence {
       exemptionFor(world, excuse.code, this.lack().rule) === undefined ||
       this.stallsWithout(excuse.culprit) ||
       this.stallsRetimed(excuse)
-    )
-      this.state = 'stalled';
-    else this.endAsImpossible(excuse);
+    ) {
+      // Only a run that would fail goes on, so that all others keep their hashes.
+      const isProven = world.halted || this.retimed !== undefined;
+      if (isProven || !this.limit.extendForLateLeader()) this.state = 'stalled';
+    } else this.endAsImpossible(excuse);
   }
 
   /** Whether the other nodes stall even without the one that an excuse blames. Tried in a copy. */

@@ -43,6 +43,9 @@ export class Deadline {
   private backlogAt = 0;
   private committedIndex = 0;
   private hasRaced = false;
+  /** The last tick with a leader, and the first one after an election that took half of the usual time or more. */
+  private ledAt: number;
+  private electedLateAt: number | undefined;
 
   constructor(world: World, among: readonly NodeId[] | null = null) {
     const servers = recoveringServers(world, among);
@@ -50,6 +53,7 @@ export class Deadline {
     this.world = world;
     this.among = among;
     this.startedAt = world.now;
+    this.ledAt = world.now;
     this.longestTimeout = longestTimeout(servers);
     this.at = world.now + pendingTicks(world, servers) + usual;
     this.listenTicks = usual >> 1;
@@ -58,6 +62,19 @@ export class Deadline {
   tick(): void {
     if (this.world.now === this.at - this.listenTicks) this.listen();
     this.world.tick();
+    if (this.world.currentLeader() === undefined) return;
+    if (this.world.now - this.ledAt > this.listenTicks) this.electedLateAt ??= this.world.now;
+    this.ledAt = this.world.now;
+  }
+
+  /** Gives the usual time to the leader of a long election, which has used up the time for the rest. Only one gets it. */
+  extendForLateLeader(): boolean {
+    const { world, electedLateAt } = this;
+    if (electedLateAt === undefined) return false;
+    const at = electedLateAt + usualTicks(world, recoveringServers(world, this.among));
+    if (at <= world.now) return false;
+    this.at = at;
+    return true;
   }
 
   /** Whether the time is over. Extends it instead, if a healthy cluster may need more. */

@@ -29,3 +29,26 @@ describe('a race for terms', () => {
     expect(outcomeOf(runCase({ ...RACE, bug }))).toBe('no-leader');
   });
 });
+
+describe('a leader that is elected just before the deadline', () => {
+  const LATE: Case = {
+    given: [
+      'edition 0.5; cluster of 3 with preVote off',
+      'elect 1; client a; tick until all has applied a; isolate 2',
+      'add 3; tick until 3.settledConfig is {0 1 2 3}',
+      'remove 0; tick 6; tick 20 timeouts',
+    ].join('; '),
+    lines: 'check {2 3} recover alone',
+  };
+
+  it('gets the time for a write', () => {
+    expect(outcomeOf(runCase(LATE, 'fast', { seed: '88' }))).toBe('passed');
+  });
+
+  it('stalls if it commits nothing in that time', () => {
+    const bug = instead('append-response', (node, response, out) => {
+      if (node.id !== 3) core.step(node, response, out);
+    });
+    expect(outcomeOf(runCase({ ...LATE, bug }, 'fast', { seed: '88' }))).not.toBe('passed');
+  });
+});
