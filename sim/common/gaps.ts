@@ -40,7 +40,8 @@ export const EXCUSES = {
   'damaged-leader': 'an entry is damaged in the memory of the leader',
   'removed-disturber': 'a former voter campaigns without pre-vote',
   'slow-messages': 'messages and writes are too slow for the election timeout',
-  'equal-timeouts': 'election timeouts vary too little to decide an election',
+  'equal-timeouts':
+    'election timeouts vary too little to decide an election, or keep every possible winner behind in terms',
   'short-terms': '`maxLeaderTicks` leaves a leader too little time',
   'lost-data': 'one of the nodes has lost its data, or is not part of the cluster',
   'no-intact-majority':

@@ -31,9 +31,10 @@ import { freezeOthers, silenceOthers } from './freeze.ts';
 import { stallDetails, stallFacts } from './stall-facts.ts';
 import { countExcuse, exemptionFor } from './excused.ts';
 import { awaitsOperations } from './open-operations.ts';
+import { outrunExcuse } from './outrun.ts';
 import { arePeersUpToDate } from './read-only-peers.ts';
 import { retimedCopy, takeOutcome, unlessCrashed } from './trials.ts';
-import { unrecoverable } from './unrecoverable.ts';
+import { type StallExcuse, unrecoverable } from './unrecoverable.ts';
 import { isReported } from '../common/model.ts';
 import { leavesOut } from '../common/stage.ts';
 import { presumedLeader } from '../server/presumed-leader.ts';
@@ -329,7 +330,9 @@ export class Convergence {
 
   private checkStall(): void {
     const { world } = this;
-    const excuse = unrecoverable(world);
+    // In a retimed copy, the rivals have already waited for an election.
+    const excuse: StallExcuse | undefined =
+      unrecoverable(world) ?? (this.isRetimed ? undefined : outrunExcuse(world));
     if (
       excuse === undefined ||
       exemptionFor(world, excuse.code, this.lack().rule) === undefined ||

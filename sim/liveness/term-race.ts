@@ -2,10 +2,10 @@
 // be the only node that can win. That voter learns each term from a rejection, and so starts behind. It wins once it
 // has drawn the shorter timeout often enough to campaign first, which takes far more elections than a tie does.
 
-import { mayVote } from '../common/majority.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { couldLead } from './electable.ts';
+import { isUnasked } from './outrun.ts';
 import { longestTimeout } from './recovery-time.ts';
 import { patientCopy, unlessCrashed } from './trials.ts';
 
@@ -36,12 +36,7 @@ export function ticksToWinRace(world: World, servers: readonly Server[]): number
   });
 }
 
-function isRace({ core: one }: Server, { core: rival, options }: Server): boolean {
-  if (one === null || rival === null || options.preVote) return false;
-  return (
-    mayVote(one.configuration, rival.id) &&
-    mayVote(rival.configuration, rival.id) &&
-    !mayVote(rival.configuration, one.id) &&
-    Math.abs(rival.currentTerm - one.currentTerm) <= TERMS_BEHIND_MAX
-  );
+function isRace(one: Server, rival: Server): boolean {
+  const apart = Math.abs((rival.core?.currentTerm ?? 0) - (one.core?.currentTerm ?? 0));
+  return isUnasked(one, rival) && apart <= TERMS_BEHIND_MAX;
 }

@@ -163,7 +163,8 @@ function haveMet(some: readonly number[], others: readonly number[], ticks: numb
   return some.some((tick) => others.some((other) => Math.abs(tick - other) < ticks));
 }
 
-function timeoutOf({ options }: Server): string {
+/** The range of a node's election timeout, as a test writes it. */
+export function timeoutOf({ options }: Server): string {
   return `${options.electionTimeoutTicksMin}..${options.electionTimeoutTicksMax}`;
 }
 

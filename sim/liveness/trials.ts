@@ -1,12 +1,14 @@
 // Copies of a world in which the final check tries something out.
 
+import type { NodeId } from '../../core/index.ts';
 import type { Excuse } from '../common/gaps.ts';
 import { ImplementationFailure } from '../common/implementation.ts';
 import { setOptions } from '../faults/index.ts';
 import { takeTolerated } from '../tolerance.ts';
 import type { World } from '../world.ts';
 import { liveServers } from './electable.ts';
-import { tripTicks } from './recovery-time.ts';
+import { lostRaces } from './outrun.ts';
+import { tripTicks, usualTicks } from './recovery-time.ts';
 
 const OF_TIMING: readonly Excuse['code'][] = ['slow-messages', 'equal-timeouts', 'short-terms'];
 
@@ -21,6 +23,7 @@ export function patientCopy(world: World): World {
 /**
  * If an excuse blames the timing: a copy with fast messages and writes, in which the slow ones are over. Only the
  * built-in Raft also gets varied timeouts and unlimited terms, because a library takes options only at its start.
+ * A rival that outruns the possible winners waits for their election.
  */
 export function retimedCopy(world: World, { code }: Excuse): World | undefined {
   if (!OF_TIMING.includes(code)) return undefined;
@@ -32,7 +35,20 @@ export function retimedCopy(world: World, { code }: Excuse): World | undefined {
     setOptions(copy, id, { electionTimeoutTicksMax: most, maxLeaderTicks: 0 });
   }
   for (let left = tripTicks(world); left > 0; left--) copy.tick();
+  holdBack(
+    copy,
+    lostRaces(world).map(({ rival }) => rival.id),
+  );
   return copy;
+}
+
+/** Stops the clocks of some nodes until there is a leader, or the usual time for that is over. */
+function holdBack(copy: World, ids: readonly NodeId[]): void {
+  if (ids.length === 0) return;
+  const end = copy.now + usualTicks(copy, liveServers(copy));
+  for (const id of ids) copy.node(id).clock.stoppedUntil = end;
+  while (copy.now < end && !copy.halted && copy.currentLeader() === undefined) copy.tick();
+  for (const id of ids) copy.node(id).clock.stoppedUntil = 0;
 }
 
 /** Takes over what a copy went on past, and the violation that stopped it. Returns whether there is one. */

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import * as core from '../../core/index.ts';
 import { instead } from '../checks/bugs.ts';
-import { type Case, outcomeOf, runCase } from '../checks/case.ts';
+import { type Bug, type Case, outcomeOf, runCase } from '../checks/case.ts';
 
 const RACE: Case = {
   given: [
@@ -16,17 +16,45 @@ const RACE: Case = {
   lines: 'check {2 3} recover alone',
 };
 
+const REJECTS_STRANGERS = instead('vote-request', (node, request, out) => {
+  const isKnown = node.configuration.voters.includes(request.from);
+  core.step(node, isKnown ? request : { ...request, lastLogIndex: 0, lastLogTerm: 0 }, out);
+});
+
 describe('a race for terms', () => {
   it.each(['1', '2', '3', '4', '5', '6'])('gets the time that it needs with seed %s', (seed) => {
     expect(outcomeOf(runCase(RACE, 'fast', { seed }))).toBe('passed');
   });
 
   it('is a stall if the rival rejects a candidate that it does not know', () => {
+    expect(outcomeOf(runCase({ ...RACE, bug: REJECTS_STRANGERS }))).toBe('no-leader');
+  });
+});
+
+describe('a rival with a shorter timeout than the only possible winner', () => {
+  const outrun = (timeout: string): Case => ({
+    given: [
+      'cluster of 3 with preVote off, electionTimeout 10..15, heartbeatTicks 2',
+      `set 1.electionTimeout to ${timeout}`,
+      'campaign 0; settle; isolate 1; add 3; settle; remove 0; settle',
+    ].join('; '),
+    lines: 'check {1 3} recover alone',
+  });
+
+  it.each(['4', '5..7', '8..11', '9..14'])('is no stall with a timeout of %s', (timeout) => {
+    for (const seed of ['1', '2', '3'])
+      expect(outcomeOf(runCase(outrun(timeout), 'fast', { seed }))).toBe('passed');
+  });
+
+  it('is a stall if it would not vote for that node in a later term either', () => {
+    expect(outcomeOf(runCase({ ...outrun('5..7'), bug: REJECTS_STRANGERS }))).toBe('no-leader');
+  });
+
+  it('is a stall if it does not tell that node its term', () => {
     const bug = instead('vote-request', (node, request, out) => {
-      const isKnown = node.configuration.voters.includes(request.from);
-      core.step(node, isKnown ? request : { ...request, lastLogIndex: 0, lastLogTerm: 0 }, out);
+      if (request.term >= node.currentTerm) core.step(node, request, out);
     });
-    expect(outcomeOf(runCase({ ...RACE, bug }))).toBe('no-leader');
+    expect(outcomeOf(runCase({ ...outrun('5..7'), bug }))).toBe('no-leader');
   });
 });
 
@@ -45,10 +73,13 @@ describe('a leader that is elected just before the deadline', () => {
     expect(outcomeOf(runCase(LATE, 'fast', { seed: '88' }))).toBe('passed');
   });
 
-  it('stalls if it commits nothing in that time', () => {
-    const bug = instead('append-response', (node, response, out) => {
-      if (node.id !== 3) core.step(node, response, out);
-    });
-    expect(outcomeOf(runCase({ ...LATE, bug }, 'fast', { seed: '88' }))).not.toBe('passed');
+  it('stalls if it accepts no write in that time', () => {
+    const bug = {
+      propose: (node, ...rest) =>
+        node.id === 3
+          ? { ok: false, reason: 'not-leader', leader: core.NOBODY }
+          : core.propose(node, ...rest),
+    } satisfies Bug;
+    expect(outcomeOf(runCase({ ...LATE, bug }, 'fast', { seed: '88' }))).toBe('no-write');
   });
 });

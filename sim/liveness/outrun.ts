@@ -1,0 +1,61 @@
+// A race for terms (term-race.ts) that the timeouts decide against every node that could win. The rival has the
+// shorter timeout, so it has begun another term, and voted for itself, whenever the next request for its vote arrives.
+
+import type { Excuse } from '../common/gaps.ts';
+import { mayVote } from '../common/majority.ts';
+import type { Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+import { couldLead, liveServers } from './electable.ts';
+import { tripTicks } from './recovery-time.ts';
+import { timeoutOf } from './timing-requirement.ts';
+
+/** Whether one of a node's voters is a rival without pre-vote, which campaigns without asking it. */
+export function isUnasked({ core: one }: Server, { core: rival, options }: Server): boolean {
+  if (one === null || rival === null || options.preVote) return false;
+  return (
+    mayVote(one.configuration, rival.id) &&
+    mayVote(rival.configuration, rival.id) &&
+    !mayVote(rival.configuration, one.id)
+  );
+}
+
+/** Each node that could win, with each rival that outruns it. Empty if there is a leader, or if one has no such rival. */
+export function lostRaces(world: World): readonly { one: Server; rival: Server }[] {
+  if (world.currentLeader() !== undefined) return [];
+  const live = liveServers(world);
+  const able = live.filter((server) => couldLead(server, live));
+  const races = able.map((one) =>
+    live
+      .filter((rival) => !able.includes(rival) && outruns(world, rival, one))
+      .map((rival) => ({ one, rival })),
+  );
+  return races.some(({ length }) => length === 0) ? [] : races.flat();
+}
+
+/** That the timeouts keep every possible winner behind a rival. */
+export function outrunExcuse(world: World): Excuse | undefined {
+  const race = lostRaces(world).at(0);
+  if (race === undefined) return undefined;
+  const { one, rival } = race;
+  const detail = `${one.name} could win, but ${rival.name} does not know it as a voter, runs without pre-vote, and stays ahead in terms, because its election timeout is ${timeoutOf(rival)} and that of ${one.name} is ${timeoutOf(one)}`;
+  return { code: 'equal-timeouts', detail };
+}
+
+/** Both must campaign, and the slower one must learn the rival's term from each rejection. */
+function outruns(world: World, rival: Server, one: Server): boolean {
+  if (one.core === null || rival.core === null || !isUnasked(one, rival)) return false;
+  const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = rival.options;
+  const { electionTimeoutTicksMin: ownLeast, electionTimeoutTicksMax: ownMost } = one.options;
+  // From one rejection to the next, a candidate waits for a timeout and for an answer.
+  const round = ownMost + 4 * tripTicks(world);
+  const campaigns = ({ campaigned }: Server): boolean =>
+    campaigned !== null && world.now - campaigned.tick <= 2 * round;
+  const behind = rival.core.currentTerm - one.core.currentTerm;
+  return (
+    least + most < ownLeast + ownMost &&
+    campaigns(rival) &&
+    campaigns(one) &&
+    behind >= -1 &&
+    behind <= Math.ceil(round / least) + 1
+  );
+}
