@@ -6,6 +6,8 @@ import type { Removal } from '../facts/logs.ts';
 import { lostWrite } from '../facts/harm.ts';
 import { type Check, rule } from '../rule.ts';
 
+const HEADLINE = 'Committed entry removed';
+
 const COMMITTED_LATER = {
   when: 'the entry was committed in a term that the node has not reached',
   still: 'a leader before that term had another entry at that index',
@@ -14,7 +16,7 @@ const COMMITTED_LATER = {
 export const entryRemoved = rule({
   property: 'committed-never-changes',
   code: 'entry-removed',
-  headline: 'Committed entry removed',
+  headline: HEADLINE,
   evidence: 'act',
   says: 'No node truncates a committed entry.',
   source: 'paper 5.4',
@@ -57,7 +59,9 @@ function checkRemoval(
   const { id, name } = server;
   const removed = check.ledger.committedText(index);
   check.fail(id, {
-    ...(!isOnMajority(check, server, index) && lostWrite(check.ledger, index)),
+    ...(isOnMajority(check, server, index)
+      ? { headline: HEADLINE }
+      : lostWrite(check.ledger, index)),
     facts: [how],
     details: check.ledger.causes.ofLog(server),
     about: { index, term: check.ledger.committed.at(index)?.term },
