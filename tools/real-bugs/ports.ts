@@ -157,6 +157,18 @@ export const PORTS: readonly Port[] = [
       },
     ],
   },
+  {
+    library: 'pysyncobj',
+    until: '0.3.8',
+    edits: [
+      // These properties were private fields.
+      {
+        file: 'pysyncobj/adapter.py',
+        find: /\.(otherNodes|raftLastApplied|raftCommitIndex|raftCurrentTerm)\b/g,
+        replace: '._SyncObj__$1',
+      },
+    ],
+  },
 ];
 
 /** The edits that a version needs. */
