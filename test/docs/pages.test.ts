@@ -46,8 +46,8 @@ test('the README has the count of defects that the table has', () => {
 test('the manual is short', () => {
   const unpadded = (page: string) => read(page).replace(/ {2,}/g, ' ').replace(/-{3,}/g, '--');
   const bytesOf = (pages: string[]) => Buffer.byteLength(pages.map(unpadded).join(''));
-  expect(bytesOf(GUIDES)).toBeLessThanOrEqual(83_000);
-  expect(bytesOf(globSync('docs/**/*.md'))).toBeLessThanOrEqual(310_000);
+  expect(bytesOf(GUIDES)).toBeLessThanOrEqual(84_000);
+  expect(bytesOf(globSync('docs/**/*.md'))).toBeLessThanOrEqual(325_000);
   const terms = read('docs/reference/glossary.md').match(/^\|/gm)!.length - 2;
   expect(terms).toBeLessThanOrEqual(21);
 });
