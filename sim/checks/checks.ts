@@ -276,6 +276,7 @@ export class Checks implements Partial<Events> {
   }
 
   written(server: Server, node: NodeView, write: PendingWrite): void {
+    this.evidence.written(server);
     this.checker.written(server, node, write);
     this.commitStalls.written(server);
     this.rules.written(server);

@@ -99,10 +99,16 @@ function sampleOf(variants: Variants): number[] {
     while (!variants.at(first + count - 1).endsMoment) count += 1;
     // Each moment begins with another kind of fault.
     for (let turn = 0; turn < count; turn += 1)
-      ranked.push({ at: first + ((moment + turn) % count), rank: (moment + EVEN_MOMENTS) * (turn + 1) });
+      ranked.push({
+        at: first + ((moment + turn) % count),
+        rank: (moment + EVEN_MOMENTS) * (turn + 1),
+      });
     first += count;
   }
-  return ranked.sort((one, other) => one.rank - other.rank).slice(0, RUNS_MAX).map(({ at }) => at);
+  return ranked
+    .sort((one, other) => one.rank - other.rank)
+    .slice(0, RUNS_MAX)
+    .map(({ at }) => at);
 }
 
 /** The moments of a test, and those of its recovery. */

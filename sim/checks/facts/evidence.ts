@@ -38,8 +38,8 @@ interface PreVotes {
   readonly voters: readonly NodeId[];
   /** Those that arrived before that, during the write for which its requests waited. */
   readonly early?: readonly NodeId[] | undefined;
-  /** Those that arrived during its latest writes, and the tick in which these end. */
-  readonly duringWrite?: { readonly voters: readonly NodeId[]; readonly due: number } | undefined;
+  /** Those that arrived during its latest writes, and the tick in which these ended, or else Infinity. */
+  readonly duringWrite?: { readonly voters: readonly NodeId[]; readonly end: number } | undefined;
 }
 
 /** What has reached the leader of `term`. */
@@ -202,12 +202,12 @@ export class Evidence implements Listener {
     if (kind === 'pre-vote-response') {
       const known = this.preVotes[to];
       if (known === undefined) return;
-      const due = this.world.nodes[to].disk.pending.at(-1)?.due;
+      const isWriting = this.world.nodes[to].disk.pending.length > 0;
       const writers = [...new Set([...(this.preVotersDuringWrite(to) ?? []), voter])];
       this.preVotes[to] = {
         ...known,
         voters: [...new Set([...known.voters, voter])],
-        duringWrite: due === undefined ? undefined : { voters: writers, due },
+        duringWrite: isWriting ? { voters: writers, end: Infinity } : undefined,
       };
       return;
     }
@@ -218,7 +218,7 @@ export class Evidence implements Listener {
 
   private preVotersDuringWrite(id: NodeId): readonly NodeId[] | undefined {
     const during = this.preVotes[id]?.duringWrite;
-    return during !== undefined && this.world.now <= during.due ? during.voters : undefined;
+    return during !== undefined && this.world.now <= during.end ? during.voters : undefined;
   }
 
   private noteBallot({ kind, from, to, term, granted }: Answer, stage: 'sent' | 'received'): void {
@@ -267,7 +267,19 @@ export class Evidence implements Listener {
     return (this.acknowledgements[id] = known);
   }
 
+  /** @internal */
+  written({ id, disk }: Server): void {
+    if (disk.pending.length === 0) this.endWrites(id, this.world.now);
+  }
+
+  private endWrites(id: NodeId, end: number): void {
+    const known = this.preVotes[id];
+    if (known?.duringWrite?.end !== Infinity) return;
+    this.preVotes[id] = { ...known, duringWrite: { ...known.duringWrite, end } };
+  }
+
   crashing({ id }: Server): void {
+    this.endWrites(id, -1);
     this.campaigns[id] = undefined;
     this.retire(id);
     this.acknowledgements[id] = undefined;

@@ -174,7 +174,11 @@ export const TIMERS = {
     },
   ),
   'too-few-pre-votes/during-write': beside(
-    { design: 'paper', edits: COUNTS_LATE_PRE_VOTES, lines: lateGrant('release') },
+    {
+      design: 'paper',
+      edits: COUNTS_LATE_PRE_VOTES,
+      lines: lateGrant('release; tick 1; disk 0 full for 6'),
+    },
     {
       mistake: 'keeps a pre-vote of the round before',
       edits: [
