@@ -118,7 +118,7 @@ test('a fuzz session has a bug for each assertion of a function', async () => {
 
 describe.each([1, 2, 3])('a list of version %i', (version) => {
   const LISTED = 'lost entry for otter';
-  const FUZZ = 'fuzz -n 2 -j 1 --nodes 3 --ticks 5 -p crash --no-shrink';
+  const FUZZ = 'fuzz -n 2 -j 1 --nodes 3 --ticks 5 -p crash --no-shrink --edition 0.8';
 
   /** The listed scenario ends in `own`, and any other run in `other`. */
   async function typed(line: string, other: Panic, own: Panic = [LISTED, 7]) {

@@ -55,7 +55,13 @@ test('a merge reports and saves what one machine does, with every reporter', asy
 
 test('without the implementation, a merge lacks only the steps of each bug', async () => {
   const [one, parts] = [folderWith({}), folderWith({})];
-  const options = { ...FINDS, runs: sweep(14, 3), coverage: true, json: true };
+  const options = {
+    ...FINDS,
+    runs: sweep(14, 3),
+    coverage: true,
+    json: true,
+    edition: '0.8' as const,
+  };
   const alone = await campaign(hostIn(one), options);
   const names = await shards(parts, 3, options);
   const merged = await merge(parts, names, { json: true });
