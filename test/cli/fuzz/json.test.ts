@@ -43,7 +43,8 @@ test('every field of every object is documented, and properties are given by id'
 test('Markdown tells what the first bug did, in at most 15 lines before the folded list', async () => {
   const bug = resolve('fixtures/bugs/quorum-too-small');
   const host = hostIn(folderWith({}));
-  await campaign(host, { runs: 4, ticks: '60', shrinkRuns: 2, reporter: 'markdown', bug });
+  const options = { edition: '0.8', runs: 4, ticks: '60', shrinkRuns: 2, bug } as const;
+  await campaign(host, { ...options, reporter: 'markdown' });
   const lines = host.out.text().split('<details>')[0].trimEnd().split('\n');
   expect(lines.length).toBeLessThanOrEqual(15);
   expect(lines[0]).toMatchInlineSnapshot(
