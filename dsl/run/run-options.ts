@@ -57,7 +57,7 @@ export interface RunOptions {
   readonly without?: ReadonlySet<Statement>;
   /** Called before each statement that is carried out, except generated ones. */
   readonly onStatement?: (place: Place) => void;
-  /** @internal Called when a statement has waited in vain, which then does not fail the test. */
+  /** @internal Called when the wait of a statement has timed out, which then does not fail the test. */
   readonly onFailedWait?: () => void;
   /** Called when the last statement is over, before the final recovery. */
   readonly onLastStatement?: () => void;

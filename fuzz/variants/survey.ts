@@ -54,7 +54,7 @@ export class SurveyRun {
   private readonly run: TestRun;
   private readonly timeline: Timeline;
   private readonly obstacle: string | undefined;
-  /** The places in the recording of the statements that have waited in vain. */
+  /** The places in the recording of the statements whose wait has timed out. */
   private readonly timedOut = new Set<number>();
   private course: ReturnType<Timeline['end']> | undefined;
 
