@@ -64,6 +64,19 @@ const simArrows = {
 /** Those that may also run what lies in sim/ itself: the event loop. */
 const DRIVE_THE_WORLD = ['server', 'faults', 'clients', 'liveness'];
 
+/** The folders of apps/system/. Each may import only those before it, so no two of them import each other. */
+const SYSTEM_FOLDERS = [
+  'files',
+  'workers',
+  'adapter',
+  'code',
+  'failures',
+  'known',
+  'page',
+  'queue',
+  'shards',
+];
+
 /** Packages of the pure folders. What is not named here has no business in them. */
 const packages = {
   core: [],
@@ -123,6 +136,17 @@ const simRules = Object.entries(simArrows).map(([folder, others]) => {
   };
 });
 
+const systemRules = SYSTEM_FOLDERS.map((folder, at) => ({
+  name: `arrow-system-${folder}`,
+  severity: 'error',
+  comment: `apps/system/${folder}/ may import only the folders before it in SYSTEM_FOLDERS, even for types.`,
+  from: { path: `^apps/system/${folder}/` },
+  to: {
+    path: '^apps/system/[^/]+/',
+    pathNot: `^apps/system/${anyOf(SYSTEM_FOLDERS.slice(0, at + 1))}/`,
+  },
+}));
+
 const packageRules = pure.map((folder) => ({
   name: `packages-${folder}`,
   severity: 'error',
@@ -162,6 +186,7 @@ module.exports = {
   forbidden: [
     ...arrowRules,
     ...simRules,
+    ...systemRules,
     ...packageRules,
     ...topRules,
     ...doorRules,

@@ -27,6 +27,8 @@ const sound: Record<string, string> = {
   'apps/cli/main.ts':
     "import 'node:fs';\nimport '../../fuzz/index.ts';\nimport '../../sim/view/index.ts';",
   'apps/system/read.ts': "import 'node:fs';",
+  'apps/system/failures/group.ts': "import '../read.ts';",
+  'apps/system/known/list.ts': "import '../failures/group.ts';",
   'apps/cli/files/list.ts': "import '../../system/read.ts';",
   'apps/web/app.ts': "import 'library';",
   'apps/web/node_modules/library/index.js': '',
@@ -65,6 +67,12 @@ const faults: [file: string, code: string, rule: string][] = [
   ['integrations/from-the-top.ts', "import '../apps/cli/main.ts';", 'top-is-imported-by-nobody'],
   ['integrations/files.ts', "import '../apps/cli/files/list.ts';", 'top-is-imported-by-nobody'],
   ['apps/system/up.ts', "import '../cli/main.ts';", 'top-is-imported-by-nobody'],
+  [
+    'apps/system/failures/up.ts',
+    "import type {} from '../known/list.ts';",
+    'arrow-system-failures',
+  ],
+  ['apps/system/known/aside.ts', "import '../unlisted/low.ts';", 'arrow-system-known'],
   ['api/files.ts', "import '../apps/system/read.ts';", 'arrow-api'],
   ['apps/web/system.ts', "import '../system/read.ts';", 'page-without-system'],
   ['sim/past-the-door.ts', "import '../core/inputs.ts';", 'through-the-door'],
@@ -124,6 +132,7 @@ beforeAll(() => {
   // The other half of the cycle, because a cycle is reported once.
   planted['core/circle-b.ts'] = "import './circle-a.ts';";
   planted['apps/cli/shards/low.ts'] = 'export {};';
+  planted['apps/system/unlisted/low.ts'] = 'export {};';
   violations = violationsIn(writeProject({ ...sound, ...planted }));
 });
 

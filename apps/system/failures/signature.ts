@@ -3,8 +3,8 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { findingName, findProperty } from '../../../sim/index.ts';
-import { isSpecific } from '../known/match.ts';
 import { inFormerWords } from './former-words.ts';
+import { isSpecific } from './specific.ts';
 
 /** Id of the property that broke; the verdict when none did. */
 export function brokenBy({ failure, verdict }: TestResult): string {

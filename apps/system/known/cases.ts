@@ -1,9 +1,9 @@
 // From the cases of a list to findings, and back.
 
 import { type Finding, findingName, type FindingPattern } from '../../../sim/index.ts';
+import { isSpecific } from '../failures/specific.ts';
 import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
 import { presentForms } from './former-lines.ts';
-import { isSpecific } from './match.ts';
 import { type Reference, shippedName } from './scenarios.ts';
 
 /** A case, with the place of its entry. */

@@ -13,6 +13,7 @@ import {
 import type { EngineOptions, Modules } from '../engine-loader.ts';
 import { UsageError } from '../exit.ts';
 import { type NextStep, runsToRuleOut } from '../failures/recheck.ts';
+import { isSpecific } from '../failures/specific.ts';
 import { commandFor } from '../failures/verdict-words.ts';
 import { shownPath } from '../files/port.ts';
 import { targetPath } from '../files/target.ts';
@@ -20,7 +21,7 @@ import { casesOf, isOfLine, patternOf, referenceOf, signaturesOf, titleOf } from
 import { rateOf, wordsOf } from './entry-recheck.ts';
 import { FORMAT, type KnownCase, type KnownFile, type Rates, readKnownFile } from './format.ts';
 import { type Inexact, joinedInexact } from './inexact.ts';
-import { findingsOf, isSpecific, type KnownPattern, type Match, matchOf } from './match.ts';
+import { findingsOf, type KnownPattern, type Match, matchOf } from './match.ts';
 import { ratesFor, type Sample, whyNoneApply } from './rates.ts';
 import { type NewFailure, type Recording, recordRates } from './record-rates.ts';
 import { lostReports, reliesOn, reportsField } from './reports.ts';

@@ -1,13 +1,8 @@
 // Which known findings a result shows. When in doubt, a finding is new.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import {
-  acceptorsOf,
-  type Finding,
-  type FindingPattern,
-  levelOf,
-  PROPERTIES,
-} from '../../../sim/index.ts';
+import { acceptorsOf, type Finding, type FindingPattern } from '../../../sim/index.ts';
+import { isSpecific } from '../failures/specific.ts';
 import { type Inexact, inexactMessage } from './inexact.ts';
 import { suiteNameOf, type TestPlace } from './suite-tests.ts';
 
@@ -32,13 +27,6 @@ export interface Match {
   /** Whether it failed, and in a way that is known. */
   readonly isAccepted: boolean;
   readonly inexact?: Inexact;
-}
-
-/** Whether a finding says enough about its cause to be recognised outside its own test. */
-export function isSpecific({ property, rule, facts, ignoring = [] }: FindingPattern): boolean {
-  const id = PROPERTIES.find((one) => one.id === property)?.id;
-  if (id === undefined || rule === '') return false;
-  return levelOf(id, rule) !== 'harm' || facts.some((fact) => !ignoring.includes(fact));
 }
 
 /** The cases that a world must know of: a line is matched by its test, and a case without a rule only afterwards. */

@@ -2,9 +2,9 @@
 
 import { type Finding, findingName, matchesFinding } from '../../../sim/index.ts';
 import type { NextStep } from '../failures/recheck.ts';
+import { isSpecific } from '../failures/specific.ts';
 import { patternOf, titleOf } from './cases.ts';
 import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
-import { isSpecific } from './match.ts';
 import type { FixedEntry, KnownSummary, OpenEntry } from './summary.ts';
 import type { Verifier } from './verifier.ts';
 

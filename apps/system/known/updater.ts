@@ -2,6 +2,7 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { acceptorsOf, type Finding, matchesFinding, ruleName } from '../../../sim/index.ts';
+import { isSpecific } from '../failures/specific.ts';
 import { ownFinding } from './bearing.ts';
 import {
   casesOf,
@@ -13,7 +14,7 @@ import {
   signaturesOf,
 } from './cases.ts';
 import { FORMAT, type KnownCase, type KnownFile, UNEXPLAINED } from './format.ts';
-import { findingsOf, isSpecific, type KnownPattern, patternsIn } from './match.ts';
+import { findingsOf, type KnownPattern, patternsIn } from './match.ts';
 import type { Reference, Scenarios } from './scenarios.ts';
 import { suiteNameOf, type TestPlace } from './suite-tests.ts';
 import type { Verifier } from './verifier.ts';

@@ -12,19 +12,13 @@ import {
 import type { Bearing, FaultSearch } from '../failures/more-faults.ts';
 import { type Checks, isKilled, onlyWarns } from '../failures/recheck-run.ts';
 import type { Recheck, Search } from '../failures/recheck.ts';
+import { isSpecific } from '../failures/specific.ts';
 import { attributionsIn, bearingOn } from './bearing.ts';
 import { casesOf, formsOf, isOfLine, type Listed, patternOf, restate, runKeyOf } from './cases.ts';
 import { recheckEntry, searchFor } from './entry-recheck.ts';
 import type { KnownCase, KnownFile } from './format.ts';
 import { type Inexact, inexactMessage } from './inexact.ts';
-import {
-  findingsOf,
-  isSpecific,
-  type KnownPattern,
-  matchOf,
-  patternsIn,
-  rulesAmong,
-} from './match.ts';
+import { findingsOf, type KnownPattern, matchOf, patternsIn, rulesAmong } from './match.ts';
 import { movedFinding } from './moved.ts';
 import type { ScenarioRun, Scenarios } from './scenarios.ts';
 
