@@ -262,6 +262,7 @@ export { isInFormerName, wouldElectItself } from './server/host-duties.ts';
 export { ADAPTER_RULE, adapterRuleCode } from './checks/adapter-rules.ts';
 export { NO_OPERATIONS, type OwnOperation, ownOperation } from './common/own-operations.ts';
 export { openOperationNotes } from './server/own-operations.ts';
+export { ADDABLE, asOfEdition } from './common/additions.ts';
 export { lackOfSetting, SETTING_MAX, valueOfSetting } from './common/own-settings.ts';
 export { canLeave, partsOf, type WriteParts } from './server/partial-writes.ts';
 export { HELLO_DEFAULTS } from './common/contract.ts';

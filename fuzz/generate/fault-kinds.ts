@@ -9,6 +9,7 @@ import {
   type RandomProfile,
 } from '../../dsl/index.ts';
 import {
+  asOfEdition,
   type ExcludableFault,
   type Implementation,
   lackOf,
@@ -168,7 +169,8 @@ export function canDoFault(
   edition: World['edition'],
 ): boolean {
   const { needs = [] } = FAULT_RECORDS[fault];
-  return typeof needs === 'function' ? needs(about, edition) : lackOf(needs, about) === undefined;
+  const known = asOfEdition(about, edition);
+  return typeof needs === 'function' ? needs(known, edition) : lackOf(needs, known) === undefined;
 }
 
 /** Whether the model and the stage of an implementation have room for a kind of fault. */

@@ -3,11 +3,14 @@
 import type { NodeId } from '../../core/index.ts';
 import { VARIED_OPTIONS } from '../../dsl/index.ts';
 import {
+  asOfEdition,
   canLeave,
   HELLO_DEFAULTS,
+  type Implementation,
   partsOf,
   presumedLeader,
   type Server,
+  type World,
   type WriteParts,
 } from '../../sim/index.ts';
 import {
@@ -105,7 +108,7 @@ function partsText(kept: WriteParts): string {
 export function storageErrors(context: Context): Step {
   const { dice, world } = context;
   const accesses = (['write', 'read'] as const).filter((one) =>
-    world.raft.about.can.has(`${one}-errors`),
+    drawable(world).can.has(`${one}-errors`),
   );
   const id = victim(context);
   if (id === null || accesses.length === 0) return false;
@@ -116,7 +119,7 @@ export function storageErrors(context: Context): Step {
 
 /** A disk that fails is often slow first, so that more work piles up behind the error. */
 function diskError({ dice, world }: Context, id: NodeId, access: 'write' | 'read'): Step {
-  const mayStore = access === 'write' && world.raft.about.can.has('late-write-errors');
+  const mayStore = access === 'write' && drawable(world).can.has('late-write-errors');
   return [
     dice.chance(70) && `disk ${id} slow ${dice.between(2, 8)} for 30`,
     `disk ${id} fails next ${access}${mayStore && dice.chance(30) ? ' after storing it' : ''}`,
@@ -127,7 +130,7 @@ function diskError({ dice, world }: Context, id: NodeId, access: 'write' | 'read
 export function errorsUnderLoad(context: Context): Step {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
-  if (cluster === null || !world.raft.about.can.has('write-errors')) return null;
+  if (cluster === null || !drawable(world).can.has('write-errors')) return null;
   const { leader, others } = cluster;
   return [
     `keep ${dice.between(3, 6)} clients busy for 25`,
@@ -141,7 +144,7 @@ export function errorsUnderLoad(context: Context): Step {
 export function snapshotErrors(context: Context): Step {
   const { dice, world } = context;
   const id = victim(context);
-  if (id === null || !world.raft.about.can.has('snapshot-errors')) return null;
+  if (id === null || !drawable(world).can.has('snapshot-errors')) return null;
   const others = ids(running(context)).filter((other) => other !== id);
   const progress = [requestsToLeader(context), wait(context, [-1, 5, 8])];
   if (id === presumedLeader(world)?.id || dice.chance(30))
@@ -157,7 +160,7 @@ export function snapshotErrors(context: Context): Step {
 export function shutdowns(context: Context): Step {
   const { dice, world } = context;
   const id = victim(context);
-  if (id === null || !world.raft.about.can.has('shutdown')) return null;
+  if (id === null || !drawable(world).can.has('shutdown')) return null;
   return [
     dice.chance(30) && `disk ${id} slow ${dice.between(2, 12)} for 30`,
     dice.chance(60) && [requestsToLeader(context), wait(context, [1, 2, 3])],
@@ -186,7 +189,7 @@ export function unreachablePeers(context: Context): Step {
 /** Nodes restart one after the other with another option or setting, as in an upgrade. */
 export function otherOptions(context: Context): Step {
   const { dice, world } = context;
-  const { options, settings = [] } = world.raft.about;
+  const { options, settings = [] } = drawable(world);
   const id = victim(context);
   if (id === null) return null;
   const now = world.node(id).options;
@@ -216,4 +219,8 @@ export function otherOptions(context: Context): Step {
   const change = dice.pick(changes);
   const nodes = dice.chance(70) ? [id] : dice.some(ids(running(context)));
   return nodes.map((node) => [`crash ${node}`, change(node), `restart ${node}`, wait(context)]);
+}
+
+function drawable({ raft, edition }: World): Implementation {
+  return asOfEdition(raft.about, edition);
 }

@@ -11,6 +11,7 @@ import {
   strictnessLines,
 } from '../../dsl/index.ts';
 import {
+  asOfEdition,
   atStage,
   CORE,
   DEFAULT_EDITION,
@@ -129,7 +130,8 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const { seed, profile, overrides, edition } = currentSpec(spec);
   const dice = streamsOf(seed, 'cluster');
   const pace = overrides.pace ?? drawPace(seed);
-  const { fitsClusters, variesHosts, aimsFaults = false } = EDITIONS[edition ?? DEFAULT_EDITION];
+  const switches = EDITIONS[edition ?? DEFAULT_EDITION];
+  const { fitsClusters, variesHosts, aimsFaults = false } = switches;
   const sizes = sizesFor(about, aimsFaults ? AIMED.sizes : SIZES);
   const size = overrides.nodes ?? dice('nodes').weighted(sizes);
   const formerTicks = pace === 'stepwise' ? STEPWISE_TICKS : STEADY_TICKS;
@@ -151,7 +153,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     ...sizeOptions(dice, aimsFaults),
     ...(excludes('crashes') || excludes('clients') ? [] : logsOption(dice, profile, size)),
     ...timing.options,
-    ...(variesHosts ? hostOptions(dice, staged) : []),
+    ...(variesHosts ? hostOptions(dice, asOfEdition(staged, switches)) : []),
   ];
   const lines = [
     ...(edition === undefined ? [] : [`edition ${edition}`]),

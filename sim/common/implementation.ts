@@ -113,6 +113,8 @@ export interface Implementation {
   readonly places?: readonly Place[];
   /** Its own calls, which a test makes with `call`. Absent if it has none. */
   readonly operations?: readonly OwnOperation[];
+  /** Capabilities and settings that its adapter has gained, each with the first edition whose random runs draw it. */
+  readonly added?: readonly { readonly name: string; readonly edition: string }[];
 }
 
 /** The first of `needs` that an implementation cannot do. */

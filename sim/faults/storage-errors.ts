@@ -1,6 +1,7 @@
 // Errors that a host passes on to its node: those of the storage, and of a state machine's snapshots.
 
 import type { NodeId } from '../../core/index.ts';
+import { asOfEdition } from '../common/additions.ts';
 import { Unsupported } from '../common/implementation.ts';
 import type { FailingAccess, StorageAccess } from '../common/library.ts';
 import { afterInjection, ERROR_FLAGS } from '../server/injected-errors.ts';
@@ -33,7 +34,8 @@ export function failStorage(
     if (access === 'write') disk.storesFailingWrite = isStored;
     return true;
   }
-  const isLate = world.edition.hasHarshHosts === true && about.can.has('late-write-errors');
+  const { can } = asOfEdition(about, world.edition);
+  const isLate = world.edition.hasHarshHosts === true && can.has('late-write-errors');
   const when = isStored ? 'stored' : isLate && access === 'write' && 'late';
   const failing: FailingAccess = { access, ...(when && { when }) };
   disk.errors = afterInjection(disk.errors, failing, core !== null);

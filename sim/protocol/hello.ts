@@ -1,10 +1,12 @@
 // What the answer to `hello` means for the checks, and which answers contradict themselves.
 
 import {
+  ADDABLE,
   type Capability,
   designIn,
   HELLO_DEFAULTS,
   type Implementation,
+  NEWEST_EDITION,
   REPORTS,
   SETTING_MAX,
   waiverProblem,
@@ -39,7 +41,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
   if (contradiction !== undefined) {
     throw new AdapterFailure('unclear', `the adapter’s answer to \`hello\` ${contradiction}`);
   }
-  const { name, version, options, operations = [] } = hello;
+  const { name, version, options, operations = [], added = [] } = hello;
   const contract = contractOf(hello);
   const { configuration } = contract;
   const design = designIn(contract, hello.fixed?.noOp === true ? 'no-op' : 'command');
@@ -80,6 +82,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
     model: hello.model ?? {},
     ...(hello.places && { places: hello.places }),
     ...(operations.length > 0 && { operations }),
+    ...(added.length > 0 && { added }),
   };
 }
 
@@ -157,7 +160,8 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
     contradictionInVersion3(hello) ??
     contradictionInVersion4(hello) ??
     contradictionInVersion5(hello) ??
-    contradictionInOperations(hello)
+    contradictionInOperations(hello) ??
+    contradictionInAdditions(hello)
   );
 }
 
@@ -229,6 +233,24 @@ function contradictionInOperations({ protocol, operations = [] }: HelloAnswer): 
       return `gives the operation \`${name}\` a \`min\`, but no \`max\`: add that, or leave out both if it takes no number`;
     if (max !== undefined && (min > max || max > SETTING_MAX))
       return `says that the number of \`${name}\` goes from ${min} to ${max}: choose min ≤ max ≤ ${SETTING_MAX}`;
+  }
+  return undefined;
+}
+
+function contradictionInAdditions(hello: HelloAnswer): string | undefined {
+  const { protocol, can, settings = [], added = [] } = hello;
+  if (protocol < 5 && added.length > 0)
+    return `has \`added\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
+  const declared = new Set<string>(can);
+  const names = [
+    ...ADDABLE.filter((one) => declared.has(one)),
+    ...settings.map(({ name }) => name),
+  ];
+  for (const { name, edition } of added) {
+    if (!names.includes(name))
+      return `has ${JSON.stringify(name)} in \`added\`: name one of its \`settings\`, or one of these in its \`can\`: ${ADDABLE.join(', ')}`;
+    if (!/^\d+\.\d+$/.test(edition))
+      return `says that \`${name}\` was added in edition ${JSON.stringify(edition)}: name one such as "${NEWEST_EDITION}"`;
   }
   return undefined;
 }

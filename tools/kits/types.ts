@@ -35,6 +35,7 @@ const NAMES: Readonly<Record<string, string>> = {
   memory: 'MemoryChange',
   own: 'OwnValue',
   operations: 'Operation',
+  added: 'Addition',
   violations: 'Violation',
 };
 const WORD_NAMES: Readonly<Record<string, string>> = {

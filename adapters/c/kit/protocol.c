@@ -191,6 +191,12 @@ static const ww_field operation_fields[] = {
 };
 WW_TYPE(operation);
 
+static const ww_field addition_fields[] = {
+  {"name", true, WW_VALUE, WW_STRING, offsetof(ww_addition, name), 0, NULL, NULL},
+  {"edition", true, WW_VALUE, WW_STRING, offsetof(ww_addition, edition), 0, NULL, NULL},
+};
+WW_TYPE(addition);
+
 static const char *const reports_words[] = {
   "status", "messages", "writes", NULL,
 };
@@ -232,6 +238,7 @@ static const ww_field about_fields[] = {
   {"fixed", false, WW_POINTER, WW_STRUCT, offsetof(ww_about, fixed), 0, NULL, &ww_fixed_type},
   {"contract", false, WW_POINTER, WW_STRUCT, offsetof(ww_about, contract), 0, NULL, &ww_contract_type},
   {"operations", false, WW_LIST, WW_STRUCT, offsetof(ww_about, operations), offsetof(ww_about, operations_count), NULL, &ww_operation_type},
+  {"added", false, WW_LIST, WW_STRUCT, offsetof(ww_about, added), offsetof(ww_about, added_count), NULL, &ww_addition_type},
 };
 WW_TYPE(about);
 

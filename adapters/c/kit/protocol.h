@@ -328,6 +328,13 @@ typedef struct ww_operation {
   bool scripted;
 } ww_operation;
 
+typedef struct ww_addition {
+  // A setting, `shutdown`, or a capability for storage errors.
+  const char *name;
+  // The first edition whose random runs draw it, such as `0.9`.
+  const char *edition;
+} ww_addition;
+
 typedef uint64_t ww_reports;
 #define WW_REPORTS_STATUS (UINT64_C(1) << 0)
 #define WW_REPORTS_MESSAGES (UINT64_C(1) << 1)
@@ -435,6 +442,9 @@ typedef struct ww_about {
   // Version 5: the library's own calls, which tests make with `operate`.
   const ww_operation *operations;
   size_t operations_count;
+  // Version 5: what random runs of earlier editions leave out.
+  const ww_addition *added;
+  size_t added_count;
 } ww_about;
 
 typedef enum ww_role {

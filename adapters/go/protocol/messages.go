@@ -46,6 +46,14 @@ type About struct {
 
 	// Operations need Protocol 5. Each arrives as the call `operate`, with Name and Value.
 	Operations []Operation `json:"operations,omitempty"`
+	// Added needs Protocol 5 too.
+	Added []Addition `json:"added,omitempty"`
+}
+
+// Addition is a setting or a capability that random runs draw only from this Edition on, such as "0.9".
+type Addition struct {
+	Name    string `json:"name"`
+	Edition string `json:"edition"`
 }
 
 // Has says whether the adapter reports "status", "messages" or "writes".

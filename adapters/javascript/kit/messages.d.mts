@@ -570,6 +570,13 @@ export interface Operation {
   scripted?: boolean;
 }
 
+export interface Addition {
+  /** A setting, `shutdown`, or a capability for storage errors. */
+  name: string;
+  /** The first edition whose random runs draw it, such as `0.9`. */
+  edition: string;
+}
+
 /** The answer to `hello`. */
 export interface About {
   /** The version that the adapter was written for. */
@@ -606,6 +613,8 @@ export interface About {
   contract?: Contract;
   /** Version 5: the library’s own calls, which tests make with `operate`. */
   operations?: Operation[];
+  /** Version 5: what random runs of earlier editions leave out. */
+  added?: Addition[];
 }
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';

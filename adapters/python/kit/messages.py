@@ -549,6 +549,13 @@ class Operation(_Operation, total=False):
     scripted: bool
 
 
+class Addition(TypedDict):
+    # A setting, `shutdown`, or a capability for storage errors.
+    name: str
+    # The first edition whose random runs draw it, such as `0.9`.
+    edition: str
+
+
 class _About(TypedDict):
     # The version that the adapter was written for.
     protocol: Literal[1, 2, 3, 4, 5]
@@ -587,6 +594,8 @@ class About(_About, total=False):
     contract: Contract
     # Version 5: the library’s own calls, which tests make with `operate`.
     operations: list[Operation]
+    # Version 5: what random runs of earlier editions leave out.
+    added: list[Addition]
 
 
 Role = Literal[

@@ -2,7 +2,7 @@
 // a leader and its entries.
 
 import type { NodeId } from '../../../core/index.ts';
-import { mayVote } from '../../../sim/index.ts';
+import { asOfEdition, mayVote } from '../../../sim/index.ts';
 import { type Context, leaderAndOthers, type Step } from '../context.ts';
 import { timeoutOf, waitUntil } from './parts.ts';
 
@@ -28,7 +28,7 @@ export function betweenWrites(
   counts: readonly number[] = [0, 1, 2, 2, 2],
 ): Step {
   return ({ dice, world }) => {
-    const { can } = world.raft.about;
+    const { can } = asOfEdition(world.raft.about, world.edition);
     const count = dice.pick(counts);
     const stored = can.has('late-write-errors') && dice.chance(25) ? ' after storing it' : '';
     const completions = (length: number): Step =>

@@ -297,6 +297,15 @@ export const HelloAnswerSchema = object(
         { description: 'Version 5: the library’s own calls, which tests make with `operate`.' },
       ),
     ),
+    added: Type.Optional(
+      Type.Array(
+        object({
+          name: text('A setting, `shutdown`, or a capability for storage errors.'),
+          edition: text('The first edition whose random runs draw it, such as `0.9`.'),
+        }),
+        { description: 'Version 5: what random runs of earlier editions leave out.' },
+      ),
+    ),
   },
   'The answer to `hello`.',
 );

@@ -826,6 +826,8 @@ public final class Protocol {
     }
   }
 
+  public record Addition(String name, String edition) {}
+
   /** The answer to {@code hello}. */
   public static final class About {
     public enum FailOn {
@@ -898,6 +900,9 @@ public final class Protocol {
     /** Version 5: the library's own calls, which tests make with {@code operate}. */
     public List<Operation> operations;
 
+    /** Version 5: what random runs of earlier editions leave out. */
+    public List<Addition> added;
+
     public About(int protocol, String name, String version, List<Capability> can, List<Setting> options) {
       this.protocol = protocol;
       this.name = name;
@@ -963,6 +968,11 @@ public final class Protocol {
 
     public About operations(List<Operation> operations) {
       this.operations = operations;
+      return this;
+    }
+
+    public About added(List<Addition> added) {
+      this.added = added;
       return this;
     }
   }

@@ -46,6 +46,9 @@ pub struct Hello {
     /// Each arrives as [`super::Call::Operate`]. It needs protocol 5.
     #[serde(default, skip_serializing_if = "is_default")]
     pub operations: Vec<Operation>,
+    /// What random runs of earlier editions leave out. It needs protocol 5.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub added: Vec<Addition>,
     /// The starts of the paths of the adapter's own files, as `file!()` gives them. A panic in them
     /// is not blamed on the library. At first, this has the file that calls [`Hello::new`].
     #[serde(skip)]
@@ -74,6 +77,7 @@ impl Hello {
             places: vec![],
             wants_clock: false,
             operations: vec![],
+            added: vec![],
             adapter_files: vec![std::panic::Location::caller().file()],
         }
     }
@@ -199,6 +203,13 @@ pub struct Operation {
     /// Only scenarios call it, and random runs do not.
     #[serde(default, skip_serializing_if = "is_default")]
     pub scripted: bool,
+}
+
+/// A setting or a capability that random runs draw only from this edition on, such as `0.9`.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Addition {
+    pub name: String,
+    pub edition: String,
 }
 
 /// The values of a setting that tests may choose. A switch goes from 0 to 1.
