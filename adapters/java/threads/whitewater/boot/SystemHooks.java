@@ -3,6 +3,7 @@ package whitewater.boot;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.lang.ref.Cleaner;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
@@ -205,9 +206,13 @@ public final class SystemHooks {
     return existed;
   }
 
-  private static void changed(Path path) {
-    if (Jvm.isInside()) {
-      Jvm.current.fileListener.accept(path);
+  private static void changed(Path path) throws IOException {
+    try {
+      if (Jvm.isInside()) {
+        Jvm.current.fileListener.accept(path);
+      }
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     }
   }
 }
