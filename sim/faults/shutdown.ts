@@ -36,6 +36,12 @@ export function shutDown(world: World, id: NodeId): boolean {
   return true;
 }
 
+/** The time that the adapter's `bounds` give a shutdown. */
+function declaredTicks(world: World, { options }: Server): number {
+  const declared = world.raft.about.waivers?.find(({ rule }) => rule === 'shutdown-hangs');
+  return (declared?.timeouts ?? 0) * options.electionTimeoutTicksMin + rpcTicksOf(world, options);
+}
+
 /** Ends a node whose shutdown is over or overdue. */
 export function advanceShutdown(world: World, server: Server): void {
   const { shutdown, disk, applier, options, ownTicks } = server;
@@ -47,7 +53,8 @@ export function advanceShutdown(world: World, server: Server): void {
   // The caller of an operation waits like that of a request.
   const open = shutdown.open === undefined ? undefined : shutdown.open + server.operations.length;
   if (!isWriting && (isCore || open === 0)) return crashNode(world, server, SHUT_DOWN);
-  const bound = TIMEOUTS * options.electionTimeoutTicksMax + rpcTicksOf(world, options);
+  const usual = TIMEOUTS * options.electionTimeoutTicksMax + rpcTicksOf(world, options);
+  const bound = Math.max(usual, declaredTicks(world, server));
   const hindrance = hindranceOf(world, server, true);
   const { ticks = 0, at = ownTicks } = shutdown.free ?? {};
   const free = { ticks: hindrance === undefined ? ticks + ownTicks - at : ticks, at: ownTicks };
@@ -59,6 +66,8 @@ export function advanceShutdown(world: World, server: Server): void {
     if (world.halted) return;
     return crashNode(world, server, hasReturned ? SHUT_DOWN : 'its shutdown hangs');
   }
+  if (!hasReturned && ownTicks - freeSince > usual)
+    world.checks.rules.waive('shutdown-hangs/by-adapter');
   // Open requests only warn, and a warning must not change when the node ends.
   if (ticks <= INTERRUPTED * bound && free.ticks > INTERRUPTED * bound && open !== 0)
     world.checks.rules.shutdownOverdue(server, bound, open);

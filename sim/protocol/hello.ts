@@ -171,7 +171,10 @@ function contradictionInVersion5({ protocol, can }: HelloAnswer): string | undef
 }
 
 /** The rules whose bound an adapter can raise, each with its own in minimum election timeouts. */
-const BOUNDS = new Map([['leads-without-quorum', 2]]);
+const BOUNDS = new Map([
+  ['leads-without-quorum', 2],
+  ['shutdown-hangs', 3],
+]);
 
 const ABILITIES_OF_4 = ['late-write-errors', 'snapshot-errors', 'shutdown'];
 

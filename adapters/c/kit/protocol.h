@@ -153,7 +153,7 @@ typedef struct ww_waiver {
 } ww_waiver;
 
 typedef struct ww_bound {
-  // The code of a timing rule: `leads-without-quorum`.
+  // The code of a timing rule: `leads-without-quorum` or `shutdown-hangs`.
   const char *rule;
   // The time that the library needs, in minimum election timeouts.
   int64_t timeouts;

@@ -392,7 +392,7 @@ export interface Waiver {
 }
 
 export interface Bound {
-  /** The code of a timing rule: `leads-without-quorum`. */
+  /** The code of a timing rule: `leads-without-quorum` or `shutdown-hangs`. */
   rule: string;
   /** The time that the library needs, in minimum election timeouts. */
   timeouts: number;

@@ -380,7 +380,7 @@ class Waiver(TypedDict):
 
 
 class Bound(TypedDict):
-    # The code of a timing rule: `leads-without-quorum`.
+    # The code of a timing rule: `leads-without-quorum` or `shutdown-hangs`.
     rule: str
     # The time that the library needs, in minimum election timeouts.
     timeouts: int

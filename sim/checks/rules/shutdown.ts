@@ -23,7 +23,13 @@ export const shutdownHangs = rule({
   source: 'common practice',
   needs: ['shutdown'],
   reports: [],
-  exemptions: hindrances('it returns'),
+  exemptions: {
+    ...hindrances('it returns'),
+    'by-adapter': {
+      when: 'the adapter declares a longer bound',
+      still: 'it returns within that bound',
+    },
+  },
   on: {
     shutdownOverdue(check, { id, name }, ticks, open) {
       if (open !== undefined) return;

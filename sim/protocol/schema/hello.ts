@@ -113,7 +113,7 @@ export const HelloAnswerSchema = object(
     bounds: Type.Optional(
       Type.Array(
         object({
-          rule: text('The code of a timing rule: `leads-without-quorum`.'),
+          rule: text('The code of a timing rule: `leads-without-quorum` or `shutdown-hangs`.'),
           timeouts: Type.Integer({
             minimum: 1,
             maximum: 100,

@@ -101,6 +101,16 @@ const LEAVES_OPEN = shutdowns((condition) => [
   onInput("if (input.call === 'shutdown') node.outbox.open.shutDown = { open: 1 };"),
   ...shutsDownIf(condition),
 ]);
+const slowShutdown = (ticks: number) =>
+  paper(
+    `${LED}; ${SHUT_DOWN}`,
+    ...shutsDownIf(`node.now > node.closingAt + ${ticks}`),
+    before(
+      'switches.ts',
+      "name: 'design'",
+      "bounds: [{ rule: 'shutdown-hangs', timeouts: 9, reason: 'A thread sleeps.' }],",
+    ),
+  );
 const warns = ({ legal, bug }: ExemptionCases): ExemptionCases => ({
   legal,
   bug: { ...bug, onlyWarns: true },
@@ -213,6 +223,10 @@ export const DEADLINES = {
   'shutdown-hangs/during-write': HANGS['during-write'],
   'shutdown-hangs/slow-apply': HANGS['slow-apply'],
   'shutdown-hangs/paused-goroutine': HANGS['paused-goroutine'],
+  'shutdown-hangs/by-adapter': {
+    legal: slowShutdown(75),
+    bug: { ...slowShutdown(100), mistake: 'needs longer than its own bound' },
+  },
   'open-after-shutdown/during-write': warns(LEAVES_OPEN['during-write']),
   'open-after-shutdown/slow-apply': warns(LEAVES_OPEN['slow-apply']),
   'open-after-shutdown/paused-goroutine': warns(LEAVES_OPEN['paused-goroutine']),
