@@ -162,9 +162,10 @@ function isRead(packet: Packet): boolean {
   return packet.kind === 'client-request' && packet.ask.kind === 'read';
 }
 
-/** Whether a server may call its node after a packet: at the end of a write, or with a snapshot. */
+/** Whether a server may call its node after a packet: at the end of a write, with a snapshot, or with an error. */
 function mayInterrupt(world: World, server: RunningServer): boolean {
-  const { core } = server;
+  const { core, disk } = server;
+  if (disk.failingSince >= 0) return true;
   return hasDueWrite(world, server) || isSnapshotDue(world, core, core.log.lastIndex);
 }
 
@@ -191,6 +192,7 @@ function hasDueWrite({ now }: World, { disk: { pending, fullSince } }: Server): 
 
 /** Whether the call after a node's tick says that a write is durable. */
 function endsWriteNext(world: World, server: Server): boolean {
-  const mayFail = server.crashesBeforeSync || server.disk.failsNextSync;
+  const { crashesBeforeSync, disk } = server;
+  const mayFail = crashesBeforeSync || disk.failsNextSync || disk.failingSince >= 0;
   return hasDueWrite(world, server) && !mayFail && server.lostBodies.length === 0;
 }

@@ -126,6 +126,11 @@ export function diskSpace({ id, disk: { fullSince } }: Server): Change {
   return { ...change, note: noteEnd };
 }
 
+/** Whether a disk fails all writes. */
+export function diskFailure({ id, disk: { failingSince } }: Server): Change {
+  return ofNode('fails', id, failingSince < 0 ? faults.acceptWrites : faults.failAllWrites);
+}
+
 /** A rule for messages. */
 export function rule(filter: PacketFilter): Change {
   return { key: filter, undo: (world) => faults.endRule(world, filter) };

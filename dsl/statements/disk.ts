@@ -5,10 +5,10 @@ import type { Operand } from '../syntax/ast.ts';
 import { numberOf, rangeOf, type Scope } from '../run/scope.ts';
 import { count, duration, laterValue, node, oneOf, range, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
-import { diskLatency, diskSpace, ofNodes } from '../run/changes.ts';
+import { diskFailure, diskLatency, diskSpace, ofNodes } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { nodeEffect, startEffect } from '../warnings/effects/on-nodes.ts';
-import { syncErrorEffect, errorEffect } from '../warnings/effects/on-storage.ts';
+import { errorEffect, failingDiskEffect, syncErrorEffect } from '../warnings/effects/on-storage.ts';
 
 export const diskSlow = statement({
   family: 'disks and clocks',
@@ -48,7 +48,11 @@ export const diskFails = statement({
   also: {
     'disk [of/on] GROUP fail~ | fail disk [of/on] GROUP | GROUP [OF] disk fail~': unclear(
       'a disk can fail in several ways',
-      { 'disk GROUP fails next sync': 'for an error', 'wipe GROUP': 'for the loss of all data' },
+      {
+        'disk GROUP fails next sync': 'for an error',
+        'disk GROUP fails all writes': 'for lasting errors',
+        'wipe GROUP': 'for the loss of all data',
+      },
     ),
   },
   effect: ({ nodes }, run) => syncErrorEffect(nodes, run),
@@ -79,11 +83,36 @@ export const diskErrs = statement({
   act: ({ nodes, access, stored }, run) => injectError(nodes, run, access, !!stored),
 });
 
+export const diskErrsOnWrites = statement({
+  family: 'disks and clocks',
+  syntax: ['disk', { nodes: node }, 'fails all writes', { duration }],
+  help: 'Returns an error from every write until the disk works again. A node that stops is restarted in the next tick.',
+  options: FOR,
+  example: 'disk 0 fails all writes for 20',
+  also: {
+    '(disk [of/on] GROUP | GROUP [OF] disk) fail~ (all writes | every/each write) [FOR] | all writes fail on GROUP [FOR]':
+      'disk GROUP fails all writes FOR',
+  },
+  needs: () => ['write-errors', 'start-errors'],
+  changes: ({ nodes }, run) => ofNodes([nodes], run, diskFailure),
+  effect: ({ nodes }, run) => failingDiskEffect(nodes, run),
+  act: ({ nodes }, run) => cover([nodes], run, (id) => faults.failAllWrites(run.world, id)),
+});
+
 export const diskErrsOnSnapshot = statement({
   family: 'disks and clocks',
   syntax: ['disk', { nodes: node }, 'fails next snapshot', { access: oneOf('save', 'load') }],
   help: 'Returns an error when the state machine next takes a snapshot, or loads one. The library may continue or stop.',
   example: 'disk 0 fails next snapshot save',
+  also: {
+    'disk GROUP fail~ next snapshot load after storing it': unclear(
+      'the library decides whether it stores a snapshot before it loads it',
+      {
+        'disk GROUP fails next snapshot load': 'to fail the load, in the library’s own order',
+        'disk GROUP fails next write after storing it': 'to fail the write instead',
+      },
+    ),
+  },
   needs: () => ['snapshot-errors'],
   effect: ({ nodes, access }, run) => errorEffect(nodes, access, run),
   act: ({ nodes, access }, run) => injectError(nodes, run, access),
@@ -152,7 +181,7 @@ export const diskWorks = statement({
   syntax: ['disk', { nodes: node }, 'works'],
   help: 'Ends all faults of a disk. Lost data stays lost.',
   example: 'disk 0 works',
-  changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency, diskSpace),
+  changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency, diskSpace, diskFailure),
   effect: 'no-fault',
   act: ({ nodes }, run) => cover([nodes], run, (id) => faults.mendDisk(run.world, id)),
 });

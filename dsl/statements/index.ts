@@ -37,6 +37,7 @@ export {
   diskCompletes,
   diskErrs,
   diskErrsOnSnapshot,
+  diskErrsOnWrites,
   diskFails,
   diskFull,
   diskLoses,

@@ -17,6 +17,10 @@ export const snapshot = statement({
       'snapshot leader': '',
       'snapshot all': '',
     }),
+    'snapshot~ [of/on/at] GROUP take~ TIME': unclear(
+      'a snapshot has no duration of its own, but its write has',
+      { 'disk GROUP slow TIME': 'for all writes of that node, including snapshots' },
+    ),
   },
   needs: () => ['snapshots'],
   effect: ({ node }, run) => nodesOf(node, run).map((id) => snapshotEffect(id, run)),

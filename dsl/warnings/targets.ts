@@ -18,7 +18,8 @@ const nodes = (world: World): unknown =>
       [condition, pausedSince, crashesBeforeSync],
       [clock.ratePercent, Math.max(clock.stoppedUntil, world.now)],
       [applier.lag, applier.pausedSince],
-      [disk.latency, disk.fullSince, disk.failsNextSync, disk.failsNextSave, disk.failsNextLoad],
+      [disk.latency, disk.fullSince, disk.failingSince],
+      [disk.failsNextSync, disk.failsNextSave, disk.failsNextLoad],
     ]);
 const settings = (world: World): unknown => [
   network(world),
@@ -46,6 +47,7 @@ const TARGETS: Partial<Record<Action['kind'], Target>> = {
   shuffle: NETWORK,
   diskSlow: DISK,
   diskFails: DISK,
+  diskErrsOnWrites: DISK,
   diskFull: DISK,
   diskWorks: DISK,
   applyLags: [nodes, 'the state machine already lagged this way'],

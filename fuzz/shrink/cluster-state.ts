@@ -51,6 +51,7 @@ function faultsOf({ id, core, isLive, disk, clock }: Server): string[] {
   return [
     disk.latency !== null && `disk ${id} slow ${disk.latency.min}..${disk.latency.max}`,
     disk.fullSince >= 0 && `disk ${id} full`,
+    disk.failingSince >= 0 && `disk ${id} fails all writes`,
     clock.ratePercent !== 100 && `clock ${id} runs ${clock.ratePercent}%`,
     !isLive && `${core === null ? 'crash' : 'pause'} ${id}`,
   ].filter((text) => text !== false);

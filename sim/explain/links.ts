@@ -36,6 +36,10 @@ export function nodeObstacle(server: Server | Seen): Clause | undefined {
       condition === 'wiped' ? fault(tick, 'wipe') : stop,
     );
   }
+  const { failingSince } = disk;
+  // Such a node may stop and start again in every tick.
+  if (failingSince >= 0 && (server.core !== null || restartAt > 0))
+    return clause('disk-fails', [id], { tick: failingSince }, fault(failingSince, 'disk-fails'));
   if (server.core === null)
     return clause('down', [id], { tick, reason, restartAt }, fault(tick, 'crash'));
   if (pausedSince >= 0)

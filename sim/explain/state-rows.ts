@@ -106,6 +106,7 @@ function remarkText(server: Server): string {
     core === null ? `since tick ${since}: ${reason}` : [],
     pausedSince >= 0 ? `paused since tick ${pausedSince}` : [],
     disk.fullSince >= 0 ? `disk full since tick ${disk.fullSince}` : [],
+    disk.failingSince >= 0 ? `writes fail since tick ${disk.failingSince}` : [],
     applier.pausedSince >= 0 ? `applies nothing since tick ${applier.pausedSince}` : [],
     applier.lag === null ? [] : `applies ${applier.lag.min}..${applier.lag.max} ticks late`,
     clock.ratePercent === 100 ? [] : `clock at ${clock.ratePercent} %`,

@@ -48,6 +48,8 @@ const NODES = {
   paused: ([node]: Names, { tick }: Tick) => `${node} has been paused since tick ${tick}`,
   'disk-full': ([node]: Names, { tick }: Tick) =>
     `${node} has had a full disk since tick ${tick}, so none of its writes become durable`,
+  'disk-fails': ([node]: Names, { tick }: Tick) =>
+    `${node} has had a disk that fails all writes since tick ${tick}`,
   writing: ([node]: Names, { count, until }: Numbers<'count' | 'until'>) =>
     `${node} waits for its disk: ${countIs(count, 'write')} not durable yet, the first until tick ${until}`,
   'clock-stopped': ([node]: Names) => `${node} has a stopped clock`,
@@ -353,6 +355,7 @@ export const OBSTACLES: ReadonlySet<string> = new Set<keyof typeof WORDING>([
   'down',
   'paused',
   'disk-full',
+  'disk-fails',
   'cut',
   'client-cut',
   'waiting',

@@ -133,6 +133,7 @@ function obstaclesIn({
       some(
         ({ disk, crashesBeforeSync }) =>
           disk.fullSince >= 0 ||
+          disk.failingSince >= 0 ||
           disk.failsNextSync ||
           disk.failsNextRead ||
           (disk.failsNextLoad && edition.failsStarts === true) ||

@@ -32,7 +32,7 @@ export { everyNode } from './later-nodes.ts';
 export { keepClientsBusy } from './load.ts';
 export { operate } from './own-operations.ts';
 export { shutDown } from './shutdown.ts';
-export { failStorage, isErrorDue } from './storage-errors.ts';
+export { acceptWrites, failAllWrites, failStorage, isErrorDue } from './storage-errors.ts';
 export { clog, delay, setChance, setLatency, setQueue, setShuffle } from './links.ts';
 export {
   crash,

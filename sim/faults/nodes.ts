@@ -4,6 +4,7 @@ import type { NodeId } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Travelling } from '../common/packet.ts';
 import { drawBetween, saltOf } from '../common/random.ts';
+import { keepWritesFailing } from '../server/failing-disk.ts';
 import { tellPauses } from '../server/goroutine-pauses.ts';
 import { crashNode, CRASHED_BY_SCENARIO, startNode } from '../server/server-lifecycle.ts';
 import type { Server } from '../server/server.ts';
@@ -85,10 +86,11 @@ export function resume(world: World, id: NodeId): boolean {
   return true;
 }
 
-/** The limit of a state machine and the pauses of goroutines may have changed while its node was paused. */
+/** The limit of a state machine, the pauses of goroutines and the disk may have changed while a node was paused. */
 function catchUp(world: World, server: Server): void {
   if (server.applier.isUntold) world.guarded(() => followLimit(world, server));
   if (server.goroutines.untold.length > 0) world.guarded(() => tellPauses(world, server));
+  if (server.disk.failingSince >= 0) world.guarded(() => keepWritesFailing(world, server));
 }
 
 /**

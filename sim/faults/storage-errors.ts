@@ -4,7 +4,8 @@ import type { NodeId } from '../../core/index.ts';
 import { asOfEdition } from '../common/additions.ts';
 import { Unsupported } from '../common/implementation.ts';
 import type { FailingAccess, StorageAccess } from '../common/library.ts';
-import { afterInjection, ERROR_FLAGS } from '../server/injected-errors.ts';
+import { keepWritesFailing } from '../server/failing-disk.ts';
+import { afterInjection, afterRepair, ERROR_FLAGS } from '../server/injected-errors.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
@@ -44,6 +45,25 @@ export function failStorage(
   const order = { call: 'failStorage', ...failing };
   world.guarded(() => world.call(server, core, (out) => library.order(core, order, out)));
   return true;
+}
+
+/** Makes every write of a node return an error, also after a restart. Errors: throws `Unsupported`. */
+export function failAllWrites(world: World, id: NodeId): void {
+  if (!world.raft.about.can.has('start-errors')) throw Unsupported.of('start-errors');
+  const server = world.node(id);
+  if (server.disk.failingSince < 0) server.disk.failingSince = world.now;
+  world.noteFault(id, 'disk-fails all', 'its disk fails all writes', { kind: 'storage-error' });
+  world.noteHost('storage returns errors');
+  world.guarded(() => keepWritesFailing(world, server));
+}
+
+/** Ends that, and no other fault of the disk. */
+export function acceptWrites(world: World, id: NodeId): void {
+  const { disk } = world.node(id);
+  if (disk.failingSince < 0) return;
+  disk.failingSince = -1;
+  disk.errors = afterRepair(disk.errors, 'write');
+  world.noteFault(id, 'disk-ok writes', 'its disk accepts writes again');
 }
 
 /** Whether such an error may still come. */

@@ -73,6 +73,8 @@ export class Disk {
   latency: Range | null = null;
   /** Full: writes wait until there is room. Tick in which it filled up; -1 when there is room. */
   fullSince = -1;
+  /** @internal Tick since which all writes fail; -1 when they do not. */
+  failingSince = -1;
   /** The next write that would become durable fails instead. */
   failsNextSync = false;
   /** The next start of the node cannot read it. */
@@ -319,6 +321,7 @@ export class Disk {
   mend(): void {
     this.latency = null;
     this.fullSince = -1;
+    this.failingSince = -1;
     this.failsNextSync = false;
     this.failsNextRead = false;
     this.storesFailingWrite = false;

@@ -44,7 +44,7 @@ export function afterInjection(
 
 /** A node has started with these errors, and has lost all others. */
 export function afterBoot(errors: InjectedErrors, due: readonly FailingAccess[]): InjectedErrors {
-  if (errors === NO_ERRORS) return errors;
+  if (errors === NO_ERRORS && due.length === 0) return errors;
   return { ...errors, due, told: due.map(({ access }) => access), hasRaised: false };
 }
 
@@ -62,6 +62,11 @@ export function afterGivingUp(errors: InjectedErrors): InjectedErrors {
   if (errors.hasRaised) return errors;
   if (errors.told.length === 1) return afterRaising(errors, errors.told[0]);
   return { ...errors, due: [], told: [], unclearStops: errors.unclearStops + 1 };
+}
+
+/** A node that starts later does not get this error. The running library keeps it. */
+export function afterRepair(errors: InjectedErrors, access: StorageAccess): InjectedErrors {
+  return { ...without(errors, access), told: errors.told };
 }
 
 function without(errors: InjectedErrors, access: StorageAccess): InjectedErrors {

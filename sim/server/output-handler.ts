@@ -19,6 +19,7 @@ import type { World } from '../world.ts';
 import type { Before } from './before.ts';
 import { rememberEvent } from './core-events.ts';
 import type { PendingWrite } from './disk.ts';
+import { failsSlowly, keepWritesFailing } from './failing-disk.ts';
 import { afterOutput, beforeConfirming } from './host-duties.ts';
 import { countEvent, countTruncation } from './node-events.ts';
 import { takeNotices } from './notices.ts';
@@ -88,7 +89,11 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
   }
   if (!out.isEmpty) return carryOut(world, server, core);
   // A library may have changed its log only in memory.
-  if (library !== undefined) out.clear();
+  if (library !== undefined) {
+    out.clear();
+    keepWritesFailing(world, server);
+    if (server.core !== core) return;
+  }
   if (isSnapshotWanted(world, server, core)) afterOutput(world, server, core);
 }
 
@@ -179,6 +184,7 @@ export function carryOut(world: World, server: Server, core: Node): void {
     for (const listener of world.on.coreEvent) listener.coreEvent(server, event);
   }
   out.clear();
+  if (disk.failingSince >= 0) keepWritesFailing(world, server);
   beforeConfirming(world, server, core);
   if (world.halted || server.core !== core) return;
   if (syncedAtOnce) confirmWrite(world, server, core, positionOf(core));
@@ -213,7 +219,8 @@ export function applyWaiting(world: World, server: Server, core: Node): void {
 
 /** Whether a write that starts now is durable now, because the disk never takes any time. */
 export function syncsAtOnce(world: World, server: Server): boolean {
-  return (server.disk.latency ?? world.settings.diskLatency).max === 0 && isIdle(server);
+  const { max } = server.disk.latency ?? world.settings.diskLatency;
+  return max === 0 && isIdle(server) && !failsSlowly(world, server);
 }
 
 /** Whether a write that starts now is durable by a tick. */
@@ -228,9 +235,11 @@ function isIdle({ disk, crashesBeforeSync }: Server): boolean {
 }
 
 /** How long a write takes that starts now. */
-function drawWriteTicks({ settings, now }: World, { disk, diskSalt }: Server): number {
-  const { min, max } = disk.latency ?? settings.diskLatency;
-  return drawBetween(diskSalt, now, disk.pending.length, min, max);
+function drawWriteTicks(world: World, server: Server): number {
+  const { disk, diskSalt } = server;
+  const { min, max } = disk.latency ?? world.settings.diskLatency;
+  const ticks = drawBetween(diskSalt, world.now, disk.pending.length, min, max);
+  return ticks === 0 && failsSlowly(world, server) ? 1 : ticks;
 }
 
 function syncNow(world: World, server: Server, core: Node): void {
@@ -272,11 +281,13 @@ export function completeDueWrites(
       crashNode(world, server, 'between a write and its durability');
       return;
     }
-    if (disk.failsNextSync) {
+    const failsAll = disk.failingSince >= 0 && world.raft.library === undefined;
+    if (disk.failsNextSync || failsAll) {
       if (disk.storesFailingWrite) storeWrite(world, server, server.core);
       for (const listener of world.on.writeFailed) listener.writeFailed(server);
       disk.raise('write');
       crashNode(world, server, 'a write failed, and nothing can be said of what is on the disk');
+      if (failsAll) server.restartAt = world.now + 1;
       return;
     }
     completeWrite(world, server, server.core);

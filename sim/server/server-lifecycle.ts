@@ -14,6 +14,7 @@ import { saltOf } from '../common/random.ts';
 import { passOver } from '../guard.ts';
 import type { World } from '../world.ts';
 import { appliedIn, keepApplied } from './durable-machine.ts';
+import { errorsAtStart } from './failing-disk.ts';
 import { afterBoot } from './injected-errors.ts';
 import { countEvent } from './node-events.ts';
 import { reportDiscarded } from './send-reports.ts';
@@ -71,9 +72,7 @@ function run(world: World, server: Server, durable: DurableState): void {
     : undefined;
   // Even a restart within one tick takes time, so the clock shows no moment twice.
   server.downTicks += Math.max(world.now - server.since, server.incarnation > 1 ? 1 : 0);
-  const keepsErrors =
-    world.edition.failsStarts === true && world.raft.about.can.has('start-errors');
-  const failing = keepsErrors ? server.disk.errors.due : [];
+  const failing = errorsAtStart(world, server);
   const core = world.raft.restoreNode(
     server.id,
     completeOptions(server.options),

@@ -262,6 +262,7 @@ export class Server {
       this.since <= tick &&
       disk.latency === null &&
       disk.fullSince < 0 &&
+      disk.failingSince < 0 &&
       !disk.failsNextSync &&
       !disk.isSpoilt &&
       !this.hasStorageError &&

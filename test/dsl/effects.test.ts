@@ -49,6 +49,7 @@ test.each([
   ['disk 1 full for 5', `tick 9; ${WRITE}`, WRITE],
   ['disk 1 fails next sync', 'crash 1', WRITE],
   ['disk 1 fails next write', 'tick 9', WRITE],
+  ['disk 1 fails all writes for 5', `tick 9; ${WRITE}`, WRITE],
   ['disk 1 fails next read', WRITE, 'crash 1; restart 1'],
   ['disk 1 fails next snapshot save', 'disk 1 works; compact 1', 'compact 1'],
   ['disk 1 fails next snapshot load', WRITE, `isolate 1; ${WRITE}; compact 0; heal; tick 30`],

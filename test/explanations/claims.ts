@@ -139,6 +139,10 @@ const FAULTS: readonly Claim[] = [
         ),
   ],
   [
+    'n# has had a disk that fails all writes since tick #',
+    (w, [id, tick]) => w.faults(/^disk-fails all/, id).some((fault) => fault.tick === tick),
+  ],
+  [
     'n# waits for its disk: # writes? (?:is|are) not durable yet, the first until tick #',
     (w, [id, count]) => w.node(id).writes === count,
   ],

@@ -28,6 +28,12 @@ export function syncErrorEffect(nodes: Operand, scope: Scope): readonly Probe[] 
   return [raising(nodes, 'write', scope, isDue), ...missedJoiners([nodes], scope, isDue)];
 }
 
+/** A disk that fails all writes. */
+export function failingDiskEffect(nodes: Operand, scope: Scope): readonly Probe[] {
+  const isDue = ({ disk }: Server): boolean => disk.failingSince >= 0;
+  return [raising(nodes, 'write', scope, isDue), ...missedJoiners([nodes], scope, isDue)];
+}
+
 export function errorEffect(nodes: Operand, access: StorageAccess, scope: Scope): readonly Probe[] {
   const servers = serversUnder([nodes], scope);
   const isDue = (server: Server): boolean => faults.isErrorDue(server, access);

@@ -83,6 +83,7 @@ export const fullDisk = rule({
         return (
           other?.isLive === true &&
           other.disk.fullSince < 0 &&
+          other.disk.failingSince < 0 &&
           other.generation === server.generation
         );
       };
@@ -113,7 +114,8 @@ function checkPeers(
   const hasAll = (other: NodeId): boolean =>
     (stall.trips[other]?.matchIndex ?? 0) >= stall.lastIndex;
   const seemsReady = (other: NodeId): boolean => {
-    if (other === id) return disk.pending.length === 0;
+    if (other === id) return disk.pending.length === 0 && disk.failingSince < 0;
+    if (failsWrites(world, other)) return hasAll(other);
     // Heartbeats may pass while entries are lost, unless they are known to probe for the entries.
     return probes ? (stall.trips[other]?.count ?? 0) >= IDLE_TRIPS : hasAll(other);
   };
@@ -166,6 +168,10 @@ function checkClearPeers(
       counts: isReady,
       does: 'is idle and gets all its messages',
     });
+}
+
+function failsWrites({ nodes }: World, id: NodeId): boolean {
+  return (nodes.at(id)?.disk.failingSince ?? -1) >= 0;
 }
 
 function isPaused({ nodes }: World, id: NodeId): boolean {

@@ -1,0 +1,40 @@
+// A disk on which all writes fail. An adapter holds one error at a time, so the host injects the
+// next one whenever the library has got the last. No call takes an error back, so a library that
+// keeps running gets one more after the fault has ended.
+
+import type { FailingAccess } from '../common/library.ts';
+import type { World } from '../world.ts';
+import { afterInjection } from './injected-errors.ts';
+import type { Server } from './server.ts';
+
+/** Injects the next error if the disk fails all writes, and the running library holds none. */
+export function keepWritesFailing(world: World, server: Server): void {
+  const { core, disk } = server;
+  const { library } = world.raft;
+  if (disk.failingSince < 0 || library === undefined || world.halted) return;
+  if (core === null || !server.isLive || disk.errors.told.includes('write')) return;
+  const text = 'its next write will return an error, because all do';
+  world.noteFault(server.id, 'disk-fails again', text, { kind: 'storage-error' });
+  const failing = failingWrite(world);
+  disk.errors = afterInjection(disk.errors, failing, true);
+  server.hasStorageError = true;
+  world.call(server, core, (out) => library.order(core, { call: 'failStorage', ...failing }, out));
+}
+
+/** The errors with which a node starts, including that of a disk which fails all writes. */
+export function errorsAtStart(world: World, { disk }: Server): readonly FailingAccess[] {
+  const { edition, raft } = world;
+  const keepsErrors = edition.failsStarts === true && raft.about.can.has('start-errors');
+  const due = keepsErrors ? disk.errors.due : [];
+  const isMissing = disk.failingSince >= 0 && due.every(({ access }) => access !== 'write');
+  return isMissing && raft.library !== undefined ? [...due, failingWrite(world)] : due;
+}
+
+/** Whether a write takes at least a tick to fail. Otherwise a library that retries at once would never let the tick end. */
+export function failsSlowly({ raft }: World, { disk }: Server): boolean {
+  return disk.failingSince >= 0 && raft.about.can.has('late-write-errors');
+}
+
+function failingWrite({ raft }: World): FailingAccess {
+  return { access: 'write', ...(raft.about.can.has('late-write-errors') && { when: 'late' }) };
+}
