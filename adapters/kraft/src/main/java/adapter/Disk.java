@@ -152,9 +152,9 @@ final class Disk implements QuorumStateStore {
       Write write = new Write().entries(unflushed);
       unflushed = new ArrayList<>();
       if (state.batched.higher(write.entries.get(0).index) == null) {
-        host.store(write);
+        tryStore(write);
       } else {
-        storeWithState(write);
+        tryStore(withState(write));
       }
     }
   }
@@ -162,12 +162,12 @@ final class Disk implements QuorumStateStore {
   void truncate(long index) {
     flush();
     state.batched.tailSet(index).clear();
-    storeWithState(new Write().truncate(index));
+    tryStore(withState(new Write().truncate(index)));
   }
 
   void compact(long index) {
     state.batched.headSet(index, true).clear();
-    storeWithState(new Write().compact(index));
+    host.store(withState(new Write().compact(index)));
   }
 
   void storeTaken(OffsetAndEpoch id) {
@@ -177,7 +177,7 @@ final class Disk implements QuorumStateStore {
   /** The library removes its whole log next, and also does that if it crashes first. */
   void storeReceived(OffsetAndEpoch id) {
     state.batched.clear();
-    storeWithState(new Write().snapshot(readSnapshot(id)));
+    tryStore(withState(new Write().snapshot(readSnapshot(id))));
   }
 
   private Snapshot readSnapshot(OffsetAndEpoch id) {
@@ -192,8 +192,17 @@ final class Disk implements QuorumStateStore {
     return snapshot.extra(Base64.getEncoder().encodeToString(file));
   }
 
-  private void storeWithState(Write write) {
-    host.store(write.state(Adapter.JSON.toJson(state)));
+  private Write withState(Write write) {
+    return write.state(Adapter.JSON.toJson(state));
+  }
+
+  /** The folder has the change already, as the page cache does when a sync fails. */
+  private void tryStore(Write write) {
+    try {
+      host.tryStore(write);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static byte[] read(Path path) {
@@ -209,7 +218,7 @@ final class Disk implements QuorumStateStore {
     quorumFile.writeElectionState(election, version);
     state.quorumFile = Utils.utf8(read(quorumFile.path()));
     int vote = election.optionalVotedKey().map(ReplicaKey::id).orElse(-1);
-    storeWithState(new Write().term(election.epoch()).vote(vote));
+    tryStore(withState(new Write().term(election.epoch()).vote(vote)));
   }
 
   @Override

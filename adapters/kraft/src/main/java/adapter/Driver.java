@@ -16,14 +16,18 @@ import org.apache.kafka.raft.RaftMessageQueue;
 import whitewater.Host;
 
 /**
- * The library's thread and its inbox. Like {@code KafkaRaftClientDriver} it calls {@code poll} for
- * ever, but it waits between two polls, and not in the queue.
+ * The library's thread and its inbox. Like {@code KafkaRaftClientDriver} it calls {@code poll}
+ * until the client has shut down, but it waits between two polls, and not in the queue.
  */
 final class Driver implements RaftMessageQueue {
   /** A change of role asks for the next poll at once. More of that in a row is a busy wait. */
   private static final int IDLE_POLLS_MAX = 4;
 
   final Executor thread;
+
+  /** Completes when a shutdown has ended, gracefully or by its timeout. */
+  final CompletableFuture<Void> closed = new CompletableFuture<>();
+
   private final Host host;
   private final ScheduledExecutorService timers;
   private final Queue<QueueEntry> inbox = new ArrayDeque<>();
@@ -54,6 +58,11 @@ final class Driver implements RaftMessageQueue {
   private void pollOnce() {
     isWoken = false;
     client.poll();
+    if (!client.isRunning()) {
+      client.close();
+      closed.complete(null);
+      return;
+    }
     idlePolls = isWoken || waitMs > 0 ? 0 : idlePolls + 1;
     if (isWoken || waitMs <= 0 && idlePolls < IDLE_POLLS_MAX) {
       thread.execute(this::pollOnce);

@@ -1,9 +1,12 @@
 package adapter;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import org.apache.kafka.raft.BatchReader;
 import org.apache.kafka.raft.RaftClient;
 import org.apache.kafka.snapshot.SnapshotReader;
 import whitewater.Host;
+import whitewater.Protocol.Call;
 
 /** The library's listener. The state machine itself is in Whitewater. */
 final class Machine implements RaftClient.Listener<String> {
@@ -23,7 +26,11 @@ final class Machine implements RaftClient.Listener<String> {
   /** Whitewater has installed it already, when the log stored it. */
   @Override
   public void handleLoadSnapshot(SnapshotReader<String> reader) {
-    reader.close();
+    try (reader) {
+      host.access(Call.Access.LOAD);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package adapter;
 import java.util.List;
 import whitewater.Adapter;
 import whitewater.Protocol.About;
+import whitewater.Protocol.Addition;
 import whitewater.Protocol.Bound;
 import whitewater.Protocol.Capability;
 import whitewater.Protocol.Contract;
@@ -32,6 +33,14 @@ public final class Main {
               "CheckQuorum runs every 1.5 fetch timeouts, so a leader may step down only 3 timeouts"
                   + " after it lost its quorum. It has no lease, and commits nothing meanwhile."));
 
+  private static final List<Addition> ADDED =
+      List.of(
+          new Addition("shutdown", "0.9"),
+          new Addition("write-errors", "0.9"),
+          new Addition("late-write-errors", "0.9"),
+          new Addition("snapshot-errors", "0.9"),
+          new Addition("start-errors", "0.9"));
+
   private Main() {}
 
   /** Answers Whitewater's calls. */
@@ -41,7 +50,12 @@ public final class Main {
             Capability.CHANGES,
             Capability.SNAPSHOTS,
             Capability.STEP_DOWN,
-            Capability.LOST_MESSAGES);
+            Capability.LOST_MESSAGES,
+            Capability.SHUTDOWN,
+            Capability.WRITE_ERRORS,
+            Capability.LATE_WRITE_ERRORS,
+            Capability.SNAPSHOT_ERRORS,
+            Capability.START_ERRORS);
     List<Setting> options = List.of(Setting.BATCH_SIZE_MAX);
     Contract contract =
         new Contract()
@@ -52,6 +66,7 @@ public final class Main {
     Adapter.run(
         new About(5, "Kafka KRaft", "4.4.0", can, options)
             .failOn(About.FailOn.CONVENTION)
+            .added(ADDED)
             .waivers(WAIVERS)
             .bounds(BOUNDS)
             .settings(List.of(Server.SNAPSHOT_PIECE))

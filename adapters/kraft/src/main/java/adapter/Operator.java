@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.kafka.common.message.AddRaftVoterResponseData;
@@ -30,16 +31,24 @@ final class Operator {
   private final int timeoutMs;
   private final Function<ApiMessage, CompletionStage<ApiMessage>> library;
 
+  /** After its shutdown, a server closes the operator's connection. */
+  private final CompletableFuture<Void> closed;
+
   /** Who has fetched since the last addition began. An earlier fetch may be of a wiped disk. */
   private final Map<Integer, ReplicaKey> fetchers = new HashMap<>();
 
   /** While a new node catches up, the library knows nothing of the change. */
   private boolean isWaiting;
 
-  Operator(Host host, int timeoutMs, Function<ApiMessage, CompletionStage<ApiMessage>> library) {
+  Operator(
+      Host host,
+      int timeoutMs,
+      Function<ApiMessage, CompletionStage<ApiMessage>> library,
+      CompletableFuture<Void> closed) {
     this.host = host;
     this.timeoutMs = timeoutMs;
     this.library = library;
+    this.closed = closed;
   }
 
   /** Sees each request when it arrives, which may be long before the library reads it. */
@@ -77,14 +86,15 @@ final class Operator {
                 awaitObserver(quorum, leader, added.get(0)),
                 Cluster.endpointsOf(added.get(0)),
                 true);
-    return library.apply(request).thenAccept(Operator::requireNoRefusal);
+    CompletionStage<Void> answered = library.apply(request).thenAccept(Operator::requireNoRefusal);
+    return answered.runAfterEither(closed, () -> {});
   }
 
   /** Its fetches tell the leader the directory id that the node has now. */
   private ReplicaKey awaitObserver(QuorumState quorum, LeaderState<?> leader, int id) {
     long began = host.clock().millis();
     fetchers.clear();
-    while (quorum.maybeLeaderState().orElse(null) == leader) {
+    while (!closed.isDone() && quorum.maybeLeaderState().orElse(null) == leader) {
       long now = host.clock().millis();
       Optional<ReplicaState> observer =
           Internals.observersOf(leader, now).stream()

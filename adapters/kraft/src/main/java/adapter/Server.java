@@ -71,7 +71,7 @@ final class Server implements Node {
     host.onStop(log::close);
     driver = new Driver(host, platform.timers);
     network = new Network(host, platform, start, timeoutMs, () -> (int) status().term());
-    operator = new Operator(host, timeoutMs, this::handle);
+    operator = new Operator(host, timeoutMs, this::handle, driver.closed);
     client =
         Internals.newClient(
             disk.keyOf(start.id),
@@ -196,6 +196,13 @@ final class Server implements Node {
     client.resign(quorum.epoch());
   }
 
+  /** {@code KafkaRaftClientDriver} allows 5 seconds, which are 2.5 of Kafka's fetch timeouts. */
+  @Override
+  public CompletionStage<?> shutdown() {
+    client.shutdown(timeoutMs * 5 / 2);
+    return driver.closed;
+  }
+
   private void requireStarted() {
     if (quorum == null) {
       throw new Refusal("still starting");
@@ -214,10 +221,14 @@ final class Server implements Node {
         });
   }
 
-  private static void write(SnapshotWriter<String> writer, String state) {
+  /** To close a writer before {@code freeze} aborts its snapshot. */
+  private void write(SnapshotWriter<String> writer, String state) {
     try (writer) {
       writer.append(List.of(state));
+      host.access(Call.Access.SAVE);
       writer.freeze();
+    } catch (IOException e) {
+      host.log("the snapshot is aborted: " + e.getMessage());
     }
   }
 
