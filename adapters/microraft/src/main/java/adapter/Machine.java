@@ -3,10 +3,13 @@ package adapter;
 import io.microraft.impl.statemachine.InternalCommitAware;
 import io.microraft.model.log.LogEntry;
 import io.microraft.statemachine.StateMachine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import whitewater.Host;
+import whitewater.Protocol.Call;
 import whitewater.Protocol.Snapshot;
 
 /** The library's state machine. The state itself is in Whitewater. */
@@ -42,6 +45,7 @@ final class Machine implements StateMachine, InternalCommitAware {
 
   @Override
   public void takeSnapshot(long index, Consumer<Object> chunks) {
+    access(Call.Access.SAVE);
     Snapshot snapshot =
         offered != null && offered.index == index ? offered : host.snapshotAt(index);
     store.beginTaking(snapshot.data).forEach(chunks);
@@ -49,7 +53,17 @@ final class Machine implements StateMachine, InternalCommitAware {
 
   /** Whitewater has installed it already, when the store wrote it. */
   @Override
-  public void installSnapshot(long index, List<Object> chunks) {}
+  public void installSnapshot(long index, List<Object> chunks) {
+    access(Call.Access.LOAD);
+  }
+
+  private void access(Call.Access access) {
+    try {
+      host.access(access);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   @Override
   public Object getNewTermOperation() {

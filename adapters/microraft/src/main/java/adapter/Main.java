@@ -7,6 +7,7 @@ import java.util.List;
 import whitewater.Adapter;
 import whitewater.Host;
 import whitewater.Protocol.About;
+import whitewater.Protocol.Addition;
 import whitewater.Protocol.Call;
 import whitewater.Protocol.Capability;
 import whitewater.Protocol.Contract;
@@ -43,7 +44,9 @@ public final class Main {
             Capability.PROGRESS,
             Capability.EXACT_LEADER,
             Capability.WRITE_ERRORS,
+            Capability.SNAPSHOT_ERRORS,
             Capability.START_ERRORS,
+            Capability.SHUTDOWN,
             Capability.UNREACHABLE_PEERS,
             Capability.ABORTED_TRANSFERS);
     List<Setting> options =
@@ -58,6 +61,7 @@ public final class Main {
     Adapter.run(
         new About(5, "MicroRaft", "0.9", can, options)
             .failOn(About.FailOn.CONVENTION)
+            .added(List.of(new Addition("shutdown", "0.9"), new Addition("snapshot-errors", "0.9")))
             .fixed(new Fixed().preVote(true).checkQuorum(true))
             .settings(List.of(SNAPSHOT_EVERY, PENDING_MAX, FROM_FOLLOWERS))
             .writeOrder(About.WriteOrder.ENTRIES_FIRST)

@@ -201,6 +201,11 @@ final class Server implements Node, RaftNodeExecutor, Transport {
     raft.takeSnapshot();
   }
 
+  @Override
+  public CompletionStage<?> shutdown() {
+    return raft.terminate();
+  }
+
   /** After an internal failure, which is a plain RaftException, the outcome is unknown as well. */
   private static <T> CompletionStage<T> outcomeOf(CompletionStage<T> future) {
     return future.exceptionally(
