@@ -122,6 +122,10 @@ export const LABELS: Readonly<Record<string, Label | undefined>> = {
       'We have seen it only with snapshots far more frequent than by default.',
     ],
   },
+  // Only the Java kit turns the logged `AssertionError` into a crash.
+  'A follower that fails to load a snapshot stops applying entries': {
+    shownBy: ['failed-snapshot-load.raft'],
+  },
 
   // KRaft.
   'Split brain after a follower misses voter changes behind a truncation': {
