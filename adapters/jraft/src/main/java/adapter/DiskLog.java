@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -75,7 +76,12 @@ final class DiskLog implements LogStorage {
   @Override
   public int appendEntries(List<LogEntry> added) {
     List<Entry> entries = added.stream().map(Entries::entryOf).toList();
-    if (!store(new Write().entries(entries))) {
+    // RocksDB overwrites entries and keeps the later ones, which a write would remove.
+    List<Entry> written = new ArrayList<>(entries);
+    if (!entries.isEmpty()) {
+      written.addAll(log.tailMap(entries.get(entries.size() - 1).index, false).values());
+    }
+    if (!store(new Write().entries(written))) {
       return 0;
     }
     entries.forEach(entry -> log.put(entry.index, entry));

@@ -11,6 +11,8 @@ import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import whitewater.Host;
 import whitewater.MemoryLog;
 import whitewater.Protocol.Call;
@@ -21,12 +23,17 @@ import whitewater.Protocol.Snapshot;
 final class Machine extends StateMachineAdapter {
   private final Host host;
   private final MemoryLog memory;
+  private final Map<Long, String> commands = new HashMap<>();
 
   /** Null until the node has started. */
   private LogManager log;
 
   private Snapshot offered;
   private long applied;
+  private boolean isLogBroken;
+
+  /** How many calls of the operation {@code snapshot} are open. */
+  private int unofferedSaves;
 
   Machine(Host host, Call start) {
     this.host = host;
@@ -51,8 +58,31 @@ final class Machine extends StateMachineAdapter {
     offered = snapshot;
   }
 
+  /** Until the returned closure runs, a save asks Whitewater for the state if it has no offer. */
+  Closure saveUnoffered(Closure done) {
+    unofferedSaves++;
+    return result -> {
+      unofferedSaves--;
+      done.run(result);
+    };
+  }
+
+  /** Null if the node has applied no command at this index since its start. */
+  String commandAt(long index) {
+    return commands.get(index);
+  }
+
+  /** The library survives a log that it cannot read, so this look at it must not end the node. */
   void reportMemory() {
-    memory.update(log.getFirstLogIndex(), log.getLastLogIndex(), log::getTerm, this::entryAt);
+    try {
+      memory.update(log.getFirstLogIndex(), log.getLastLogIndex(), log::getTerm, this::entryAt);
+      isLogBroken = false;
+    } catch (IllegalStateException e) {
+      if (!isLogBroken) {
+        host.violate("log-is-readable", "LogManager cannot read its log: " + e.getMessage());
+      }
+      isLogBroken = true;
+    }
   }
 
   private Entry entryAt(long index) {
@@ -72,7 +102,9 @@ final class Machine extends StateMachineAdapter {
     for (; entries.hasNext(); entries.next()) {
       passTo(entries.getIndex() - 1);
       applied = entries.getIndex();
-      host.apply(new Entry(applied, entries.getTerm()).data(Entries.textOf(entries.getData())));
+      String command = Entries.textOf(entries.getData());
+      commands.put(applied, command);
+      host.apply(new Entry(applied, entries.getTerm()).data(command));
       if (entries.done() != null) {
         entries.done().run(Status.OK());
       }
@@ -82,8 +114,11 @@ final class Machine extends StateMachineAdapter {
   @Override
   public void onSnapshotSave(SnapshotWriter writer, Closure done) {
     if (offered == null || offered.index != applied) {
-      done.run(new Status(RaftError.EBUSY, "the state has moved on"));
-      return;
+      if (unofferedSaves == 0) {
+        done.run(new Status(RaftError.EBUSY, "the state has moved on"));
+        return;
+      }
+      offered = host.snapshotAt(applied);
     }
     try {
       host.access(Call.Access.SAVE);

@@ -44,6 +44,7 @@ public final class Main {
         new About(5, "SOFAJRaft", "1.4.1", can, options)
             .model(new Model().electionTimeoutTicksMin(TIMEOUT_TICKS_MIN))
             .fixed(new Fixed().preVote(true).checkQuorum(true).jointConsensus(true))
+            .operations(Operations.declared())
             .contract(contract),
         Server::new,
         Main.class.getPackage());

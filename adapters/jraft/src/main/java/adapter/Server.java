@@ -210,6 +210,12 @@ final class Server implements Node {
   }
 
   @Override
+  public CompletionStage<?> operate(String name, int value) {
+    started.join();
+    return new Operations(host, node, machine).begin(name, value);
+  }
+
+  @Override
   public Message serve(JsonElement body) {
     return network.serve(body);
   }
