@@ -45,8 +45,8 @@ public final class RealThreads implements Scheduler.Runner, Kit {
 
   /**
    * Tells this node's listener of each real file that the library has just synced, truncated,
-   * deleted, or moved something to. It runs on the library's thread, and may block. If it throws
-   * an {@code UncheckedIOException}, the library's call fails with the cause.
+   * deleted, or moved something to. It runs on the library's thread, and may block. If it throws an
+   * {@code UncheckedIOException}, the library's call fails with the cause.
    */
   public static void afterFileChange(Consumer<Path> listener) {
     active.jvm.afterFileChange(listener);

@@ -20,12 +20,14 @@ import whitewater.RealThreads;
 
 /**
  * The library's own files, in a real folder. Each change to them becomes a write, which blocks the
- * thread that made it. A restart gets new files with what was durable.
+ * thread that made it. A restart gets new files with what was durable. If a write fails, the
+ * library gets the error from its sync or rename.
  */
 final class Disk {
   private static final String VOTE_FILE = "raft-meta";
   private static final String CONFIGURATION_FILE = "raft-meta.conf";
   private static final String SNAPSHOT_FOLDER = "sm";
+  private static final String CHECKSUM_SUFFIX = ".md5";
 
   final Path root;
   private final Host host;
@@ -39,6 +41,15 @@ final class Disk {
 
   /** The peers that the host starts the server with, and the entry in raft-meta.conf, or null. */
   private record State(List<Integer> group, Entry configuration) {}
+
+  /** An error that the test has asked for. */
+  private static final class WriteError extends IOException {
+    private static final long serialVersionUID = 1;
+
+    WriteError(IOException cause) {
+      super(cause.getMessage());
+    }
+  }
 
   Disk(Host host, Call start) throws IOException {
     this.host = host;
@@ -78,8 +89,8 @@ final class Disk {
   }
 
   void storeOwn(Snapshot snapshot, Path file) throws IOException {
+    tryStore(new Write().taken(snapshot));
     covered = Math.max(covered, snapshot.index);
-    store(new Write().taken(snapshot));
     Files.writeString(file, Adapter.JSON.toJson(snapshot));
   }
 
@@ -97,14 +108,14 @@ final class Disk {
       } else if (name.equals(VOTE_FILE)) {
         voteChanged(file);
       } else if (name.equals(CONFIGURATION_FILE)) {
-        Entry entry = Entries.entryOf(LogEntryProto.parseFrom(Files.readAllBytes(file)));
-        state = new State(state.group, entry);
-        if (!Adapter.JSON.toJson(state).equals(storedState)) {
-          store(new Write());
-        }
+        configurationChanged(file);
       } else if (name.equals(SNAPSHOT_FOLDER)) {
         snapshotReceived(file);
+      } else if (name.endsWith(CHECKSUM_SUFFIX) && Files.exists(file)) {
+        snapshotDownloaded();
       }
+    } catch (WriteError e) {
+      throw new UncheckedIOException(e);
     } catch (IOException e) {
       host.panic("the adapter cannot read " + file + ": " + e);
       throw new UncheckedIOException(e);
@@ -112,16 +123,16 @@ final class Disk {
   }
 
   /** The library only ever writes to its last segment. */
-  private void logEndsWith(long start, List<Entry> entries) {
+  private void logEndsWith(long start, List<Entry> entries) throws WriteError {
     long end = start + entries.size() - 1;
     if (end < last) {
       last = end;
       store(new Write().truncate(end + 1));
     } else if (end > last && !entries.isEmpty()) {
       int known = (int) Math.max(0, last + 1 - start);
+      tryStore(new Write().entries(entries.subList(known, entries.size())));
       first = start > last + 1 ? start : first;
       last = end;
-      store(new Write().entries(entries.subList(known, entries.size())));
     }
   }
 
@@ -142,23 +153,63 @@ final class Disk {
     }
     long term = Long.parseLong(stored.getProperty("term"));
     int vote = Entries.idOf(stored.getProperty("votedFor"));
-    store(new Write().term(term).vote(vote));
+    tryStore(new Write().term(term).vote(vote));
+  }
+
+  private void configurationChanged(Path file) throws IOException {
+    State old = state;
+    Entry entry = Entries.entryOf(LogEntryProto.parseFrom(Files.readAllBytes(file)));
+    state = new State(state.group, entry);
+    if (!Adapter.JSON.toJson(state).equals(storedState)) {
+      try {
+        tryStore(new Write());
+      } catch (WriteError e) {
+        state = old;
+        throw e;
+      }
+    }
+  }
+
+  /** The last write that can fail while the older snapshot is still in its place. */
+  private void snapshotDownloaded() throws WriteError {
+    try {
+      host.access(Call.Access.WRITE);
+    } catch (IOException e) {
+      throw new WriteError(e);
+    }
   }
 
   /** The library has replaced the whole folder. */
   private void snapshotReceived(Path folder) throws IOException {
     Snapshot snapshot;
     try (Stream<Path> files = Files.list(folder)) {
-      snapshot = snapshotIn(files.filter(file -> !("" + file).endsWith(".md5")).findAny().get());
+      Path content = files.filter(file -> !("" + file).endsWith(CHECKSUM_SUFFIX)).findAny().get();
+      snapshot = snapshotIn(content);
     }
     covered = snapshot.index;
     store(new Write().snapshot(snapshot).keepsLog(true));
   }
 
+  /** For changes whose failure would leave files that the simulated disk cannot hold. */
   private void store(Write write) {
+    host.store(withState(write));
+  }
+
+  private void tryStore(Write write) throws WriteError {
+    String earlier = storedState;
+    boolean hasState = withState(write).state != null;
+    try {
+      host.tryStore(write);
+    } catch (IOException e) {
+      storedState = hasState ? earlier : storedState;
+      throw new WriteError(e);
+    }
+  }
+
+  private Write withState(Write write) {
     String text = Adapter.JSON.toJson(state);
     write.state = text.equals(storedState) ? null : text;
     storedState = text;
-    host.store(write.diskOnly(true));
+    return write.diskOnly(true);
   }
 }

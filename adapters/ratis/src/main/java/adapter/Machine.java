@@ -11,6 +11,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -55,9 +56,9 @@ final class Machine extends BaseStateMachine {
    * machine loads it, but both are one step for Whitewater, so the report waits for the second.
    */
   long reportMemory() {
-    RaftLog log = division.getRaftLog();
+    RaftLogBase log = (RaftLogBase) division.getRaftLog();
     long applied = getLastAppliedTermIndex().getIndex();
-    if (log.getSnapshotIndex() <= applied) {
+    if (log.isOpened() && log.getSnapshotIndex() <= applied) {
       TermIndex end = log.getLastEntryTermIndex();
       long last = Math.max(log.getSnapshotIndex(), end == null ? -1 : end.getIndex()) + 1;
       long first = end == null ? last + 1 : log.getStartIndex() + 1;
@@ -84,6 +85,7 @@ final class Machine extends BaseStateMachine {
     division = server.getDivision(group);
     getLifeCycle().startAndTransition(() -> storage.init(files));
     if (storage.getLatestSnapshot() != null) {
+      host.access(Call.Access.LOAD);
       setLastAppliedTermIndex(storage.getLatestSnapshot().getTermIndex());
     }
   }
@@ -114,6 +116,12 @@ final class Machine extends BaseStateMachine {
     }
   }
 
+  /** From now on the log rejects every write, but the library leaves it to its host to stop. */
+  @Override
+  public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+    host.giveUp("the log has failed: " + cause.getMessage());
+  }
+
   /** A read returns how many entries its state has. */
   @Override
   public CompletableFuture<Message> query(Message request) {
@@ -127,6 +135,7 @@ final class Machine extends BaseStateMachine {
     if (offered == null || offered.index != applied.getIndex() + 1) {
       return RaftLog.INVALID_LOG_INDEX;
     }
+    host.access(Call.Access.SAVE);
     disk.storeOwn(offered, storage.getSnapshotFile(applied.getTerm(), applied.getIndex()).toPath());
     storage.loadLatestSnapshot();
     return applied.getIndex();
@@ -141,6 +150,7 @@ final class Machine extends BaseStateMachine {
 
   @Override
   public void reinitialize() throws IOException {
+    host.access(Call.Access.LOAD);
     SingleFileSnapshotInfo latest = storage.loadLatestSnapshot();
     memory.load(Disk.snapshotIn(latest.getFile().getPath()));
     setLastAppliedTermIndex(latest.getTermIndex());

@@ -52,6 +52,7 @@ final class Server implements Node {
   private final ClientId client = ClientId.randomId();
   private long calls;
   private Status status;
+  private boolean isShuttingDown;
 
   private Server(Host host, Call start) throws IOException {
     this.host = host;
@@ -85,7 +86,8 @@ final class Server implements Node {
   @Override
   public Status status() {
     DivisionInfo info = division.getInfo();
-    if (info.getLifeCycleState().isClosingOrClosed()) {
+    boolean isClosing = info.getLifeCycleState().isClosingOrClosed();
+    if (isClosing && !isShuttingDown) {
       reportEnd();
       return new Status(Role.FOLLOWER, status.term(), status.vote(), -1, status.commit());
     }
@@ -95,11 +97,13 @@ final class Server implements Node {
       return status;
     }
     long term = info.getCurrentTerm();
-    Role role = info.isLeader() ? Role.LEADER : Role.FOLLOWER;
+    // A server that closes keeps its role and its leader, but acts on neither.
+    Role role = info.isLeader() && !isClosing ? Role.LEADER : Role.FOLLOWER;
+    int leader = isClosing ? -1 : Entries.idOf(info.getLeaderId());
     if (info.isCandidate()) {
       role = network.asksForVotesIn(term) ? Role.CANDIDATE : Role.PRE_CANDIDATE;
     }
-    status = new Status(role, term, voteIn(term), Entries.idOf(info.getLeaderId()), commit);
+    status = new Status(role, term, voteIn(term), leader, commit);
     return status;
   }
 
@@ -119,7 +123,7 @@ final class Server implements Node {
     if (self == null) {
       host.out().stopped = "it is not in the configuration";
     } else if (!division.getInfo().isCandidate()) {
-      host.panic("the server closes itself after an error");
+      host.giveUp("the server closes itself after an error");
     } else if (members.getCurrentPeers().contains(self)) {
       host.out().stopped = "a leader tells it to shut down";
     } else {
@@ -168,6 +172,17 @@ final class Server implements Node {
     long millis = division.properties().maxRpcTimeoutMs();
     server.snapshotManagementAsync(
         SnapshotManagementRequest.newCreate(client, server.getId(), GROUP, calls++, millis, 1));
+  }
+
+  @Override
+  public CompletionStage<?> shutdown() {
+    isShuttingDown = true;
+    try {
+      server.close();
+      return CompletableFuture.completedFuture(null);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   @Override
