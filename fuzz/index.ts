@@ -10,7 +10,7 @@ export { FAULT_KINDS, type FaultKind } from './generate/fault-kinds.ts';
 export { pauseScenario } from './generate/pause-scenarios.ts';
 export type { Pace, ProfileOverrides } from './generate/profile.ts';
 export { RandomRun } from './run/random-run.ts';
-export { allotWork, CAUSE_WORK, LAB_WORK } from './shrink/budget.ts';
+export { allotWork, CAUSE_WORK } from './shrink/budget.ts';
 export { failedOn } from './shrink/render.ts';
 export { BUDGET_RUNS, type Engine as ShrinkEngine, type ShrinkOptions } from './shrink/options.ts';
 export { Shrinker, type ShrinkProgress, type Shrunk } from './shrink/shrinker.ts';

@@ -19,8 +19,6 @@ const STATEMENTS_MAX = 60;
 const COSTLY = ['assertion', 'convergence'];
 const COSTLY_FACTOR = 2;
 
-/** The `budgetWork` of a finding of `lab`, which comes to a few seconds. */
-export const LAB_WORK = 700_000;
 /** The `budgetWork` of the search for the cause of a bug behind an adapter, in a session. */
 export const CAUSE_WORK = 120_000;
 

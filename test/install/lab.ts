@@ -9,7 +9,7 @@ import { type Layout, layOut } from '../lab/course.ts';
 import { LOCKING_HABITS } from '../lab/locking-habits.ts';
 import type { Shell } from './shell.ts';
 
-/** Planted bugs, each with the topic under which it must be reported, and options. The kinds of real bugs get the default. */
+/** Planted bugs, each with the topic under which it must be reported, and options. Scenarios find them, so no random draw matters. */
 const BUGS: readonly (readonly [Layout, Partial<Record<Change, string>>, string])[] = [
   [
     '2025',
@@ -18,7 +18,7 @@ const BUGS: readonly (readonly [Layout, Partial<Record<Change, string>>, string]
       'snapshot-ahead-rejects': 'rejects-before-snapshot',
       'backs-up-for-ever': 'backs-up-for-ever',
     },
-    '',
+    '--runs 0',
   ],
   [
     '2021',
@@ -40,6 +40,7 @@ export async function checkLab(shell: Shell, packed: readonly string[]): Promise
   await checkCorrect(shell.in('correct'));
   await checkBugs(shell.in('bugs'));
   await checkLateMessages(shell.in('late'));
+  await checkHarmlessPauses(shell.in('pauses'));
   await checkTrialFailure(shell.in('trial'));
   await checkUnread(shell.in('unread'));
   await checkHabits(shell.in('habits'));
@@ -132,20 +133,74 @@ async function checkCorrect(shell: Shell): Promise<void> {
   ] as const) {
     layOut(shell.folder, '2021', changes);
     const { findings, summary } = await itemsOf(shell, `--runs 10 ${options}`, 0);
-    assert.deepEqual([findings, summary.part, summary.runs], [[], part, 10]);
+    assert.deepEqual([findings, summary.part], [[], part]);
+    // A random run that leaves the course's model does not count.
+    assert.ok(summary.runs > 5, `${summary.runs} runs`);
     if (part !== 'D') continue;
     shell.write('commit.raft', COMMIT_AND_CAMPAIGN);
     await shell.run('whitewater run commit.raft --adapter whitewater-out/lab/adapter');
   }
 }
 
-/** Random runs seldom reach these bugs, so the suite has a test of each. */
+/**
+ * Random runs seldom reach the first two bugs, so the suite has a test of each. The third is the mildest, but fails nearly every
+ * run, so it comes first.
+ */
 async function checkLateMessages(shell: Shell): Promise<void> {
-  layOut(shell.folder, '2025', ['truncates-always', 'counts-stale-replies']);
-  const { findings } = await itemsOf(shell, '--runs 0 --part B', 1);
+  layOut(shell.folder, '2025', ['truncates-always', 'counts-stale-replies', 'clears-vote']);
+  const { findings } = await itemsOf(shell, '--runs 0 --part C', 1);
   const ids = findings.map(({ id }) => id);
   for (const id of ['committed-entry-lost', 'commit-without-majority'])
     assert.ok(ids.includes(id), ids.join());
+  assert.deepEqual([ids[0], findings[0].timeline.length > 0], ['two-votes', true]);
+}
+
+/** Saved failures whose pause only makes a message late: before the first lock of a handler, and after a reply. */
+const HARMLESS_PAUSES = {
+  'committed-entry-lost': `cluster of 3
+elect 0
+tick 5
+pause next goroutine at "AppendEntries/1" on 1 for 20
+client foo
+client bar
+tick 20`,
+  'commit-without-majority': `cluster of 5
+elect 0
+tick until all follow 0
+cut 0 -> {2 3 4}
+client 1 sends a to 0
+tick 3
+client 2 sends b to 0
+tick until 1 has b
+pause next goroutine at "sendEntries/2" on 0 for 9
+tick
+isolate 1
+nominate 2
+settle
+client 3 sends x to 2
+tick until 0 has x
+heal
+isolate 1
+nominate 0
+settle
+cut 0 -> {3 4}
+client 4 sends y to 0
+tick 9
+no convergence`,
+};
+
+async function checkHarmlessPauses(shell: Shell): Promise<void> {
+  layOut(shell.folder, '2025', ['truncates-after-entries', 'counts-stale-replies']);
+  for (const [id, lines] of Object.entries(HARMLESS_PAUSES))
+    shell.write(`whitewater-out/lab/failures/${id}.raft`, `edition 0.8\n${lines}\n`);
+  const { items, findings } = await itemsOf(shell, '--runs 0 --part B', 1);
+  assert.equal(items.find((item) => item.type === 'saved')?.fails, 2);
+  for (const id of Object.keys(HARMLESS_PAUSES)) {
+    const { happened = [], scenario = [] } = findings.find((one) => one.id === id) ?? {};
+    const said = [...happened, ...scenario.map(({ line }) => line)].join('\n');
+    assert.match(said, /\b(delay|hold) /);
+    assert.doesNotMatch(said, /pause|goroutine/);
+  }
 }
 
 async function checkBugs(home: Shell): Promise<void> {

@@ -52,6 +52,20 @@ export const CHANGES = {
       '\trf.log = rf.log[:args.PrevLogIndex+1-rf.base]\n\trf.persist()\n',
     ],
   ],
+  'truncates-after-entries': [
+    [
+      'replication.go',
+      /(?=\treply.Success = true)/,
+      '\trf.log = rf.log[:args.PrevLogIndex+len(args.Entries)+1-rf.base]\n\trf.persist()\n',
+    ],
+  ],
+  'clears-vote': [
+    [
+      'replication.go',
+      '\trf.role = follower\n',
+      '\trf.role, rf.votedFor = follower, nobody\n\trf.persist()\n',
+    ],
+  ],
   'counts-stale-replies': [
     ['replication.go', 'if rf.currentTerm != args.Term {', 'if rf.role != leader {'],
   ],

@@ -3,28 +3,25 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Built } from '../../apps/cli/lab/build.ts';
-import { findingOf } from '../../apps/cli/lab/finding.ts';
-import type { Tools } from '../../apps/cli/lab/search.ts';
 import { sightingsIn } from '../../apps/cli/lab/sightings.ts';
 import { storyOf } from '../../apps/cli/lab/story.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { loadBug, plantInCore } from '../../tools/planting/index.ts';
 import { BUGS } from '../bugs/planted.ts';
-import { hostIn } from '../cli/surroundings.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
+import { reported } from './examples.ts';
 
 const BUILT = { timing: { timeoutMs: 300 } } as Built;
 /** With that bug, half of the votes are enough, so n0 and n2 both win. */
 const TEXT =
   'edition 0.8\ncluster of 4 with preVote off\npartition 0 1 | 2 3\ncampaign 0 2\nsettle\nno convergence\n';
 
-test('a finding has no scenario if another one ends its run first, and names that one', async () => {
+test('a finding has no scenario if another one ends its run first, but names that one and has a timeline', async () => {
   const raft = coreAdapter(await plantInCore(loadBug(join(BUGS, 'quorum-too-small'))));
-  const tools = { raft, host: hostIn('/') } as unknown as Tools;
   const whole = runTest(parseFile('a.raft', TEXT).tests[0], { raft, failOn: 'outcome' });
   const [sighting] = sightingsIn(whole).filter(({ key }) => key === 'two-leaders');
   const { warnings: all = [] } = whole;
-  const reported = async (warnings: typeof all) => {
+  const storyWith = async (warnings: typeof all) => {
     const example = {
       index: 1,
       sighting,
@@ -32,18 +29,19 @@ test('a finding has no scenario if another one ends its run first, and names tha
       text: TEXT,
       isSmall: true,
     };
-    const finding = await findingOf({ runs: 1, examples: [example] }, tools, false);
+    const finding = await reported({ runs: 1, examples: [example] }, raft);
     return storyOf(finding, BUILT, 5);
   };
 
   // The scenario waives the rules that the run went on past.
-  const alone = await reported(all);
+  const alone = await storyWith(all);
   expect(alone.scenario).not.toEqual([]);
   expect(alone.happened.join()).not.toContain('no scenario');
 
   // A rule that ends the run in the same step is not among those.
-  const hidden = await reported(all.filter(({ rule }) => rule === sighting.rule));
+  const hidden = await storyWith(all.filter(({ rule }) => rule === sighting.rule));
   expect(hidden.scenario).toEqual([]);
+  expect(hidden.timeline.map(({ text }) => text)).toContain('n0 becomes leader of term 1');
   expect(hidden.happened.at(-1)).toMatchInlineSnapshot(
     `"It has no scenario, because “A server leads without the votes of a majority” comes first in the same run"`,
   );

@@ -9,10 +9,8 @@ import {
   type StageSuggestion,
 } from '../../../sim/index.ts';
 import { checkAdapterLine, type Tested } from '../../../sim/view/index.ts';
+import { isCommon } from '../../system/failures/ranking.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
-
-/** Fewer failures are no pattern. */
-const COUNT_MIN = 3;
 
 /** A failure, which may stand for several. */
 export interface Case {
@@ -49,10 +47,8 @@ export async function findCommonCause<One extends Case>(
   circumstances: Circumstances,
 ): Promise<Found<One> | undefined> {
   const { total, unit, raft, tested, searches, signal } = circumstances;
-  // A library has several causes at first, so a fifth is worth the first screen.
   const isMany = (some: readonly Case[]): boolean =>
-    countOf(some) >= COUNT_MIN &&
-    (tested.adapter === undefined ? countOf(some) * 2 > total : countOf(some) * 5 >= total);
+    isCommon(countOf(some), total, tested.adapter === undefined ? 'built-in' : 'library');
   if (!isMany(cases)) return undefined;
   const { adapterOf, tryDeclarations } = await import('./declarations.ts');
   const adapter = adapterOf(raft);

@@ -5,7 +5,7 @@ import { allotWork, BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { keyOf, symptomOf } from '../../system/failures/grouping.ts';
 import {
   blocksOf,
-  bySeverity,
+  familiesOf,
   isAvoidable,
   partitioned,
   type Settings,
@@ -79,10 +79,7 @@ export class Findings {
     const { host, options, reporter, runner } = this.tools;
     this.record(totals, before);
     let cause = host.interrupted.aborted ? undefined : await commonCauseOfRuns(totals, this.tools);
-    const worstFirst = totals.bugs.toSorted((one, other) =>
-      bySeverity(one.smallest, other.smallest),
-    );
-    const families = partitioned(worstFirst, familyOf);
+    const families = familiesOf(totals.bugs, ({ smallest }) => smallest, familyOf);
     // The report begins with the common cause.
     const order = [...new Set([cause?.cases[0].bug ?? [], families].flat(2))];
     const ready = new Map<Bug, BugReport>();

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { openAdapter } from '../../system/adapter/command.ts';
 import { loadEngine } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus } from '../../system/exit.ts';
+import { keyOf } from '../../system/failures/grouping.ts';
 import type { Recheck } from '../../system/failures/recheck.ts';
 import { remarksIn, type SearchRate } from '../../system/failures/remarks.ts';
 import type { Host } from '../../system/host.ts';
@@ -11,8 +12,9 @@ import { createProgress } from '../../system/progress.ts';
 import { commandName, printable, quoted } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import { loadFile } from '../run/load.ts';
+import { Budget } from './budget.ts';
 import { buildAdapter, type Built, checkGo, CompileError } from './build.ts';
-import { bySeverity, type Finding, findingOf } from './finding.ts';
+import { type Finding, findingOf, isShrinkable } from './finding.ts';
 import { notCheckedIn } from './not-checked.ts';
 import type { LabOptions } from './options.ts';
 import { type FindingItem, LabReport, SCENARIO_LINES_MAX } from './report.ts';
@@ -98,11 +100,9 @@ async function test(lab: Lab) {
   await search.runRandom(options.seed, options.runs);
   progress.hide();
   const isInterrupted = (): boolean => host.interrupted.aborted;
-  const met = search.found;
-  const found = [...met.values()].sort((one, other) =>
-    bySeverity(one.examples[0].sighting, other.examples[0].sighting),
-  );
-  const inTrials = trialFindings(lab.built, [...met.keys()].map(topicIn));
+  const { found } = search;
+  const met = new Set(found.map(({ examples }) => examples[0].sighting.key));
+  const inTrials = trialFindings(lab.built, [...met].map(topicIn));
   const isBack = (key: string): boolean =>
     met.has(key) || inTrials.some(({ id }) => id === topicIn(key));
   const gone = [...saved].filter(([key]) => !isBack(key) && !isInterrupted());
@@ -118,8 +118,9 @@ async function test(lab: Lab) {
     ({ level }) => level,
   );
   for (const item of inTrials) report.add(item);
+  const budget = new Budget(search.searched, found.filter(isShrinkable));
   for (const one of found) {
-    const finding = await findingOf(one, lab, one === found[0]);
+    const finding = await findingOf(one, { ...lab, budget });
     progress.hide();
     const { tests, runs } = search.counts;
     const rate = { count: finding.runs, runs: tests + runs, options: searchText(lab.raft.about) };
@@ -178,9 +179,10 @@ function saveFinding(
   rate: SearchRate,
   { built, host, options, results }: Lab,
 ): FindingItem {
-  const { key, level, place, rule, runs, scenario, inSuite } = finding;
+  const { key, level, place, rule, runs, scenario, symptom, inSuite } = finding;
   const story = storyOf(finding, built, options.verbose ? MOMENTS.verbose : MOMENTS.usual);
-  const remarks = { ...remarksIn(scenario?.text ?? ''), key: finding.bug, rate };
+  const bug = symptom.finding && keyOf(symptom);
+  const remarks = { ...remarksIn(scenario?.text ?? ''), key: bug, rate };
   const problem = scenario && results.save(key, story.title, scenario.text, remarks);
   if (problem !== undefined) host.err.write(`warning: ${printable(problem)}\n`);
   const file = problem === undefined ? scenario && results.shown(results.fileOf(key)) : undefined;

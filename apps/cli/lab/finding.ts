@@ -1,20 +1,23 @@
 // One mistake as it is reported: its example is shrunk, and run once more with a trace.
 
 import * as language from '../../../dsl/index.ts';
-import { createRandomPort, LAB_WORK, Shrinker } from '../../../fuzz/index.ts';
+import { createRandomPort, Shrinker } from '../../../fuzz/index.ts';
 import type { Implementation } from '../../../sim/index.ts';
+import { idOf } from '../../system/failures/grouping.ts';
 import { withRemarks } from '../../system/failures/remarks.ts';
 import { shrinkText } from '../../system/failures/shrinking.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
+import type { Budget } from './budget.ts';
 import { isForeign } from './course-lines.ts';
-import type { Example, Found, Tools } from './search.ts';
+import type { Example, Found } from './found.ts';
+import { withLateMessages } from './late-messages.ts';
+import type { Tools } from './search.ts';
 import { CLAIM, type Sighting, sightingsIn } from './sightings.ts';
-import { TOPICS } from './topics.ts';
 
 export interface Finding extends Sighting {
   /** How many tests and random runs have shown it. */
   readonly runs: number;
-  /** A run that shows it; traced if there is a scenario, unless the command was interrupted. */
+  /** A run that shows it; traced if there is a scenario or `hiddenBy`, unless the command was interrupted. */
   readonly result: language.TestResult;
   /** A scenario that fails with it. */
   readonly scenario?: { readonly text: string; readonly test: language.TestCase };
@@ -22,37 +25,37 @@ export interface Finding extends Sighting {
   readonly needsPause?: boolean;
   /** Without a scenario: the key of the finding that ends its example first. */
   readonly hiddenBy?: string | undefined;
+  /** With `hiddenBy`: the test that ends so. */
+  readonly hidingTest?: language.TestCase;
   readonly inSuite?: string | undefined;
 }
 
-const LEVELS = ['bug', 'error', 'warning'];
-/** A student reads the first finding, so its scenario gets so many budgets while it has more lines than `SHORT`. */
-const FIRST_ROUNDS = 3;
-const SHORT = 15;
-
-/** The most severe first. */
-export function bySeverity(one: Sighting, other: Sighting): number {
-  const ids = Object.keys(TOPICS);
-  const rank = ({ topic }: Sighting): number => (topic in TOPICS ? ids.indexOf(topic) : ids.length);
-  return LEVELS.indexOf(one.level) - LEVELS.indexOf(other.level) || rank(one) - rank(other);
+interface Shrinking extends Tools {
+  readonly budget: Budget;
 }
 
-/** `isFirst`: whether it heads the report. */
-export async function findingOf(
-  { runs, examples }: Found,
-  tools: Tools,
-  isFirst: boolean,
-): Promise<Finding> {
+/** While a scenario has more lines, it takes work from the findings below it. */
+const SHORT = 15;
+/** A longer scenario can have many pauses, and is too slow to try a late message for each. */
+const LATE_MESSAGE_LINES_MAX = 40;
+
+/** Whether a finding gets a scenario that is shrunk. */
+export function isShrinkable({ examples: [{ sighting }] }: Found): boolean {
+  return sighting.level === 'bug' && sighting.topic !== CLAIM;
+}
+
+export async function findingOf(found: Found, tools: Shrinking): Promise<Finding> {
+  const { runs, examples } = found;
   const isInterrupted = (): boolean => tools.host.interrupted.aborted;
+  const work = tools.budget.begin(found);
   for (const example of examples) {
     const { sighting, result } = example;
-    const { level, topic } = sighting;
-    if (level === 'warning' || topic === CLAIM) break;
+    if (sighting.level === 'warning' || sighting.topic === CLAIM) break;
     const whole = endingAt(example);
     const simpler = example.isSmall ? [] : simplerTexts(whole, tools.raft.about);
-    const text = simpler.find((one) => traced(one, example, tools)) ?? whole;
-    const isShrunk = !example.isSmall && level !== 'error' && !isInterrupted();
-    const small = isShrunk ? await shrunk(text, tools, isFirst ? FIRST_ROUNDS : 1) : text;
+    const text = simpler.find((one) => shows(one, example, tools)) ?? whole;
+    const small =
+      isShrinkable(found) && !isInterrupted() ? await plainest(text, example, work, tools) : text;
     const finding = traced(small, example, tools) ?? traced(text, example, tools);
     if (finding !== undefined) return { ...finding, runs, needsPause: needsPause(finding, tools) };
     if (!isInterrupted()) continue;
@@ -63,16 +66,15 @@ export async function findingOf(
     return { ...sighting, runs, result, scenario: { text: kept, test } };
   }
   const [{ sighting, result, inSuite }] = examples;
-  return { ...sighting, runs, result, inSuite, hiddenBy: hiderOf(examples[0], tools) };
+  return { ...sighting, runs, result, inSuite, ...hiderOf(examples[0], tools) };
 }
 
-/** A run can go on past two rules that break in one step, but a scenario ends at the first. */
-function hiderOf(example: Example, { raft, host }: Tools): string | undefined {
+/** A run can go on past two rules that break in one step, but a scenario ends at the first. Both have the same timeline. */
+function hiderOf(example: Example, tools: Tools): Partial<Finding> {
   const { level, wasTolerated, key } = example.sighting;
-  if (level !== 'bug' || !wasTolerated || host.interrupted.aborted) return undefined;
-  const [test] = language.parseFile('scenario.raft', endingAt(example)).tests;
-  const result = language.runTest(test, { raft, random: createRandomPort() });
-  return sightingsIn(result).find((one) => !one.wasTolerated && one.key !== key)?.key;
+  const ran = level === 'bug' && wasTolerated ? run(endingAt(example), true, tools) : undefined;
+  const hider = ran && sightingsIn(ran.result).find((one) => !one.wasTolerated && one.key !== key);
+  return ran && hider ? { hiddenBy: hider.key, hidingTest: ran.test, result: ran.result } : {};
 }
 
 /** The scenario of an example. If its run went on past the rule, this one ends there. */
@@ -114,45 +116,87 @@ function simplerTexts(text: string, about: Implementation): string[] {
   return [...new Set(texts)];
 }
 
-/** After an interruption, the smallest so far. */
-async function shrunk(text: string, tools: Tools, rounds: number): Promise<string> {
-  const { raft, host, progress } = tools;
+/** Shrunk, and without the pauses that only make a message late. After an interruption, the smallest so far. */
+async function plainest(
+  text: string,
+  example: Example,
+  work: number,
+  tools: Shrinking,
+): Promise<string> {
+  const { budget, host } = tools;
+  const small = example.isSmall ? text : await shrunk(text, work, tools);
+  if (statementsIn(small) > LATE_MESSAGE_LINES_MAX) return small;
+  const late = withLateMessages(small, {
+    traceOf: (one) => run(one, true, tools)?.result.trace ?? [],
+    shows: (one) => shows(one, example, tools),
+  });
+  if (late === small || host.interrupted.aborted) return small;
+  // Only the shrinker finds out whether the new lines need the seed.
+  return shrunk(late, Math.max(budget.reserve, Math.min(work, budget.most)), tools);
+}
+
+async function shrunk(text: string, budgetWork: number, tools: Shrinking): Promise<string> {
+  const { raft, host, progress, budget } = tools;
+  let spent = 0;
   const small = await shrinkText(
     { ...language, Shrinker, raft },
     text,
-    { budgetWork: LAB_WORK },
+    { budgetWork },
     {
       isStopped: () => host.interrupted.aborted,
-      advanced: ({ work }) => progress.update(work / LAB_WORK, () => 'shrinking a scenario'),
+      advanced({ work }) {
+        spent = work;
+        progress.update(work / Math.max(1, budgetWork), () => 'shrinking a scenario');
+      },
     },
   );
+  budget.spend(spent);
   if (small === undefined) return text;
   const best = withRemarks(small.text, small);
   const isLong = small.unfinished === 'cut' && statementsIn(best) > SHORT;
-  return isLong && rounds > 1 ? shrunk(best, tools, rounds - 1) : best;
+  return isLong && spent > 0 && budget.most > budget.reserve
+    ? shrunk(best, budget.most, tools)
+    : best;
 }
 
 function needsPause({ scenario }: Pick<Finding, 'scenario'>, { raft, host }: Tools): boolean {
-  if (scenario === undefined || host.interrupted.aborted) return false;
+  // Late messages were tried only on a short scenario.
+  if (scenario === undefined || statementsIn(scenario.text) > LATE_MESSAGE_LINES_MAX) return false;
   const { test } = scenario;
   const statements = test.statements.filter(({ action }) => action.kind !== 'pauseGoroutines');
-  if (statements.length === test.statements.length) return false;
-  const run = new language.TestRun({ ...test, statements }, { raft, plan: true });
-  while (!run.advance(Infinity)) continue;
-  return run.result().verdict === 'passed';
+  if (statements.length === test.statements.length || host.interrupted.aborted) return false;
+  const without = new language.TestRun({ ...test, statements }, { raft, plan: true });
+  while (!without.advance(Infinity)) continue;
+  return without.result().verdict === 'passed';
 }
 
-/** Undefined unless the scenario fails with the topic of the example. */
-function traced(
-  text: string,
-  { sighting }: Example,
-  { raft, host }: Tools,
-): Omit<Finding, 'runs'> | undefined {
+function shows(text: string, example: Example, tools: Tools): boolean {
+  const ran = run(text, false, tools);
+  return ran !== undefined && sameIn(ran.result, example) !== undefined;
+}
+
+/** Undefined unless the scenario shows the bug of the example. */
+function traced(text: string, example: Example, tools: Tools): Omit<Finding, 'runs'> | undefined {
+  const ran = run(text, true, tools);
+  const same = ran && sameIn(ran.result, example);
+  if (ran === undefined || same === undefined) return undefined;
+  const { key, level } = example.sighting;
+  return { ...same, key, level, result: ran.result, scenario: { text, test: ran.test } };
+}
+
+/** The shrinker keeps the bug, which may then show at another line of the student's code. */
+function sameIn(result: language.TestResult, { sighting }: Example): Sighting | undefined {
+  return sightingsIn(result).find(
+    ({ key, symptom, wasTolerated }) =>
+      !wasTolerated && (key === sighting.key || idOf(symptom) === idOf(sighting.symptom)),
+  );
+}
+
+/** Undefined if the text is no test, or after an interruption. */
+function run(text: string, trace: boolean, { raft, host }: Tools) {
   const test = language.parseFile('scenario.raft', text).tests.at(0);
   if (test === undefined || host.interrupted.aborted) return undefined;
-  const result = language.runTest(test, { raft, trace: true, random: createRandomPort() });
-  const same = sightingsIn(result).find(
-    ({ key, wasTolerated }) => key === sighting.key && !wasTolerated,
-  );
-  return same && { ...same, level: sighting.level, result, scenario: { text, test } };
+  const running = new language.TestRun(test, { raft, trace, random: createRandomPort() });
+  while (!running.advance(Infinity)) continue;
+  return { test, result: running.result() };
 }

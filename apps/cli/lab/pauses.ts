@@ -104,10 +104,22 @@ function changesDuring({ first, end }: Pause, events: readonly TraceEvent[]): st
 
 /** The number of the server's next message, timer or fault. */
 function endOfCall(event: TraceEvent, events: readonly TraceEvent[]): number {
-  const isInput = ({ kind, change, tick }: TraceEvent): boolean =>
-    tick > event.tick || kind === 'deliver' || kind === 'timer' || change?.kind === 'fault';
-  const next = events.find((one) => one.i > event.i && one.node === event.node && isInput(one));
+  const next = events.find((one) => one.i > event.i && isOtherCall(one, event));
   return next?.i ?? Infinity;
+}
+
+/** The message, timer or fault that the server was handling. */
+export function beginningOfCall(
+  event: TraceEvent,
+  events: readonly TraceEvent[],
+): TraceEvent | undefined {
+  const last = events.findLast((one) => one.i < event.i && isOtherCall(one, event));
+  return last?.tick === event.tick ? last : undefined;
+}
+
+function isOtherCall({ node, kind, change, tick }: TraceEvent, event: TraceEvent): boolean {
+  const isInput = kind === 'deliver' || kind === 'timer' || change?.kind === 'fault';
+  return node === event.node && (isInput || tick !== event.tick);
 }
 
 function deedsAfter(end: TraceEvent, events: readonly TraceEvent[], wording: Wording): string[] {

@@ -141,7 +141,9 @@ export class LabReport {
       .join(' · ');
     const isMild = level === 'warning';
     const mark = isMild ? style.remark(`! Warning: ${title}`) : style.bad(`✗ ${printable(title)}`);
-    const isShort = !this.options.verbose && (isMild || (this.stories += 1) > STORIES_MAX);
+    const hasStory = !isMild && item.scenario.length + item.timeline.length > 0;
+    if (hasStory) this.stories += 1;
+    const isShort = !this.options.verbose && (isMild || (hasStory && this.stories > STORIES_MAX));
     const next = Object.entries(commands).map(([name, command]) => `${name.padEnd(6)} ${command}`);
     const said = [...happened.map(sentenceOf), ...(rule === undefined ? [] : [rule])];
     const stacks = (item.stacks ?? []).flatMap((stack) => [stack.title, ...indented(stack.frames)]);
@@ -202,12 +204,14 @@ export class LabReport {
           );
     const next =
       bugs > 0 && stopped !== 'interrupted' ? ' After a fix, type the same command again.' : '';
+    const isAbridged = !this.options.verbose && this.stories > STORIES_MAX;
     return [
       ...(bugs + warnings > 0 || status !== 0 ? [''] : []),
       ...(stopped === 'interrupted' ? ['Interrupted.'] : []),
       ...(stopped === 'stuck' ? ['Stopped early, because each further run could hang too.'] : []),
       verdict,
       `Results are in ${printable(results)}.${next}`,
+      ...(isAbridged ? ['To see the scenario and timeline of every bug, add --verbose.'] : []),
       ...(limits === undefined ? [] : [this.style.remark(printable(limits))]),
     ];
   }

@@ -22,9 +22,7 @@ import {
 } from '../../../sim/index.ts';
 import type { Engine, RunningTest } from '../../system/engine-loader.ts';
 import { runToEnd } from '../../system/execute.ts';
-import { type Group, joinedGroups } from '../../system/failures/grouping.ts';
 import { withMove } from '../../system/failures/places.ts';
-import { partitioned } from '../../system/failures/ranking.ts';
 import { type RuleId, whyOff } from '../../system/failures/recheck-run.ts';
 import { type Recheck, recheck } from '../../system/failures/recheck.ts';
 import { needsSeed, remarksIn, ruleIn } from '../../system/failures/remarks.ts';
@@ -36,7 +34,9 @@ import { packageRoot } from '../../system/version.ts';
 import { loadFile } from '../run/load.ts';
 import { isInSuite, placeOf } from '../suite/score.ts';
 import { DRILLS } from './drills.ts';
-import { failedClaim, NEVER_SETTLES, type Sighting, sightingsIn, SILENT } from './sightings.ts';
+import { type Bug, type Example, type Found, foundIn, withExample } from './found.ts';
+import { SCENARIO_LINES_MAX } from './report.ts';
+import { failedClaim, NEVER_SETTLES, sightingsIn, SILENT } from './sightings.ts';
 import { TOPICS } from './topics.ts';
 
 export interface Tools {
@@ -46,60 +46,31 @@ export interface Tools {
   readonly progress: Progress;
 }
 
-/** A run that shows a mistake. */
-export interface Example {
-  /** Counts the runs that showed a mistake. */
-  readonly index: number;
-  readonly sighting: Sighting;
-  readonly result: TestResult;
-  /** A scenario that does the same. */
-  readonly text: string;
-  /** Whether that is shrunk already. */
-  readonly isSmall?: boolean;
-  /** For a test of the suite, what `whitewater suite` takes to run it. */
-  readonly inSuite?: string | undefined;
-}
-
-export interface Found {
-  readonly runs: number;
-  /** The best first. */
-  readonly examples: readonly Example[];
-}
-
 interface RecordedRun {
   readonly run: RunningTest;
   /** A scenario that does the same, once the run has ended. */
   readonly text: () => string;
 }
 
-/** A test of the suite may not fail in the same way as a plain scenario, so there are spare examples. */
-const EXAMPLES_MAX = 3;
 /** Lines that change nothing, and that only the suite treats mildly. */
 const CHECKS = ['check', 'always', 'never', 'show'];
 
 export class Search {
   /** How many tests of the suite and random runs were made, and how many of all these showed a bug. */
   readonly counts = { tests: 0, runs: 0, failed: 0 };
+  /** All that has run, which decides the budget for shrinking. */
+  readonly searched = { runs: 0, failed: 0, ticks: 0 };
   private readonly tools: Tools;
-  private bugs: Group<Example>[] = [];
+  private bugs: Bug[] = [];
   private examples = 0;
 
   constructor(tools: Tools) {
     this.tools = tools;
   }
 
-  /** By id. Each can stand for several bugs, because the course has fewer topics than the simulator has rules. */
-  get found(): Map<string, Found> {
-    const parts = partitioned(this.bugs, ({ first }) => first.sighting.key);
-    return new Map(
-      parts.map((bugs) => {
-        const examples = bugs
-          .map(({ smallest }) => smallest)
-          .sort((one, other) => costOf(one) - costOf(other));
-        const runs = bugs.reduce((sum, bug) => sum + bug.runs, 0);
-        return [examples[0].sighting.key, { runs, examples: examples.slice(0, EXAMPLES_MAX) }];
-      }),
-    );
+  /** In the order of the report. */
+  get found(): Found[] {
+    return foundIn(this.bugs, this.counts.tests + this.counts.runs);
   }
 
   /** Every further run would wait as long. */
@@ -119,9 +90,9 @@ export class Search {
     runs: number,
   ): Promise<Recheck<TestCase>> {
     const { raft, host } = this.tools;
-    const { key, rate, unfinished } = remarksIn(text);
+    const { key, rate } = remarksIn(text);
     const sameIn = (result: TestResult) => sightingsIn(result).find((one) => one.topic === topic);
-    let scenario = { text, isSmall: unfinished !== 'interrupted' };
+    let scenario = { text, isSmall: isShrunk(text) };
     const answer = await recheck({
       rule: key === undefined ? ruleOfTopic(topic, raft.about) : ruleIn(key),
       // A rule that only warns is reported, too.
@@ -186,7 +157,7 @@ export class Search {
     if (this.counts.failed > before || isForOneDesign || failure.statement.startsWith('eventually'))
       return;
     this.counts.failed += 1;
-    this.keep({ sighting: failedClaim(failure), result, text, inSuite }, 1);
+    this.keep({ sighting: failedClaim(result, failure), result, text, inSuite }, 1);
   }
 
   private async countPlan(text: string, inSuite?: string): Promise<void> {
@@ -260,6 +231,9 @@ export class Search {
   private async finish(run: RunningTest): Promise<TestResult | undefined> {
     const { interrupted } = this.tools.host;
     const result = await runToEnd(run, interrupted, {});
+    this.searched.runs += 1;
+    this.searched.failed += Number(result?.failure !== undefined);
+    this.searched.ticks += result?.ticks ?? 0;
     await breathe();
     await breathe();
     return interrupted.aborted ? undefined : result;
@@ -276,12 +250,7 @@ export class Search {
   }
 
   private keep(given: Omit<Example, 'index'>, runs: number): void {
-    const example = { ...given, index: (this.examples += 1) };
-    this.bugs = joinedGroups(
-      [...this.bugs, { runs, first: example, smallest: example }],
-      nameOf,
-      costOf,
-    );
+    this.bugs = withExample(this.bugs, { ...given, index: (this.examples += 1) }, runs);
   }
 }
 
@@ -290,9 +259,10 @@ export function searchText({ version }: Implementation): string {
   return `lab, ${version}, edition ${NEWEST_EDITION}`;
 }
 
-/** The suite's examples of a bug are kept apart from the others, so that there is a spare one. */
-function nameOf({ first: { sighting, inSuite } }: Group<Example>): string {
-  return JSON.stringify([sighting.key, sighting.bug, inSuite === undefined]);
+/** Whether a saved scenario can stay as it is. Otherwise shrinking goes on, or the search has a shorter run. */
+export function isShrunk(text: string): boolean {
+  const { unfinished } = remarksIn(text);
+  return unfinished === 'cut' ? statementsIn(text) <= SCENARIO_LINES_MAX : unfinished === undefined;
 }
 
 /** Before 0.8.0, a file has only its topic. If the adapter reports less than all, every rule of that must be on. */
@@ -306,12 +276,6 @@ function ruleOfTopic(topic: string, implementation: Implementation): RuleId {
     ? rules.find((rule) => whyOff(rule, { implementation, failOn: 'convention' }))
     : undefined;
   return off ?? { property: rules.at(0)?.property ?? 'convergence', rule: '' };
-}
-
-/** Roughly how long it takes to shrink. A bug comes before a warning of the same topic. */
-function costOf({ text, result, isSmall, sighting }: Example): number {
-  const cost = isSmall ? 0 : statementsIn(text) * (result.ticks + 20);
-  return sighting.level === 'warning' ? cost + 1e12 : cost;
 }
 
 function planOf(test: TestCase, { recording }: TestRun, withoutLine?: number): string {

@@ -1,14 +1,16 @@
 // What one run has shown: its failure, and the rules that it went on past.
 
 import type { Failure, TestResult } from '../../../dsl/index.ts';
-import { bugKeyOf, findRule, type RuleWarning } from '../../../sim/index.ts';
+import { findRule, levelOf, type RuleWarning } from '../../../sim/index.ts';
+import { type Symptom, symptomOf } from '../../system/failures/grouping.ts';
+import { signatureOf } from '../../system/failures/signature.ts';
 import { topicOf } from './topics.ts';
 
 export interface Sighting {
   /** The same for all sightings of one mistake: the topic, and after `_` its place in the student's code. */
   readonly key: string;
-  /** See `bugKeyOf`. Absent unless a rule broke. */
-  readonly bug?: string;
+  /** What it is grouped and ranked by. */
+  readonly symptom: Symptom;
   /** Of `TOPICS`, or else the code of the rule. */
   readonly topic: string;
   /** A `warning` cannot lose data, and does not fail the command. An `error` is Whitewater's own. */
@@ -37,8 +39,9 @@ export function sightingsIn(result: TestResult): Sighting[] {
 }
 
 /** A line of the suite that says what must never be, and has failed. */
-export function failedClaim({ message }: Failure): Sighting {
-  return { key: CLAIM, topic: CLAIM, level: 'bug', rule: undefined, message, wasTolerated: false };
+export function failedClaim(result: TestResult, { message }: Failure): Sighting {
+  const plain = { symptom: symptomOf(result), rule: undefined, message, wasTolerated: false };
+  return { ...plain, key: CLAIM, topic: CLAIM, level: 'bug' };
 }
 
 /** `settle` lets no time pass, so it never ends if a leader retries at once while its follower waits for a timer. */
@@ -47,11 +50,12 @@ export const NEVER_SETTLES = 'endless-exchange';
 /** A fact of the rules about leaders: the server only sends what a leader does. */
 const NOT_LEADING = 'sender-does-not-lead';
 
-function ofFailure({ verdict }: TestResult, failure: Failure): Sighting[] {
+function ofFailure(result: TestResult, failure: Failure): Sighting[] {
+  const { verdict } = result;
   // Such a line says how to get into a state, which need not be possible. For the suite, see `failedClaim`.
   if (verdict === 'failed') return [];
   const { finding, message, property, panic } = failure;
-  const plain = { rule: undefined, message, wasTolerated: false };
+  const plain = { symptom: symptomOf(result), rule: undefined, message, wasTolerated: false };
   if (property === undefined || finding === undefined) {
     const topic = verdict === 'stalled' ? SILENT : 'not-run';
     return [{ ...plain, key: topic, topic, level: 'error' }];
@@ -65,16 +69,28 @@ function ofFailure({ verdict }: TestResult, failure: Failure): Sighting[] {
   const isMild =
     rule === NEVER_SETTLES || (failure.evidence === 'convention' && !guardsSafety(rule));
   const level = isMild ? 'warning' : 'bug';
-  return [{ ...plain, key, bug: bugKeyOf(finding), topic, level, rule, message: said, place }];
+  return [{ ...plain, key, topic, level, rule, message: said, place }];
 }
 
 /** A mild rule without a topic is about what the course does not ask for, such as prompt answers to clients. */
-function ofWarning({ property, rule, message, guardsSafety }: RuleWarning): Sighting[] {
+function ofWarning(warning: RuleWarning): Sighting[] {
+  const { rule, message, guardsSafety } = warning;
   const topic = topicOf([rule]) ?? (guardsSafety ? rule : undefined);
   if (topic === undefined || (!guardsSafety && findRule(rule)?.evidence === 'outcome')) return [];
   const level = guardsSafety ? 'bug' : 'warning';
-  const bug = bugKeyOf({ property, rule, facts: [], after: [] });
-  return [{ key: topic, bug, topic, level, rule, message, wasTolerated: true }];
+  const symptom = symptomOfWarning(warning);
+  return [{ key: topic, symptom, topic, level, rule, message, wasTolerated: true }];
+}
+
+/** As if the rule had ended the run. A warning has no facts. */
+function symptomOfWarning({ property, rule, evidence, message }: RuleWarning): Symptom {
+  return {
+    verdict: 'violated',
+    level: property === 'statement' ? 'expectation' : levelOf(property, rule),
+    evidence,
+    finding: { property, rule, facts: [], after: [] },
+    signature: signatureOf(property, message),
+  };
 }
 
 function guardsSafety(code: string): boolean {

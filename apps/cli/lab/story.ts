@@ -37,7 +37,7 @@ export function titleOf(key: string): string {
 /** `most`: see `timelineOf`. */
 export function storyOf(finding: Finding, built: Built, most: number): Story {
   const { key, topic, place, scenario, result, hiddenBy } = finding;
-  const wording = new Wording(built, scenario?.test);
+  const wording = new Wording(built, scenario?.test ?? finding.hidingTest);
   const general = findRule(topic);
   const stacks = stacksOf({ stacks: finding.wasTolerated ? [] : result.failure?.stacks }).map(
     ({ title, tick = 0, frames }) => ({

@@ -11,7 +11,6 @@ export interface Topic {
 
 const STALLS = 'After all faults have ended';
 
-/** The most severe come first: what loses data, then what stops the cluster, then what endangers data. */
 export const TOPICS: Readonly<Record<string, Topic>> = {
   'different-commands': {
     title: 'Servers apply different commands',

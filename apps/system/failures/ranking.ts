@@ -7,6 +7,24 @@ const LEVELS: readonly (Level | undefined)[] = ['harm', 'rule', 'expectation', u
 /** Among user-visible failures, wrong data comes first, then a crash, and then a stall. */
 const MILDER_PROPERTIES = ['assertion', 'convergence'];
 
+/** Fewer failures are no pattern. */
+const COMMON_MIN = 3;
+
+/** Whether so many of `total` runs make a cause lead the report. A library has several causes at first, so a fifth is enough. */
+export function isCommon(count: number, total: number, raft: 'built-in' | 'library'): boolean {
+  return count >= COMMON_MIN && (raft === 'built-in' ? count * 2 > total : count * 5 >= total);
+}
+
+/** The bugs that have one name. The families come in the order of their worst bugs, and each begins with that bug. */
+export function familiesOf<Bug>(
+  bugs: readonly Bug[],
+  symptomOf: (bug: Bug) => Symptom,
+  nameOf: (bug: Bug) => string,
+): Bug[][] {
+  const worstFirst = bugs.toSorted((one, other) => bySeverity(symptomOf(one), symptomOf(other)));
+  return partitioned(worstFirst, nameOf);
+}
+
 /** Sorts the worst first. */
 export function bySeverity(one: Symptom, other: Symptom): number {
   const [ours, theirs] = [one, other].map(ranksOf);
