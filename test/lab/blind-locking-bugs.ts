@@ -1,4 +1,4 @@
-// Locking bugs that a model wrote before it had seen the search or locking-bugs.ts. The guide has their first-try figure.
+// Locking bugs that a model wrote before it had seen the search or locking-bugs.ts.
 
 import type { Edit } from './changes.ts';
 
