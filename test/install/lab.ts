@@ -35,16 +35,27 @@ export async function checkLab(shell: Shell, packed: readonly string[]): Promise
     packed.filter((path) => path.startsWith('fixtures/')),
     [],
   );
-  await checkFix(shell.in('my course'));
-  await checkLockingFix(shell.in('locking'));
-  await checkCorrect(shell.in('correct'));
-  await checkBugs(shell.in('bugs'));
-  await checkLateMessages(shell.in('late'));
-  await checkHarmlessPauses(shell.in('pauses'));
-  await checkTrialFailure(shell.in('trial'));
-  await checkUnread(shell.in('unread'));
-  await checkHabits(shell.in('habits'));
-  await checkBadInput(shell.in('bad'));
+  const checks = {
+    'my course': checkFix,
+    locking: checkLockingFix,
+    correct: checkCorrect,
+    bugs: checkBugs,
+    late: checkLateMessages,
+    pauses: checkHarmlessPauses,
+    trial: checkTrialFailure,
+    unread: checkUnread,
+    habits: checkHabits,
+    bad: checkBadInput,
+  };
+  // They take minutes together, so one run names all that fail.
+  const failed: string[] = [];
+  for (const [folder, check] of Object.entries(checks)) {
+    await check(shell.in(folder)).catch((error: unknown) => {
+      console.error(error);
+      failed.push(check.name);
+    });
+  }
+  assert.deepEqual(failed, []);
 }
 
 async function itemsOf(shell: Shell, options: string, status: number) {
