@@ -173,7 +173,14 @@ export function holds(context: Context): Step {
   return `hold ${kind ?? 'all'}${ends}`;
 }
 
-export function deliveries({ dice, world }: Context): Step {
+export function deliveries(context: Context): Step {
+  const { edition, network } = context.world;
+  // The repairs of edition 0.9 seldom leave a hold in place.
+  const needsHold = edition.aimsFaults === true && network.held.length === 0;
+  return needsHold ? [holds(context), 'tick 3', delivery] : delivery(context);
+}
+
+function delivery({ dice, world }: Context): Step {
   const { held } = world.network;
   if (held.length === 0) return null;
   const { packet } = dice.pick(held);
