@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { copyFileSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { parse, stringify } from 'yaml';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { NIGHTLY_WORKFLOW, PUSH_WORKFLOW } from '../../apps/cli/init/workflows.ts';
@@ -18,9 +19,10 @@ const ADAPTER = 'node main.mjs';
 const RUNS = '3';
 const FAILING = '# Fails in line 4.\ntest "50%, or so: more"\ncluster of 1\ncheck 0.term is 99\n';
 
-/** The workflows of `init` and of the manual, and the steps of the action. */
+/** The workflows of this repository, of `init` and of the manual, and the steps of the action. */
 export async function lintWorkflows(shell: Shell): Promise<void> {
-  const workflows: string[] = [];
+  const workflows = globSync('.github/workflows/*.yml').map((file) => readFileSync(file, 'utf8'));
+  assert.notDeepEqual(workflows, []);
   for (const language of Object.keys(LANGUAGES)) {
     await shell.run(`whitewater init ${language} projects/${language}`, [0, 1]);
     for (const file of WORKFLOWS)
