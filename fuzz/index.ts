@@ -1,7 +1,7 @@
 // Random runs. A seed determines the profile of a run, and with it a stream of statements.
 // `RandomRun` is one run, `createRandomPort` generates for `run random`, `Hunt` looks for planted
 // bugs, and `Shrinker` makes what fails small. `SurveyRun` finds the moments of a written test, and
-// `Variants` repeats it with one more fault at each.
+// `Variants` repeats it with one more fault at each. `editedScenarios` and `relatedRuns` go further from it.
 
 export { type Find, Hunt, isViolationOf, type RunFailure } from './run/hunt.ts';
 export { type Dice, streamsOf } from './generate/dice.ts';
@@ -9,6 +9,7 @@ export { createRandomPort } from './generate/generator.ts';
 export { FAULT_KINDS, type FaultKind } from './generate/fault-kinds.ts';
 export { pauseScenario } from './generate/pause-scenarios.ts';
 export type { Pace, ProfileOverrides } from './generate/profile.ts';
+export { editedScenarios, type Neighbour, relatedRuns } from './neighbours/neighbours.ts';
 export { RandomRun } from './run/random-run.ts';
 export { allotWork, CAUSE_WORK } from './shrink/budget.ts';
 export { failedOn } from './shrink/render.ts';

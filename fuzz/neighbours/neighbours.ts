@@ -1,0 +1,164 @@
+// The neighbours of some scenarios: edited copies, and random runs with related faults. Both sequences depend only on the
+// scenarios and on what the implementation can do.
+
+import { departureOf, lackForStatement, parseFile, type TestCase } from '../../dsl/index.ts';
+import { printStatements, reachable, withoutLacks } from '../../dsl/index.ts';
+import { CORE, EDITIONS, type Implementation, NEWEST_EDITION } from '../../sim/index.ts';
+import { type Dice, streamsOf } from '../generate/dice.ts';
+import { drawPace } from '../generate/profile.ts';
+import { specText } from '../run/spec.ts';
+import type { Script } from '../variants/survey.ts';
+import { clusterEdits, nameOf } from './clusters.ts';
+import { clusterIn, type Edit, type Outline, outlineOf, spliced, textOf } from './outline.ts';
+import { placeIn, randomEdit } from './random-edits.ts';
+import { relatedFaults } from './related-faults.ts';
+import { siblingEdits } from './siblings.ts';
+
+export interface Neighbour {
+  /** The scenario that it is made from. */
+  readonly script: Script;
+  /** How it differs, in words that can follow "with". */
+  readonly what: string;
+  /** A file with one test. */
+  readonly text: string;
+}
+
+/** A sequence ends after so many draws in a row that give no new and valid test. */
+const MISSES_MAX = 200;
+
+/**
+ * The scenarios take turns. Every other edit of a scenario is the next of its siblings and other clusters, as long as
+ * these last. The others are one to three edits of any kind.
+ */
+export function editedScenarios(
+  scripts: readonly Script[],
+  about = CORE.about,
+): Iterable<Neighbour> {
+  const dice = streamsOf('1', 'neighbours')('edits');
+  const outlines = scripts.map(outlineOf);
+  const queues = outlines.map((outline) => inTurns(listedEdits(outline, about), dice));
+  return distinct(scripts, about, (at, round) => {
+    dice.at(round * scripts.length + at + 1);
+    const listed = round % 2 === 0 ? queues[at].shift() : undefined;
+    const { outline, what } = listed ?? stackedEdits(outlines[at], about, dice);
+    const isReseeded = listed === undefined && dice.chance(25);
+    return { what, text: fileOf(scripts[at], outline, isReseeded ? `${round}` : undefined) };
+  });
+}
+
+/** Half of them go on from some line of a scenario, and half begin with a random cluster. All are of the newest edition. */
+export function relatedRuns(scripts: readonly Script[], about = CORE.about): Iterable<Neighbour> {
+  const dice = streamsOf('1', 'neighbours')('random runs');
+  return distinct(scripts, about, (at, round) => {
+    dice.at(round * scripts.length + at + 1);
+    const [script, seed] = [scripts[at], `near.${at}.${round}`];
+    const own = outlineOf(script);
+    const faults = relatedFaults(textOf(own), about, dice);
+    const ticks = drawPace(seed) === 'steady' ? 150 : dice.pick([15, 40, 70]);
+    const words = dice.chance(20) || faults.length === 0 ? ['everything', ...faults] : faults;
+    const random = `run random ${ticks} ticks with ${words.join(', ')}`;
+    const newest = {
+      ...script,
+      head: script.head.replace(/^edition .*/, `edition ${NEWEST_EDITION}`),
+    };
+    if (round % 2 === 1) {
+      const text = fileOf(newest, randomCluster(own, seed, about, random), seed);
+      return { what: 'random faults in place of its statements', text };
+    }
+    const outline = spliced(own, placeIn(own, dice), Infinity, `reseed "${seed}"`, random);
+    return { what: 'random faults in place of its end', text: fileOf(newest, outline) };
+  });
+}
+
+function* distinct(
+  scripts: readonly Script[],
+  about: Implementation,
+  draw: (at: number, round: number) => Omit<Neighbour, 'script'>,
+): Generator<Neighbour> {
+  const seen = new Set(scripts.map((script) => fileOf(script, outlineOf(script))));
+  const lacks = scripts.map((script) => lacksIn(fileOf(script, outlineOf(script)), about));
+  for (let [turn, misses] = [0, 0]; scripts.length > 0 && misses < MISSES_MAX; turn += 1) {
+    const at = turn % scripts.length;
+    const { what, text } = draw(at, Math.trunc(turn / scripts.length));
+    const isNew = !seen.has(text) && (lacksIn(text, about) ?? Infinity) <= (lacks[at] ?? 0);
+    seen.add(text);
+    misses = isNew ? 0 : misses + 1;
+    if (isNew) yield { script: scripts[at], what, text };
+  }
+}
+
+/** How many statements and options the implementation cannot do, or its model leaves out. Undefined for an invalid text. */
+function lacksIn(text: string, about: Implementation): number | undefined {
+  const test = testIn(text);
+  if (test === undefined) return undefined;
+  const edition = EDITIONS[test.edition ?? NEWEST_EDITION];
+  const lacking = reachable(test.statements, test.define).filter(
+    ({ action }) =>
+      (lackForStatement(action, about, edition) ?? departureOf(action, about)) !== undefined,
+  );
+  const { options } = withoutLacks(test, about).cluster;
+  return lacking.length + test.cluster.options.length - options.length;
+}
+
+function testIn(text: string): TestCase | undefined {
+  const { tests, diagnostics } = parseFile('neighbour', text, { read: () => undefined });
+  return diagnostics.some(({ severity }) => severity === 'error') ? undefined : tests.at(0);
+}
+
+function fileOf({ head }: Script, outline: Outline, seed?: string): string {
+  const above = head.slice(0, head.lastIndexOf('cluster of '));
+  const seeded = seed === undefined ? above : above.replace(/^seed .*/m, `seed "${seed}"`);
+  return `${seeded}${textOf(outline)}\n`;
+}
+
+function listedEdits(outline: Outline, about: Implementation): Edit[][] {
+  const lists = [...siblingEdits(outline, about), ...clusterEdits(outline, about)];
+  return lists.filter((edits) => edits.length > 0);
+}
+
+/** One edit of each list, then another of each, and so on, so that a long list does not crowd out the others. */
+function inTurns(lists: readonly (readonly Edit[])[], dice: Dice): Edit[] {
+  return lists
+    .flatMap((edits) =>
+      edits
+        .map((edit) => ({ edit, lot: dice.between(0, 9999) }))
+        .sort((one, other) => one.lot - other.lot)
+        .map(({ edit }, turn) => ({ edit, turn })),
+    )
+    .sort((one, other) => one.turn - other.turn)
+    .map(({ edit }) => edit);
+}
+
+function stackedEdits(start: Outline, about: Implementation, dice: Dice): Edit {
+  let outline = start;
+  const whats: string[] = [];
+  for (let left = dice.pick([1, 1, 2, 2, 2, 3]); left > 0; left -= 1) {
+    const isListed = outline.lines.length === 0 || dice.chance(40);
+    const edit = isListed
+      ? dice.pick(dice.pick(listedEdits(outline, about)))
+      : randomEdit(outline, dice);
+    outline = edit.outline;
+    whats.push(edit.what);
+  }
+  return { outline, what: whats.join(', and ') };
+}
+
+/** The cluster of a random run, with the scenario's own settings and leases, because its bug may need them. */
+function randomCluster(own: Outline, seed: string, about: Implementation, random: string): Outline {
+  const spec = { seed, profile: 'everything', overrides: {}, edition: NEWEST_EDITION } as const;
+  const [test] = parseFile('neighbour', specText(spec, about)).tests;
+  const drawn = linesOf(withoutLacks(test, about));
+  const cluster = clusterIn(drawn[0]);
+  const kept = own.options.filter((option) => /^(setting|lease)/.test(option));
+  const hasLeases = kept.some((option) => option.startsWith('lease'));
+  const options = cluster.options.filter(
+    (option) =>
+      !kept.some((one) => nameOf(one) === nameOf(option)) &&
+      !(hasLeases && /^(lease|checkquorum)/i.test(option)),
+  );
+  return { ...cluster, options: [...options, ...kept], lines: [...drawn.slice(1, -1), random] };
+}
+
+function linesOf({ cluster, clusterSpan, statements }: TestCase): string[] {
+  return printStatements([{ action: cluster, span: clusterSpan }, ...statements]);
+}

@@ -1,0 +1,47 @@
+// The edited copies of a scenario, and the random runs with related faults.
+
+import { expect, test } from 'vitest';
+import { parseFile, TestRun } from '../../dsl/index.ts';
+import { editedScenarios, type Neighbour, relatedRuns, SurveyRun } from '../../fuzz/index.ts';
+import { CORE } from '../../sim/index.ts';
+
+const SCENARIO = 'cluster of 3\nelect 0\ncrash 2\nremove 1\ntick 8\nrestart 2\ntick 5\n';
+
+function first(count: number, sequence: typeof editedScenarios, about = CORE.about): string[] {
+  const run = new SurveyRun({ TestRun }, parseFile('a.raft', SCENARIO).tests[0], {});
+  while (!run.advance(1_000)) continue;
+  const survey = run.survey();
+  const all: Neighbour[] = [];
+  for (const one of sequence(survey.outcome === 'skipped' ? [] : [survey.script], about))
+    if (all.push(one) === count) break;
+  return all.map(({ text }) => text);
+}
+
+test('the edits of a scenario all differ, are the same each time, and include each kind of sibling', () => {
+  const texts = first(120, editedScenarios);
+  expect(new Set(texts).size).toBe(120);
+  expect(first(20, editedScenarios)).toEqual(texts.slice(0, 20));
+  const wanted = [
+    'crash 2\ndemote 1\ntick 8\n',
+    'isolate 2\nremove 1\ntick 8\nrestart 2\nheal 2\n',
+    'remove 1\ntick 32\n',
+    'cluster of 2 with 1 learners\nelect 0\npromote 2\n',
+    'cluster of 4\nelect 0\ncrash {2 3}\nremove 1\n',
+  ];
+  expect(wanted.filter((lines) => !texts.some((text) => text.includes(lines)))).toEqual([]);
+});
+
+test('no edit needs what the implementation lacks', () => {
+  const can = new Set([...CORE.about.can].filter((one) => one !== 'learners'));
+  expect(first(60, editedScenarios, { ...CORE.about, can }).join()).not.toMatch(
+    /demote|as learner/,
+  );
+});
+
+test('most random runs have membership changes if the scenario has one, and half begin with its lines', () => {
+  const texts = first(20, relatedRuns);
+  const changes =
+    /run random .*(reconfigurations|-changes|-members|sole-voters|joint-stays|crossed-|bad-)/;
+  expect(texts.filter((text) => changes.test(text)).length).toBeGreaterThan(10);
+  expect(texts.filter((text) => text.includes('\nreseed '))).toHaveLength(10);
+});
