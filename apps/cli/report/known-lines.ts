@@ -13,6 +13,7 @@ import type { Rise } from '../../system/known/rates.ts';
 import type { KnownSummary, StaleCase } from '../../system/known/summary.ts';
 
 const BEFORE_COMMAND = 'to find out, type ';
+const BEFORE_REPLAY = 'to see that run, type ';
 
 export function knownLines(summary: KnownSummary): string[] {
   const { seen, inexact = [], unfixed = [], undecided = [], named = [], recorded } = summary;
@@ -24,7 +25,10 @@ export function knownLines(summary: KnownSummary): string[] {
     ...fixedIn(summary).map(
       ({ reason, checked }) => `fixed: ${reason}${checked ? ` (${checkedText(checked)})` : ''}`,
     ),
-    ...unfixed.map(({ reason, why }) => `not fixed: ${reason} (${why})`),
+    ...unfixed.flatMap(({ reason, why, command }) => [
+      `not fixed: ${reason} (${why})`,
+      ...(command === undefined ? [] : [`${BEFORE_REPLAY}${command}`]),
+    ]),
     ...undecided.flatMap(({ reason, why, command }) => [
       `cannot tell: ${reason} (${why})`,
       ...(command === undefined ? [] : [`${BEFORE_COMMAND}${command}`]),
@@ -41,7 +45,8 @@ export function knownLines(summary: KnownSummary): string[] {
 
 /** A line of an account, for a terminal. A command stays in one line, because it is copied. */
 export function wrappedLine(line: string, width: number): string[] {
-  return line.startsWith(BEFORE_COMMAND) ? [printable(line)] : hanging(printable(line), width);
+  const isCommand = [BEFORE_COMMAND, BEFORE_REPLAY].some((words) => line.startsWith(words));
+  return isCommand ? [printable(line)] : hanging(printable(line), width);
 }
 
 /** The cases that accept nothing, although their entry is not fixed: their scenarios cannot be read. */

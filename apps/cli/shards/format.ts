@@ -98,6 +98,8 @@ const ShardFileSchema = closed({
                 scenarios: Count,
                 seeds: Count,
                 faults: Type.Optional(Count),
+                edits: Type.Optional(Count),
+                related: Type.Optional(Count),
                 runs: Type.Optional(Count),
               }),
             ),

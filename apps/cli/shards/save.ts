@@ -23,8 +23,14 @@ export async function shardSaver(
   folder.remove(name);
   return (ending) => {
     const shown = examiner.knownSummary(ending.summary.totals);
-    const undecided = shown?.undecided?.map(({ command: _namesProgram, ...entry }) => entry);
-    const known = shown && { ...shown, ...(undecided && { undecided }) };
+    const [unfixed, undecided] = [shown?.unfixed, shown?.undecided].map((entries) =>
+      entries?.map(({ command: _namesProgram, ...entry }) => entry),
+    );
+    const known = shown && {
+      ...shown,
+      ...(unfixed && { unfixed }),
+      ...(undecided && { undecided }),
+    };
     const elapsedMs = Math.round(ending.elapsedMs);
     const [{ reach }, { sources }] = [examiner, subject];
     folder.write(

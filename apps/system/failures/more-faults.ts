@@ -1,4 +1,4 @@
-// The last step before a bug is called fixed: its scenarios are repeated with one more fault. A first attempt at a fix
+// A step before a bug is called fixed: its scenarios are repeated with one more fault. A first attempt at a fix
 // often covers just the path that a scenario takes, and a crash or a lost message next to that path still finds the bug.
 
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
@@ -8,6 +8,7 @@ import type { Modules } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
 import { breathe } from '../host.ts';
 import { inSlices } from '../time-slices.ts';
+import { BUDGETS } from './budget.ts';
 import { whyNoAnswer } from './recheck-run.ts';
 import { type Checked, INTERRUPTED, type Recheck } from './recheck.ts';
 
@@ -32,9 +33,6 @@ type Surveyed = Exclude<Survey, { outcome: 'skipped' }>;
 /** A shrunk scenario often ends before its bug shows, and leaves the rest to the final check, which no fault can hit. */
 const RECOVERY = 'calm\ntick 3 timeouts\n';
 
-/** The budget for all scenarios of one bug together. */
-const RUNS_MAX = 300;
-const TICKS_MAX = 100_000;
 /** About so many of the rarest moments get all their faults. */
 const EVEN_MOMENTS = 10;
 
@@ -65,7 +63,7 @@ export async function withOneMoreFault<Scenario>(
     const quick = await run(true);
     const counts = quick.failure !== undefined && search.bearingOf(scenario, quick) !== 'other-bug';
     const result = counts ? await run(false) : quick;
-    if (signal.aborted || ticks > TICKS_MAX) break;
+    if (signal.aborted || ticks > BUDGETS.faults.ticks) break;
     ticks += result.ticks;
     // An added fault can take a run out of the library's model.
     if (result.skipped !== undefined) continue;
@@ -93,8 +91,9 @@ export async function withOneMoreFault<Scenario>(
  * the later a moment comes, the fewer of its faults are tried.
  */
 function sampleOf(variants: Variants): number[] {
+  const { runs } = BUDGETS.faults;
   const ranked: { readonly at: number; readonly rank: number }[] = [];
-  for (let [moment, first] = [0, 0]; first < variants.length && moment < RUNS_MAX; moment += 1) {
+  for (let [moment, first] = [0, 0]; first < variants.length && moment < runs; moment += 1) {
     let count = 1;
     while (!variants.at(first + count - 1).endsMoment) count += 1;
     // Each moment begins with another kind of fault.
@@ -107,7 +106,7 @@ function sampleOf(variants: Variants): number[] {
   }
   return ranked
     .sort((one, other) => one.rank - other.rank)
-    .slice(0, RUNS_MAX)
+    .slice(0, runs)
     .map(({ at }) => at);
 }
 
@@ -131,10 +130,10 @@ function momentsFrom(survey: Survey, tick: number): Surveyed[] {
   return [{ ...survey, outcome: 'passed', moments }];
 }
 
-async function surveyOf<Scenario>(
+export async function surveyOf(
   test: TestCase,
   options: RunOptions,
-  { modules, signal }: FaultSearch<Scenario>,
+  { modules, signal }: Pick<FaultSearch<unknown>, 'modules' | 'signal'>,
 ): Promise<Survey> {
   const run = new modules.SurveyRun(modules, test, { ...options, raft: modules.raft });
   const slice = inSlices((ticks) => run.advance(ticks));
@@ -155,6 +154,6 @@ async function resultOf<Scenario>(
   return result;
 }
 
-function testIn(text: string, modules: Modules): TestCase {
+export function testIn(text: string, modules: Modules): TestCase {
   return modules.parseFile('variant', text, { read: () => undefined }).tests[0];
 }

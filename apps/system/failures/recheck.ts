@@ -20,11 +20,11 @@ export interface Shown<Scenario> {
   readonly result: TestResult;
   /** Present if it took another seed than the scenario's own. */
   readonly seed?: string;
-  /** Present if it took one more fault. */
+  /** Present if it took one more fault, an edit or random faults. */
   readonly variant?: FaultedRun;
 }
 
-/** A scenario with one more fault. */
+/** A scenario with one more fault, or one of its neighbours. */
 export interface FaultedRun {
   /** Such as "`crash 2 for 3` in tick 83". */
   readonly fault: string;
@@ -39,6 +39,9 @@ export interface Checked {
   readonly seeds: number;
   /** Runs with one more fault, apart from those that another bug has ended. Absent if none could show it. */
   readonly faults?: number;
+  /** Edited scenarios, and random runs with related faults, that have passed. Only for an entry of a list. */
+  readonly edits?: number;
+  readonly related?: number;
   /** Random runs, if the answer rests on them. */
   readonly runs?: number;
 }
@@ -52,12 +55,21 @@ interface Doubt<Scenario> {
   readonly needsSearch?: true;
 }
 
-/** What would tell more: a longer search, or a scenario with all checks on, with every further fault, or with its trace. */
+/** What would tell more: a longer search, a run that is yet to be saved, or a scenario with all checks on, with every further fault, or with its trace. */
 export type NextStep<Scenario> =
   | { readonly kind: 'search'; readonly search: string; readonly runs: number }
+  | SavedRun<Scenario>
   | { readonly kind: 'all-checks'; readonly scenario: Scenario }
   | { readonly kind: 'more-faults'; readonly scenario: Scenario }
   | { readonly kind: 'trace'; readonly scenario: Scenario; readonly seed?: string };
+
+/** A run that was made from a scenario. `text` is a file that repeats it. */
+export interface SavedRun<Scenario> {
+  readonly kind: 'saved';
+  readonly scenario: Scenario;
+  readonly text: string;
+  readonly result: TestResult;
+}
 
 /** In how many of so many random runs a bug showed. */
 export interface Rate {

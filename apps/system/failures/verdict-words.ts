@@ -12,18 +12,25 @@ import {
 import type { Checked, NextStep } from './recheck.ts';
 
 /** A clause such as `not seen in its scenario on 11 seeds, or in 180 runs with one more fault`. */
-export function checkedText({ scenarios, seeds, faults, runs }: Checked): string {
+export function checkedText(checked: Checked): string {
+  const { scenarios, seeds, faults, edits, related, runs } = checked;
   const own = scenarios === 1 ? 'its scenario' : `its ${scenarios} scenarios`;
   const places = [
     `${own} on ${seeds} seeds`,
     ...(faults ? [`${counted(faults, 'run')} with one more fault`] : []),
+    ...(edits ? [counted(edits, 'edited scenario')] : []),
+    ...(related ? [`${counted(related, 'random run')} with related faults`] : []),
     ...(runs === undefined ? [] : [counted(runs, 'random run')]),
   ];
-  const text = `not seen in ${places.join(', or in ')}`;
+  const text = places
+    .map(
+      (place, at) => `${at === 0 ? 'not seen' : at < places.length - 1 ? ',' : ', or'} in ${place}`,
+    )
+    .join('');
   return faults === 0 ? `${text}; no run with one more fault got to its end` : text;
 }
 
-/** `replayOf` selects the test of a scenario. */
+/** `replayOf` selects the test of a scenario, or for a saved run, its file. */
 export function commandFor<Scenario>(
   next: NextStep<Scenario>,
   tested: Tested,
@@ -37,6 +44,12 @@ export function commandFor<Scenario>(
   const replay = replayOf(next.scenario);
   if (next.kind === 'more-faults')
     return `${commandName()} fuzz ${quoted(replay.file)}${testedOptions(tested)}`;
+  if (next.kind === 'saved') {
+    // Without the list, the report explains the failure. With it, the run gets past an earlier bug.
+    const { tolerated = [], failure } = next.result;
+    const isAlone = tolerated.length + (failure === undefined ? 0 : 1) <= 1;
+    return reproduceLine({ ...replay, tested: isAlone ? { ...tested, known: undefined } : tested });
+  }
   if (next.kind === 'all-checks') return reproduceLine({ ...replay, tested: strict });
   return `${reproduceLine({ ...replay, seed: next.seed ?? replay.seed, tested })} --trace`;
 }

@@ -2,6 +2,7 @@
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { type FaultSearch, withOneMoreFault } from '../failures/more-faults.ts';
+import { inNeighbours, type NeighbourSearch } from '../failures/neighbours.ts';
 import type { Checks } from '../failures/recheck-run.ts';
 import {
   type Rate,
@@ -26,8 +27,8 @@ export interface SuspectEntry extends Pick<
   testOf(one: KnownCase): TestCase | string;
   /** Whether a run of a case's scenario shows any case of the entry. */
   shows(one: KnownCase, result: TestResult): boolean;
-  /** How to run the scenarios of some cases with one more fault. */
-  faultSearch(cases: readonly KnownCase[]): FaultSearch<KnownCase>;
+  /** How to run the scenarios of some cases with one more fault, and their neighbours. */
+  faultSearch(cases: readonly KnownCase[]): FaultSearch<KnownCase> & NeighbourSearch<KnownCase>;
 }
 
 /** Each case has a rule of its own, which must be silent in its own scenario. */
@@ -61,8 +62,11 @@ export async function recheckEntry(entry: SuspectEntry): Promise<Recheck<KnownCa
   const checked = { ...whole.checked, scenarios: scenarios.length };
   // Those runs leave out the test's own assertions.
   if (cases.every(isOfLine)) return { answer: 'fixed', checked };
-  const last = await withOneMoreFault(entry.faultSearch(scenarios), checked);
-  if (last.answer !== 'cannot-tell' || last.next?.kind !== 'more-faults') return last;
+  const search = entry.faultSearch(scenarios);
+  const faulted = await withOneMoreFault(search, checked);
+  const last = faulted.answer === 'fixed' ? await inNeighbours(search, faulted.checked) : faulted;
+  if (last.answer !== 'cannot-tell' || last.next === undefined || last.next.kind === 'search')
+    return last;
   return { ...last, reason: `${last.next.scenario.scenario}: ${last.reason}` };
 }
 

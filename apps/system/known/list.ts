@@ -358,8 +358,13 @@ export class KnownFindings {
   }
 
   private standing(runs: Readonly<Record<string, number>>): Standing {
-    const commandOf = (next: NextStep<KnownCase>): string =>
-      commandFor(next, this.tested, (one) => this.scenarios.replayOf(one));
+    const commandOf = (next: NextStep<KnownCase>): string | undefined => {
+      if (next.kind !== 'saved')
+        return commandFor(next, this.tested, (one) => this.scenarios.replayOf(one));
+      const file = this.scenarios.keep(next.text, next.scenario);
+      if (file === undefined) return undefined;
+      return commandFor(next, this.tested, () => ({ file, seed: null, line: null, name: null }));
+    };
     return standingOf(this.file, this.verifier, { met: this.met.values(), runs, commandOf });
   }
 }

@@ -8,6 +8,7 @@ import { type Replay, replayOf } from '../../../sim/view/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { type RunListener, runToEnd } from '../execute.ts';
 import { systemReason, UsageError } from '../exit.ts';
+import { FailureFolder } from '../failures/folder.ts';
 import { makeFolder } from '../files/make-folder.ts';
 import { portFor, shownPath, withSlashes } from '../files/port.ts';
 import { readText } from '../files/read.ts';
@@ -18,6 +19,9 @@ import { shippedFolder, shippedNameOf } from './suite-tests.ts';
 
 /** Stands for the scenarios that ship, wherever the package is installed. */
 const SHIPPED = 'whitewater:scenarios/';
+
+/** Fuzz sessions do not run the files in there. */
+const NOT_FIXED = join('whitewater-out', 'not-fixed');
 
 /** `commit/figure-8.raft`; undefined for a scenario that does not ship. */
 export function shippedName({ scenario }: KnownCase): string | undefined {
@@ -89,8 +93,7 @@ export class Scenarios {
   /** Saves a scenario in a folder that is named after the list. Errors: a `UsageError`. */
   copy(text: string, property: string): Reference {
     const { dir, name, ext } = parse(this.list);
-    const hash = createHash('sha256').update(text).digest('hex').slice(0, 8);
-    const scenario = `${name}${ext === '' ? '-scenarios' : ''}/${property}-${hash}.raft`;
+    const scenario = `${name}${ext === '' ? '-scenarios' : ''}/${property}-${hashOf(text)}.raft`;
     const path = join(dir, scenario);
     const shown = shownPath(path, this.folder);
     try {
@@ -100,6 +103,18 @@ export class Scenarios {
     }
     replaceFile(path, text, shown);
     return { scenario };
+  }
+
+  /** Saves a run that was made from a scenario, and returns its path for a command. A folder that is read-only fails no test. */
+  keep(text: string, origin: Reference): string | undefined {
+    const name = `${parse(origin.scenario.replace(SHIPPED, '')).name}-${hashOf(text)}.raft`;
+    const folder = new FailureFolder(NOT_FIXED, this.folder);
+    try {
+      return folder.save(name, text) === undefined ? folder.shownFile(name) : undefined;
+    } catch (error) {
+      if (error instanceof UsageError) return undefined;
+      throw error;
+    }
   }
 
   /** Runs the test of a case, as the suite would if it ships. `otherSeed` also replaces a `seed` line. */
@@ -172,4 +187,8 @@ export class Scenarios {
     const mistake = diagnostics.find(({ severity }) => severity === 'error');
     return mistake === undefined ? tests : `line ${mistake.span.line}: ${mistake.message}`;
   }
+}
+
+function hashOf(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 8);
 }

@@ -16,7 +16,8 @@ interface Command {
   readonly met: Iterable<Finding>;
   /** How many runs each entry has accepted. */
   readonly runs: Readonly<Record<string, number>>;
-  readonly commandOf: (next: NextStep<KnownCase>) => string;
+  /** Undefined if the command needs a file that cannot be saved. */
+  readonly commandOf: (next: NextStep<KnownCase>) => string | undefined;
 }
 
 /**
@@ -33,16 +34,17 @@ export function standingOf(
   const [fixed, unfixed, undecided]: [FixedEntry[], OpenEntry[], OpenEntry[]] = [[], [], []];
   for (const [entry, listed] of findings.entries()) {
     const [found, reason] = [answers.get(entry), titleOf(listed)];
-    const open = (why: string, next?: NextStep<KnownCase>): OpenEntry => ({
-      ...{ entry, reason, why },
-      ...(next && { command: commandOf(next) }),
-    });
+    const open = (why: string, next?: NextStep<KnownCase>): OpenEntry => {
+      const command = next && commandOf(next);
+      return { entry, reason, why, ...(command !== undefined && { command }) };
+    };
     if (found?.answer === 'cannot-tell' && !(entry in runs))
       undecided.push(open(found.reason, found.next));
     if (found?.answer === 'still-fails' && found.shown !== undefined) {
-      const { scenario, seed, variant } = found.shown;
+      const { scenario, result, seed, variant } = found.shown;
       const how = variant?.fault ?? (seed && `seed ${seed}`);
-      if (how) unfixed.push(open(`${scenario.scenario} still shows it with ${how}`));
+      const saved = variant && ({ kind: 'saved', scenario, text: variant.text, result } as const);
+      if (how) unfixed.push(open(`${scenario.scenario} still shows it with ${how}`, saved));
     }
     if (found?.answer !== 'fixed') continue;
     const faulted = metWithFaults.get(entry);

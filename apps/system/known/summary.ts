@@ -20,7 +20,7 @@ export interface KnownSummary extends Update {
   /** Cases that their scenarios no longer show, of those that the command has verified. */
   readonly stale: readonly StaleCase[];
   readonly fixed?: readonly FixedEntry[];
-  /** The entries whose scenarios show them only with another seed, or with one more fault. Absent if there are none. */
+  /** The entries whose scenarios show them only with another seed, one more fault, an edit or random faults. Absent if there are none. */
   readonly unfixed?: readonly OpenEntry[];
   /** The entries that no run has shown, and that are not known to be fixed. Absent if there are none. */
   readonly undecided?: readonly OpenEntry[];
@@ -80,7 +80,7 @@ export interface OpenEntry {
   readonly reason: string;
   /** Why it cannot be called fixed. */
   readonly why: string;
-  /** The command that would tell more. A shard's file does not hold it, because it names a program. */
+  /** The command that shows the bug, or would tell more. A shard's file does not hold it, because it names a program. */
   readonly command?: string;
 }
 

@@ -10,6 +10,7 @@ import {
   matchesFinding,
 } from '../../../sim/index.ts';
 import type { Bearing, FaultSearch } from '../failures/more-faults.ts';
+import type { NeighbourSearch } from '../failures/neighbours.ts';
 import { type Checks, isKilled, onlyWarns } from '../failures/recheck-run.ts';
 import type { Recheck, Search } from '../failures/recheck.ts';
 import { isSpecific } from '../failures/specific.ts';
@@ -18,6 +19,7 @@ import { casesOf, formsOf, isOfLine, type Listed, patternOf, restate, runKeyOf }
 import { recheckEntry, searchFor } from './entry-recheck.ts';
 import type { KnownCase, KnownFile } from './format.ts';
 import { type Inexact, inexactMessage } from './inexact.ts';
+import { likenessOf } from './likeness.ts';
 import { findingsOf, type KnownPattern, matchOf, patternsIn, rulesAmong } from './match.ts';
 import { movedFinding } from './moved.ts';
 import type { ScenarioRun, Scenarios } from './scenarios.ts';
@@ -195,7 +197,7 @@ export class Verifier {
     entry: number,
     cases: readonly KnownCase[],
     signal = new AbortController().signal,
-  ): FaultSearch<KnownCase> {
+  ): FaultSearch<KnownCase> & NeighbourSearch<KnownCase> {
     const scenarios = cases.flatMap((scenario) => {
       const test = this.scenarios.testOf(scenario);
       const known = { rules: rulesAmong(this.rulesFor(scenario)), lines: [] };
@@ -209,7 +211,11 @@ export class Verifier {
         for (const other of entries) this.metWithFaults.set(other, { finding, scenario: one });
       return bearingOn(entry, patterns, result);
     };
-    return { modules: this.scenarios.modules, scenarios, bearingOf, signal };
+    const specific = this.rulesFor(cases[0]).filter(isSpecific);
+    return {
+      ...{ modules: this.scenarios.modules, scenarios, bearingOf, signal },
+      likenessOf: (result, isEdit) => likenessOf(entry, specific, result, isEdit),
+    };
   }
 
   /** The cases for a run that is like a scenario: those that count anywhere, and those of that scenario. */

@@ -61,9 +61,10 @@ describe('an entry of a list', () => {
   test('is not fixed if one more fault shows it, and an update keeps that run as its scenario', async () => {
     breaks([OWN]);
     const { run, summary } = project();
-    expect((await run()).out.split('\n').slice(2, 5)).toMatchInlineSnapshot(`
+    expect((await run()).out.split('\n').slice(2, 6)).toMatchInlineSnapshot(`
       [
         "not fixed: A (own.raft still shows it with \`disk 0 fails next write\` in tick 18)",
+        "to see that run, type whitewater run whitewater-out/not-fixed/own-cdbaa5f0.raft",
         "to add such a run to k.json as a scenario, add --update-known",
         "",
       ]
