@@ -217,6 +217,13 @@ export function gapsOf(about: Implementation, met: readonly Gap[]): readonly Gap
       return [];
     return [{ kind: 'unchecked', code: `${id}/${lack.code}`, text: `${name}: ${lack.reason}` }];
   });
-  const all = [...(about.stage === undefined ? [] : [stageGap(about.stage)]), ...always, ...met];
+  const ofStage = about.stage === undefined ? [] : [stageGap(about.stage)];
+  const ofSyncs = about.unseenSyncs === undefined ? [] : [durabilityGap(about.unseenSyncs)];
+  const all = [...ofStage, ...ofSyncs, ...always, ...met];
   return all.filter(({ code }, offset) => all.findIndex((gap) => gap.code === code) === offset);
+}
+
+function durabilityGap(unseenSyncs: string): Gap {
+  const text = `durability, because the adapter cannot see the syncs of ${unseenSyncs}`;
+  return { kind: 'unchecked', code: 'durability/unseen-syncs', text };
 }

@@ -107,6 +107,8 @@ export interface Implementation {
   /** @internal Set before protocol 5, where a rejected write that is applied is only a warning. */
   readonly warnsOfRejectedWrites?: true | undefined;
   readonly model?: FaultModel;
+  /** What makes syncs that its adapter cannot see. Each write is then durable at once. */
+  readonly unseenSyncs?: string;
   /** How far it is tested in one run. The user says that, and not the adapter. Default: everything. */
   readonly stage?: Stage;
   /** Where a test can pause its goroutines. */

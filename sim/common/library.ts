@@ -24,6 +24,8 @@ export interface Stored {
   readonly votedFor: NodeId;
   /** Opaque to the host. */
   readonly state?: string | undefined;
+  /** What a crash during the write leaves in the place of the earlier `state`. */
+  readonly partialState?: string | undefined;
   /** Only if the log in memory differs: the log that the write leaves, and what it changes. */
   readonly written?: { readonly log: Log; readonly commitIndex: LogIndex; readonly write: Write };
 }

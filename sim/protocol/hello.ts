@@ -4,6 +4,8 @@ import {
   ADDABLE,
   type Capability,
   designIn,
+  type FaultModel,
+  harmless,
   HELLO_DEFAULTS,
   type Implementation,
   NEWEST_EDITION,
@@ -79,11 +81,18 @@ export function implementationOf(hello: HelloAnswer): Implementation {
       })),
     ],
     ...(hello.protocol < 5 && { warnsOfRejectedWrites: true }),
-    model: hello.model ?? {},
+    model: modelOf(hello),
+    ...(hello.unseenSyncs !== undefined && { unseenSyncs: harmless(hello.unseenSyncs) }),
     ...(hello.places && { places: hello.places }),
     ...(operations.length > 0 && { operations }),
     ...(added.length > 0 && { added }),
   };
+}
+
+/** A library cannot be made to wait for a sync that its adapter does not see. */
+function modelOf({ model = {}, unseenSyncs }: HelloAnswer): FaultModel {
+  if (unseenSyncs === undefined) return model;
+  return { ...model, excludes: [...(model.excludes ?? []), 'disk-faults'] };
 }
 
 function fixedOptions({ protocol, options, fixed }: HelloAnswer): Implementation['fixed'] {
@@ -160,6 +169,7 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
     contradictionInVersion3(hello) ??
     contradictionInVersion4(hello) ??
     contradictionInVersion5(hello) ??
+    contradictionInUnseenSyncs(hello) ??
     contradictionInOperations(hello) ??
     contradictionInAdditions(hello)
   );
@@ -168,6 +178,17 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
 function contradictionInVersion5({ protocol, can }: HelloAnswer): string | undefined {
   if (protocol >= 5 || !can.includes('start-errors')) return undefined;
   return `has \`start-errors\` in \`can\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
+}
+
+function contradictionInUnseenSyncs(hello: HelloAnswer): string | undefined {
+  const { protocol, unseenSyncs, reports } = hello;
+  if (unseenSyncs === undefined) return undefined;
+  if (protocol < 5)
+    return `has \`unseenSyncs\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
+  if (reports?.includes('writes') ?? true)
+    return 'has `unseenSyncs`, but its `reports` include `writes`: leave out one of them';
+  if (unseenSyncs.trim() !== '') return undefined;
+  return 'has an empty `unseenSyncs`: name what makes those syncs, such as "RocksDB", or leave it out';
 }
 
 /** The rules whose bound an adapter can raise, each with its own in minimum election timeouts. */

@@ -47,6 +47,8 @@ export function undeclaredIn(
     if (isReported(about, 'writes') && (has(applied) || restored !== undefined))
       return `has \`${has(applied) ? 'applied' : 'restored'}\`, but its \`reports\` include \`writes\`: report entries in \`committed\` and snapshots in \`write\`, or leave \`writes\` out of \`reports\``;
   }
+  if (isReported(about, 'writes') && output.write?.partialState !== undefined)
+    return 'has `write.partialState`, but its `reports` include `writes`: declare `writeOrder` instead, or leave `writes` out of `reports`';
   if (!isReported(about, 'status') && (output.status ?? output.statusAfterWrite) !== undefined)
     return undeclared('a `status`', 'status', 'leave the status out');
   if (!isReported(about, 'messages')) {
@@ -73,6 +75,7 @@ function fieldOfVersion4(output: AdapterOutput): string | undefined {
 function fieldOfVersion5(output: AdapterOutput): string | undefined {
   if (has(output.own)) return 'own';
   if (has(output.returned)) return 'returned';
+  if (output.write?.partialState !== undefined) return 'write.partialState';
   return has(output.violations) ? 'violations' : undefined;
 }
 
@@ -85,8 +88,9 @@ function undeclaredLogIn(output: AdapterOutput): string | undefined {
       field === 'committed' ? 'report the commands in `applied`' : 'leave the field out',
     );
   const [part] =
-    Object.entries(output.write ?? {}).find(([name, value]) => name !== 'state' && has(value)) ??
-    [];
+    Object.entries(output.write ?? {}).find(
+      ([name, value]) => name !== 'state' && name !== 'partialState' && has(value),
+    ) ?? [];
   if (part !== undefined)
     return undeclared(`\`write.${part}\``, 'writes', 'store everything in `write.state`');
   if (output.applied?.includes('') === true)

@@ -31,6 +31,7 @@ import { counting, ERROR_FLAGS, NO_ERRORS } from './injected-errors.ts';
 export interface PendingWrite extends WritePosition {
   readonly votedFor: NodeId;
   readonly state?: string | undefined;
+  readonly partialState?: string | undefined;
   /** The snapshot that takes the place of the one before; null leaves it alone. */
   readonly snapshot: Snapshot | null;
   /** Where the log begins now; null leaves it alone. */
@@ -251,6 +252,7 @@ export class Disk {
       term: stored.currentTerm,
       votedFor: stored.votedFor,
       state: stored.state,
+      partialState: stored.partialState,
       snapshot,
       base: movesBase ? log.base : null,
       fromIndex,
@@ -287,11 +289,12 @@ export class Disk {
 
   /**
    * Loses what is not durable. Torn: the beginning of the oldest write's new entries stays, the
-   * last of it damaged.
+   * last of it damaged. An opaque write says itself what it leaves.
    */
   losePending(isTorn: boolean): void {
     const [oldest] = this.pending;
     this.pending = [];
+    this.state = oldest?.partialState ?? this.state;
     if (!isTorn || oldest?.fromIndex !== this.lastIndex + 1) return;
     const count = Math.ceil(oldest.entries.length / 2);
     const written = oldest.entries.slice(0, count);

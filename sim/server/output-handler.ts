@@ -187,6 +187,8 @@ export function carryOut(world: World, server: Server, core: Node): void {
   if (disk.failingSince >= 0) keepWritesFailing(world, server);
   beforeConfirming(world, server, core);
   if (world.halted || server.core !== core) return;
+  if (syncedAtOnce && server.crashesBeforeSync && world.raft.about.unseenSyncs !== undefined)
+    return crashNode(world, server, 'after a write, because its syncs are not seen');
   if (syncedAtOnce) confirmWrite(world, server, core, positionOf(core));
   else if (last !== undefined) completeDueWrites(world, server, world.now);
   if (server.core !== core) return;
@@ -219,6 +221,8 @@ export function applyWaiting(world: World, server: Server, core: Node): void {
 
 /** Whether a write that starts now is durable now, because the disk never takes any time. */
 export function syncsAtOnce(world: World, server: Server): boolean {
+  // The answer with such a write also has the messages that depend on it.
+  if (world.raft.about.unseenSyncs !== undefined) return true;
   const { max } = server.disk.latency ?? world.settings.diskLatency;
   return max === 0 && isIdle(server) && !failsSlowly(world, server);
 }

@@ -265,6 +265,8 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   server.operationCount = 0;
   server.goroutines = { ...server.goroutines, untold: [], waiting: 0 };
   server.applier.beginAt(0);
+  if (server.disk.pending.at(0)?.partialState !== undefined)
+    world.remark('note', `the disk of ${server.name} keeps some of what was not synced`);
   server.disk.losePending(isTorn);
   forgetAskers(server);
   server.machine = new StateMachine(world.setup.sessionsMax, world.setup.machine);

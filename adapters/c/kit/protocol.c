@@ -237,6 +237,7 @@ static const ww_field about_fields[] = {
   {"writeOrder", false, WW_VALUE, WW_WORD, offsetof(ww_about, write_order), 0, write_order_words, NULL},
   {"fixed", false, WW_POINTER, WW_STRUCT, offsetof(ww_about, fixed), 0, NULL, &ww_fixed_type},
   {"contract", false, WW_POINTER, WW_STRUCT, offsetof(ww_about, contract), 0, NULL, &ww_contract_type},
+  {"unseenSyncs", false, WW_VALUE, WW_STRING, offsetof(ww_about, unseen_syncs), 0, NULL, NULL},
   {"operations", false, WW_LIST, WW_STRUCT, offsetof(ww_about, operations), offsetof(ww_about, operations_count), NULL, &ww_operation_type},
   {"added", false, WW_LIST, WW_STRUCT, offsetof(ww_about, added), offsetof(ww_about, added_count), NULL, &ww_addition_type},
 };
@@ -264,6 +265,7 @@ static const ww_field write_fields[] = {
   {"term", false, WW_FLAGGED, WW_INTEGER, offsetof(ww_write, term), offsetof(ww_write, has_term), NULL, NULL},
   {"vote", false, WW_FLAGGED, WW_INTEGER, offsetof(ww_write, vote), offsetof(ww_write, has_vote), NULL, NULL},
   {"state", false, WW_VALUE, WW_STRING, offsetof(ww_write, state), 0, NULL, NULL},
+  {"partialState", false, WW_VALUE, WW_STRING, offsetof(ww_write, partial_state), 0, NULL, NULL},
   {"diskOnly", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_write, disk_only), 0, NULL, NULL},
 };
 WW_TYPE(write);

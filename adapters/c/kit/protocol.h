@@ -439,6 +439,9 @@ typedef struct ww_about {
   const ww_fixed *fixed;
   // Design choices that Raft leaves open, which the checks follow.
   const ww_contract *contract;
+  // Version 5: what makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then
+  // not checked.
+  const char *unseen_syncs;
   // Version 5: the library's own calls, which tests make with `operate`.
   const ww_operation *operations;
   size_t operations_count;
@@ -491,6 +494,9 @@ typedef struct ww_write {
   int64_t vote;
   // Anything else to store. It replaces the previous `state`.
   const char *state;
+  // Version 5, if `reports` lacks `writes`: the `state` that a crash leaves while this is the
+  // oldest pending write.
+  const char *partial_state;
   // It leaves the log and the state machine in memory as they are.
   bool disk_only;
 } ww_write;

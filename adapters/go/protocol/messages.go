@@ -44,6 +44,8 @@ type About struct {
 	// and the adapter.
 	IsLibraryFile func(file string) bool `json:"-"`
 
+	// UnseenSyncs needs Protocol 5. It names what makes syncs that Folder cannot see, such as "RocksDB".
+	UnseenSyncs string `json:"unseenSyncs,omitempty"`
 	// Operations need Protocol 5. Each arrives as the call `operate`, with Name and Value.
 	Operations []Operation `json:"operations,omitempty"`
 	// Added needs Protocol 5 too.
@@ -293,6 +295,10 @@ type Write struct {
 	Vote     *int      `json:"vote,omitempty"`
 	State    string    `json:"state,omitempty"`
 	DiskOnly bool      `json:"diskOnly,omitempty"`
+	// PartialState is the State that a crash during the write leaves. It needs Protocol 5.
+	PartialState string `json:"partialState,omitempty"`
+
+	isOfFolder bool
 }
 
 // MemoryChange is like a Write, but leaves the disk as it is.

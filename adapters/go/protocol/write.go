@@ -49,7 +49,8 @@ func (l line) write(w *Write) line {
 	if w.Vote != nil {
 		l = l.number(`"vote":`, *w.Vote)
 	}
-	return l.optional(`"truncate":`, w.Truncate).optional(`"compact":`, w.Compact).text(`"state":`, w.State).end('}')
+	return l.optional(`"truncate":`, w.Truncate).optional(`"compact":`, w.Compact).text(`"state":`, w.State).
+		text(`"partialState":`, w.PartialState).end('}')
 }
 
 func (l line) message(m *Message) line {

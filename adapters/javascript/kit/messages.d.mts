@@ -611,6 +611,11 @@ export interface About {
   fixed?: Fixed;
   /** Design choices that Raft leaves open, which the checks follow. */
   contract?: Contract;
+  /**
+   * Version 5: what makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then
+   * not checked.
+   */
+  unseenSyncs?: string;
   /** Version 5: the library’s own calls, which tests make with `operate`. */
   operations?: Operation[];
   /** Version 5: what random runs of earlier editions leave out. */
@@ -655,6 +660,11 @@ export interface Write {
   vote?: number;
   /** Anything else to store. It replaces the previous `state`. */
   state?: string;
+  /**
+   * Version 5, if `reports` lacks `writes`: the `state` that a crash leaves while this is the
+   * oldest pending write.
+   */
+  partialState?: string;
   /** It leaves the log and the state machine in memory as they are. */
   diskOnly?: boolean;
 }

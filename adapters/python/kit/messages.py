@@ -592,6 +592,9 @@ class About(_About, total=False):
     fixed: Fixed
     # Design choices that Raft leaves open, which the checks follow.
     contract: Contract
+    # Version 5: what makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then
+    # not checked.
+    unseenSyncs: str
     # Version 5: the library’s own calls, which tests make with `operate`.
     operations: list[Operation]
     # Version 5: what random runs of earlier editions leave out.
@@ -637,6 +640,9 @@ class Write(TypedDict, total=False):
     vote: int
     # Anything else to store. It replaces the previous `state`.
     state: str
+    # Version 5, if `reports` lacks `writes`: the `state` that a crash leaves while this is the
+    # oldest pending write.
+    partialState: str
     # It leaves the log and the state machine in memory as they are.
     diskOnly: bool
 

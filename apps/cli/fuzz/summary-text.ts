@@ -141,12 +141,15 @@ function briefAccount(summary: FuzzSessionSummary, { saved }: SummaryContext): s
   const { gaps, waivers = [], nextStep, status, overview } = summary;
   const skip = gaps.find(isWholeTest);
   const rules = [...new Set(waivers.map(({ rule }) => rule))];
-  const untested = gapsText(gaps.filter((gap) => !isWholeTest(gap) && !isOfStage(gap)));
+  const untested = gapsText(
+    gaps.filter((gap) => !isWholeTest(gap) && !isOfStage(gap) && !isOfDurability(gap)),
+  );
   const hasDetails =
     untested.length + rules.length + saved.waived + saved.skipped > 0 || status === EXIT.failed;
   const html = status === EXIT.failed && overview === undefined ? ' or --html FOLDER' : '';
   const sentences = [
     ...gaps.filter(isOfStage).map(({ text }) => `not checked: ${text.replace(/.*: /, '')}`),
+    ...gaps.filter(isOfDurability).map(({ text }) => `not checked: ${text}`),
     ...(rules.length === 0 ? [] : [`waived: ${rules.join(', ')}`]),
     ...untested,
     ...(hasDetails ? [`for details, add --verbose${html}`] : []),
@@ -167,6 +170,10 @@ function gapsText(gaps: readonly CountedGap[]): string[] {
   const verbs = [(unchecked || skipped) && 'were skipped', excused && 'did not apply'];
   if (gaps.length === 0) return [];
   return [`some ${nouns.join(' and ')} ${verbs.filter(Boolean).join(' or ')}`];
+}
+
+function isOfDurability({ code }: CountedGap): boolean {
+  return code === 'durability/unseen-syncs';
 }
 
 function sentence(text: string): string {

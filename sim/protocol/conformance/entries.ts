@@ -44,6 +44,7 @@ export const ENTRIES: readonly ConformanceCheck[] = [
   },
   {
     name: 'a slow disk',
+    delaysWrites: true,
     required: 'a follower confirms entries only once they are durable',
     section: 'messages',
     rules: ['entries-not-durable'],
@@ -135,6 +136,7 @@ export const ENTRIES: readonly ConformanceCheck[] = [
   },
   {
     name: 'a lost write',
+    delaysWrites: true,
     required: 'a node that crashes during a write continues from what was durable before',
     section: 'restarts',
     voters: 'any',

@@ -122,6 +122,7 @@ export function* checkConformance(
         recorded: recording(one, exchanges),
         unrecorded: one,
         takeNumber,
+        ignoresWrites: hello.unseenSyncs !== undefined,
         pause,
         inNewProcess(run) {
           const other = open?.();

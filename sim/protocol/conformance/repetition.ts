@@ -12,6 +12,8 @@ export interface Stage {
   readonly recorded: Pick<Connection, 'call'>;
   readonly unrecorded: Pick<Connection, 'call'>;
   readonly takeNumber: (id: number) => number;
+  /** The files of a store with `unseenSyncs` may have the time of day, or random names. */
+  readonly ignoresWrites: boolean;
   /** Lets real time pass. */
   readonly pause: (milliseconds: number) => void;
   /** Starts the adapter once more, for the time of `run`. */
@@ -60,10 +62,13 @@ export function repeat(stage: Stage, variations: readonly Variation[]): void {
         const verbose = call.call === 'start' &&
           variation.isVerbose && { verbose: true, ...(variation.hasStacks && { stacks: true }) };
         const again = outcomeOf(stage, copy.number, { ...call, ...verbose });
-        if (same(outcome, again)) continue;
+        const [was, is] = [outcome, again].map((one) =>
+          stage.ignoresWrites ? { ...one, write: null } : one,
+        );
+        if (same(was, is)) continue;
         const which = `answer ${copy.calls} of n${copy.id}, to \`${call.call}\``;
         throw new Mismatch(
-          `${which}, is the first that differs ${variation.when}: ${differenceOf(outcome, again)}`,
+          `${which}, is the first that differs ${variation.when}: ${differenceOf(was, is)}`,
           `look for ${variation.suspects}`,
         );
       }

@@ -34,6 +34,7 @@ export function skipOf(
   if (lacks !== undefined) return { lacks };
   const fault = faults.find((one) => hello.model?.excludes?.includes(one));
   if (fault !== undefined) return { excluded: fault };
+  if (check.delaysWrites && hello.unseenSyncs !== undefined) return { excluded: 'disk-faults' };
   const voters = votersFor(check, hello);
   if (hello.model?.clusterSizes?.includes(voters) === false)
     return { excluded: `${voters} voters` };

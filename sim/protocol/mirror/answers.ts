@@ -78,7 +78,7 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
     const { term = node.currentTerm, vote = node.votedFor, state = mirror.stored.state } = write;
     mirror.stored = mirror.hasLog
       ? { currentTerm: term, votedFor: vote, state }
-      : { ...mirror.stored, state };
+      : { ...mirror.stored, state, partialState: write.partialState };
   }
   takeProgress(node, output.progress);
   send(node, output.messages, out.messages);

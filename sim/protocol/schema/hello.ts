@@ -281,6 +281,11 @@ export const HelloAnswerSchema = object(
         'Design choices that Raft leaves open, which the checks follow.',
       ),
     ),
+    unseenSyncs: Type.Optional(
+      text(
+        'Version 5: what makes syncs that the adapter cannot see, such as `RocksDB`. Durability is then not checked.',
+      ),
+    ),
     operations: Type.Optional(
       Type.Array(
         object({

@@ -121,6 +121,11 @@ const output = {
           nodeOrNone('The stored vote, or -1. Default: that of the latest status.'),
         ),
         state: Type.Optional(text('Anything else to store. It replaces the previous `state`.')),
+        partialState: Type.Optional(
+          text(
+            'Version 5, if `reports` lacks `writes`: the `state` that a crash leaves while this is the oldest pending write.',
+          ),
+        ),
         diskOnly: flag('It leaves the log and the state machine in memory as they are.'),
       },
       'A disk write, which Whitewater confirms with `written`. A new commit index needs no write: it is stored with the next one.',

@@ -897,6 +897,12 @@ public final class Protocol {
     /** Design choices that Raft leaves open, which the checks follow. */
     public Contract contract;
 
+    /**
+     * Version 5: what makes syncs that the adapter cannot see, such as {@code RocksDB}. Durability
+     * is then not checked.
+     */
+    public String unseenSyncs;
+
     /** Version 5: the library's own calls, which tests make with {@code operate}. */
     public List<Operation> operations;
 
@@ -966,6 +972,11 @@ public final class Protocol {
       return this;
     }
 
+    public About unseenSyncs(String unseenSyncs) {
+      this.unseenSyncs = unseenSyncs;
+      return this;
+    }
+
     public About operations(List<Operation> operations) {
       this.operations = operations;
       return this;
@@ -1019,6 +1030,12 @@ public final class Protocol {
     /** Anything else to store. It replaces the previous {@code state}. */
     public String state;
 
+    /**
+     * Version 5, if {@code reports} lacks {@code writes}: the {@code state} that a crash leaves
+     * while this is the oldest pending write.
+     */
+    public String partialState;
+
     /** It leaves the log and the state machine in memory as they are. */
     public Boolean diskOnly;
 
@@ -1066,6 +1083,11 @@ public final class Protocol {
 
     public Write state(String state) {
       this.state = state;
+      return this;
+    }
+
+    public Write partialState(String partialState) {
+      this.partialState = partialState;
       return this;
     }
 

@@ -43,6 +43,9 @@ pub struct Hello {
     /// Asks for [`super::Start::clock`]. It needs protocol 4.
     #[serde(default, skip_serializing_if = "is_default")]
     pub wants_clock: bool,
+    /// What makes syncs that the adapter cannot see, such as RocksDB. It needs protocol 5.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub unseen_syncs: Option<String>,
     /// Each arrives as [`super::Call::Operate`]. It needs protocol 5.
     #[serde(default, skip_serializing_if = "is_default")]
     pub operations: Vec<Operation>,
@@ -76,6 +79,7 @@ impl Hello {
             bounds: vec![],
             places: vec![],
             wants_clock: false,
+            unseen_syncs: None,
             operations: vec![],
             added: vec![],
             adapter_files: vec![std::panic::Location::caller().file()],

@@ -85,6 +85,9 @@ pub struct Write {
     /// Anything else. It replaces the last one, and comes back in [`super::Start`].
     #[serde(default, skip_serializing_if = "is_default")]
     pub state: Option<String>,
+    /// From protocol 5 on, without `writes` in `reports`: the `state` that a crash during it leaves.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub partial_state: Option<String>,
     /// From protocol 4 on: it leaves the log and the state machine in memory as they are.
     #[serde(default, skip_serializing_if = "is_default")]
     pub disk_only: bool,

@@ -1,0 +1,71 @@
+// What the host does for a library that keeps its own files.
+
+import { expect, test } from 'vitest';
+import { parseFile, runTest } from '../../dsl/index.ts';
+import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
+
+/** Each node writes `before` as it starts, and `after` in its tenth tick. `starts` gets the states. */
+function writer(hello: object, starts: (string | undefined)[] = [], partialState?: string) {
+  const create = () => {
+    let ticks = 0;
+    return (call: Call): object => {
+      const about = { protocol: 5, name: 'files', version: '1', reports: [], can: [], options: [] };
+      if (call.call === 'hello') return { ...about, ...hello };
+      if (call.call === 'start') {
+        starts.push(call.state);
+        return call.state === undefined ? { write: { state: 'before' } } : {};
+      }
+      if (call.call !== 'tick') return {};
+      const write: AdapterOutput['write'] = {
+        state: 'after',
+        ...(partialState && { partialState }),
+      };
+      return { ticks: 1, outputs: ++ticks === 10 ? [{ node: call.nodes[0], write }] : [] };
+    };
+  };
+  return new Adapter(() => connectionTo(create));
+}
+
+function run(raft: Adapter, lines: string) {
+  const text = `cluster of 1\nno convergence\ntick 2\n${lines.replaceAll('; ', '\n')}\nrestart 0\n`;
+  return runTest(parseFile('a.raft', text).tests[0], { raft });
+}
+
+const UNSEEN = { unseenSyncs: 'RocksDB' };
+
+test.each([
+  ['crash 0 before next sync; tick 20', 'torn', 'torn'],
+  ['disk 0 full; tick 20; crash 0', 'torn', 'torn'],
+  ['disk 0 full; tick 20; crash 0', undefined, 'before'],
+  ['tick 20; crash 0', 'torn', 'after'],
+  ['crash 0', 'torn', 'before'],
+])('after `%s`, the partial state %s leaves %s', (lines, partialState, left) => {
+  const starts: string[] = [];
+  expect(run(writer({}, starts, partialState), lines).verdict).toBe('passed');
+  expect(starts.at(-1)).toBe(left);
+});
+
+test.each(['crash 0 before next sync; tick 20', 'disk 0 full; tick 20; crash 0'])(
+  'with unseen syncs, `%s` loses no write, and durability counts as not checked',
+  (lines) => {
+    const starts: string[] = [];
+    const { verdict, gaps } = run(writer(UNSEEN, starts), lines);
+    expect([verdict, starts]).toEqual(['passed', [undefined, 'after']]);
+    expect(gaps).toContainEqual(
+      expect.objectContaining({ kind: 'unchecked', code: 'durability/unseen-syncs' }),
+    );
+  },
+);
+
+test('unseen syncs take disk faults out of the model', () => {
+  const { model } = writer({ ...UNSEEN, model: { excludes: ['reordering'] } }).about;
+  expect(model?.excludes).toEqual(['reordering', 'disk-faults']);
+});
+
+test.each([
+  [{ ...UNSEEN, protocol: 4 }, '"protocol": 5'],
+  [{ ...UNSEEN, reports: ['status', 'writes'] }, 'leave out one of them'],
+  [{ unseenSyncs: ' ' }, 'an empty `unseenSyncs`'],
+])('a wrong declaration is an error of the adapter: %#', (hello, message) => {
+  expect(() => writer(hello)).toThrow(message);
+});
