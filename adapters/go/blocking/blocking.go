@@ -48,6 +48,10 @@ func (h *Host) Store(write protocol.Write) {
 	h.Out.StoreSync(write)
 }
 
+// Folder returns a real folder for the library's own files, with what a crash has left of them. Each
+// sync in it is a Store, so use no other way to write. See ../folder/README.md.
+func (h *Host) Folder() string { return protocol.Folder(&h.Out, func() { h.noteStack("store") }) }
+
 // Send sends a message, whose Body the receiver gets in `step`. Without "messages" in About.Reports,
 // it needs only To and Body.
 func (h *Host) Send(message protocol.Message) {

@@ -71,6 +71,10 @@ func (h *Host) StoreSync(write protocol.Write) {
 	h.Out.StoreSync(write)
 }
 
+// Folder returns a real folder for the library's own files, with what a crash has left of them. Each
+// sync in it is a StoreSync, so use no other way to write. See ../folder/README.md.
+func (h *Host) Folder() string { return protocol.Folder(&h.Out, func() { h.noteStack("store") }) }
+
 // Apply hands a committed entry to the state machine. Without "writes" in About.Reports, only its
 // Data counts.
 func (h *Host) Apply(entry protocol.Entry) {

@@ -83,8 +83,8 @@ func userFrames() (found []runtime.Frame) {
 	kit, modules := path.Dir(path.Dir(own.File)), modulePaths()
 	for {
 		frame, hasMore := frames.Next()
-		folder := strings.TrimPrefix(path.Dir(frame.File), kit)
-		isOfKit := slices.Contains([]string{"/protocol", "/blocking", "/goroutines"}, folder) && !strings.HasSuffix(frame.File, "_test.go")
+		below := strings.TrimPrefix(path.Dir(frame.File), kit)
+		isOfKit := slices.Contains([]string{"/protocol", "/blocking", "/goroutines", "/folder"}, below) && !strings.HasSuffix(frame.File, "_test.go")
 		if !isOfKit && !isStandard(frame.Function, modules) {
 			found = append(found, frame)
 		}

@@ -11,6 +11,8 @@ import (
 	"runtime"
 	"runtime/debug"
 	"slices"
+
+	"whitewater/folder"
 )
 
 // Node is one node of the cluster, running on your library.
@@ -42,6 +44,7 @@ func Serve(input io.Reader, output io.Writer, about About, start func(call *Call
 	hasStacks, isLibraryFile = about.Protocol >= 4, about.IsLibraryFile
 	in := bufio.NewReaderSize(input, 1<<16)
 	out := bufio.NewWriterSize(output, 1<<16)
+	defer folder.RemoveAll()
 	var answer line
 	nodes := map[int]*running{}
 	call := &Call{}
@@ -62,6 +65,7 @@ func Serve(input io.Reader, output io.Writer, about About, start func(call *Call
 			answer = answer.value("", about)
 		case "start":
 			nodes[call.Node] = &running{start: start, isVerbose: call.Verbose, held: held{about: &about, term: call.Term, vote: call.Vote}}
+			nodes[call.Node].files = files{about: &about, image: call.State, seed: call.Seed}
 			answer = answer.output(nodes[call.Node].answer(call))
 		case "stop":
 			listen(false)
@@ -106,6 +110,7 @@ type running struct {
 	out       Output
 	held      held
 	own       ownValues
+	files     files
 	isVerbose bool
 	// What was last reported.
 	status   Status
@@ -120,6 +125,7 @@ func (n *running) release() {
 	if node, ok := n.Node.(Releaser); ok {
 		node.Release()
 	}
+	n.files.remove()
 }
 
 // answer makes a call, unless it must wait for a write, and says what the node wants done now.
@@ -127,10 +133,13 @@ func (n *running) answer(call *Call) *Output {
 	out := &n.out
 	*out = Output{}
 	listen(n.isVerbose)
+	active = &n.files
 	n.held.answer(call, out, n.run)
+	active = nil
 	out.Log, out.Own = append(out.Log, takePrinted()...), n.own.news()
 	out.fit(n.held.about)
 	n.dropUnchanged(out)
+	n.files.finish(out, n.isVerbose)
 	return out
 }
 

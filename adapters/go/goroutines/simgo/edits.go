@@ -65,6 +65,13 @@ var edits = []edit{
 	{"runtime/runtime2.go", "var isIdleInSynctest = [len(waitReasonStrings)]bool{", "$ waitReasonSyncMutexLock: true, waitReasonSyncRWMutexLock: true, waitReasonSyncRWMutexRLock: true,"},
 	{"runtime/sema.go", "func internal_sync_nanotime() int64 {", "$ if b := getg().bubble; b != nil { return b.now }"},
 
+	// Host.Folder hears of each system call. The stack may grow once the call has returned.
+	{"syscall/syscall_linux.go", "func rawSyscallNoError(", "var SimCalled func(trap, first, third, sixth uintptr); $"},
+	{"syscall/syscall_linux.go", "a3, 0, 0, 0)\n\truntime_exitsyscall()", "$; if SimCalled != nil && err == 0 { SimCalled(trap, a1, a3, 0) }"},
+	{"syscall/syscall_linux.go", "a4, a5, a6)\n\truntime_exitsyscall()", "$; if SimCalled != nil && err == 0 { SimCalled(trap, a1, a3, a6) }"},
+	// The names of temporary files are part of that disk.
+	{"os/tempfile.go", "func nextRandom() string {", `var SimName = func() string { return "" }; $ if name := SimName(); name != "" { return name }`},
+
 	// Panics and crashes end a node, and not the program.
 	{"runtime/panic.go", "preprintpanics(&p)", "simPanic(p.arg); $"},
 	{"runtime/proc.go", "mcall(park_m)", "$; simWoken(gp)"},

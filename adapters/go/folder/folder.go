@@ -1,0 +1,143 @@
+// Package folder gives a node real files, and knows what a crash may leave of them. Adapters use it
+// through Host.Folder. README.md has the rules.
+package folder
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+)
+
+// Folder holds the files of one node, from its start to its crash.
+type Folder struct {
+	Path string
+
+	tree
+	random random // for what a crash keeps
+	names  random
+	image  string // the last one that was returned
+}
+
+// Open makes a new folder with the files of an image, which may be empty. They are all durable.
+func Open(image string, seed uint64) (*Folder, error) {
+	path, err := makeScratch()
+	if err != nil {
+		return nil, err
+	}
+	f := &Folder{Path: path, random: random(seed), names: random(^seed)}
+	if err = restore(path, image); err == nil {
+		_, err = f.Capture()
+	}
+	if err != nil {
+		f.Remove()
+		return nil, err
+	}
+	return f, nil
+}
+
+// Remove deletes the folder.
+func (f *Folder) Remove() {
+	f.close()
+	removeScratch(f.Path)
+}
+
+// TemporaryName is the random part of the next temporary file's name.
+func (f *Folder) TemporaryName() string { return fmt.Sprint(f.names.below(1 << 32)) }
+
+// Sync makes a file or a folder durable, or all of them if synced is nil. It returns the images that a
+// crash leaves after the sync and during it. Each is empty if it is the same as before the sync.
+func (f *Folder) Sync(synced os.FileInfo) (after, during string, err error) {
+	if err := f.scan(f.Path); err != nil {
+		return "", "", err
+	}
+	if during, err = f.partialImage(); err != nil {
+		return "", "", err
+	}
+	if during == f.image {
+		during = ""
+	}
+	for _, file := range f.known {
+		if synced != nil && !os.SameFile(file.info, synced) {
+			continue
+		}
+		if err := f.makeDurable(file); err != nil {
+			return "", "", err
+		}
+		if file.synced.has(f.Path) {
+			return "", "", fmt.Errorf("the file %s has the path of the node's folder, which changes at each start: make the library store relative paths", file.info.Name())
+		}
+	}
+	if after, err = f.newImage(); after == "" {
+		during = ""
+	}
+	return after, during, err
+}
+
+// Capture makes everything durable, and returns the image. That is empty if nothing has changed.
+func (f *Folder) Capture() (image string, err error) {
+	if err := f.scan(f.Path); err != nil {
+		return "", err
+	}
+	for _, file := range f.known {
+		file.durable = maps.Clone(file.live)
+		if file.synced, err = file.read(); err != nil {
+			return "", err
+		}
+	}
+	return f.newImage()
+}
+
+// Unsynced names what a crash would lose now, in order.
+func (f *Folder) Unsynced() (lost []string) {
+	if f.scan(f.Path) != nil {
+		return nil
+	}
+	walk(f.root, "", liveNames, func(path string, file *inode) {
+		if data, err := file.read(); err == nil && !data.equals(file.synced) {
+			lost = append(lost, "the data of "+path)
+		}
+	})
+	durable := map[string]*inode{}
+	walk(f.root, "", durableNames, func(path string, file *inode) { durable[path] = file })
+	walk(f.root, "", liveNames, func(path string, file *inode) {
+		if durable[path] != file {
+			lost = append(lost, "the name of "+path)
+		}
+		delete(durable, path)
+	})
+	for path := range durable {
+		lost = append(lost, "the removal of "+path)
+	}
+	slices.Sort(lost)
+	return lost
+}
+
+func (f *Folder) newImage() (string, error) {
+	image, err := imageOf(f.root, durableNames, func(file *inode) content { return file.synced })
+	if err != nil || image == f.image {
+		return "", err
+	}
+	f.image = image
+	return image, nil
+}
+
+// partialImage keeps some unsynced changes. It keeps all new names or none, because their order is unknown.
+func (f *Folder) partialImage() (string, error) {
+	choice := f.random.below(3)
+	if choice == 0 {
+		return "", nil
+	}
+	names := durableNames
+	if choice == 1 {
+		names = liveNames
+	}
+	return imageOf(f.root, names, func(file *inode) content {
+		data, err := file.read()
+		// Such a file may be the library's own log, which differs from run to run.
+		if err != nil || data.has(f.Path) {
+			return file.synced
+		}
+		return tear(file.synced, data, &f.random)
+	})
+}

@@ -1,0 +1,92 @@
+package folder
+
+// Where folders are, and how they go away.
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strconv"
+	"syscall"
+)
+
+const (
+	scratchName = "whitewater-go-%d-%d"
+	// After so many crashes, the files that the library has left open are closed.
+	sweepEvery = 50
+)
+
+var scratch struct {
+	root          string
+	made, removed int
+	// The folders that were removed since the last sweep, and before that one.
+	recent, older []string
+}
+
+func makeScratch() (path string, err error) {
+	if scratch.root == "" {
+		// The first is in memory.
+		if scratch.root, err = makeRoot("/dev/shm"); err != nil {
+			scratch.root, err = makeRoot(os.TempDir())
+		}
+		if err != nil {
+			return "", err
+		}
+	}
+	scratch.made++
+	// No path may be the start of another.
+	path = filepath.Join(scratch.root, strconv.Itoa(scratch.made)+".node")
+	return path, os.Mkdir(path, 0o700)
+}
+
+// makeRoot does not use os.MkdirTemp, which would draw one of the node's random numbers.
+func makeRoot(parent string) (string, error) {
+	removeOrphans(parent)
+	for attempt := 0; ; attempt++ {
+		root := filepath.Join(parent, fmt.Sprintf(scratchName, os.Getpid(), attempt))
+		if err := os.Mkdir(root, 0o700); err == nil {
+			return filepath.EvalSymlinks(root)
+		} else if !errors.Is(err, fs.ErrExist) {
+			return "", err
+		}
+	}
+}
+
+// removeOrphans removes what adapters have left that were killed.
+func removeOrphans(parent string) {
+	entries, _ := os.ReadDir(parent)
+	for _, entry := range entries {
+		var pid, attempt int
+		_, _ = fmt.Sscanf(entry.Name(), scratchName, &pid, &attempt)
+		if pid > 0 && entry.Name() == fmt.Sprintf(scratchName, pid, attempt) && hasEnded(pid) {
+			_ = os.RemoveAll(filepath.Join(parent, entry.Name()))
+		}
+	}
+}
+
+func hasEnded(pid int) bool {
+	process, err := os.FindProcess(pid)
+	return err != nil || errors.Is(process.Signal(syscall.Signal(0)), os.ErrProcessDone)
+}
+
+func removeScratch(path string) {
+	_ = os.RemoveAll(path)
+	scratch.recent = append(scratch.recent, path)
+	if scratch.removed++; scratch.removed%sweepEvery == 0 {
+		// Mappings wait for one more sweep, so that a finalizer of the library cannot unmap them twice.
+		unmapBelow(scratch.older)
+		scratch.older, scratch.recent = scratch.recent, nil
+		runtime.GC()
+	}
+}
+
+// RemoveAll deletes the folders of all nodes.
+func RemoveAll() {
+	if scratch.root != "" {
+		_ = os.RemoveAll(scratch.root)
+		scratch.root = ""
+	}
+}

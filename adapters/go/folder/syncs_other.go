@@ -1,0 +1,13 @@
+//go:build !(simgo && linux && (amd64 || arm64))
+
+package folder
+
+import "os"
+
+// Watch reports that this build cannot see syncs.
+func Watch(func(os.FileInfo)) bool { return false }
+
+// NameTemporaries has no effect in this build.
+func NameTemporaries(func() string) {}
+
+func unmapBelow([]string) {}

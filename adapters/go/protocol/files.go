@@ -1,0 +1,153 @@
+package protocol
+
+// A library's own files as the node's disk. The package folder knows what a crash leaves of them.
+
+import (
+	"cmp"
+	"os"
+	"strings"
+	"syscall"
+
+	"whitewater/folder"
+)
+
+// active is the node that is being asked, or nil.
+var active *files
+
+// files are those of one node.
+type files struct {
+	about *About
+	// From the call start.
+	image string
+	seed  uint64
+
+	folder   *folder.Folder // nil until the adapter asks for it
+	out      *Output
+	noteSync func()
+	unsynced string // what was logged last
+	mistake  string
+}
+
+// Folder is for a kit's Host.Folder. Each sync calls noteSync, and is a StoreSync on out.
+func Folder(out *Output, noteSync func()) string {
+	f := active
+	if f.folder != nil {
+		return f.folder.Path
+	}
+	var err error
+	if f.folder, err = folder.Open(f.image, f.seed); err != nil {
+		f.fail(err)
+		panic(err)
+	}
+	f.out, f.noteSync = out, noteSync
+	folder.NameTemporaries(temporaryName)
+	switch {
+	case f.about.Protocol < 5 || f.about.Has("writes"):
+		f.mistake = `Host.Folder needs Protocol 5 in About, and Reports without "writes"`
+	case f.about.UnseenSyncs == "" && !folder.Watch(synced):
+		f.mistake = "Host.Folder sees syncs only on Linux, and only if you build with `go run whitewater/goroutines/simgo build`: " +
+			"do that, or set About.UnseenSyncs to leave durability unchecked"
+	}
+	return f.folder.Path
+}
+
+func temporaryName() string {
+	if active == nil || active.folder == nil {
+		return ""
+	}
+	return active.folder.TemporaryName()
+}
+
+func synced(file os.FileInfo) {
+	f := active
+	if f == nil || f.folder == nil || f.about.UnseenSyncs != "" {
+		return
+	}
+	after, during, err := f.folder.Sync(file)
+	if f.fail(err); after != "" {
+		f.noteSync()
+		f.out.StoreSync(Write{State: after, PartialState: during, isOfFolder: true})
+	}
+}
+
+// finish completes an answer.
+func (f *files) finish(out *Output, isVerbose bool) {
+	if out.Write != nil && !out.Write.isOfFolder && f.folder != nil {
+		f.mistake = "the adapter uses Host.Folder and another way to write: keep all of a node's state in the folder"
+	}
+	if f.folder != nil && out.showsState() {
+		if f.about.UnseenSyncs != "" {
+			f.capture(out)
+		} else if isVerbose {
+			f.logUnsynced(out)
+		}
+	}
+	if f.folder != nil {
+		f.hidePath(out)
+		f.blameMachine(cmp.Or(out.Panic, out.Refused))
+	}
+	if f.mistake != "" {
+		*out = Mistake(f.mistake)
+	}
+}
+
+// showsState says whether others can learn from an answer what the node has stored.
+func (o *Output) showsState() bool {
+	return !o.hasEnded() && (o.Status != nil || o.Restored != nil || o.ShutDown != nil ||
+		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Applied)+len(o.Reads)+len(o.Returned) > 0)
+}
+
+func (f *files) capture(out *Output) {
+	image, err := f.folder.Capture()
+	if f.fail(err); image != "" {
+		out.Write = &Write{State: image}
+	}
+}
+
+// logUnsynced leads from a lost write to the missing sync.
+func (f *files) logUnsynced(out *Output) {
+	unsynced := strings.Join(f.folder.Unsynced(), ", ")
+	if unsynced != "" && unsynced != f.unsynced {
+		out.Log = append(out.Log, "not synced yet: "+unsynced)
+	}
+	f.unsynced = unsynced
+}
+
+// hidePath keeps answers the same from run to run.
+func (f *files) hidePath(out *Output) {
+	texts := []*string{&out.Panic, &out.Stopped, &out.Refused, &out.AdapterError}
+	for i := range out.Log {
+		texts = append(texts, &out.Log[i])
+	}
+	for i := range out.Failed {
+		texts = append(texts, &out.Failed[i].Why)
+	}
+	for i := range out.Returned {
+		texts = append(texts, &out.Returned[i].Error)
+	}
+	for i := range out.Violations {
+		texts = append(texts, &out.Violations[i].Message)
+	}
+	for _, text := range texts {
+		*text = strings.ReplaceAll(*text, f.folder.Path, "FOLDER")
+	}
+}
+
+// blameMachine knows the real errors that no test has asked for.
+func (f *files) blameMachine(why string) {
+	if strings.Contains(why, syscall.ENOSPC.Error()) || strings.Contains(why, syscall.EMFILE.Error()) {
+		f.mistake = "this machine cannot hold the files of all nodes, so make the library's files smaller or fewer: " + why
+	}
+}
+
+func (f *files) fail(err error) {
+	if err != nil && f.mistake == "" {
+		f.mistake = "Host.Folder: " + err.Error()
+	}
+}
+
+func (f *files) remove() {
+	if f.folder != nil {
+		f.folder.Remove()
+	}
+}
