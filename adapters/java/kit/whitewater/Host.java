@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import whitewater.Protocol.About;
 import whitewater.Protocol.Call;
 import whitewater.Protocol.Capability;
@@ -51,6 +52,14 @@ public final class Host {
   final Rpc rpc;
   final boolean isProtocol3;
   final Set<String> printedErrors = new HashSet<>();
+
+  /** Whether the function that starts the node is running. */
+  boolean isStarting;
+
+  /** Null until the adapter asks for {@link #folder}. */
+  OwnFiles files;
+
+  private final Supplier<OwnFiles> openFiles;
   private final boolean isProtocol4;
   private final boolean wantsStacks;
   private final boolean reportsErrors;
@@ -94,6 +103,7 @@ public final class Host {
   Host(About about, Call start, Threads threads, Blame blame) {
     this.blame = blame;
     this.threads = threads;
+    openFiles = () -> new OwnFiles(this, about, start);
     isProtocol3 = about.protocol >= 3;
     isProtocol4 = about.protocol >= 4;
     wantsStacks = Boolean.TRUE.equals(start.stacks);
@@ -266,6 +276,10 @@ public final class Host {
 
   /** Sends a message now. Its receiver gets the body in {@link Node#step}. */
   public void send(Message message) {
+    if (isStarting && files != null && isWriting()) {
+      sendAfterWrite(message);
+      return;
+    }
     noteStack(Stack.At.SEND);
     out().messages = with(out.messages, message);
   }
@@ -399,6 +413,17 @@ public final class Host {
     return folder;
   }
 
+  /**
+   * A real folder for the library's own files, with what a crash has left of them. Each sync in it
+   * is a {@link #store}, so use no other way to write. See "Files" in threads/README.md.
+   */
+  public Path folder() {
+    if (files == null) {
+      files = openFiles.get();
+    }
+    return files.path();
+  }
+
   /** Their names differ from run to run. */
   private String withoutFolders(String text) {
     return folders.stream()
@@ -451,6 +476,11 @@ public final class Host {
         end.stopped = text;
       } else if (isByAdapter && isProtocol3) {
         end.adapterError = text;
+      } else if (files != null && OwnFiles.isOfMachine(text)) {
+        end.adapterError =
+            "this machine cannot hold the files of all nodes, so make the library's files smaller"
+                + " or fewer: "
+                + text;
       } else {
         end.panic = text;
         end.stacks = isProtocol4 ? blame.stackOfPanic(cause).map(List::of).orElse(null) : null;

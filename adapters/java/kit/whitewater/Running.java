@@ -57,6 +57,7 @@ final class Running {
     refusal = null;
     taskCount = 0;
     Printed.listen(host.isVerbose());
+    host.scheduler.isHeld &= call.call != Call.Name.WRITTEN;
     if (call.call == Call.Name.STOP) {
       host.scheduler.stop();
     } else if (node != null || call.call == Call.Name.START) {
@@ -99,6 +100,9 @@ final class Running {
       String why = "the function that starts it waits: move that part into a task of an executor";
       host.fail(why, true, new Throwable());
     }
+    if (host.files != null && host.hasOutput() && !host.scheduler.isStopped()) {
+      host.files.finish(host.out());
+    }
     Printed.take().forEach(host::keepInLog);
     return host.takeOutput();
   }
@@ -113,7 +117,7 @@ final class Running {
 
   private void dispatch(Call call) {
     switch (call.call) {
-      case START -> node = starter.apply(host, call);
+      case START -> start(call);
       case TICK -> {
         host.scheduler.advance(host.ticks(1).toNanos());
         node.tick();
@@ -156,6 +160,14 @@ final class Running {
       case OPERATE -> watch(call, node.operate(call.name, call.value));
       default -> throw new IllegalArgumentException("no node takes the call " + call.call);
     }
+  }
+
+  private void start(Call call) {
+    host.isStarting = true;
+    node = starter.apply(host, call);
+    host.isStarting = false;
+    // The library has gone on after its syncs, so nothing may follow before they are durable.
+    host.scheduler.isHeld = host.files != null && host.isWriting();
   }
 
   /** The call may be repeated while the library is working on it. */

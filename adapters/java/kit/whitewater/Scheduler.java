@@ -16,6 +16,9 @@ final class Scheduler {
   /** Null without that part. */
   Runner runner;
 
+  /** While it is set, no task runs and no time passes. */
+  boolean isHeld;
+
   private final Threads threads;
   private final Queue<Runnable> ready = new ArrayDeque<>();
   private final Queue<Timer> timers =
@@ -85,6 +88,9 @@ final class Scheduler {
     if (isStopped) {
       Threads.Carrier carrier = waiting.poll();
       return carrier == null ? null : () -> threads.resume(carrier);
+    }
+    if (isHeld) {
+      return null;
     }
     if (!ready.isEmpty()) {
       return ready.poll();

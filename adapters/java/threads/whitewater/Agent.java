@@ -25,6 +25,7 @@ public final class Agent {
     "Statics",
     "ThreadHooks",
     "SystemHooks",
+    "FileHooks",
     "ForkJoinHooks",
     "ReflectionHooks"
   };
@@ -32,6 +33,7 @@ public final class Agent {
       Set.of(
           "jdk.internal.vm",
           "jdk.internal.misc",
+          "java.io",
           "java.lang",
           "java.util.concurrent",
           "java.util.concurrent.locks",

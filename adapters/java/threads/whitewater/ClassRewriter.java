@@ -68,6 +68,10 @@ final class ClassRewriter extends ClassVisitor implements Opcodes {
     if (detour != null) {
       next = new DetourWriter(next, detour, type);
     }
+    SyncWriter.Sync sync = SyncWriter.ALL.get(Redirects.keyOf(name, method, type));
+    if (sync != null) {
+      next = new SyncWriter(next, sync);
+    }
     boolean isConstructor = method.equals("<init>");
     ClassInfo initialized = isConstructor || isStatic && !isInitializer ? info.initialized() : null;
     MethodVisitor code =

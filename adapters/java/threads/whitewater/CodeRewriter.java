@@ -30,6 +30,7 @@ class CodeRewriter extends MethodVisitor implements Opcodes {
     // Most of these classes' code is about the real thread.
     keepsCalls =
         self.equals("java/lang/VirtualThread")
+            || SyncWriter.isAboutFiles(self)
             || self.equals("java/lang/Thread")
                 && !method.equals("<init>")
                 && !method.equals("interrupted")

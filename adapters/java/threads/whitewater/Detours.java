@@ -1,6 +1,7 @@
 package whitewater;
 
 import static java.util.Map.entry;
+import static whitewater.Redirects.FILES;
 import static whitewater.Redirects.FORK_JOIN;
 import static whitewater.Redirects.JVM;
 import static whitewater.Redirects.MONITORS;
@@ -146,6 +147,12 @@ final class Detours {
               entry(
                   "sun/nio/fs/AbstractWatchService.<init>()",
                   new Detour(null, new Hook(SYSTEM, "watchFiles", "()V"), 0)),
+              entry(
+                  "java/nio/MappedMemoryUtils.force(Ljava/io/FileDescriptor;JZJJ)",
+                  new Detour(
+                      null, new Hook(FILES, "syncsMapping", "(Ljava/io/FileDescriptor;J)V"), 0)),
+              temporary("java/nio/file/TempFileHelper.generatePath", "Ljava/nio/file/Path;"),
+              temporary("java/io/File$TempDirectory.generateFile", "Ljava/io/File;"),
               entry("java/nio/channels/Selector.open()", SOCKET)));
 
   private Detours() {}
@@ -163,6 +170,13 @@ final class Detours {
                   "java/lang/reflect/Field.set" + name + "(Ljava/lang/Object;" + type + ")", check);
             });
     return all;
+  }
+
+  private static Map.Entry<String, Detour> temporary(String method, String file) {
+    String parameters = "(Ljava/lang/String;Ljava/lang/String;" + file + ")";
+    Hook guard = new Hook(FILES, "isInFolder", parameters + "Z");
+    Hook hook = new Hook(FILES, "temporary", parameters + file);
+    return entry(method + parameters, new Detour(guard, hook, 0));
   }
 
   private static Detour forkJoin(Hook guard, String name, String type, int first) {

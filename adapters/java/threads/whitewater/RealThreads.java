@@ -75,6 +75,18 @@ public final class RealThreads implements Scheduler.Runner, Kit {
   }
 
   @Override
+  public Path folder() {
+    return host.files == null ? null : host.files.path();
+  }
+
+  @Override
+  public void synced(Path file) {
+    if (host.files != null) {
+      host.files.synced(file);
+    }
+  }
+
+  @Override
   public void post(Step step) {
     host.scheduler.post(step);
   }

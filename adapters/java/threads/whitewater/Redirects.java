@@ -14,6 +14,7 @@ final class Redirects {
   static final String STATICS = "whitewater/boot/Statics";
   static final String THREADS = "whitewater/boot/ThreadHooks";
   static final String SYSTEM = "whitewater/boot/SystemHooks";
+  static final String FILES = "whitewater/boot/FileHooks";
   static final String FORK_JOIN = "whitewater/boot/ForkJoinHooks";
   static final String POOL = "java/util/concurrent/ForkJoinPool";
   static final String REFLECTION = "whitewater/boot/ReflectionHooks";

@@ -63,6 +63,7 @@ final class Transformer implements ClassFileTransformer {
       return false;
     }
     return WITH_DETOURS.contains(name)
+        || SyncWriter.isAboutFiles(name)
         || Redirects.JDK_MONITORS.contains(name)
         || ClassInfo.startsWithAny(name, Redirects.JDK_CLASSES);
   }

@@ -1,5 +1,7 @@
 package whitewater.boot;
 
+import java.io.FileDescriptor;
+import java.io.RandomAccessFile;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -8,6 +10,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 
@@ -24,6 +27,11 @@ final class Internals {
   private static final MethodHandle UNPARK;
   private static final MethodHandle THREADS;
   private static final Field PATH;
+  private static final Field NUMBER;
+
+  // One for each class of open files.
+  private static final List<Field> DESCRIPTORS;
+  private static final List<Field> SYNC_FLAGS;
 
   static {
     try {
@@ -45,7 +53,19 @@ final class Internals {
       PARK = handleOf(unsafe.getMethod("park", boolean.class, long.class));
       UNPARK = handleOf(unsafe.getMethod("unpark", Object.class));
       THREADS = handleOf(Thread.class.getDeclaredMethod("getAllThreads"));
-      PATH = opened(Class.forName("sun.nio.ch.FileChannelImpl").getDeclaredField("path"));
+      Class<?> channel = Class.forName("sun.nio.ch.FileChannelImpl");
+      PATH = opened(channel.getDeclaredField("path"));
+      NUMBER = opened(FileDescriptor.class.getDeclaredField("fd"));
+      Class<?> asynchronous = Class.forName("sun.nio.ch.AsynchronousFileChannelImpl");
+      DESCRIPTORS =
+          List.of(
+              opened(channel.getDeclaredField("fd")),
+              opened(RandomAccessFile.class.getDeclaredField("fd")),
+              opened(asynchronous.getDeclaredField("fdObj")));
+      SYNC_FLAGS =
+          List.of(
+              opened(channel.getDeclaredField("sync")),
+              opened(RandomAccessFile.class.getDeclaredField("sync")));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
@@ -130,6 +150,35 @@ final class Internals {
   static Path pathOf(FileChannel channel) {
     try {
       return Path.of((String) PATH.get(channel));
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** A library may wrap a channel in one of its own. */
+  static boolean isOfJdk(FileChannel channel) {
+    return PATH.getDeclaringClass().isInstance(channel);
+  }
+
+  static boolean syncsEachWrite(Object file) {
+    return Boolean.TRUE.equals(valueIn(file, SYNC_FLAGS));
+  }
+
+  /** Of a descriptor, a channel or a {@code RandomAccessFile}. It is -1 once that is closed. */
+  static int descriptorOf(Object file) {
+    Object descriptor = file instanceof FileDescriptor ? file : valueIn(file, DESCRIPTORS);
+    return (int) valueIn(descriptor, List.of(NUMBER));
+  }
+
+  /** Null if the object has none of these fields. */
+  private static Object valueIn(Object object, List<Field> fields) {
+    try {
+      for (Field field : fields) {
+        if (field.getDeclaringClass().isInstance(object)) {
+          return field.get(object);
+        }
+      }
+      return null;
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(e);
     }

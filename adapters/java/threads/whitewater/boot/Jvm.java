@@ -27,6 +27,8 @@ public final class Jvm {
   /** Above the numbers of a node's fibers. */
   private static final long FIRST_EARLY_ID = 1_000_000;
 
+  static final Consumer<Path> NO_LISTENER = path -> {};
+
   /** Null between the tasks of nodes. */
   static Jvm current;
 
@@ -41,7 +43,7 @@ public final class Jvm {
   final Monitors monitors = new Monitors();
   final List<FileChannel> files = new ArrayList<>();
   final List<Thread> shutdownHooks = new ArrayList<>();
-  Consumer<Path> fileListener = path -> {};
+  Consumer<Path> fileListener = NO_LISTENER;
   Thread.UncaughtExceptionHandler defaultHandler;
 
   /** How often a thread or a task of the common pool was started or woken. */

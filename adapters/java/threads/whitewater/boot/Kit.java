@@ -1,5 +1,7 @@
 package whitewater.boot;
 
+import java.nio.file.Path;
+
 /** What the threads of a node need from the rest of the kit, which this package cannot see. */
 public interface Kit {
   /** Nanoseconds since the node started. */
@@ -7,6 +9,12 @@ public interface Kit {
 
   /** Whether a write is not durable yet. */
   boolean isWriting();
+
+  /** That of {@code Host.folder}, or null. */
+  Path folder();
+
+  /** Blocks until the file is durable, if it is in that folder. */
+  void synced(Path file);
 
   void post(Step step);
 

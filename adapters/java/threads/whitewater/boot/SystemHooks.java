@@ -176,16 +176,23 @@ public final class SystemHooks {
 
   /** Nothing has to reach the real disk. Libraries rely on an interrupt to abort the sync. */
   public static void force(FileChannel channel, boolean withMetadata) throws IOException {
+    if (!Internals.isOfJdk(channel)) {
+      channel.force(withMetadata);
+      return;
+    }
     if (ThreadHooks.currentThread().isInterrupted()) {
       channel.close();
       throw new ClosedByInterruptException();
     }
+    FileHooks.syncInFolder(channel);
     changed(Internals.pathOf(channel));
   }
 
   public static FileChannel truncate(FileChannel channel, long size) throws IOException {
     channel.truncate(size);
-    changed(Internals.pathOf(channel));
+    if (Internals.isOfJdk(channel)) {
+      changed(Internals.pathOf(channel));
+    }
     return channel;
   }
 
@@ -206,7 +213,7 @@ public final class SystemHooks {
     return existed;
   }
 
-  private static void changed(Path path) throws IOException {
+  static void changed(Path path) throws IOException {
     try {
       if (Jvm.isInside()) {
         Jvm.current.fileListener.accept(path);

@@ -11,7 +11,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
-    About about = new About(4, "scripts", "1", List.of(), List.of()).reports(List.of());
+    About about = new About(5, "scripts", "1", List.of(), List.of()).reports(List.of());
     Adapter.run(about, (host, start) -> new Scripts(host));
   }
 

@@ -1,5 +1,6 @@
 package threaded;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.ServerSocket;
@@ -245,6 +246,21 @@ public final class Scripts implements Node {
     }
     Files.delete(Files.move(folder.resolve("a"), folder.resolve("b")));
     say(folder.toFile().delete());
+  }
+
+  void syncs() throws Exception {
+    Syncs.makeAll(host.folder());
+    say("done");
+  }
+
+  void syncsForListener() throws Exception {
+    Main.afterFileChange(path -> say(path.getFileName()));
+    Syncs.makeAll(host.newFolder());
+  }
+
+  void temporaryFiles() throws IOException {
+    say(Files.createTempFile(host.folder(), "a", null).getFileName());
+    say(File.createTempFile("bbb", null, host.folder().toFile()).getName());
   }
 
   void interruptedSync() throws IOException {

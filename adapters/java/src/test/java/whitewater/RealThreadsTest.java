@@ -34,6 +34,7 @@ import threaded.ClassIdioms;
 import threaded.Gives;
 import threaded.LockIdioms;
 import threaded.RefusedIdioms;
+import threaded.Syncs;
 import threaded.ThreadIdioms;
 import whitewater.Protocol.Output;
 import whitewater.Protocol.TickAnswer;
@@ -232,6 +233,30 @@ class RealThreadsTest {
   @Test
   void theAdapterHearsOfChangedFiles() throws IOException {
     assertLines("files", "a", "b", "b", "true");
+  }
+
+  @Test
+  void eachKindOfSyncBlocksUntilItsFileIsDurable() throws IOException {
+    startNode(1);
+    Output output = propose("syncs");
+    for (String name : Syncs.NAMES) {
+      String entry = "{'path':'%s','size':1,'data':'eA=='}".formatted(name).replace('\'', '"');
+      assertTrue(output.write != null && output.write.state.contains(entry), name);
+      assertEquals(null, output.log, name);
+      output = ask("{'call':'written','node':NODE}", Output.class);
+    }
+    assertEquals(List.of("done"), output.log);
+  }
+
+  @Test
+  void theAdapterHearsOfEachKindOfSync() throws IOException {
+    assertEquals(Syncs.NAMES, linesOf("syncsForListener", 1).stream().distinct().toList());
+  }
+
+  @Test
+  void temporaryFilesInTheFolderAreNamedByTheSeed() throws IOException {
+    assertEquals(linesOf("temporaryFiles", 1), linesOf("temporaryFiles", 1));
+    assertNotEquals(linesOf("temporaryFiles", 1), linesOf("temporaryFiles", 2));
   }
 
   @Test
