@@ -31,8 +31,9 @@ const BUGS: readonly (readonly [Layout, Partial<Record<Change, string>>, string]
 ];
 
 export async function checkLab(shell: Shell, packed: readonly string[]): Promise<void> {
+  // The fixes of libraries are shipped, but courses ask that no solution is handed around.
   assert.deepEqual(
-    packed.filter((path) => path.startsWith('fixtures/')),
+    packed.filter((path) => /^fixtures\/(?!fixes\/)/.test(path)),
     [],
   );
   const checks = {
