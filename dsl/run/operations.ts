@@ -76,7 +76,7 @@ export class Operations {
       else if (world.edition.failsOnRefusal) {
         const { action } = place.statement;
         const isClaim = action.kind === 'clientReads' && action.expecting !== null;
-        fail(place, { ...refusalOf(ended, error), ...(isClaim && { evidence: 'outcome' }) });
+        fail(place, { ...refusalOf(ended, error, asked), ...(isClaim && { evidence: 'outcome' }) });
       }
     });
     this.transfers = this.transfers.filter(({ target }) => world.nodes[target]?.state !== 'leader');

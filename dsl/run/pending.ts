@@ -90,15 +90,18 @@ export function errorOf(
 }
 
 /** The problem that a request was refused with an error. */
-export function refusalOf(ended: Ended, error: string): Problem {
+export function refusalOf(ended: Ended, error: string, { isRejoin }: Asked): Problem {
   const { operation, outcome, refusal, answeredBy, endedAt } = ended;
   const reason =
     refusal?.reason === error
       ? refusedText(refusal)
       : `the value is ${outcome.value === '' ? 'unset' : outcome.value}`;
+  const { ask } = operation;
+  const isFirstStep = isRejoin && ask.kind === 'change' && ask.change.kind === 'remove';
+  const step = isFirstStep ? ', which this line sends first because that node was wiped,' : '';
   return {
-    message: `${endpointName(answeredBy)} rejected \`${askText(operation.ask)}\` with ${error}: ${reason}`,
-    expected: `${askText(operation.ask)} succeeds`,
+    message: `${endpointName(answeredBy)} rejected \`${askText(ask)}\`${step} with ${error}: ${reason}`,
+    expected: `${askText(ask)} succeeds`,
     observed: `${error} at tick ${endedAt}`,
     refusal: error,
   };

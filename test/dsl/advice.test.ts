@@ -20,6 +20,14 @@ test('`start` of a node that has not joined offers `add`', () => {
   expect(failure?.why.join()).toContain('`add 3`');
 });
 
+test('a rejected `add` of a wiped node says why it has asked for a removal', () => {
+  const wiped = 'edition 0.8; cluster of 3; elect 0; tick 5; wipe 2';
+  const { failure } = run(lines(`${wiped}; add 2 through 1; tick 9`));
+  expect(failure?.message).toMatchInlineSnapshot(
+    `"n1 rejected \`remove n2\`, which this line sends first because that node was wiped, with not-leader: not the leader, which is n0"`,
+  );
+});
+
 test('a failure after a wait for a second new leader says how that was read', () => {
   const above = 'cluster of 3; elect 0; elect 1; tick 5';
   const [fault, check] = ['transfer leadership to 2', 'check 2.state is leader'];
