@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
+import { explain } from '../../apps/web/model/explanation.ts';
 import { parseFile, type RunOptions, runTest } from '../../dsl/index.ts';
 import { ADAPTER_RULE, RULES } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
@@ -41,6 +42,27 @@ test('a violation fails under a name that none of our rules can have', () => {
   expect(RULES.filter(({ code }) => ADAPTER_RULE.test(code))).toEqual([]);
 });
 
+test('the viewer shows its name, its message and its stack, at its event', () => {
+  const { failure, trace = [] } = run({}, { trace: true });
+  const { headline, story, stacks, row } = explain(failure!, trace, 'a.raft');
+  expect({ headline, story, stacks, event: trace[row].text }).toMatchInlineSnapshot(`
+    {
+      "event": "assertion is violated: n1 reports: too early",
+      "headline": "Violation of adapter-crash",
+      "stacks": [
+        {
+          "frames": [
+            "at check (machine.go:7)",
+          ],
+          "tick": undefined,
+          "title": "n1 reports it",
+        },
+      ],
+      "story": "n1 reports: too early",
+    }
+  `);
+});
+
 test('the user, the test and the adapter can waive it, and only by its full name', () => {
   const waivers = [{ rule: 'adapter-crash', reason: 'it is harmless' }];
   const results = [
@@ -75,22 +97,25 @@ test('an adapter of protocol 4 is told to raise its version', () => {
 });
 
 /** Its operation breaks a rule for numbers from 3 on. */
-const ADAPTER = `
+const adapterSource = (hello: object): string => `
 import { serve } from '${pathToFileURL(resolve('adapters/javascript/kit/plain.mjs')).href}';
 import { createAdapter } from '${pathToFileURL(resolve('adapters/javascript/adapter.mjs')).href}';
 const answerTo = createAdapter();
 const message = '<script>]]>&\\u001b[2J\\n::error::x';
 const frames = [{ function: '<script>\\u001b', file: 'a.js', line: 0 }];
 await serve((call) => {
-  if (call.call === 'hello') return { ...answerTo(call), protocol: 5, operations: [{ name: 'keep', max: 20 }] };
+  if (call.call === 'hello') return { ...answerTo(call), protocol: 5, operations: [{ name: 'keep', max: 20 }], ...${JSON.stringify(hello)} };
   if (call.call !== 'operate') return answerTo(call);
   const violations = call.value < 3 ? [] : [{ rule: 'keeps-few', message, frames }];
   return { returned: [{ request: call.request }], violations };
 });
 `;
 
-function project() {
-  const folder = folderWith({ 'a.mjs': ADAPTER, 'a.raft': 'cluster of 2\ncall keep 9 on 0\n' });
+function project(hello: object = {}) {
+  const folder = folderWith({
+    'a.mjs': adapterSource(hello),
+    'a.raft': 'cluster of 2\ncall keep 9 on 0\n',
+  });
   const adapter = ['--adapter', `"${process.execPath}" "${folder}/a.mjs"`];
   return { folder, type: (...words: string[]) => whitewater(folder, [...words, ...adapter]) };
 }
@@ -112,6 +137,27 @@ test('its message and its stack stay text in the terminal and in JUnit', async (
   expect(out).toContain('at <script>␛ (a.js)');
   expect(xml).toContain('adapter-keeps-few');
   for (const markup of ['<script>', ']]>', '\u001b']) expect(xml).not.toContain(markup);
+});
+
+test.each([
+  ['run', 'a.raft'],
+  ['fuzz', '--runs', '1', '--ticks', '20', '--jobs', '1', '--no-shrink'],
+])('`%s` says that a misspelt waiver was never used', async (...words) => {
+  const waivers = ['adapter-keeps-few', 'adapter-keep-few'].flatMap((rule) => ['--waive', rule]);
+  const { status, out } = await project().type(...words, ...waivers);
+  expect(status).toBe(0);
+  expect(out).toContain('note: the waiver of adapter-keep-few was never used');
+  if (words[0] === 'run') expect(out).not.toContain('of adapter-keeps-few was never');
+});
+
+test.each([
+  ['3.7.0', [expect.stringMatching(/--known \S*adapters\/known\/etcd-3\.7\.0\.json/)]],
+  ['3.7.1', undefined],
+])('a failure of etcd raft %s names only a list of that version', async (version, notes) => {
+  const { type } = project({ name: 'etcd raft', version });
+  const { out } = await type('run', 'a.raft', '--no-cause', '--json');
+  const summary = JSON.parse(out.trim().split('\n').at(-1)!) as { optionNotes?: string[] };
+  expect(summary.optionNotes).toEqual(notes);
 });
 
 test('a failure shrinks to its call, with the lowest number that fails', async () => {

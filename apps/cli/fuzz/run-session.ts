@@ -13,6 +13,7 @@ import {
   testedIn,
   usedWaivers,
 } from '../../../sim/view/index.ts';
+import { idleWaiverNotes } from '../report/option-notes.ts';
 import { type ShownWarning, shownWarning } from '../report/warnings.ts';
 import type { Ending, FuzzSession, Progress, Summary, Totals } from './schemas.ts';
 import { type FuzzSessionFolder, replayIdIn } from './session.ts';
@@ -92,6 +93,8 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
       (totals.failed + savedFailing > 0 && !isListed),
     usage: earlier.unreadable > 0 || isEmpty(totals),
   });
+  const waivers = usedWaivers(totals.waived ?? {}, examiner.reach.waivers);
+  const optionNotes = isShard ? [] : idleWaiverNotes(session.waive ?? [], waivers);
   const ending: FuzzSessionSummary = {
     session,
     command,
@@ -116,7 +119,8 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
       tools.commandWith,
     ),
     ruleWarnings: warningsIn(totals, tools),
-    waivers: usedWaivers(totals.waived ?? {}, examiner.reach.waivers),
+    waivers,
+    ...(optionNotes.length > 0 && { optionNotes }),
     nextStep: examiner.reach.nextStep,
     commonCause: findings.commonCause,
     knownFindings: known && {

@@ -55,7 +55,7 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
   const account =
     head.verbose === true
       ? [...exemptionLines(summary), ...accountLines(summary)]
-      : accountLines({ gaps: [], knownFindings });
+      : accountLines({ gaps: [], knownFindings, optionNotes: summary.optionNotes });
   const before = [
     ...riseBlocks(knownFindings).flatMap(([title, ...rest]) => [
       style.bad(`✗ ${title}`),

@@ -45,6 +45,8 @@ export interface Account {
   readonly commonCause?: CommonCause | undefined;
   /** If the adapter does not report everything. */
   readonly nextStep?: NextStep | undefined;
+  /** Sentences about options that had no effect, or that may help. Absent if there are none. */
+  readonly optionNotes?: readonly string[] | undefined;
   /** With `--known`. */
   readonly knownFindings?: KnownSummary | undefined;
 }
@@ -108,8 +110,9 @@ export function accountSentences(account: Account): string[] {
   ];
 }
 
-/** A sentence for each used waiver, each gap and each known finding. */
-export function accountLines({ gaps, waivers = [], knownFindings, nextStep }: Account): string[] {
+/** A sentence for each used waiver, each gap, each known finding and each note. */
+export function accountLines(account: Account): string[] {
+  const { gaps, waivers = [], knownFindings, optionNotes = [], nextStep } = account;
   return [
     ...waivers.map((one) => `waived in ${counted(one.runs, 'run')}: ${waiverText(one)}`),
     ...gaps.map(
@@ -117,6 +120,7 @@ export function accountLines({ gaps, waivers = [], knownFindings, nextStep }: Ac
         `${GAP_LABELS[kind]} in ${counted(runs, 'run')}: ${kind === 'skipped' ? withDeclaration(text, code) : text}`,
     ),
     ...(knownFindings === undefined ? [] : knownLines(knownFindings)),
+    ...optionNotes.map((note) => `note: ${note}`),
     ...(nextStep === undefined ? [] : [nextStepLine(nextStep)]),
   ];
 }

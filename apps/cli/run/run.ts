@@ -10,6 +10,7 @@ import { commandName, grouped, testedIn } from '../../../sim/view/index.ts';
 import { TestCauses } from '../causes/tests.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import { tooManyInconclusive } from '../report/inconclusive.ts';
+import { idleWaiverNotes, shippedListNotes } from '../report/option-notes.ts';
 import { isAccepted, isFailure, type TestOutcome } from '../report/reporter.ts';
 import { Lookahead } from '../suite/lookahead.ts';
 import { isInSuite, placeOf, Score, suiteGaps } from '../suite/score.ts';
@@ -129,13 +130,21 @@ class Run {
       const stage = this.tally.stage ?? this.options.stage;
       const staged = this.aboutAt(stage);
       const tested = testedIn(this.options);
+      const tolerated = this.tally.toleratedOn(implementation);
+      const hasRun = this.tally.tests > this.tally.verdicts.skipped;
+      const mayBeListed = known === undefined && this.tally.failures > 0;
+      const optionNotes = [
+        ...(hasRun ? idleWaiverNotes(this.options.waive ?? [], tolerated.waivers ?? []) : []),
+        ...(mayBeListed ? shippedListNotes(implementation, this.tools.host.folder) : []),
+      ];
       reporter.end({
         ...counts,
         stage,
         suggestedStage: stageAdvice(this.tally.suggestedStage, tested, this.tools.commandWith),
         rules: this.tally.rulesOn(staged),
         failOn: this.options.failOn ?? staged.failOn ?? 'convention',
-        ...this.tally.toleratedOn(implementation),
+        ...tolerated,
+        ...(optionNotes.length > 0 && { optionNotes }),
         nextStep: this.tally.nextStepOn(staged),
         commonCause,
         knownFindings: known?.summary(this.tally.seen),

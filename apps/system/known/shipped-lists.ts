@@ -1,0 +1,32 @@
+// The lists of known bugs that ship for the bundled adapters.
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { packageRoot } from '../version.ts';
+
+interface Library {
+  readonly name: string;
+  readonly version: string;
+}
+
+/** The absolute path of the list for exactly this library and version; undefined if none ships. */
+export function shippedListFor({ name, version }: Library): string | undefined {
+  const folder = join(packageRoot(), 'adapters', 'known');
+  if (!existsSync(folder)) return undefined;
+  const files = readdirSync(folder).filter((file) => file.endsWith('.json'));
+  return files
+    .map((file) => join(folder, file))
+    .find((path) => {
+      const library = libraryIn(path);
+      return library?.name === name && library.version === version;
+    });
+}
+
+/** A list that someone has broken must not hide the result of a run that does not use it. */
+function libraryIn(path: string): Library | undefined {
+  try {
+    return (JSON.parse(readFileSync(path, 'utf8')) as { implementation?: Library }).implementation;
+  } catch {
+    return undefined;
+  }
+}
