@@ -36,14 +36,9 @@ export { OPTION_NAMES } from './conditions/properties.ts';
 export { quoted } from './syntax/operands.ts';
 export { type ParsedFile, parseFile, parseStatement } from './syntax/parse-file.ts';
 export { printStatements } from './syntax/printer.ts';
-export {
-  FAULT_HELP,
-  FAULT_RECORDS,
-  type FaultFamily,
-  RANDOM_FAULTS,
-  type RandomFault,
-  VARIED_OPTIONS,
-} from './run/random-faults.ts';
+export { FAULT_HELP, FAULT_RECORDS, RANDOM_FAULTS, type RandomFault } from './run/random-faults.ts';
+export { VARIED_OPTIONS } from './run/fault-records/hosts.ts';
+export type { FaultFamily } from './run/fault-records/record.ts';
 export {
   RANDOM_PROFILES,
   type RandomOrder,

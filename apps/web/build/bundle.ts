@@ -40,7 +40,7 @@ const UNPRINTED = [
   [/chevrotain.lib.src.parse.errors_public\.js$/, /(?<=ValidatorErrorProvider = )\{[^]*\n\}/],
   // Only the manual and `--coverage` print these.
   [/sim.checks.rules.[\w-]+\.ts$/, /(?<=^ +(?:says|source):\s+)'[^'\n]*'(?=,$)/gm],
-  [/dsl.run.random-faults\.ts$/, /(?<=^ +help:\s+)'[^'\n]*'(?=,$)/gm],
+  [/dsl.run.fault-records.(?!record\.)\w+\.ts$/, /(?<=^ +help:\s+)'[^'\n]*'(?=,$)/gm],
   [/sim.coverage.catalogue\.ts$/, /(?<=^ {6}[\w'-]+:\s+)'[^'\n]*'(?=,$)/gm],
 ];
 
