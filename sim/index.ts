@@ -187,20 +187,10 @@ export {
   OwnCodeFailure,
   type OwnStateMachine,
 } from './server/custom-state-machine.ts';
-export {
-  type Chance,
-  directionsOf,
-  filterText,
-  heirsOf,
-  type Link,
-  linkKey,
-  type LossReason,
-  matches,
-  type Network,
-  type PacketFilter,
-  type Rule,
-  type Sending,
-} from './network/network.ts';
+export type { Chance } from './network/chances.ts';
+export { directionsOf, heirsOf, type Link, linkKey } from './network/link.ts';
+export type { LossReason, Network, Rule, Sending } from './network/network.ts';
+export { filterText, matches, type PacketFilter } from './network/packet-filter.ts';
 export { LOAD_KEY } from './clients/load.ts';
 export {
   type ClientRequest,

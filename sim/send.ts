@@ -3,7 +3,8 @@
 import { checkInFlight } from './bounds.ts';
 import type { Endpoint } from './common/endpoint.ts';
 import type { Packet } from './common/packet.ts';
-import { linkKey, type Sending } from './network/network.ts';
+import { linkKey } from './network/link.ts';
+import type { Sending } from './network/network.ts';
 import { countSending } from './server/node-events.ts';
 import { reportLoss } from './server/send-reports.ts';
 import type { World } from './world.ts';

@@ -2,7 +2,8 @@
 
 import type { NodeId, Term } from '../../core/index.ts';
 import type { Packet, PacketKind } from '../common/packet.ts';
-import { isAmong, linkKey, type PacketFilter } from '../network/network.ts';
+import { linkKey } from '../network/link.ts';
+import { isAmong, type PacketFilter } from '../network/packet-filter.ts';
 import type { Server } from '../server/server.ts';
 import type { EventPointer } from '../trace/find-event.ts';
 import type { World } from '../world.ts';

@@ -12,7 +12,8 @@ import {
   requestName,
 } from '../common/endpoint.ts';
 import type { PacketKind } from '../common/packet.ts';
-import { filterText, type Loss, type Rule } from '../network/network.ts';
+import type { Loss, Rule } from '../network/network.ts';
+import { filterText } from '../network/packet-filter.ts';
 import type { VoteRefused } from '../server/server.ts';
 import { entryText } from '../common/describe-entry.ts';
 import { voteRefusalText } from '../trace/refusals.ts';

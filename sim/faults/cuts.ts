@@ -1,6 +1,6 @@
 // Faults of connections: links are cut and healed.
 
-import { type Connection, directionsOf, isOfLater, type Link } from '../network/network.ts';
+import { type Connection, directionsOf, isOfLater, type Link } from '../network/link.ts';
 import type { NodeId } from '../../core/index.ts';
 import {
   type Endpoint,

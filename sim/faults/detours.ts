@@ -1,7 +1,8 @@
 // Single messages that arrive late, or twice.
 
 import { endpointCodes, WORLD } from '../common/endpoint.ts';
-import { type Detour, filterText } from '../network/network.ts';
+import type { Detour } from '../network/network.ts';
+import { filterText } from '../network/packet-filter.ts';
 import type { World } from '../world.ts';
 import { noteDeparture } from './outside-model.ts';
 

@@ -4,7 +4,7 @@
 
 import { type Node, NOBODY, type NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
-import type { PacketFilter } from '../network/network.ts';
+import type { PacketFilter } from '../network/packet-filter.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isReported } from '../common/model.ts';

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { endpointName, LATER } from '../common/endpoint.ts';
-import { isOfLater } from '../network/network.ts';
+import { isOfLater } from '../network/link.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 

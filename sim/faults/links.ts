@@ -4,13 +4,8 @@
 import { endpointName, WORLD } from '../common/endpoint.ts';
 import type { Latency, Range } from '../common/latency.ts';
 import type { ExcludableFault } from '../common/model.ts';
-import {
-  type Chance,
-  type Connection,
-  directionsOf,
-  isOfLater,
-  linkKey,
-} from '../network/network.ts';
+import type { Chance } from '../network/chances.ts';
+import { type Connection, directionsOf, isOfLater, linkKey } from '../network/link.ts';
 import { Shuffle } from '../common/shuffle.ts';
 import type { World } from '../world.ts';
 import { noteDeparture } from './outside-model.ts';

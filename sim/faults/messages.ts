@@ -3,13 +3,8 @@
 
 import { handOver, lose } from '../deliver.ts';
 import { endpointCodes, WORLD } from '../common/endpoint.ts';
-import {
-  filterText,
-  isSelective,
-  matches,
-  type PacketFilter,
-  type Rule,
-} from '../network/network.ts';
+import type { Rule } from '../network/network.ts';
+import { filterText, isSelective, matches, type PacketFilter } from '../network/packet-filter.ts';
 import type { Range } from '../common/latency.ts';
 import type { Packet, Travelling } from '../common/packet.ts';
 import { reportDiscarded } from '../server/send-reports.ts';

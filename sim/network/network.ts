@@ -1,36 +1,18 @@
-// The network: packets in flight, and what may happen to them on a link. A link is a direction
-// between two endpoints. Chances are decided when a packet is sent; cuts count on sending and on
-// arrival; drop and hold rules count on arrival, so that they also catch what is on its way.
+// The network: packets in flight, and what may happen to them on a link. Chances are decided when
+// a packet is sent; cuts count on sending and on arrival; drop and hold rules count on arrival, so
+// that they also catch what is on its way.
 
-import { type Endpoint, endpointNames, isClient, LATER } from '../common/endpoint.ts';
+import { type Endpoint, isClient, LATER } from '../common/endpoint.ts';
 import type { PacketKind, Packet, Travelling } from '../common/packet.ts';
 import { withLatest } from '../common/latest.ts';
+import { type Chance, type Chances, drawReordering, NO_CHANCES, replayAfter } from './chances.ts';
 import { Clogs } from './clogs.ts';
+import { heirsOf, type Link, linkEnds, linkKey } from './link.ts';
+import { matches, type PacketFilter } from './packet-filter.ts';
 import type { LinkOrder } from './link-order.ts';
 import { drawLatency, type Latency, type Range } from '../common/latency.ts';
-import { drawBetween, drawChance, saltOf, type Salt } from '../common/random.ts';
+import { drawChance, saltOf, type Salt } from '../common/random.ts';
 import { Wheel } from './timing-wheel.ts';
-
-/**
- * A chance that a link takes with each packet. A packet that is reordered travels 1 to 4 ticks
- * longer, so that later ones overtake it. One that is replayed arrives once more, 10 to 60 ticks
- * after it arrived first.
- */
-export type Chance = 'lose' | 'duplicate' | 'reorder' | 'replay';
-
-/** In percent. */
-type Chances = Readonly<Record<Chance, number>>;
-
-/** What a rule applies to; an absent part matches everything. */
-export interface PacketFilter {
-  readonly kind?: PacketKind | undefined;
-  readonly from?: readonly Endpoint[] | undefined;
-  readonly to?: readonly Endpoint[] | undefined;
-  /** The term that a packet names. Packets without a term do not match. */
-  readonly term?: Range | undefined;
-  /** How many log entries a packet carries. `max` may be Infinity. */
-  readonly entries?: Range | undefined;
-}
 
 /** Catches packets on arrival, in order of the rules. `remaining` counts down; Infinity catches for ever. */
 export interface Rule {
@@ -82,114 +64,8 @@ interface PastCuts {
 const PERIODS_KEPT = 20;
 const NEVER_CUT: PastCuts = { count: 0, periods: [] };
 
-const LINK_BASE = 8192;
-const REORDER_TICKS: Range = { min: 1, max: 4 };
-const REPLAY_TICKS: Range = { min: 10, max: 60 };
 /** What a link's draws of one packet are for: each has its own ordinal. */
 const DRAWS_PER_PACKET = 8;
-
-/** The key of a link. */
-export function linkKey(from: Endpoint, to: Endpoint): number {
-  return (from * LINK_BASE + to) | 0;
-}
-
-/** One direction between two endpoints. */
-export interface Link {
-  readonly from: Endpoint;
-  readonly to: Endpoint;
-}
-
-/** A link, or both directions between its ends. */
-export interface Connection extends Link {
-  readonly bothWays: boolean;
-}
-
-/** The links of a connection. */
-export function directionsOf(connection: Connection): readonly Link[] {
-  const { from, to, bothWays } = connection;
-  return bothWays ? [connection, { from: to, to: from }] : [connection];
-}
-
-/** The endpoints of a link's key. */
-export function linkEnds(key: number): Link {
-  return { from: Math.trunc(key / LINK_BASE), to: key % LINK_BASE };
-}
-
-/** The links of a new node that take over the faults of a link to later nodes. None for other links. */
-export function heirsOf({ from, to }: Link, id: Endpoint): readonly Link[] {
-  return [
-    ...(from === LATER ? [{ from: id, to }] : []),
-    ...(to === LATER ? [{ from, to: id }] : []),
-  ];
-}
-
-/** Whether an end of a link stands for nodes that do not exist yet. */
-export function isOfLater({ from, to }: Link): boolean {
-  return from === LATER || to === LATER;
-}
-
-/** A list that has the later nodes has all nodes. */
-export function isAmong(ends: readonly Endpoint[], end: Endpoint): boolean {
-  return ends.includes(end) || (ends.includes(LATER) && !isClient(end));
-}
-
-/** Whether a filter matches a packet. */
-export function matches(filter: PacketFilter, packet: Packet): boolean {
-  return (
-    (filter.kind === undefined || filter.kind === packet.kind) &&
-    (filter.from === undefined || isAmong(filter.from, packet.from)) &&
-    (filter.to === undefined || isAmong(filter.to, packet.to)) &&
-    (filter.term === undefined || ('term' in packet && isIn(filter.term, packet.term))) &&
-    (filter.entries === undefined ||
-      isIn(filter.entries, 'entries' in packet ? packet.entries.length : 0))
-  );
-}
-
-/** Whether a filter may match only some of the packets of a link. */
-export function isSelective({ kind, term, entries }: PacketFilter): boolean {
-  return (kind ?? term ?? entries) !== undefined;
-}
-
-function isIn({ min, max }: Range, value: number): boolean {
-  return value >= min && value <= max;
-}
-
-function rangeText({ min, max }: Range): string {
-  if (max === Infinity) return `${min} or more`;
-  return min === max ? `${min}` : `${min} to ${max}`;
-}
-
-function entriesText(entries: Range): string {
-  if (entries.max === 0) return 'without entries';
-  return entries.min === 1 && entries.max === Infinity
-    ? 'with entries'
-    : `with ${rangeText(entries)} entries`;
-}
-
-/** A filter in words: `the next 2 append-request from n0 to n1`. */
-export function filterText(filter: PacketFilter, count: number): string {
-  const amount = count === Infinity ? 'all' : count === 1 ? 'the next' : `the next ${count}`;
-  const from = filter.from === undefined ? '' : ` from ${endpointNames(filter.from)}`;
-  const to = filter.to === undefined ? '' : ` to ${endpointNames(filter.to)}`;
-  const term = filter.term === undefined ? '' : ` of term ${rangeText(filter.term)}`;
-  const entries = filter.entries === undefined ? '' : ` ${entriesText(filter.entries)}`;
-  return `${amount} ${filter.kind ?? 'message'}${term}${entries}${from}${to}`;
-}
-
-/** How much longer a packet travels that is reordered. */
-function drawReordering(salt: Salt, tick: number, ordinal: number): number {
-  return drawBetween(salt, tick, ordinal, REORDER_TICKS.min, REORDER_TICKS.max);
-}
-
-/** Ticks after which a packet arrives once more; 0 when it does not. One draw says both. */
-function replayAfter(salt: Salt, tick: number, ordinal: number, percent: number): number {
-  if (percent === 0) return 0;
-  const { min, max } = REPLAY_TICKS;
-  const drawn = drawBetween(salt, tick, ordinal, 0, 100 * (max - min + 1) - 1);
-  return drawn % 100 < percent ? min + Math.trunc(drawn / 100) : 0;
-}
-
-const NO_CHANCES: Chances = { lose: 0, duplicate: 0, reorder: 0, replay: 0 };
 
 /** The settings of one link as of a revision, and its draws in a tick. */
 interface LinkState extends Chances {

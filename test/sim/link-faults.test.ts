@@ -2,7 +2,7 @@
 // on packets.
 
 import { describe, expect, it } from 'vitest';
-import { linkKey } from '../../sim/network/network.ts';
+import { linkKey } from '../../sim/network/link.ts';
 import { DEFAULT_OPTIONS } from '../../core/index.ts';
 import { drawLatency, type Latency } from '../../sim/common/latency.ts';
 import {

@@ -7,7 +7,7 @@ import {
   filterText as textOfFilter,
   type World,
 } from '../../../sim/index.ts';
-import type { Connection } from '../../../sim/network/network.ts';
+import type { Connection } from '../../../sim/network/link.ts';
 
 /** @deprecated Use `clearFaults`. */
 export const calm = faults.clearFaults;

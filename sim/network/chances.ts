@@ -1,0 +1,32 @@
+// What may happen to a packet by chance, and how much later it then arrives.
+
+import type { Range } from '../common/latency.ts';
+import { drawBetween, type Salt } from '../common/random.ts';
+
+/**
+ * A chance that a link takes with each packet. A packet that is reordered travels 1 to 4 ticks
+ * longer, so that later ones overtake it. One that is replayed arrives once more, 10 to 60 ticks
+ * after it arrived first.
+ */
+export type Chance = 'lose' | 'duplicate' | 'reorder' | 'replay';
+
+/** In percent. */
+export type Chances = Readonly<Record<Chance, number>>;
+
+const REORDER_TICKS: Range = { min: 1, max: 4 };
+const REPLAY_TICKS: Range = { min: 10, max: 60 };
+
+/** How much longer a packet travels that is reordered. */
+export function drawReordering(salt: Salt, tick: number, ordinal: number): number {
+  return drawBetween(salt, tick, ordinal, REORDER_TICKS.min, REORDER_TICKS.max);
+}
+
+/** Ticks after which a packet arrives once more; 0 when it does not. One draw says both. */
+export function replayAfter(salt: Salt, tick: number, ordinal: number, percent: number): number {
+  if (percent === 0) return 0;
+  const { min, max } = REPLAY_TICKS;
+  const drawn = drawBetween(salt, tick, ordinal, 0, 100 * (max - min + 1) - 1);
+  return drawn % 100 < percent ? min + Math.trunc(drawn / 100) : 0;
+}
+
+export const NO_CHANCES: Chances = { lose: 0, duplicate: 0, reorder: 0, replay: 0 };
