@@ -160,7 +160,7 @@ async function checkCorrect(shell: Shell): Promise<void> {
  */
 async function checkLateMessages(shell: Shell): Promise<void> {
   layOut(shell.folder, '2025', ['truncates-always', 'counts-stale-replies', 'clears-vote']);
-  const { findings } = await itemsOf(shell, '--runs 0 --part C', 1);
+  const { findings } = await itemsOf(shell, '--runs 0', 1);
   const ids = findings.map(({ id }) => id);
   for (const id of ['committed-entry-lost', 'commit-without-majority'])
     assert.ok(ids.includes(id), ids.join());

@@ -46,19 +46,23 @@ function replacements(lines: readonly string[], at: number, runner: Runner): str
   const ticks = Math.max(1, (end ?? events[events.length - 1]).tick - first.tick);
   const instead = (line: string): string[] => lines.with(at, lines[at].replace(pause, line));
   const cluster = lines.findIndex((line) => line.startsWith('cluster of'));
+  const planned = (all: readonly string[], tick: number, line: string): string[] =>
+    all.with(cluster, `${all[cluster]}\nat tick ${Math.max(0, tick)}: ${line}`);
   const lates = [
     ...receivedBefore(first, events),
     ...unsentAt(first, events, runner.traceOf(without.join('\n'))),
   ];
   return lates.flatMap(({ message, tick }) => {
-    const delay = `delay next ${filterOf(message)} by ${ticks}`;
-    const planned = `at tick ${Math.max(0, tick - 1)}: ${delay}`;
+    const filter = filterOf(message);
+    const delay = `delay next ${filter} by ${ticks}`;
     return [
       instead(delay),
-      instead(`hold ${filterOf(message)}${duration}`),
+      instead(`hold ${filter}${duration}`),
       instead(`hold ${filterOf(message, first.node)}${duration}`),
       // The message may have been on its way when the pause was ordered.
-      without.with(cluster, `${lines[cluster]}\n${planned}`),
+      planned(without, tick - 1, delay),
+      // Its link may be cut meanwhile, which stops every message but one that `deliver` hands over.
+      planned(instead(`hold ${filter}`), first.tick + ticks, `deliver next ${filter}`),
     ];
   });
 }
