@@ -29,15 +29,24 @@ check() {
   expect 0 'not checked in 3 runs: durability' "${run[@]}" "$adapter log-sync unseen" adapters/files
 }
 
+# Without its hooks, a kit must ask for the declaration, and then accept it.
+check_without_hooks() {
+  expect 2 '[uU]nseenSyncs' run --no-cause adapters/files/entry.raft --adapter "$1 nothing"
+  expect 0 'not checked in 1 run: durability' run adapters/files/entry.raft --adapter "$1 nothing unseen"
+}
+
 (($# > 0)) || set -- go java
 if [[ $* == *go* ]]; then
   go run -C adapters/go -trimpath ./goroutines/simgo build -trimpath -o "$scratch/go" ./test/files
   check "$scratch/go blocking"
   check "$scratch/go goroutines"
+  go build -C adapters/go -trimpath -o "$scratch/go" ./test/files
+  check_without_hooks "$scratch/go blocking"
 fi
 if [[ $* == *java* ]]; then
   java=$(adapters/jdk25.sh)
   cp adapters/java/target/adapter.jar "$scratch"
   jar --update --file "$scratch/adapter.jar" --main-class raft.WithFiles -C adapters/java/target/test-classes raft
   check "$java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $scratch/adapter.jar"
+  check_without_hooks "java -cp $scratch/adapter.jar raft.WithFiles"
 fi

@@ -224,6 +224,6 @@ export function gapsOf(about: Implementation, met: readonly Gap[]): readonly Gap
 }
 
 function durabilityGap(unseenSyncs: string): Gap {
-  const text = `durability, because the adapter cannot see the syncs of ${unseenSyncs}`;
+  const text = `durability: the adapter cannot see the syncs of ${unseenSyncs}`;
   return { kind: 'unchecked', code: 'durability/unseen-syncs', text };
 }

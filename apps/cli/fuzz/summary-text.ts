@@ -149,7 +149,7 @@ function briefAccount(summary: FuzzSessionSummary, { saved }: SummaryContext): s
   const html = status === EXIT.failed && overview === undefined ? ' or --html FOLDER' : '';
   const sentences = [
     ...gaps.filter(isOfStage).map(({ text }) => `not checked: ${text.replace(/.*: /, '')}`),
-    ...gaps.filter(isOfDurability).map(({ text }) => `not checked: ${text}`),
+    ...gaps.filter(isOfDurability).map(({ text }) => text.replace(':', ' was not checked:')),
     ...(rules.length === 0 ? [] : [`waived: ${rules.join(', ')}`]),
     ...untested,
     ...(hasDetails ? [`for details, add --verbose${html}`] : []),
