@@ -46,6 +46,10 @@ export const leaderOfEarlierTerm = rule({
   source: 'paper 5.2',
   reports: ['status', 'writes'],
   exemptions: {
+    'during-write': {
+      when: 'storage blocks, so the named node may have won again, and crashed or resigned before it showed that',
+      still: 'the votes of a quorum in the follower’s term have reached the named node',
+    },
     'leader-hint': {
       when: 'the library does not claim `exact-leader`, so it may keep its last leader as a hint',
       still: 'the hint ends once the follower commits an entry of its term',
@@ -59,6 +63,7 @@ export const leaderOfEarlierTerm = rule({
       const isKept = leaderId === before.leaderId || term !== before.term;
       const isHint = isKept && node.log.termAt(node.commitIndex) !== term;
       if (isHint && !world.raft.about.can.has('exact-leader')) return check.waive('leader-hint');
+      if (mayHaveWonUnseen(ledger, node, term)) return check.waive('during-write');
       check.fail(server.id, wrongLeader(ledger, server, node));
     },
   },
@@ -73,6 +78,7 @@ function namesOther(ledger: Ledger, { leaderId, currentTerm }: NodeView): boolea
 function mayHaveWonUnseen(
   { world, votes }: Ledger,
   { leaderId: id, currentTerm }: NodeView,
+  firstTerm = 0,
 ): boolean {
   const configuration = world.nodes.at(id)?.configurations.at(-1)?.configuration;
   if (configuration === undefined || !blocksOnWrites(world)) return false;
@@ -82,6 +88,7 @@ function mayHaveWonUnseen(
   return votes.some((given) =>
     [...given.keys()].some(
       (term) =>
+        term >= firstTerm &&
         term <= currentTerm &&
         campaign?.term !== term &&
         hasMajority(

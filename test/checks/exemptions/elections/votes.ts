@@ -74,9 +74,10 @@ const grantsIf = (condition: string): Edit =>
   );
 const GRANTS_LEADER = grantsIf('from === node.leader');
 
-/** n0 has won term 1, and crashes before its status shows that. */
-const unseenVictory = (crash: string): string =>
-  `${PLAIN}; campaign 0; tick; disk 0 slow 5; ${crash}; disk 0 works; restart 0; tick 2`;
+const FORMER_LEADER = `${PLAIN}; ${ELECT}; crash 0; restart 0; tick 2`;
+/** n0 has won the next term, and crashes before its status shows that. */
+const unseenVictory = (crash: string, start = PLAIN): string =>
+  `${start}; campaign 0; tick; disk 0 slow 5; ${crash}; disk 0 works; restart 0; tick 2`;
 /** A node that has restarted names itself if it has stored this. */
 const namesItself = (condition: string): Edit[] => [
   ['switches.ts', "['changes',", "['exact-leader', 'changes',"],
@@ -199,6 +200,19 @@ export const VOTES = {
       ],
     },
   ),
+  'leader-of-earlier-term/during-write': {
+    legal: {
+      design: 'resumes',
+      edits: namesItself('node.hard.isDecided'),
+      lines: unseenVictory('tick 2; crash 0 keeping vote', FORMER_LEADER),
+    },
+    bug: {
+      mistake: 'names a former leader whose new votes never reached it',
+      design: 'resumes',
+      edits: namesItself('true'),
+      lines: unseenVictory('drop all vote-response; tick 2; crash 0', FORMER_LEADER),
+    },
+  },
   'leader-of-earlier-term/leader-hint': beside(
     { design: 'old-leader-hint', lines: `${PLAIN}; ${ELECT}; campaign 1; tick 12` },
     {
