@@ -38,6 +38,7 @@ test.runIf(IS_LONG)(
     mkdirSync(join(folder, 'leak'));
     writeFileSync(join(folder, 'leak/bug.json'), JSON.stringify(LEAK));
     const options = {
+      edition: '0.8' as const,
       runs: 4,
       profile: 'network',
       ticks: '40',

@@ -42,7 +42,7 @@ describe('a campaign on threads', () => {
     async () => {
       const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
       expect(audited.out).toMatchInlineSnapshot(`
-        "✓ 24 runs on the built-in Raft: 24 passed, each made twice with the same hash  (seed 1, hash d30baf93516a248b, <time>)
+        "✓ 24 runs on the built-in Raft: 24 passed, each made twice with the same hash  (seed 1, hash 731d14f6a9a88049, <time>)
         Some checks did not apply. For details, add --verbose.
         "
       `);

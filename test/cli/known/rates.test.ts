@@ -83,7 +83,7 @@ describe('a fuzz session', () => {
     });
   }
 
-  function project(scenario = 'cluster of 2\ntick 3\n') {
+  function project(scenario = 'cluster of 2\ntick 3\n', shape = SHAPE) {
     withoutThreads();
     const findings = [{ reason: 'A', cases: [{ ...RULE, scenario: 'a.raft' }] }];
     const given = { ...FORMAT, version: 2, implementation: { name: 'whitewater' }, findings };
@@ -92,7 +92,7 @@ describe('a fuzz session', () => {
     const list = () => JSON.parse(readFileSync(path, 'utf8')) as KnownFile;
     let outs = 0;
     const type = (line: string) => whitewater(folder, line.split(' '));
-    const fuzzing = (line: string) => `fuzz ${SHAPE} --known ${path} --out out-${++outs} ${line}`;
+    const fuzzing = (line: string) => `fuzz ${shape} --known ${path} --out out-${++outs} ${line}`;
     const summaryOf = async (line: string) => {
       const { status, knownFindings } = objectsOf(await type(`${line} --json`)).at(-1)!;
       return { status, ...(knownFindings as KnownSummary) };
@@ -111,7 +111,10 @@ describe('a fuzz session', () => {
   }
 
   test('fails by a large rise, with an example, and raises a rate only aloud', async () => {
-    const { fuzz, fuzzing, type, counts, folder, path } = project();
+    const { fuzz, fuzzing, type, counts, folder, path } = project(
+      undefined,
+      `${SHAPE} --edition 0.8`,
+    );
     plant(1);
     expect((await fuzz('-n 4')).status).toBe(0);
     plant(30);

@@ -109,7 +109,13 @@ test('a shard that is cut off or changed is refused, but not one that is only fo
 });
 
 test('a shard with a right checksum must still make sense, and cannot name a file or a program', async () => {
-  const { folder, file, mergeWith } = await oneShard({ bug, runs: 2, ticks: '60', shrink: false });
+  const { folder, file, mergeWith } = await oneShard({
+    ...CLEAN,
+    bug,
+    runs: 2,
+    ticks: '60',
+    shrink: false,
+  });
   const changed = (from: RegExp, to: string): string =>
     shardFileText(JSON.parse(JSON.stringify(file).replace(from, to)) as ShardFile);
   const cases = [
