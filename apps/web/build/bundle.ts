@@ -40,7 +40,10 @@ const UNPRINTED = [
   [/chevrotain.lib.src.parse.errors_public\.js$/, /(?<=ValidatorErrorProvider = )\{[^]*\n\}/],
   // Only the manual and `--coverage` print these.
   [/sim.checks.rules.[\w-]+\.ts$/, /(?<=^ +(?:says|source):\s+)'[^'\n]*'(?=,$)/gm],
-  [/dsl.run.fault-records.(?!record\.)\w+\.ts$/, /(?<=^ +help:\s+)'[^'\n]*'(?=,$)/gm],
+  [
+    /dsl.run.fault-records.(hosts|overlapping|sequences|single)\.ts$/,
+    /(?<=^ +help:\s+)'[^'\n]*'(?=,$)/gm,
+  ],
   [/sim.coverage.catalogue\.ts$/, /(?<=^ {6}[\w'-]+:\s+)'[^'\n]*'(?=,$)/gm],
 ];
 
