@@ -25,6 +25,8 @@ function ticketFor(profile: 'clients' | 'everything', madeBy = version): string 
 describe('a campaign on threads', () => {
   const words = [
     'fuzz',
+    '--edition',
+    '0.8',
     '--runs',
     '24',
     '--profile',
@@ -42,13 +44,13 @@ describe('a campaign on threads', () => {
     async () => {
       const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
       expect(audited.out).toMatchInlineSnapshot(`
-        "✓ 24 runs on the built-in Raft: 24 passed, each made twice with the same hash  (seed 1, hash 731d14f6a9a88049, <time>)
+        "✓ 24 runs on the built-in Raft: 24 passed, each made twice with the same hash  (seed 1, hash 81aa0c778f91c482, <time>)
         Some checks did not apply. For details, add --verbose.
         "
       `);
       expect(audited.status).toBe(0);
       const plain = await campaign(hostIn(folderWith({})), {
-        ...{ runs: 24, profile: 'network', ticks: '10', nodes: '2' },
+        ...{ edition: '0.8', runs: 24, profile: 'network', ticks: '10', nodes: '2' },
       });
       expect(hashIn(plain)).toBe(hashIn(audited));
     },
