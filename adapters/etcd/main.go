@@ -41,6 +41,7 @@ func main() {
 			{Name: "oldChanges", Max: 1},
 			{Name: "slowSnapshots", Max: 1},
 		},
+		Operations: []protocol.Operation{{Name: "updateMember"}, {Name: "status"}},
 		WriteOrder: "entries-first",
 		Contract: &protocol.Contract{
 			Configuration: "apply",

@@ -42,6 +42,10 @@ type node struct {
 	// The target of the transfer that was under way after the last call.
 	transferee uint64
 
+	// What the application knows from Ready.SoftState, and Config.MaxCommittedSizePerReady.
+	soft          raft.SoftState
+	committedSize int
+
 	// The last Ready, and the status as of then. It belongs together with the entries.
 	ready  raft.Ready
 	status protocol.Status
@@ -51,6 +55,7 @@ type node struct {
 	isSet bool
 	// For the next answer. The log and the view are wanted only if the node is verbose.
 	failed    []protocol.Failed
+	broken    protocol.Output // only its Violations
 	logged    lines
 	isVerbose bool
 
@@ -71,6 +76,7 @@ func start(call *protocol.Call) (protocol.Node, error) {
 		limit:          math.MaxUint64,
 		forwards:       call.Setting("forwarding") == 1,
 		usesOldChanges: call.Setting("oldChanges") == 1,
+		committedSize:  call.Setting("maxCommittedSizePerReady"),
 	}
 	logger := log.New(io.Discard, "", 0)
 	if *withLog {
@@ -90,7 +96,7 @@ func start(call *protocol.Call) (protocol.Node, error) {
 		PreVote:                   call.Options.PreVote,
 		Logger:                    &raft.DefaultLogger{Logger: logger},
 		DisableProposalForwarding: !n.forwards,
-		MaxCommittedSizePerReady:  uint64(call.Setting("maxCommittedSizePerReady")),
+		MaxCommittedSizePerReady:  uint64(n.committedSize),
 		MaxUncommittedEntriesSize: uint64(call.Setting("maxUncommittedEntriesSize")),
 	}
 	if call.Options.LeaseReads {
@@ -175,6 +181,8 @@ func (n *node) Do(call *protocol.Call) error {
 		}
 	case "failStorage":
 		n.failsNextRead = true
+	case "operate":
+		return n.operate(call.Name)
 	default:
 		panic("unknown call " + call.Call)
 	}

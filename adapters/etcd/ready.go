@@ -20,6 +20,7 @@ func (n *node) Take(out *protocol.Output) {
 	out.TransferAborted = n.hasAbortedTransfer()
 	out.Raised, n.raised = n.raised, nil
 	out.Failed, n.failed = n.failed, nil
+	out.Violations, n.broken.Violations = n.broken.Violations, nil
 	if n.isVerbose {
 		out.Log, n.logged = n.logged, nil
 		out.View = n.view()
@@ -32,6 +33,7 @@ func (n *node) Take(out *protocol.Output) {
 func (n *node) take(out *protocol.Output) {
 	before := n.status
 	n.ready = n.Ready()
+	n.checkReady()
 	n.status = n.statusNow()
 	// Whitewater stores the term and the vote of the status, so those are what the library hands out.
 	n.status.Term, n.status.Vote = before.Term, before.Vote

@@ -18,7 +18,7 @@ const enqueueTimeout = time.Second
 func (n *node) Do(call *protocol.Call) error {
 	switch call.Call {
 	case "propose":
-		return refusalOf(n.raft.Apply([]byte(call.Data), 0))
+		return n.propose(call.Data)
 	case "read":
 		return n.read(call.Request)
 	case "change":
@@ -37,9 +37,24 @@ func (n *node) Do(call *protocol.Call) error {
 		n.store.failNext(call.Access, call.When)
 		return nil
 	case "shutdown":
+		n.isToShutDown = true
 		return n.raft.Shutdown().Error()
+	case "operate":
+		return n.operate(call)
 	}
 	panic("unknown call " + call.Call)
+}
+
+// propose also checks that the caller gets what the FSM has returned for its own entry.
+func (n *node) propose(command string) error {
+	future := n.raft.Apply([]byte(command), 0)
+	if future.Error() != nil {
+		return refusalOf(future)
+	}
+	if own := (response{future.Index(), command}); future.Response() != own {
+		n.host.Out.Violate("other-response", "Apply returns %v instead of %v", future.Response(), own)
+	}
+	return nil
 }
 
 // refusalOf is nil if the entry may be in a log, because the next leader may still commit it.

@@ -20,6 +20,8 @@ type machine struct {
 	applied  uint64
 	restored uint64             // the index of the last snapshot that was loaded
 	offered  *protocol.Snapshot // the present state, if Whitewater has offered it
+	// Whitewater's state begins at the newest snapshot, even if the library has loaded an older one.
+	skipped uint64
 	// Entries wait unless they are within the limit, or a received snapshot is queued behind them.
 	limit, hurried uint64
 	raised         chan struct{}
@@ -48,7 +50,13 @@ func (m *machine) Apply(log *raft.Log) any {
 	}
 	m.applyNoOps(log.Index - 1)
 	m.handOut(log)
-	return nil
+	return response{log.Index, string(log.Data)}
+}
+
+// response is the result of an entry.
+type response struct {
+	index   uint64
+	command string
 }
 
 // StoreConfiguration is called only without ApplyBatch.
@@ -60,10 +68,11 @@ type batchingMachine struct{ *machine }
 
 // ApplyBatch also gets the entries that change the members.
 func (m batchingMachine) ApplyBatch(logs []*raft.Log) []any {
-	for _, log := range logs {
-		m.Apply(log)
+	responses := make([]any, len(logs))
+	for i, log := range logs {
+		responses[i] = m.Apply(log)
 	}
-	return make([]any, len(logs))
+	return responses
 }
 
 // applyNoOps hands out the entries that the library applies without its FSM.
@@ -89,7 +98,9 @@ func (m *machine) nextNoOps(upTo uint64) (logs []*raft.Log) {
 
 func (m *machine) handOut(log *raft.Log) {
 	m.applied, m.offered = log.Index, nil
-	m.host.Out.Committed = append(m.host.Out.Committed, entryOf(log))
+	if log.Index > m.skipped {
+		m.host.Out.Committed = append(m.host.Out.Committed, entryOf(log))
+	}
 }
 
 func (m *machine) Restore(reader io.ReadCloser) error {
@@ -98,7 +109,10 @@ func (m *machine) Restore(reader io.ReadCloser) error {
 		return protocol.ErrStorage
 	}
 	m.restored = reader.(raft.ReadCloserWrapper).WrappedReadCloser().(source).index
-	m.applied, m.offered = m.restored, nil
+	m.applied, m.offered, m.skipped = m.restored, nil, 0
+	if !m.store.hasStarted {
+		m.skipped = m.store.newestSnapshot().Index
+	}
 	return nil
 }
 

@@ -39,7 +39,16 @@ func main() {
 			{Name: "batchingFsm", Max: 1, Usual: 1},
 			{Name: "pipeline", Max: 1, Usual: 1},
 			{Name: "heartbeatFastPath", Max: 1, Usual: 1},
+			{Name: "shutdownOnRemove", Max: 1},
+			{Name: "liveBootstrap", Max: 1},
+			{Name: "notifyCh", Max: 1},
 		},
+		Added: []protocol.Addition{
+			{Name: "shutdownOnRemove", Edition: "0.9"},
+			{Name: "liveBootstrap", Edition: "0.9"},
+			{Name: "notifyCh", Edition: "0.9"},
+		},
+		Operations: operations,
 		Contract: &protocol.Contract{
 			Configuration:        "append",
 			FirstEntry:           "members",
@@ -61,7 +70,7 @@ func configOf(host *goroutines.Host, call *protocol.Call) *raft.Config {
 	config.CommitTimeout = time.Duration(call.Setting("commitTimeoutMilliseconds")) * time.Millisecond
 	config.BatchApplyCh = call.Setting("batchApplyCh") == 1
 	config.RestoreCommittedLogs = call.Setting("restoreCommittedLogs") == 1
-	config.ShutdownOnRemove = false
+	config.ShutdownOnRemove = call.Setting("shutdownOnRemove") == 1
 	config.Logger = hclog.NewNullLogger()
 	if host.Log != io.Discard {
 		config.Logger = hclog.New(&hclog.LoggerOptions{Output: host.Log, Level: hclog.Debug, DisableTime: true})

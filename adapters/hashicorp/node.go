@@ -1,8 +1,6 @@
 package main
 
 import (
-	"errors"
-	"fmt"
 	"io"
 	"strings"
 
@@ -19,49 +17,12 @@ type node struct {
 	store   *store
 	machine *machine
 	status  protocol.Status
+	members protocol.Members // as in the call start
 	reading map[string]bool
+	// Whether the test has asked for a shutdown, and whether an earlier answer has seen one.
+	isToShutDown, hasShutDown bool
 	// readIndex waits until a read is allowed.
 	readIndex func() (uint64, error)
-}
-
-func start(host *goroutines.Host, call *protocol.Call) (goroutines.Library, error) {
-	config, store := configOf(host, call), openStore(host, call)
-	n := &node{host: host, store: store, machine: newMachine(host, store), reading: map[string]bool{}}
-	n.transport = &transport{
-		host: host, rpcs: make(chan raft.RPC),
-		hasPipeline: call.Setting("pipeline") == 1, hasFastPath: call.Setting("heartbeatFastPath") == 1,
-	}
-	var fsm raft.FSM = n.machine
-	if call.Setting("batchingFsm") == 1 {
-		fsm = batchingMachine{n.machine}
-	}
-	n.readIndex = n.verifiedIndex
-	if call.Setting("barrierReads") == 1 {
-		n.readIndex = n.barrierIndex
-	}
-	store.onReceived = func() { n.machine.hurry(n.raft.AppliedIndex()) }
-	if !call.Joins {
-		err := raft.BootstrapCluster(config, store, store, store, n.transport, configurationOf(call.Members))
-		if err != nil && !errors.Is(err, raft.ErrCantBootstrap) {
-			stopAfterStorageError(host, err)
-			return nil, err
-		}
-	}
-	var err error
-	if n.raft, err = raft.NewRaft(config, fsm, store, store, store, n.transport); err != nil {
-		stopAfterStorageError(host, err)
-		panic(err) // a refusal would skip the test
-	}
-	store.hasStarted = true
-	return n, nil
-}
-
-// stopAfterStorageError ends a start that an injected error has failed. The library does not always
-// quote that error.
-func stopAfterStorageError(host *goroutines.Host, err error) {
-	if len(host.Out.Raised) > 0 {
-		panic(fmt.Errorf("%w (%w)", err, protocol.ErrStorage))
-	}
 }
 
 func (n *node) Report(out *protocol.Output) {
@@ -81,6 +42,11 @@ func (n *node) Report(out *protocol.Output) {
 	if n.host.Log != io.Discard {
 		out.View = n.view()
 	}
+	// Whitewater drops the rest of an answer with Stopped, so the library's last output goes first.
+	if n.hasShutDown && !n.isToShutDown {
+		out.Stopped = "the library has shut itself down because of ShutdownOnRemove"
+	}
+	n.hasShutDown = n.raft.State() == raft.Shutdown
 }
 
 // role tells apart what the library calls Candidate: a node that asks for pre-votes, one that has

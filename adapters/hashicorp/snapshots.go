@@ -1,6 +1,6 @@
 package main
 
-// The library's SnapshotStore.
+// The library's SnapshotStore. Two snapshots outlast a restart.
 
 import (
 	"bytes"
@@ -20,6 +20,23 @@ type snapshot struct {
 	meta    raft.SnapshotMeta
 	store   *store
 	isTaken bool // and not received
+}
+
+type olderSnapshot struct {
+	Index       uint64
+	Data, Extra string
+}
+
+// secondNewest is the snapshot to keep beside the newest, once s is stored. It is nil if there is none.
+func (s *snapshot) secondNewest() *olderSnapshot {
+	newest := max(s.meta.Index, s.store.newestSnapshot().Index)
+	var older *olderSnapshot
+	for _, each := range append([]*snapshot{s}, s.store.snapshots...) {
+		if index := each.meta.Index; index < newest && (older == nil || index > older.Index) {
+			older = &olderSnapshot{index, each.String(), textOf(encode(&each.meta))}
+		}
+	}
+	return older
 }
 
 func snapshotOf(stored *protocol.Snapshot) *snapshot {
@@ -81,6 +98,7 @@ func (s *snapshot) Close() error {
 	// The write must say whether it replaces the state, so the fate of Restore is settled here.
 	failsToLoad := !s.isTaken && store.fails("load")
 	err := store.write(func(next *contents, write *protocol.Write) {
+		next.Older = s.secondNewest()
 		if s.isTaken {
 			write.Taken = stored
 			return

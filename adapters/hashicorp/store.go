@@ -44,6 +44,8 @@ type contents struct {
 	// Whitewater's begins after Gap, and BeforeGap has the rest.
 	Gap       uint64
 	BeforeGap entries
+	// Whitewater keeps the newest snapshot, and this is the one before it.
+	Older *olderSnapshot
 }
 
 func openStore(host *goroutines.Host, call *protocol.Call) *store {
@@ -61,6 +63,9 @@ func openStore(host *goroutines.Host, call *protocol.Call) *store {
 	}
 	if call.Snapshot != nil {
 		s.snapshots = []*snapshot{snapshotOf(call.Snapshot)}
+		if s.Older != nil && s.Older.Index < call.Snapshot.Index {
+			s.snapshots = append(s.snapshots, snapshotOf(&protocol.Snapshot{Data: s.Older.Data, Extra: s.Older.Extra}))
+		}
 	}
 	for _, each := range call.Failing {
 		s.failNext(each.Access, each.When)

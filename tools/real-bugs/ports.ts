@@ -87,6 +87,9 @@ export const PORTS: readonly Port[] = [
     until: '1.3.9',
     edits: [
       { file: 'hashicorp/snapshots.go', find: END, replace: INDEX_OF },
+      // Not all of these versions can reload their timeouts.
+      { file: 'hashicorp/reload.go', find: /(?<=^package main\n).*/gs, replace: '' },
+      { file: 'hashicorp/operations.go', find: /^.*reload.*\n/gm, replace: '' },
       {
         file: 'hashicorp/machine.go',
         find: 'reader.(raft.ReadCloserWrapper).WrappedReadCloser().(source).index',

@@ -10,6 +10,7 @@ type (
 	ProgressType  = raft.ProgressType
 	RawNode       = raft.RawNode
 	Ready         = raft.Ready
+	SoftState     = raft.SoftState
 )
 
 const (
