@@ -29,6 +29,8 @@ export function ownOperations(context: Context): Step {
     dice.chance(50) ? call() : `after 1 ticks: ${call()}`,
     `shut down ${id} cleanly`,
     `restart ${id}`,
+    // A shutdown that ends at once leaves that call for the next tick.
+    'tick 1',
   ];
   return dice.weighted<Step>([
     [[dice.chance(70) && busy, call()], 4],
