@@ -76,6 +76,9 @@ export const LABELS: Readonly<Record<string, Label | undefined>> = {
   'A stale snapshot rolls back the state machine': { report: 'old-snapshot' },
   '`VerifyLeader` counts responses to earlier requests': { report: 'verify-leader-stale-read' },
   '`VerifyLeader` counts non-voters': { report: 'verify-leader-stale-read' },
+  'A start from an older snapshot panics or loses entries': {
+    shownBy: ['older-snapshot-loses-entries.raft', LOST_WRITE],
+  },
   'A leadership transfer makes a non-voter campaign': {
     exempt: [UNUSUAL_HOST, 'The host must transfer to a non-voter, or during a membership change.'],
   },
