@@ -5,7 +5,7 @@ import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import { levelOf, PROPERTIES } from '../../sim/index.ts';
+import { levelOf, NO_OPERATIONS, PROPERTIES } from '../../sim/index.ts';
 import { findingsOf } from '../../tools/implementations/findings.ts';
 import { entriesOf, listOf, scenarioOf } from '../../tools/implementations/known.ts';
 import { LABELS } from '../../tools/implementations/labels.ts';
@@ -32,7 +32,9 @@ test.each(toRun)('%s passes on the built-in Raft', (file) => {
   const { tests, diagnostics } = parseFile(file, readFileSync(file, 'utf8'));
   expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
   for (const each of tests) {
-    const { verdict, failure } = runTest(each, { random });
+    const { verdict, failure, skipped } = runTest(each, { random });
+    // Only the library has its own operations.
+    if (skipped?.reason === NO_OPERATIONS.reason) continue;
     expect(verdict, failure?.message).toBe('passed');
   }
 });

@@ -76,6 +76,7 @@ export const LABELS: Readonly<Record<string, Label | undefined>> = {
   'A stale snapshot rolls back the state machine': { report: 'old-snapshot' },
   '`VerifyLeader` counts responses to earlier requests': { report: 'verify-leader-stale-read' },
   '`VerifyLeader` counts non-voters': { report: 'verify-leader-stale-read' },
+  'A failed `Restore` rejects writes that then commit': { shownBy: ['failed-restore.raft'] },
   'A start from an older snapshot panics or loses entries': {
     shownBy: ['older-snapshot-loses-entries.raft', LOST_WRITE],
   },
