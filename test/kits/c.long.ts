@@ -204,6 +204,19 @@ describe.runIf(CAN_BUILD)('the kit for C', () => {
     expect(answersTo(fail, script('access segfault'))[1].panic).toMatch(/^SIGSEGV/);
   });
 
+  test('an error of a start fails one access of its kind, and is reported', () => {
+    const failing = [{ access: 'load' }];
+    const [, { log, raised }] = answersTo(start(2, { failing }), script('access load load', 2));
+    expect([log, raised]).toEqual([['works at 0', 'fails at 0', 'works at 0'], failing]);
+  });
+
+  test('a late error is raised once its write has ended', () => {
+    const fail = { call: 'failStorage', node: 0, access: 'write', when: 'stored' };
+    const [, early, late] = answersTo(fail, script('access late'), WRITTEN);
+    expect([early.log, early.raised]).toEqual([['works at 0'], undefined]);
+    expect(late.raised).toEqual([{ access: 'write' }]);
+  });
+
   test('a library may print or refuse to start, but not run timers for ever', () => {
     expect(answersTo(script('print'), start(2, { joins: true }), script('spin'))).toEqual([
       {},

@@ -22,7 +22,8 @@ configure_file("${BACKTRACE_HEADER}" include/backtrace.h COPYONLY)
 
 # Not an archive, because the linker must take the replaced functions even if nothing names them.
 add_library(whitewater OBJECT
-  base64.c codec.c failures.c memory.c network.c operations.c output.c protocol.c remarks.c serve.c
+  base64.c codec.c errors.c failures.c memory.c network.c operations.c output.c protocol.c
+  remarks.c serve.c
   stacks.c surroundings.c timers.c turns.c)
 target_include_directories(whitewater
   PUBLIC . "${JANSSON_FOLDER}"

@@ -87,9 +87,9 @@ typedef struct ww_node {
   const ww_call *call;
   const char *refusal;
   bool is_deferred;
-  // The access that is to fail next, and whether one has failed in the current turn.
-  bool fails_write;
-  bool fails_read;
+  // The kinds of access that are to fail next, and whether one has failed in the current turn.
+  bool fails[WW_ACCESS_LOAD + 1];
+  ww_call_when write_fails_when;
   bool has_failed_access;
 } ww_node;
 
@@ -121,6 +121,9 @@ void ww_merge(json_t **output, json_t *later);
 void ww_note_stack(ww_stack_at at);
 // Holds the rest of a turn's output, and adds the status to the outputs from `first` on.
 void ww_end_output(ww_node *node, size_t first, bool has_waited);
+
+// errors.c
+void ww_fail_next(ww_node *node, ww_access access, ww_call_when when);
 
 // operations.c
 // Ends the operation of the current call, unless it is deferred.

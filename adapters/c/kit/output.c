@@ -100,15 +100,6 @@ void ww_store_async(const ww_write *write, ww_callback *durable, void *context) 
   pending->context = context;
 }
 
-bool ww_storage_fails(ww_access access) {
-  ww_node *node = ww_current();
-  bool *is_due = access == WW_ACCESS_WRITE ? &node->fails_write : &node->fails_read;
-  if (!*is_due) return false;
-  *is_due = false;
-  node->has_failed_access = true;
-  return true;
-}
-
 void ww_apply(const ww_entry *entry) {
   ww_output committed = {.committed = entry, .committed_count = 1};
   ww_output applied = {.applied = &entry->data, .applied_count = 1};

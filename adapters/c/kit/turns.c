@@ -31,6 +31,9 @@ ww_node *ww_new_node(const ww_call *start) {
   STAILQ_INIT(&node->unsent_writes);
   STAILQ_INIT(&node->sent_writes);
   STAILQ_INIT(&node->waiting);
+  for (size_t i = 0; i < start->failing_count; i++) {
+    ww_fail_next(node, (ww_access)start->failing[i].access, (ww_call_when)start->failing[i].when);
+  }
   ww_seed_surroundings(node);
   return node;
 }
@@ -85,7 +88,7 @@ static void run_call(ww_node *node, const json_t *json) {
     ww_the_adapter->call(node->library, call);
     break;
   case WW_CALL_FAIL_STORAGE:
-    *(call->access == WW_ACCESS_WRITE ? &node->fails_write : &node->fails_read) = true;
+    ww_fail_next(node, call->access, call->when);
     break;
   case WW_CALL_OPERATE:
     ww_the_adapter->call(node->library, call);
@@ -133,6 +136,8 @@ static json_t *play(ww_node *node, const ww_turn *turn, bool has_waited) {
     // What the library logged last often explains the failure.
     json_t *log = json_object_get(node->output, "log");
     if (log) json_object_set(failure, "log", log);
+    json_t *raised = json_object_get(node->output, "raised");
+    if (raised) json_object_set(failure, "raised", raised);
   }
   ww_free_scratch();
   return failure;

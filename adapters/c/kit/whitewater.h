@@ -47,6 +47,12 @@ void ww_store_async(const ww_write *write, ww_callback *durable, void *context);
 // Whether a test wants this access to fail. If so, return an error to the library, and do not
 // store. An assert, `abort` or `exit` in the same callback then only shuts the node down.
 bool ww_storage_fails(ww_access access);
+// With WW_CAN_LATE_WRITE_ERRORS, also ask this before each write. Unless it returns 0, the write is
+// to fail after the disk's time: store it for WW_CALL_WHEN_STORED, and else a write that changes
+// nothing. Then call `ww_raise`, and give the library an error.
+ww_call_when ww_write_fails_late(void);
+// The library gets the error of a write now. What `ww_storage_fails` says of `abort` applies.
+void ww_raise(void);
 
 // Without WW_REPORTS_MESSAGES, a message needs only `to` and `body`.
 void ww_send(const ww_message *message);

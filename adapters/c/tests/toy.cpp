@@ -51,6 +51,12 @@ static void run_word(toy *node, const char *word) {
         &write, [](void *) { say("durable"); }, nullptr);
   } else if (strcmp(name, "access") == 0) {
     say(ww_storage_fails(WW_ACCESS_WRITE) ? "fails" : "works");
+  } else if (strcmp(name, "load") == 0) {
+    say(ww_storage_fails(WW_ACCESS_LOAD) ? "fails" : "works");
+  } else if (strcmp(name, "late") == 0) {
+    ww_call_when when = ww_write_fails_late();
+    ww_store(&write);
+    if (when) ww_raise();
   } else if (strcmp(name, "send") == 0) {
     ww_send(&message);
   } else if (strcmp(name, "request") == 0) {
@@ -116,6 +122,7 @@ static ww_status status_of(void *node) {
 
 int main() {
   ww_about about = {.protocol = 4, .reports = WW_REPORTS_STATUS | WW_REPORTS_WRITES};
+  about.can = WW_CAN_START_ERRORS;
   ww_adapter adapter = {.about = about,
                         .start = on_start,
                         .stop = free,
