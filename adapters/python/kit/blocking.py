@@ -115,4 +115,9 @@ class Node:
         plain.method_of(self.library, call["call"])(call)
 
     propose = read = change = transfer = campaign = step_down = forget_leader = forward
-    configure = timeout = snapshot = compact = unreachable = apply = fail_storage = forward
+    configure = timeout = snapshot = compact = unreachable = apply = shutdown = forward
+
+    def fail_storage(self, call: Any) -> None:
+        self.host.failing.add(call["access"])
+        if hasattr(self.library, "fail_storage"):
+            self.forward(call)

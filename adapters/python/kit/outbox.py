@@ -6,9 +6,9 @@ import sys
 import traceback
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
-from typing import Any, TypedDict
+from typing import Any, Literal, TypedDict
 
-from .errors import Misuse, Refusal
+from .errors import Misuse, Refusal, StorageError
 from .messages import Entry, Message, OperateCall, Output, Returned, StartCall, Write
 from .stacks import Occasion, stack_at, violation
 
@@ -33,6 +33,8 @@ class Outbox:
         self.start = start
         self.reports = reports
         self.stored: Write = {"term": start.get("term", 0), "vote": start.get("vote", -1)}
+        # The kinds of access whose next one fails.
+        self.failing = {one["access"] for one in start.get("failing", [])}
 
     def apply(self, entry: Entry | str) -> None:
         """Hands a committed entry to the state machine. Without `writes`, its command is enough."""
@@ -50,6 +52,13 @@ class Outbox:
         """Without `writes`: the library has loaded a snapshot that holds these commands."""
         self.out.pop("applied", None)
         self.out["restored"] = list(commands)
+
+    def access(self, access: Literal["write", "read", "save", "load"]) -> None:
+        """Raises `StorageError` if a test wants this access to fail. It needs `start-errors`."""
+        if access in self.failing:
+            self.failing.remove(access)
+            self.out.setdefault("raised", []).append({"access": access})
+            raise StorageError(f"the test makes this {access} fail")
 
     def fail(self, call: Any, why: str) -> None:
         """The library has rejected this earlier call, which will never take effect."""

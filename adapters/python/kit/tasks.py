@@ -132,7 +132,12 @@ class Node:
         self.run(self.do(call))
 
     propose = read = change = transfer = campaign = step_down = forget_leader = forward
-    configure = timeout = snapshot = compact = unreachable = apply = fail_storage = forward
+    configure = timeout = snapshot = compact = unreachable = apply = shutdown = forward
+
+    def fail_storage(self, call: Any) -> None:
+        self.host.failing.add(call["access"])
+        if hasattr(self.library, "fail_storage"):
+            self.forward(call)
 
     async def do(self, call: Any) -> None:
         try:

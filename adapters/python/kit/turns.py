@@ -37,7 +37,7 @@ class Turns:
 
     tick = step = lost = delivered = propose = read = change = transfer = campaign = take
     step_down = forget_leader = configure = timeout = snapshot = compact = take
-    unreachable = apply = fail_storage = operate = take
+    unreachable = apply = fail_storage = shutdown = operate = take
 
     def written(self, call: Any) -> None:
         if self.is_writing:
