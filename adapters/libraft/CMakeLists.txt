@@ -22,7 +22,8 @@ file(STRINGS "${raft_libraries}/pkgconfig/raft.pc" version REGEX "^Version:")
 string(REGEX REPLACE "^Version: *" "" version "${version}")
 
 add_executable(adapter
-  src/changes.c src/disk.c src/heap.c src/machine.c src/main.c src/translate.c src/wire.c)
+  src/changes.c src/closing.c src/disk.c src/heap.c src/machine.c src/main.c src/translate.c
+  src/wire.c)
 set_target_properties(adapter PROPERTIES OUTPUT_NAME "libraft-${version}")
 target_include_directories(adapter SYSTEM PRIVATE "${RAFT_FOLDER}")
 target_compile_definitions(adapter PRIVATE

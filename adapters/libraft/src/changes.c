@@ -10,7 +10,14 @@ typedef struct member_change {
   const char *name;
   raft_id id;
   int role;
+  bool is_open;
 } member_change;
+
+// After an error, the library may have kept the request, and end it once more.
+static void set_open(member_change *change, bool is_open) {
+  change->node->open_requests += is_open - change->is_open;
+  change->is_open = is_open;
+}
 
 static bool contains(const int64_t *ids, size_t count, raft_id id) {
   for (size_t i = 0; i < count; i++) {
@@ -32,13 +39,15 @@ static int current_role(const raft_node *node, raft_id id) {
   return NO_ROLE;
 }
 
-static void fail(const member_change *change, int error) {
+static void fail(member_change *change, int error) {
+  set_open(change, false);
   ww_failed failed = {WW_FAILED_CALL_CHANGE, change->name, raft_strerror(error)};
   if (change->name) ww_report(&(ww_output){.failed = &failed, .failed_count = 1});
 }
 
 // After any other error, the change may still be committed.
 static void on_changed(struct raft_change *request, int error) {
+  set_open(request->data, false);
   if (error == RAFT_NOCONNECTION) fail(request->data, error);
 }
 
@@ -89,6 +98,7 @@ void change_members(raft_node *node, const ww_call *call) {
   }
   struct raft *raft = &node->raft;
   int error = 0;
+  set_open(change, true);
   if (change->role == NO_ROLE) {
     error = raft_remove(raft, &change->request, change->id, on_changed);
   } else if (current_role(node, change->id) == NO_ROLE) {
@@ -96,5 +106,7 @@ void change_members(raft_node *node, const ww_call *call) {
   } else {
     error = raft_assign(raft, &change->request, change->id, change->role, on_changed);
   }
-  if (error) ww_refuse(raft_strerror(error));
+  if (!error) return;
+  set_open(change, false);
+  ww_refuse(raft_strerror(error));
 }

@@ -20,6 +20,24 @@ static void keep_snapshot(raft_node *node, ww_snapshot *snapshot) {
   node->snapshot = snapshot;
 }
 
+int injected_error(raft_node *node, ww_access access) {
+  if (!ww_storage_fails(access)) return 0;
+  node->has_error = true;
+  return RAFT_IOERR;
+}
+
+// The result of a write that has ended, for `when` from `ww_write_fails_late`.
+static int late_error(raft_node *node, ww_call_when when) {
+  if (!when) return 0;
+  ww_raise();
+  node->has_error = true;
+  return RAFT_IOERR;
+}
+
+static void change_memory(ww_memory_change change) {
+  ww_report(&(ww_output){.memory = &change, .memory_count = 1});
+}
+
 static int on_bootstrap(struct raft_io *io, const struct raft_configuration *configuration) {
   raft_node *node = io->impl;
   if (node->start->term != 0) return RAFT_CANTBOOTSTRAP;
@@ -40,6 +58,7 @@ static int on_load(struct raft_io *io, raft_term *term, raft_id *vote,
                    struct raft_snapshot **snapshot, raft_index *first_index,
                    struct raft_entry *entries[], size_t *count) {
   raft_node *node = io->impl;
+  if (injected_error(node, WW_ACCESS_READ)) return RAFT_IOERR;
   const ww_call *disk = node->start;
   int64_t first = disk->snapshot ? disk->snapshot->index + 1 : 1;
   if (disk->entries_count > 0) first = disk->entries[0].index;
@@ -55,49 +74,85 @@ static int on_load(struct raft_io *io, raft_term *term, raft_id *vote,
   return 0;
 }
 
+static int store_state(raft_node *node, ww_write write) {
+  if (injected_error(node, WW_ACCESS_WRITE)) return RAFT_IOERR;
+  ww_call_when when = ww_write_fails_late();
+  ww_store(when == WW_CALL_WHEN_LATE ? &(ww_write){} : &write);
+  return late_error(node, when);
+}
+
 static int on_set_term(struct raft_io *io, raft_term term) {
-  ww_store(&(ww_write){.has_term = true, .term = (int64_t)term, .has_vote = true, .vote = -1});
-  return 0;
+  ww_write write = {.has_term = true, .term = (int64_t)term, .has_vote = true, .vote = -1};
+  return store_state(io->impl, write);
 }
 
 static int on_set_vote(struct raft_io *io, raft_id vote) {
-  ww_store(&(ww_write){.has_vote = true, .vote = reported_id(vote)});
-  return 0;
+  return store_state(io->impl, (ww_write){.has_vote = true, .vote = reported_id(vote)});
 }
 
 typedef struct log_append {
   raft_node *node;
   struct raft_io_append *request;
+  ww_call_when fails;
+  bool is_lost;
 } log_append;
 
 static void on_appended(void *context) {
   log_append append = *(log_append *)context;
-  use_heap_of(append.node);
+  raft_node *node = use_heap_of(append.node);
   raft_free(context);
-  append.request->cb(append.request, 0);
-  after_library(append.node);
+  node->lost_appends -= append.is_lost;
+  int error = late_error(node, append.fails) || append.is_lost ? RAFT_IOERR : 0;
+  append.request->cb(append.request, error);
+  // The library may have dropped the entries.
+  if (error)
+    change_memory((ww_memory_change){.truncate = (int64_t)raft_last_index(&node->raft) + 1});
+  after_write(node);
+}
+
+static ww_entry *reported_entries(const struct raft_entry entries[], unsigned count,
+                                  int64_t first) {
+  ww_entry *reported = ww_scratch(count, sizeof *reported);
+  for (unsigned i = 0; i < count; i++) {
+    reported[i] = reported_entry(&entries[i], first + i);
+  }
+  return reported;
 }
 
 static int on_append(struct raft_io *io, struct raft_io_append *request,
                      const struct raft_entry entries[], unsigned count, raft_io_append_cb done) {
   raft_node *node = io->impl;
-  ww_entry *reported = ww_scratch(count, sizeof *reported);
-  for (unsigned i = 0; i < count; i++) {
-    reported[i] = reported_entry(&entries[i], node->next_index++);
+  if (injected_error(node, WW_ACCESS_WRITE)) return RAFT_IOERR;
+  log_append append = {node, request, ww_write_fails_late()};
+  append.is_lost = append.fails == WW_CALL_WHEN_LATE || node->lost_appends > 0;
+  if (append.fails) node->is_parted = true;
+  ww_write write = {.disk_only = node->is_parted};
+  if (append.is_lost) {
+    node->lost_appends++;
+  } else {
+    write.entries = reported_entries(entries, count, node->next_index);
+    write.entries_count = count;
+    node->next_index += count;
   }
-  note_entries(node, reported, count);
+  const ww_entry *in_memory = write.entries;
+  if (node->is_parted) {
+    in_memory = reported_entries(entries, count, (int64_t)raft_last_index(&node->raft) - count + 1);
+    change_memory((ww_memory_change){.entries = in_memory, .entries_count = count});
+  }
+  note_entries(node, in_memory, count);
   request->cb = done;
-  ww_store_async(&(ww_write){.entries = reported, .entries_count = count}, on_appended,
-                 copy_bytes(&(log_append){node, request}, sizeof(log_append)));
+  node->open_writes++;
+  ww_store_async(&write, on_appended, copy_bytes(&append, sizeof append));
   return 0;
 }
 
 static int on_truncate(struct raft_io *io, raft_index index) {
   raft_node *node = io->impl;
+  if (node->is_parted) change_memory((ww_memory_change){.truncate = (int64_t)index});
   // cowsql's versions call this before every append, and their libuv backend ignores that.
   if ((int64_t)index >= node->next_index) return 0;
   node->next_index = (int64_t)index;
-  ww_store_async(&(ww_write){.truncate = (int64_t)index}, NULL, NULL);
+  ww_store_async(&(ww_write){.truncate = (int64_t)index, .disk_only = node->is_parted}, NULL, NULL);
   return 0;
 }
 
@@ -107,28 +162,49 @@ typedef struct snapshot_put {
   const struct raft_snapshot *snapshot;
   // The entries to keep before its end. It is 0 for a snapshot from the leader.
   int64_t trailing;
+  // NULL if the write stores nothing.
   ww_snapshot *stored;
+  ww_call_when fails;
 } snapshot_put;
 
 static void on_snapshot_stored(void *context) {
   snapshot_put put = *(snapshot_put *)context;
   use_heap_of(put.node);
   raft_free(context);
-  keep_snapshot(put.node, put.stored);
-  int64_t unneeded = put.stored->index - put.trailing;
-  if (put.trailing > 0 && unneeded > 0) {
+  if (put.stored) keep_snapshot(put.node, put.stored);
+  int64_t unneeded = (int64_t)put.snapshot->index - put.trailing;
+  if (!put.fails && put.trailing > 0 && unneeded > 0) {
     ww_store_async(&(ww_write){.compact = unneeded}, NULL, NULL);
   }
-  put.request->cb(put.request, 0);
-  after_library(put.node);
+  put.request->cb(put.request, late_error(put.node, put.fails));
+  after_write(put.node);
+}
+
+static void store_snapshot(snapshot_put *put, const ww_snapshot *snapshot) {
+  raft_node *node = put->node;
+  bool is_received = put->trailing == 0;
+  ww_write write = {};
+  put->fails = ww_write_fails_late();
+  if (put->fails != WW_CALL_WHEN_LATE) {
+    put->stored = copy_snapshot(snapshot);
+    *(is_received ? &write.snapshot : &write.taken) = snapshot;
+    if (is_received) node->next_index = snapshot->index + 1;
+  } else if (is_received) {
+    // The library has already replaced its log in memory.
+    node->is_parted = true;
+    change_memory((ww_memory_change){.snapshot = snapshot});
+  }
+  node->open_writes++;
+  ww_store_async(&write, on_snapshot_stored, put);
 }
 
 static int on_snapshot_put(struct raft_io *io, unsigned trailing,
                            struct raft_io_snapshot_put *request,
                            const struct raft_snapshot *snapshot, raft_io_snapshot_put_cb done) {
   raft_node *node = io->impl;
+  if (injected_error(node, WW_ACCESS_WRITE)) return RAFT_IOERR;
   snapshot_put *put = allocate(1, sizeof *put);
-  *put = (snapshot_put){node, request, snapshot, trailing, NULL};
+  *put = (snapshot_put){node, request, snapshot, trailing};
   request->cb = done;
   if (trailing > 0) {
     node->unfilled = put;
@@ -137,10 +213,16 @@ static int on_snapshot_put(struct raft_io *io, unsigned trailing,
     return 0;
   }
   ww_snapshot received = reported_snapshot(snapshot);
-  put->stored = copy_snapshot(&received);
-  node->next_index = received.index + 1;
-  ww_store_async(&(ww_write){.snapshot = &received}, on_snapshot_stored, put);
+  store_snapshot(put, &received);
   return 0;
+}
+
+void cancel_unfilled_snapshot(raft_node *node) {
+  snapshot_put *put = node->unfilled;
+  if (!put) return;
+  node->unfilled = NULL;
+  put->request->cb(put->request, RAFT_CANCELED);
+  raft_free(put);
 }
 
 void take_offer(raft_node *node, const ww_snapshot *offer) {
@@ -151,16 +233,14 @@ void take_offer(raft_node *node, const ww_snapshot *offer) {
   if (!put) return;
   ww_snapshot taken = reported_snapshot(put->snapshot);
   if (offer->index < taken.index) return;
-  node->unfilled = NULL;
   if (offer->index > taken.index) {
     // The state at that index is gone, because the node has applied more meanwhile.
-    put->request->cb(put->request, RAFT_CANCELED);
-    raft_free(put);
+    cancel_unfilled_snapshot(node);
     return;
   }
+  node->unfilled = NULL;
   taken.data = offer->data;
-  put->stored = copy_snapshot(&taken);
-  ww_store_async(&(ww_write){.taken = &taken}, on_snapshot_stored, put);
+  store_snapshot(put, &taken);
 }
 
 typedef struct snapshot_get {
@@ -171,7 +251,8 @@ typedef struct snapshot_get {
 static void on_snapshot_read(void *context) {
   snapshot_get get = *(snapshot_get *)context;
   raft_free(context);
-  get.request->cb(get.request, library_snapshot(get.node->snapshot), 0);
+  int error = injected_error(get.node, WW_ACCESS_READ);
+  get.request->cb(get.request, error ? NULL : library_snapshot(get.node->snapshot), error);
   after_library(get.node);
 }
 

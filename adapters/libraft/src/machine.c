@@ -49,6 +49,7 @@ static int on_apply(struct raft_fsm *fsm, const struct raft_buffer *command, voi
 
 // The buffer is empty. disk.c gets the state from Whitewater before it stores the snapshot.
 static int on_snapshot(struct raft_fsm *fsm, struct raft_buffer *buffers[], unsigned *count) {
+  if (injected_error(fsm->data, WW_ACCESS_SAVE)) return RAFT_IOERR;
   *buffers = allocate(1, sizeof **buffers);
   *count = 1;
   return 0;
@@ -57,6 +58,7 @@ static int on_snapshot(struct raft_fsm *fsm, struct raft_buffer *buffers[], unsi
 // Whitewater has restored the state already, from `start` or from the write.
 static int on_restore(struct raft_fsm *fsm, struct raft_buffer *state) {
   raft_node *node = fsm->data;
+  if (injected_error(node, WW_ACCESS_LOAD)) return RAFT_IOERR;
   node->reported_index = node->snapshot->index;
   raft_free(state->base);
   return 0;

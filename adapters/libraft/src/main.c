@@ -11,6 +11,11 @@ static const ww_setting_range SETTINGS[] = {
     [SNAPSHOT_TRAILING] = {.name = "snapshotTrailing", .min = 1, .max = 16, .usual = 1},
 };
 
+static const ww_addition ADDED[] = {
+    {"write-errors", "0.9"},    {"late-write-errors", "0.9"}, {"read-errors", "0.9"},
+    {"snapshot-errors", "0.9"}, {"start-errors", "0.9"},      {"shutdown", "0.9"},
+};
+
 static unsigned setting_in(const ww_call *start, size_t setting) {
   for (size_t i = 0; i < start->settings_count; i++) {
     const ww_setting_value *given = &start->settings[i];
@@ -29,7 +34,14 @@ void after_library(raft_node *node) {
   LegacyFireCompletedRequests(&node->raft);
 #endif
   report_own_entries(node);
-  if (raft_state(&node->raft) == RAFT_UNAVAILABLE) ww_panic("the library has shut the node down");
+  bool may_give_up = node->has_error;
+  node->has_error = false;
+  if (raft_state(&node->raft) != RAFT_UNAVAILABLE || node->is_ending) return;
+  const char *why = "the library has shut the node down";
+  if (!may_give_up) ww_panic("%s", why);
+  // Unlike a panic, this waits for the write that has failed.
+  node->is_ending = true;
+  ww_report(&(ww_output){.stopped = why});
 }
 
 static int on_init(struct raft_io *io, raft_id id, const char *address) {
@@ -38,7 +50,7 @@ static int on_init(struct raft_io *io, raft_id id, const char *address) {
 
 static void on_timer(void *context) {
   raft_node *node = use_heap_of(context);
-  ww_after(node->tick_nanoseconds, on_timer, node);
+  node->timer = ww_after(node->tick_nanoseconds, on_timer, node);
   node->tick(&node->io);
   after_library(node);
 }
@@ -49,7 +61,7 @@ static int on_io_start(struct raft_io *io, unsigned milliseconds, raft_io_tick_c
   node->tick = tick;
   node->tick_nanoseconds = (int64_t)milliseconds * MILLISECOND;
   node->receive = receive;
-  ww_after(node->tick_nanoseconds, on_timer, node);
+  node->timer = ww_after(node->tick_nanoseconds, on_timer, node);
   return 0;
 }
 
@@ -126,6 +138,7 @@ static void *on_start(const ww_call *start) {
                               .random = on_random};
   connect_disk(&node->io);
   connect_wire(&node->io);
+  connect_closing(&node->io);
   node->fsm.data = node;
   connect_machine(&node->fsm);
   raft_id id = library_id(start->id);
@@ -146,20 +159,26 @@ static void on_stop(void *node) {
 
 static void on_receive(void *context, const ww_packet *packet) {
   raft_node *node = use_heap_of(context);
+  if (node->is_ending) return;
   deliver(node, packet);
   after_library(node);
 }
 
 // Whitewater sees the outcome in the state machine. After an error, it is unknown.
 static void on_applied(struct raft_apply *request, int error, void *result) {
+  raft_node *node = request->data;
+  node->open_requests--;
   raft_free(request);
 }
 
 static void propose(raft_node *node, const char *command) {
   struct raft_apply *request = allocate(1, sizeof *request);
   struct raft_buffer buffer = {copy_text(command), strlen(command)};
+  request->data = node;
+  node->open_requests++;
   int error = raft_apply(&node->raft, request, &buffer, 1, on_applied);
   if (!error) return;
+  node->open_requests--;
   raft_free(buffer.base);
   raft_free(request);
   ww_refuse(raft_strerror(error));
@@ -177,6 +196,14 @@ static void transfer(raft_node *node, int64_t to) {
 
 static void on_call(void *context, const ww_call *call) {
   raft_node *node = use_heap_of(context);
+  if (node->is_ending) {
+    // After `raft_close`, the host must not call the library.
+    if (call->call == WW_CALL_PROPOSE || call->call == WW_CALL_CHANGE ||
+        call->call == WW_CALL_TRANSFER) {
+      ww_refuse("the node is shutting down");
+    }
+    return;
+  }
   switch (call->call) {
   case WW_CALL_PROPOSE:
     propose(node, call->data);
@@ -189,6 +216,9 @@ static void on_call(void *context, const ww_call *call) {
     break;
   case WW_CALL_SNAPSHOT:
     take_offer(node, call->snapshot);
+    break;
+  case WW_CALL_SHUTDOWN:
+    shut_down(node);
     break;
   // The library compacts with each snapshot, and resends one after a timeout.
   case WW_CALL_COMPACT:
@@ -237,7 +267,11 @@ int main(void) {
               .name = "libraft",
               .version = LIBRARY_VERSION,
               .reports = WW_REPORTS_STATUS | WW_REPORTS_MESSAGES | WW_REPORTS_WRITES,
-              .can = WW_CAN_CHANGES | WW_CAN_LEARNERS | WW_CAN_TRANSFER | WW_CAN_SNAPSHOTS,
+              .can = WW_CAN_CHANGES | WW_CAN_LEARNERS | WW_CAN_TRANSFER | WW_CAN_SNAPSHOTS |
+                     WW_CAN_WRITE_ERRORS | WW_CAN_LATE_WRITE_ERRORS | WW_CAN_READ_ERRORS |
+                     WW_CAN_SNAPSHOT_ERRORS | WW_CAN_START_ERRORS | WW_CAN_SHUTDOWN,
+              .added = ADDED,
+              .added_count = sizeof ADDED / sizeof *ADDED,
               .options = WW_OPTION_PRE_VOTE,
               .settings = SETTINGS,
               .settings_count = SETTINGS_COUNT,

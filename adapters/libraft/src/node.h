@@ -27,7 +27,16 @@ typedef struct raft_node {
   const ww_call *start;
   raft_io_tick_cb tick;
   int64_t tick_nanoseconds;
+  int64_t timer;
   raft_io_recv_cb receive;
+
+  // The host has called `raft_close`, or the library has given up after an error.
+  bool is_ending;
+  // The callback of `close`, or NULL before that call.
+  raft_io_close_cb closed;
+  // The writes, and the commands and changes, whose callbacks are still to come.
+  int64_t open_writes;
+  int64_t open_requests;
 
   // Each entry that the library has loaded or appended, by its index. The state machine hears only
   // of commands, and not of their terms.
@@ -36,6 +45,12 @@ typedef struct raft_node {
   int64_t reported_index;
   // The index of the next entry on disk, which `append` does not pass.
   int64_t next_index;
+  // The library has got an injected error since the last `after_library`.
+  bool has_error;
+  // A write has failed, so the log in memory may differ from that on disk.
+  bool is_parted;
+  // The appends under way that store nothing. Those behind them fail too, or the log had a hole.
+  int64_t lost_appends;
 
   // The newest durable snapshot, or NULL.
   ww_snapshot *snapshot;
@@ -65,6 +80,15 @@ struct raft_snapshot *library_snapshot(const ww_snapshot *snapshot);
 // disk.c
 void connect_disk(struct raft_io *io);
 void take_offer(raft_node *node, const ww_snapshot *offer);
+void cancel_unfilled_snapshot(raft_node *node);
+// RAFT_IOERR if the test wants this access to fail at once, or else 0.
+int injected_error(raft_node *node, ww_access access);
+
+// closing.c
+void connect_closing(struct raft_io *io);
+void shut_down(raft_node *node);
+// Follows the callback of each of `open_writes`, instead of `after_library`.
+void after_write(raft_node *node);
 
 // wire.c
 void connect_wire(struct raft_io *io);
