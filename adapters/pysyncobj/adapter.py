@@ -6,13 +6,14 @@ from collections.abc import Callable
 from typing import Any
 
 # The kit comes first, because it replaces `random` and `time`.
-from kit.blocking import Host, Refusal, serve
+from kit.blocking import Host, Refusal, StorageError, serve
 from kit.messages import (
     About,
     ChangeCall,
     CompactCall,
     ProposeCall,
     Role,
+    ShutdownCall,
     SnapshotCall,
     StartCall,
     Status,
@@ -24,16 +25,19 @@ from pysyncobj import FAIL_REASON, SyncObj, SyncObjConf, replicated, syncobj
 from pysyncobj.node import Node
 from pysyncobj.version import VERSION
 
+import dump_file
 import entries
 import network
 import storage
 
+FAULTS: list[Any] = ["write-errors", "snapshot-errors", "start-errors", "shutdown"]
 ABOUT: About = {
     "protocol": 5,
     "name": "PySyncObj",
     "version": VERSION,
     "failOn": "convention",
-    "can": ["changes", "transfer", "snapshots"],
+    "can": ["changes", "transfer", "snapshots", *FAULTS],
+    "added": [{"name": name, "edition": "0.9"} for name in FAULTS],
     "options": ["electionTimeoutTicksMax"],
     "contract": {"configuration": "append", "snapshots": "library"},
     # Its only transport is TCP, and it never sends a message again by itself.
@@ -76,7 +80,9 @@ class Machine(SyncObj):
         journal = self.disk.journal
         position = self.raftLastApplied + 1 - journal[0][1]
         _, index, term = journal[position]
-        self.host.apply(self.disk.entry_of((command, index, term)))
+        # Whitewater starts from the dump, even if the library could not load it.
+        if index > self.disk.unloaded_index:
+            self.host.apply(self.disk.entry_of((command, index, term)))
         return super()._SyncObj__doApplyCommand(command)
 
 
@@ -86,6 +92,8 @@ class Server:
     def __init__(self, host: Host, call: StartCall) -> None:
         self.host = host
         self.role = ROLES[0]
+        self.is_destroyed = False
+        self.open_requests = 0
         options = call["options"]
         # A deadline is noticed in the first tick after it.
         conf = SyncObjConf(
@@ -125,10 +133,21 @@ class Server:
         }
 
     def tick(self) -> None:
-        self.raft.doTick()
+        while not self.is_destroyed and not self.attempt(self.raft.doTick):
+            pass
+
+    def attempt(self, work: Callable[[], None]) -> bool:
+        """Like the library's own loop, this logs an error of the disk and goes on."""
+        try:
+            work()
+        except StorageError as error:
+            self.host.log(f"failed _onTick: {error}")
+            return False
+        return True
 
     def receive(self, body: str, sender: int) -> None:
-        self.network.receive(body, sender)
+        if not self.is_destroyed:
+            self.attempt(lambda: self.network.receive(body, sender))
         self.tick()
 
     def propose(self, call: ProposeCall) -> None:
@@ -146,6 +165,7 @@ class Server:
         self.tick()
 
     def transfer(self, call: TransferCall) -> None:
+        self.need_alive()
         reasons: list[int] = []
         self.raft.transferLeadership(Node(str(call["to"])), lambda _, why: reasons.append(why))
         if reasons != [FAIL_REASON.SUCCESS]:
@@ -165,19 +185,31 @@ class Server:
     def compact(self, _: CompactCall) -> None:
         """The library compacts by itself, in its next tick after a dump."""
 
+    def shutdown(self, _: ShutdownCall) -> None:
+        self.raft.destroy()
+        self.is_destroyed = True
+        self.host.out["shutDown"] = {"open": self.open_requests}
+
+    def need_alive(self) -> None:
+        if self.is_destroyed:
+            raise Refusal("it has shut down")
+
     def need_leader(self) -> None:
         """A follower would forward the request, but clients look for the leader themselves."""
+        self.need_alive()
         if not self.raft._isLeader():
             raise Refusal("it is not the leader")
 
     def callback_for(self, call: ProposeCall | ChangeCall) -> Callable[[Any, int], None]:
         def callback(_: Any, reason: int) -> None:
+            self.open_requests -= 1
             if REASONS[reason] in REFUSALS:
                 self.host.fail(call, REASONS[reason])
 
+        self.open_requests += 1
         return callback
 
 
 if __name__ == "__main__":
-    files = [__file__, entries.__file__, network.__file__, storage.__file__]
+    files = [__file__, dump_file.__file__, entries.__file__, network.__file__, storage.__file__]
     serve(ABOUT, Server, tick_seconds=TICK_SECONDS, adapter_files=files)

@@ -63,11 +63,11 @@ class Network(Transport):
 
     def describe(self, message: Json, to: int, body: str) -> Message:
         # A response to an append has no term, so it is described by that of its sender.
-        term: Any = message.get("term", self.disk.meta["currentTerm"])
+        term: Any = message.get("term", self.disk.term)
         about: Message = {"kind": "other", "to": to, "term": term, "body": body}
         kind = message["type"]
         if kind == "append_entries" and "serialized" in message:
-            about["kind"], about["index"] = "snapshot-request", self.disk.covered[-1][1] - 1
+            about["kind"], about["index"] = "snapshot-request", self.disk.dumped[-1][1] - 1
         elif kind == "append_entries":
             about["kind"], about["entries"] = "append-request", len(message["entries"])
             about["commit"] = message["commit_index"] - 1

@@ -16,6 +16,7 @@ from kit.messages import Entry, Snapshot, StartCall, Write
 from pysyncobj import journal
 from pysyncobj.serializer import Serializer
 
+from dump_file import DumpFile
 from entries import FIRST_RECORD, Record, to_entry, to_record, voters_after
 
 
@@ -31,6 +32,9 @@ class MemoryFile:
     def read(self, offset: int, size: int) -> bytearray:
         return self.content[offset : offset + size]
 
+    def _destroy(self) -> None:
+        """Every write is durable already."""
+
 
 class Disk:
     """The files of one node. To the journal, it is the file of the term, vote and commit index."""
@@ -42,17 +46,25 @@ class Disk:
         commit, follows_dump = map(int, call.get("state", "1 0").split())
         vote = None if call["vote"] < 0 else str(call["vote"])
         self.meta = {"currentTerm": call["term"], "votedForNodeId": vote, "raftCommitIndex": commit}
-        # The last two entries that the dump covers, and the voters after them.
-        self.covered = [FIRST_RECORD]
+        # The library's term, even if it could not be stored.
+        self.term = call["term"]
+        # The last two entries of the dump in the file.
+        self.dumped = [FIRST_RECORD]
+        # The same, and the voters after them, except for a leader's dump that could not be loaded.
+        self.covered = self.dumped
         self.voters = call["members"]["voters"]
         self.dumps = Dumps(self)
         if "snapshot" in call:
-            self.dumps.content = base64.b64decode(call["snapshot"]["extra"])
+            self.dumps.file.content = base64.b64decode(call["snapshot"]["extra"])
             self.read_dump()
         records = [to_record(entry) for entry in call["entries"]]
-        if follows_dump:
+        # Where the dump of this start ends, until the library has loaded one.
+        self.unloaded_index = self.covered[-1][1]
+        # Without its dump, the library uses the journal, so that must have no gap.
+        keeps_journal = "snapshot" in call and "load" in host.failing
+        if follows_dump or (keeps_journal and not records):
             records = self.covered + [one for one in records if one[1] > self.covered[-1][1]]
-        else:
+        elif not keeps_journal or records[0][1] == FIRST_RECORD[1] + 1:
             records.insert(0, FIRST_RECORD)
         self.journal = Journal(self, records)
 
@@ -61,19 +73,21 @@ class Disk:
         self.host.store(write)
 
     def follows_dump(self) -> bool:
-        return len(self.covered) == 2 and bool(self.journal[:2] == self.covered)
+        return len(self.dumped) == 2 and bool(self.journal[:2] == self.dumped)
 
-    def read_dump(self) -> Snapshot:
+    def read_dump(self, is_loaded: bool = True) -> Snapshot:
         """The dump with the library's index and members, whatever Whitewater offered."""
-        state, last, before, cluster = self.dumps.deserialize()
-        self.covered = [before, last]
-        self.voters = state["snapshot"]["members"]["voters"]
+        state, last, before, cluster = self.dumps.read()
+        self.dumped = [before, last]
+        if is_loaded:
+            self.covered = self.dumped
+            self.voters = state["snapshot"]["members"]["voters"]
         return {
             "index": last[1] - 1,
             "term": last[2],
             "members": {"voters": sorted(int(node.id) for node in cluster)},
             "data": state["snapshot"]["data"],
-            "extra": base64.b64encode(self.dumps.content).decode(),
+            "extra": base64.b64encode(self.dumps.file.content or b"").decode(),
         }
 
     def entry_of(self, record: Record) -> Entry:
@@ -90,6 +104,8 @@ class Disk:
         return dict(self.meta)
 
     def storeMeta(self, meta: dict[str, Any]) -> None:
+        self.term = meta["currentTerm"]
+        self.host.access("write")
         self.meta = dict(meta)
         self.store({"term": meta["currentTerm"], "vote": int(meta["votedForNodeId"] or -1)})
 
@@ -130,30 +146,36 @@ class Journal(journal.FileJournal):
 
 
 class Dumps(Serializer):
-    """The serializer keeps its dump in memory if it has no file."""
+    """The library's serializer, without a forked process."""
 
     def __init__(self, disk: Disk) -> None:
-        super().__init__(None, 2**16, False, None, None, None)
-        self.disk = disk
-
-    @property
-    def content(self) -> bytes:
-        return self._Serializer__inMemorySerializedData
-
-    @content.setter
-    def content(self, content: bytes) -> None:
-        self._Serializer__inMemorySerializedData = content
+        self.disk, self.file = disk, DumpFile(disk.host)
+        super().__init__(self.file, 2**16, False, None, None, None)
 
     def serialize(self, data: Any, id: int) -> None:
+        version = self.file.version
         super().serialize(data, id)
-        self.disk.store({"taken": self.disk.read_dump()})
+        if self.file.version != version:
+            self.disk.store({"taken": self.disk.read_dump()})
+
+    def deserialize(self) -> Any:
+        self.disk.host.access("load")
+        # The state machine is now that of the dump.
+        self.disk.unloaded_index = 0
+        return self.read()
+
+    def read(self) -> Any:
+        return super().deserialize()
 
     def setTransmissionData(self, data: Any) -> bool:
         if not super().setTransmissionData(data):
             return False
-        write: Write = {"snapshot": self.disk.read_dump()}
+        is_loaded = "load" not in self.disk.host.failing
+        write: Write = {"snapshot": self.disk.read_dump(is_loaded)}
+        if not is_loaded:
+            write["diskOnly"] = write["keepsLog"] = True
         # The library clears the journal next. So would a restart, unless the journal fits the dump.
-        if self.disk.follows_dump():
+        elif self.disk.follows_dump():
             write["keepsLog"] = True
         else:
             self.disk.journal.is_replaced = True
