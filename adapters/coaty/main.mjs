@@ -13,7 +13,10 @@ import {
 } from '@coaty/consensus.raft/ported/raft.js';
 import pb from '@coaty/consensus.raft/ported/raftpb/raft.pb.js';
 import { RawNode } from '@coaty/consensus.raft/ported/rawnode.js';
-import { MemoryStorage } from '@coaty/consensus.raft/ported/storage.js';
+import {
+  ErrSnapshotTemporarilyUnavailable,
+  MemoryStorage,
+} from '@coaty/consensus.raft/ported/storage.js';
 import { adapterFor, randomNumbers, serve } from '../javascript/kit/plain.mjs';
 
 /** @type {import('../javascript/kit/messages.mjs').About} */
@@ -38,7 +41,10 @@ const ABOUT = {
     'durable-state-machine',
     'unreachable-peers',
     'aborted-transfers',
+    'read-errors',
+    'start-errors',
   ],
+  added: ['read-errors', 'start-errors'].map((name) => ({ name, edition: '0.9' })),
   options: [
     'electionTimeoutTicksMax',
     'preVote',
@@ -109,6 +115,8 @@ class Node {
     this.storage.SetHardState(hard);
     // A MemoryStorage knows only the members of its snapshot.
     this.storage.InitialState = () => [hard, this.members, null];
+    this.failsNextRead = (call.failing ?? []).length > 0;
+    this.storage.Snapshot = () => this.readSnapshot();
     this.raw = RawNode.NewRawNode(
       new RaftConfig({
         id: nameOf(id),
@@ -215,6 +223,18 @@ class Node {
 
   unreachable({ to }) {
     this.raw.reportUnreachable(nameOf(to));
+  }
+
+  failStorage() {
+    this.failsNextRead = true;
+  }
+
+  /** This is the only error of a storage after which the library promises to go on. */
+  readSnapshot() {
+    if (!this.failsNextRead) return MemoryStorage.prototype.Snapshot.call(this.storage);
+    this.failsNextRead = false;
+    this.out.raised = [{ access: 'read' }];
+    return [new pb.Snapshot(), new ErrSnapshotTemporarilyUnavailable()];
   }
 
   output() {

@@ -113,6 +113,11 @@ export const LABELS: Readonly<Record<string, Label | undefined>> = {
     exempt: [UNUSUAL_HOST, 'We have seen it only with limits far below the defaults.'],
   },
 
+  // coaty.
+  'A leader throws if its snapshot is temporarily unavailable': {
+    exempt: [UNUSUAL_HOST, "The library's own `MemoryStorage` never returns that error."],
+  },
+
   // libraft.
   'A follower with a newer snapshot than its leader does not catch up': {
     exempt: [UNUSUAL_HOST, 'The follower must take snapshots more often than its leader.'],
