@@ -71,6 +71,9 @@ pub const CHOICES: &[Choice] = &[
     },
 ];
 
+pub const OPERATIONS: &[(&str, u64)] =
+    &[("refreshServerState", 0), ("resetBackoff", 0), ("waitForRecovery", 0), ("writeBlank", 0)];
+
 pub fn hello() -> Hello {
     let mut hello = shared::hello();
     hello.can.extend([Can::Transfer, Can::LeaseReads]);
@@ -114,6 +117,19 @@ pub async fn call(raft: &Raft, options: &Options, call: Call) -> Outcome {
             Ok(raft.append_membership(members, EntryPayload::Blank, []).await.map(drop)?)
         }
         _ => unsupported(&call),
+    }
+}
+
+pub async fn operate(raft: &Raft, name: &str) -> Outcome {
+    match name {
+        "ensureLinearizable" => {
+            Ok(raft.ensure_linearizable(ReadPolicy::ReadIndex).await.map(drop)?)
+        }
+        "refreshServerState" => Ok(raft.trigger().refresh_server_state(None, None).await?),
+        "resetBackoff" => Ok(raft.trigger().reset_backoff([]).await?),
+        "waitForRecovery" => Ok(raft.wait_for_recovery(None).await.map(drop)?),
+        "writeBlank" => Ok(raft.write_blank().await.map(drop)?),
+        _ => unreachable!("{name} is not declared"),
     }
 }
 

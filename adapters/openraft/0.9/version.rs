@@ -41,6 +41,7 @@ type Rpc<T, E = Infallible> = Result<T, RPCError<u64, EmptyNode, RaftError<u64, 
 type Installed = InstallSnapshotResponse<u64>;
 
 pub const CHOICES: &[Choice] = &[];
+pub const OPERATIONS: &[(&str, u64)] = &[];
 
 pub fn hello() -> Hello {
     let mut hello = shared::hello();
@@ -79,6 +80,13 @@ pub async fn call(raft: &Raft, _: &Options, call: Call) -> Outcome {
     match call {
         Call::Campaign { .. } => Ok(raft.trigger().elect().await?),
         _ => unsupported(&call),
+    }
+}
+
+pub async fn operate(raft: &Raft, name: &str) -> Outcome {
+    match name {
+        "ensureLinearizable" => Ok(raft.ensure_linearizable().await.map(drop)?),
+        _ => unreachable!("{name} is not declared"),
     }
 }
 

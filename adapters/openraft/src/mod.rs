@@ -5,6 +5,7 @@ mod locked;
 pub mod members;
 pub mod network;
 pub mod node;
+mod operations;
 pub mod settings;
 pub mod store;
 pub mod translate;
@@ -32,6 +33,7 @@ pub fn hello() -> Hello {
             Can::Shutdown,
         ],
         settings: settings::ranges(),
+        operations: operations::declared(),
         // Entry 0 is in `state`, and a log must not have a hole.
         write_order: Some(WriteOrder::StateFirst),
         options: vec![Setting::ElectionTimeoutTicksMax, Setting::BatchEntriesMax],

@@ -15,13 +15,21 @@ use crate::version::{self, Fatal, Raft, Receiver, look, seeded};
 
 #[derive(Clone)]
 pub struct Node {
-    raft: Raft,
-    store: Store,
+    pub(super) raft: Raft,
+    pub(super) store: Store,
     metrics: Receiver,
     options: Options,
     /// How many changes of members are under way.
-    changes: Arc<AtomicU32>,
+    pub(super) changes: Arc<AtomicU32>,
+    pub(super) switches: Arc<Switches>,
     is_shutting_down: Arc<AtomicBool>,
+}
+
+/// What an operator has turned off. Either stops the heartbeats, which the adapter triggers.
+#[derive(Default)]
+pub(super) struct Switches {
+    pub has_no_tick: AtomicBool,
+    pub has_no_heartbeat: AtomicBool,
 }
 
 impl Library for Node {
@@ -32,9 +40,9 @@ impl Library for Node {
         let starting = Raft::new(store.id, config, store.clone(), store.clone(), store.clone());
         // A refusal would skip the test.
         let raft = seeded(starting).await.unwrap_or_else(|why| panic!("cannot start: {why}"));
-        let (changes, is_shutting_down) = Default::default();
-        let node =
-            Self { metrics: raft.metrics(), raft, store, options, changes, is_shutting_down };
+        let (changes, switches, is_shutting_down) = Default::default();
+        let metrics = raft.metrics();
+        let node = Self { metrics, raft, store, options, changes, switches, is_shutting_down };
         tokio::spawn(seeded(node.clone().do_duties()));
         Ok(node)
     }
@@ -91,7 +99,8 @@ impl Node {
                 self.store.host.report(|out| out.reads.push(Read { request, index }));
             }
             Call::Change { .. } if self.options.joint_consensus == Some(false) => {
-                self.unless_appended(None, version::call(&self.raft, &self.options, call)).await?;
+                let appending = version::call(&self.raft, &self.options, call);
+                self.unless_appended(None, self.as_change(appending)).await?;
             }
             Call::Change { members, .. } => {
                 let steps = members::steps(&self.store.newest_members(), &members);
@@ -111,6 +120,7 @@ impl Node {
                 self.is_shutting_down.store(true, Relaxed);
                 self.raft.shutdown().await?;
             }
+            Call::Operate { name, value, .. } => self.operate(&name, value).await?,
             _ => version::call(&self.raft, &self.options, call).await?,
         }
         Ok(())
@@ -131,13 +141,17 @@ impl Node {
         if steps.is_empty() {
             return Err("the configuration would not change".into());
         }
-        self.changes.fetch_add(1, Relaxed);
         let making = async {
             for (change, retains) in steps {
                 self.raft.change_membership(change, retains).await?;
             }
             Ok(())
         };
+        self.as_change(making).await
+    }
+
+    async fn as_change(&self, making: impl Future<Output = Outcome>) -> Outcome {
+        self.changes.fetch_add(1, Relaxed);
         let outcome = making.await;
         self.changes.fetch_sub(1, Relaxed);
         outcome
@@ -158,7 +172,10 @@ impl Node {
             // openraft ignores the order while it builds an earlier snapshot.
             self.build_snapshot().await?;
             if self.store.status().role == Role::Leader {
-                self.raft.trigger().heartbeat().await?;
+                let Switches { has_no_tick, has_no_heartbeat } = &*self.switches;
+                if !has_no_tick.load(Relaxed) && !has_no_heartbeat.load(Relaxed) {
+                    self.raft.trigger().heartbeat().await?;
+                }
                 self.finish_joint_change();
             }
         }
