@@ -26,10 +26,24 @@ int injected_error(raft_node *node, ww_access access) {
   return RAFT_IOERR;
 }
 
-// The result of a write that has ended, for `when` from `ww_write_fails_late`.
-static int late_error(raft_node *node, ww_call_when when) {
-  if (!when) return 0;
-  ww_raise();
+// What a test wants of a write.
+typedef struct write_fault {
+  bool fails;
+  bool stores_nothing;
+  // The kit has already reported the error.
+  bool is_raised;
+} write_fault;
+
+static write_fault next_write_fault(void) {
+  if (ww_storage_fails(WW_ACCESS_WRITE)) return (write_fault){true, true, true};
+  ww_call_when when = ww_write_fails_late();
+  return (write_fault){when != 0, when == WW_CALL_WHEN_LATE, false};
+}
+
+// The result of a write that has ended.
+static int result_of(raft_node *node, write_fault fault) {
+  if (!fault.fails) return 0;
+  if (!fault.is_raised) ww_raise();
   node->has_error = true;
   return RAFT_IOERR;
 }
@@ -75,10 +89,9 @@ static int on_load(struct raft_io *io, raft_term *term, raft_id *vote,
 }
 
 static int store_state(raft_node *node, ww_write write) {
-  if (injected_error(node, WW_ACCESS_WRITE)) return RAFT_IOERR;
-  ww_call_when when = ww_write_fails_late();
-  ww_store(when == WW_CALL_WHEN_LATE ? &(ww_write){} : &write);
-  return late_error(node, when);
+  write_fault fault = next_write_fault();
+  if (!fault.is_raised) ww_store(fault.stores_nothing ? &(ww_write){} : &write);
+  return result_of(node, fault);
 }
 
 static int on_set_term(struct raft_io *io, raft_term term) {
@@ -93,7 +106,7 @@ static int on_set_vote(struct raft_io *io, raft_id vote) {
 typedef struct log_append {
   raft_node *node;
   struct raft_io_append *request;
-  ww_call_when fails;
+  write_fault fault;
   bool is_lost;
 } log_append;
 
@@ -102,7 +115,7 @@ static void on_appended(void *context) {
   raft_node *node = use_heap_of(append.node);
   raft_free(context);
   node->lost_appends -= append.is_lost;
-  int error = late_error(node, append.fails) || append.is_lost ? RAFT_IOERR : 0;
+  int error = result_of(node, append.fault) || append.is_lost ? RAFT_IOERR : 0;
   append.request->cb(append.request, error);
   // The library may have dropped the entries.
   if (error)
@@ -122,10 +135,10 @@ static ww_entry *reported_entries(const struct raft_entry entries[], unsigned co
 static int on_append(struct raft_io *io, struct raft_io_append *request,
                      const struct raft_entry entries[], unsigned count, raft_io_append_cb done) {
   raft_node *node = io->impl;
-  if (injected_error(node, WW_ACCESS_WRITE)) return RAFT_IOERR;
-  log_append append = {node, request, ww_write_fails_late()};
-  append.is_lost = append.fails == WW_CALL_WHEN_LATE || node->lost_appends > 0;
-  if (append.fails) node->is_parted = true;
+  // An error comes through the callback, after an empty write that keeps the callbacks in order.
+  log_append append = {node, request, next_write_fault()};
+  append.is_lost = append.fault.stores_nothing || node->lost_appends > 0;
+  if (append.fault.fails) node->is_parted = true;
   ww_write write = {.disk_only = node->is_parted};
   if (append.is_lost) {
     node->lost_appends++;
@@ -164,7 +177,7 @@ typedef struct snapshot_put {
   int64_t trailing;
   // NULL if the write stores nothing.
   ww_snapshot *stored;
-  ww_call_when fails;
+  write_fault fault;
 } snapshot_put;
 
 static void on_snapshot_stored(void *context) {
@@ -173,10 +186,10 @@ static void on_snapshot_stored(void *context) {
   raft_free(context);
   if (put.stored) keep_snapshot(put.node, put.stored);
   int64_t unneeded = (int64_t)put.snapshot->index - put.trailing;
-  if (!put.fails && put.trailing > 0 && unneeded > 0) {
+  if (!put.fault.fails && put.trailing > 0 && unneeded > 0) {
     ww_store_async(&(ww_write){.compact = unneeded}, NULL, NULL);
   }
-  put.request->cb(put.request, late_error(put.node, put.fails));
+  put.request->cb(put.request, result_of(put.node, put.fault));
   after_write(put.node);
 }
 
@@ -184,8 +197,8 @@ static void store_snapshot(snapshot_put *put, const ww_snapshot *snapshot) {
   raft_node *node = put->node;
   bool is_received = put->trailing == 0;
   ww_write write = {};
-  put->fails = ww_write_fails_late();
-  if (put->fails != WW_CALL_WHEN_LATE) {
+  put->fault = next_write_fault();
+  if (!put->fault.stores_nothing) {
     put->stored = copy_snapshot(snapshot);
     *(is_received ? &write.snapshot : &write.taken) = snapshot;
     if (is_received) node->next_index = snapshot->index + 1;
@@ -202,7 +215,6 @@ static int on_snapshot_put(struct raft_io *io, unsigned trailing,
                            struct raft_io_snapshot_put *request,
                            const struct raft_snapshot *snapshot, raft_io_snapshot_put_cb done) {
   raft_node *node = io->impl;
-  if (injected_error(node, WW_ACCESS_WRITE)) return RAFT_IOERR;
   snapshot_put *put = allocate(1, sizeof *put);
   *put = (snapshot_put){node, request, snapshot, trailing};
   request->cb = done;
