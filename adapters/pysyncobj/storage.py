@@ -9,7 +9,7 @@ from __future__ import annotations
 import base64
 from typing import Any
 
-from kit.blocking import Host
+from kit.blocking import Host, StorageError
 from kit.messages import Entry, Snapshot, StartCall, Write
 
 # isort: split
@@ -25,8 +25,12 @@ class MemoryFile:
 
     def __init__(self, _: str, defaultContent: bytes) -> None:
         self.content = bytearray(defaultContent)
+        # The library closes the mapping before it extends the file, and after an error it stays so.
+        self.is_closed = False
 
     def write(self, offset: int, values: bytes) -> None:
+        if self.is_closed:
+            raise StorageError("the journal could not grow, and is closed")
         self.content[offset : offset + len(values)] = values
 
     def read(self, offset: int, size: int) -> bytearray:
@@ -116,6 +120,7 @@ class Journal(journal.FileJournal):
     def __init__(self, disk: Disk, records: list[Record]) -> None:
         journal.ResizableFile, journal.MetaStorer = MemoryFile, lambda _: disk
         super().__init__("journal")
+        self.file: MemoryFile = self._FileJournal__journalFile
         self.disk = disk
         for record in records:
             super().add(*record)
@@ -123,15 +128,32 @@ class Journal(journal.FileJournal):
         self.is_replaced = False
 
     def add(self, command: bytes, index: int, term: int) -> None:
-        super().add(command, index, term)
         # A restart takes the entries that the dump covers from the dump.
-        if index > self.disk.covered[-1][1]:
-            self.disk.store({"entries": [self.disk.entry_of((command, index, term))]})
+        if index <= self.disk.covered[-1][1]:
+            super().add(command, index, term)
+            return
+        try:
+            self.disk.host.access("write")
+        except StorageError:
+            self.file.is_closed = True
+        try:
+            super().add(command, index, term)
+        finally:
+            self.report({"entries": [self.disk.entry_of((command, index, term))]})
 
     def deleteEntriesFrom(self, position: int) -> None:
         index = self[position][1]
-        super().deleteEntriesFrom(position)
-        self.disk.store({"truncate": index - 1})
+        try:
+            super().deleteEntriesFrom(position)
+        finally:
+            self.report({"truncate": index - 1})
+
+    def report(self, change: Any) -> None:
+        """The library changes its list of entries first, so an error stops only the write."""
+        if self.file.is_closed:
+            self.disk.host.out.setdefault("memory", []).append(change)
+        else:
+            self.disk.store(change)
 
     def clear(self) -> None:
         covered = self.disk.covered[-1][1]
