@@ -76,7 +76,9 @@ export class Reads {
   changed({ id }: Server, node: NodeView, { configuration, role }: Before): void {
     if (node.configuration === configuration) return;
     const former = { configuration, until: this.world.now, nextIndex: node.configurationIndex };
-    this.former[id] = [...this.recent(id), former];
+    // A read that is older than the recent changes may still be open.
+    const kept = Math.max(this.recent(id).length, FORMER_QUORUMS_KEPT);
+    this.former[id] = [...(this.former[id] ?? []).slice(-kept), former];
     if (role !== 'leader') return;
     const quorum = this.quorumBy(node, former);
     if (quorum.confirmed > (this.settled[id]?.confirmed ?? 0)) this.settled[id] = quorum;
@@ -125,7 +127,7 @@ export class Reads {
 
   /** The same by members that have been replaced, but still counted when the read began. */
   wasConfirmed(node: NodeView, start: ReadStart): boolean {
-    return this.formerQuorumsOf(node).some(
+    return this.formerQuorumsOf(node, start.tick).some(
       (one) => one.confirmed > start.messageId && countsFor(one, start),
     );
   }
@@ -136,8 +138,8 @@ export class Reads {
     return [configuration, ...former.map((one) => one.configuration)];
   }
 
-  private formerQuorumsOf(node: NodeView): readonly FormerQuorum[] {
-    const own = this.recent(node.id).map((former) => this.quorumBy(node, former));
+  private formerQuorumsOf(node: NodeView, tick?: number): readonly FormerQuorum[] {
+    const own = this.recent(node.id, tick).map((former) => this.quorumBy(node, former));
     return own.concat(this.settled[node.id] ?? [], this.vouchedFormerly[node.id] ?? []);
   }
 
@@ -159,9 +161,9 @@ export class Reads {
     );
   }
 
-  private recent(id: NodeId): readonly Former[] {
-    const { now, nodes } = this.world;
-    const since = now - nodes[id].options.electionTimeoutTicksMin;
+  /** Those that ended at most an election timeout before a tick, or later. */
+  private recent(id: NodeId, tick = this.world.now): readonly Former[] {
+    const since = tick - this.world.nodes[id].options.electionTimeoutTicksMin;
     return this.former[id]?.filter(({ until }) => until >= since) ?? [];
   }
 
