@@ -229,7 +229,10 @@ class Node {
     this.failsNextRead = true;
   }
 
-  /** This is the only error of a storage after which the library promises to go on. */
+  /**
+   * This is the only error of a storage after which the library promises to go on.
+   * @returns {ReturnType<MemoryStorage['Snapshot']>}
+   */
   readSnapshot() {
     if (!this.failsNextRead) return MemoryStorage.prototype.Snapshot.call(this.storage);
     this.failsNextRead = false;
