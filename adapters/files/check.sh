@@ -29,7 +29,8 @@ check() {
   expect 0 'not checked in 3 runs: durability' "${run[@]}" "$adapter log-sync unseen" adapters/files
 }
 
-# Without its hooks, a kit must ask for the declaration, and then accept it.
+# A kit that cannot see syncs must ask the adapter to declare `unseenSyncs`, and must then accept
+# it.
 check_without_hooks() {
   expect 2 '[uU]nseenSyncs' run --no-cause adapters/files/entry.raft --adapter "$1 nothing"
   expect 0 'not checked in 1 run: durability' run adapters/files/entry.raft --adapter "$1 nothing unseen"

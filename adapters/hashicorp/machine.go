@@ -20,7 +20,8 @@ type machine struct {
 	applied  uint64
 	restored uint64             // the index of the last snapshot that was loaded
 	offered  *protocol.Snapshot // the present state, if Whitewater has offered it
-	// Whitewater's state begins at the newest snapshot, even if the library has loaded an older one.
+	// Applied entries up to this index are not reported. Whitewater's copy of the state begins at
+	// the newest snapshot, even if the library has loaded an older one.
 	skipped uint64
 	// Entries wait unless they are within the limit, or a received snapshot is queued behind them.
 	limit, hurried uint64

@@ -38,7 +38,7 @@ func (n *node) operate(call *protocol.Call) error {
 	panic("unknown operation " + call.Name)
 }
 
-// What is wrong with a backup.
+// The ways in which a backup is damaged before it is passed to Restore.
 const (
 	isTruncated = iota
 	isUnreadable

@@ -132,7 +132,8 @@ void ww_end_operation(ww_node *node);
 // remarks.c
 // Says whether what is printed from now on is wanted.
 void ww_listen(bool is_verbose);
-// Adds what the node has printed in this call, and its changed values. The answer may be NULL.
+// Adds what the node has printed in this call, and its changed own values, to `answer`, which may
+// be NULL.
 json_t *ww_with_remarks(json_t *answer);
 
 // timers.c

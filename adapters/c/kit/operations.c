@@ -1,4 +1,4 @@
-// The end of the adapter's own operations.
+// Reports the results of the operations that an adapter declares.
 #include "kit.h"
 
 static void add_returned(const char *request, const char *error) {

@@ -1,4 +1,4 @@
-// What a node prints, and its own values. Neither waits for a write.
+// What a node prints, and its own values. Both are reported at once, even while a write is pending.
 //
 // All printed text reaches standard error. In a traced run, it passes through a file on its way
 // there, and also goes into the node's `log`. Whitewater names that file, and reads what a crash
@@ -14,7 +14,7 @@
 enum { PRINTED_BYTES_MAX = 1 << 16 };
 
 static bool has_looked_for_file;
-// -1 if there can be none.
+// The file that captures printed text, or -1 if none is available.
 static int file = -1;
 static int standard_error = -1;
 static bool is_diverted;

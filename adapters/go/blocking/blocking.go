@@ -11,10 +11,11 @@ import (
 )
 
 // Library is one node of your library. With "status" in About.Reports, it also has the method
-// `Status() protocol.Status`, which is asked only between calls. It may be a protocol.Owner.
+// `Status() protocol.Status`, which is asked only between calls. A Library may also implement
+// protocol.Owner.
 type Library interface {
 	// Do makes the call `tick`, `step` or `propose`, or one that About.Can allows. An error means
-	// that the library rejects the call. With About.Operations, it also makes `operate`.
+	// that the library rejects the call. With About.Operations, Do also gets the call `operate`.
 	Do(call *protocol.Call) error
 }
 

@@ -27,7 +27,8 @@ func (o operator) Do(call *protocol.Call) error {
 	return nil
 }
 
-// operate has the answers to these operations. The name `written` stands for that call.
+// operate calls these operations, and returns the answers. The name `written` sends the protocol's
+// call `written` instead of an operation.
 func operate(names ...string) []string {
 	calls := `{"call":"start"}` + "\n"
 	for _, name := range names {

@@ -134,7 +134,8 @@ func (f *Folder) partialImage() (string, error) {
 	}
 	return imageOf(f.root, names, func(file *inode) content {
 		data, err := file.read()
-		// Such a file may be the library's own log, which differs from run to run.
+		// A file that contains the folder's path is not torn. It may be the library's diagnostic
+		// log, which differs from run to run.
 		if err != nil || data.has(f.Path) {
 			return file.synced
 		}

@@ -28,7 +28,7 @@ var scratch struct {
 
 func makeScratch() (path string, err error) {
 	if scratch.root == "" {
-		// The first is in memory.
+		// Prefer /dev/shm, because it is in memory.
 		if scratch.root, err = makeRoot("/dev/shm"); err != nil {
 			scratch.root, err = makeRoot(os.TempDir())
 		}

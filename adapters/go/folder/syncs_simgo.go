@@ -2,7 +2,8 @@
 
 package folder
 
-// Which system calls are syncs. simgo makes the package syscall report each one that has succeeded.
+// Decides which system calls are syncs. simgo, which builds with a patched standard library, makes
+// the package syscall report each system call that has succeeded.
 
 import (
 	"fmt"

@@ -15,7 +15,8 @@ import (
 	"whitewater/protocol"
 )
 
-// Library is one node of your library. It may be a protocol.Owner, whose Own has the limits of Report.
+// Library is one node of your library. It may also implement protocol.Owner. Like Report, Own must
+// then not wait for a goroutine of the library, or for a lock that one holds.
 type Library interface {
 	// Do makes a call such as `propose`, in a goroutine of its own, and may block. An error says
 	// that the call never takes effect, so return nil if its outcome is unknown. For `operate`,

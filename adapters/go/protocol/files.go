@@ -17,7 +17,7 @@ var active *files
 // files are those of one node.
 type files struct {
 	about *About
-	// From the call start.
+	// The node's disk and its seed, as the protocol's call `start` gives them.
 	image string
 	seed  uint64
 
@@ -70,7 +70,8 @@ func synced(file os.FileInfo) {
 	}
 }
 
-// finish completes an answer.
+// finish does the folder's work before an answer is sent. It captures or logs unsynced changes,
+// hides the folder's path, and reports mistakes of the adapter.
 func (f *files) finish(out *Output, isVerbose bool) {
 	if out.Write != nil && !out.Write.isOfFolder && f.folder != nil {
 		f.mistake = "the adapter uses Host.Folder and another way to write: keep all of a node's state in the folder"
@@ -91,7 +92,7 @@ func (f *files) finish(out *Output, isVerbose bool) {
 	}
 }
 
-// showsState says whether others can learn from an answer what the node has stored.
+// showsState says whether an answer lets peers, clients or checks learn what the node has stored.
 func (o *Output) showsState() bool {
 	return !o.hasEnded() && (o.Status != nil || o.Restored != nil || o.ShutDown != nil ||
 		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Applied)+len(o.Reads)+len(o.Returned) > 0)
@@ -104,7 +105,8 @@ func (f *files) capture(out *Output) {
 	}
 }
 
-// logUnsynced leads from a lost write to the missing sync.
+// logUnsynced logs what is not synced yet, so that a user can trace a lost write to the missing
+// sync.
 func (f *files) logUnsynced(out *Output) {
 	unsynced := strings.Join(f.folder.Unsynced(), ", ")
 	if unsynced != "" && unsynced != f.unsynced {
@@ -133,7 +135,8 @@ func (f *files) hidePath(out *Output) {
 	}
 }
 
-// blameMachine knows the real errors that no test has asked for.
+// blameMachine reports a real lack of disk space or of file descriptors as a problem of this
+// machine. No test injects these errors, so they must not count against the library.
 func (f *files) blameMachine(why string) {
 	if strings.Contains(why, syscall.ENOSPC.Error()) || strings.Contains(why, syscall.EMFILE.Error()) {
 		f.mistake = "this machine cannot hold the files of all nodes, so make the library's files smaller or fewer: " + why

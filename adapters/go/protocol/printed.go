@@ -20,7 +20,7 @@ var printed struct {
 	lines      []string
 }
 
-// printedFile is nil if there can be none.
+// printedFile returns the file that captures printed text, or nil if none is available.
 var printedFile = sync.OnceValue(func() *os.File {
 	file, _ := os.OpenFile(os.Getenv("WHITEWATER_PRINTED"), os.O_RDWR|os.O_CREATE|os.O_EXCL|os.O_APPEND, 0o600)
 	return file

@@ -19,7 +19,10 @@ for (const name of isLoading ? /** @type {const} */ (['log', 'info', 'debug']) :
   console[name] = (...data) => (isLoading ? console.error : usual)(...data);
 }
 
-/** Called at `hello`. A program without `serve` needs its standard output from then on. */
+/**
+ * Stops diverting standard output. Called at `hello`, because a program that does not use `serve`
+ * writes its answers there.
+ */
 export function endLoading() {
   isLoading = false;
 }

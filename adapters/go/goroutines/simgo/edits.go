@@ -65,11 +65,12 @@ var edits = []edit{
 	{"runtime/runtime2.go", "var isIdleInSynctest = [len(waitReasonStrings)]bool{", "$ waitReasonSyncMutexLock: true, waitReasonSyncRWMutexLock: true, waitReasonSyncRWMutexRLock: true,"},
 	{"runtime/sema.go", "func internal_sync_nanotime() int64 {", "$ if b := getg().bubble; b != nil { return b.now }"},
 
-	// Host.Folder hears of each system call. The stack may grow once the call has returned.
+	// Report each system call that succeeds to Host.Folder. The hook runs after the system call has
+	// returned, because the stack may grow only from then on.
 	{"syscall/syscall_linux.go", "func rawSyscallNoError(", "var SimCalled func(trap, first, third, sixth uintptr); $"},
 	{"syscall/syscall_linux.go", "a3, 0, 0, 0)\n\truntime_exitsyscall()", "$; if SimCalled != nil && err == 0 { SimCalled(trap, a1, a3, 0) }"},
 	{"syscall/syscall_linux.go", "a4, a5, a6)\n\truntime_exitsyscall()", "$; if SimCalled != nil && err == 0 { SimCalled(trap, a1, a3, a6) }"},
-	// The names of temporary files are part of that disk.
+	// The names of temporary files in Host.Folder are part of the node's disk, so they are seeded.
 	{"os/tempfile.go", "func nextRandom() string {", `var SimName = func() string { return "" }; $ if name := SimName(); name != "" { return name }`},
 
 	// Panics and crashes end a node, and not the program.

@@ -111,7 +111,8 @@ final class Folder implements Closeable {
 
   private FileContent torn(Inode file) throws IOException {
     FileContent now = file.read();
-    // Such a file may be the library's own log, which differs from run to run.
+    // A file that contains the folder's path is not torn. It may be the library's diagnostic log,
+    // which differs from run to run.
     return now.has(path.toString()) ? file.synced : file.synced.tornBy(now, random);
   }
 

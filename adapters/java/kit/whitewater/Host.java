@@ -431,7 +431,7 @@ public final class Host {
         .reduce(text, (rest, folder) -> rest.replace(folder, "FOLDER"));
   }
 
-  /** So does an identity hash. */
+  /** Removes folder names and identity hashes from a text, because they differ between runs. */
   private String repeatable(String text) {
     return withoutFolders(String.valueOf(text)).replaceAll("(?<=[\\w;])@\\p{XDigit}{5,8}\\b", "");
   }

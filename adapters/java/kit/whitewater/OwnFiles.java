@@ -67,25 +67,27 @@ final class OwnFiles {
   }
 
   private void sync(Object key) throws IOException {
-    // Images must reach the disk in order, so each is made only when the answer has room for it.
+    // Images must reach the disk in order, and an answer holds only one write. So the next image is
+    // made only when the current answer has no write.
     while (!host.isStarting && host.hasOutput() && host.out().write != null) {
       host.flush();
     }
     Write write = folder.sync(key);
     if (write != null && host.isStarting) {
-      // A start cannot block, so the whole node waits after it.
+      // A sync cannot block while the node starts. Instead, the whole node waits after its start
+      // until the write is durable.
       lastWrite = host.write().state(write.state);
       lastWrite.partialState = write.partialState;
     } else if (write != null) {
       lastWrite = write;
       host.store(write);
     } else if (!host.isStarting) {
-      // The sync of another thread may have the same data.
+      // Nothing has changed, but another thread's sync of the same data may still be pending.
       host.flush();
     }
   }
 
-  /** Completes an answer. */
+  /** Before an answer is sent, captures or logs the changes that are not synced. */
   void finish(Output out) {
     try {
       if (out.write != null && out.write != lastWrite) {
@@ -100,7 +102,7 @@ final class OwnFiles {
     }
   }
 
-  /** Whether others can learn from an answer what the node has stored. */
+  /** Whether an answer lets peers, clients or checks learn what the node has stored. */
   private static boolean showsState(Output out) {
     return Stream.of(
             out.status,
@@ -114,7 +116,7 @@ final class OwnFiles {
         .anyMatch(Objects::nonNull);
   }
 
-  /** Leads from a lost write to the missing sync. */
+  /** Logs what is not synced yet, so that a user can trace a lost write to the missing sync. */
   private void logUnsynced() {
     String before = unsynced;
     try {

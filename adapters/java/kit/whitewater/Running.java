@@ -166,7 +166,7 @@ final class Running {
     host.isStarting = true;
     node = starter.apply(host, call);
     host.isStarting = false;
-    // The library has gone on after its syncs, so nothing may follow before they are durable.
+    // Syncs during the start did not block, so the node must not run until they are durable.
     host.scheduler.isHeld = host.files != null && host.isWriting();
   }
 

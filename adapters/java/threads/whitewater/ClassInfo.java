@@ -126,7 +126,10 @@ final class ClassInfo extends ClassVisitor {
     return info.methods.contains(method) || info.parents.isEmpty() ? null : info.parents.get(0);
   }
 
-  /** The class that a node initializes before it runs code of this one, or null. */
+  /**
+   * The class whose initializer a node must run before any code of this class, or null. It is this
+   * class or its nearest superclass of which each node has its own static fields.
+   */
   ClassInfo initialized() {
     if (isPerNode()) {
       return this;

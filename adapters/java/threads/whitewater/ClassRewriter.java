@@ -28,7 +28,7 @@ final class ClassRewriter extends ClassVisitor implements Opcodes {
     // The JVM lets no method of a loaded class lose its `synchronized`.
     replacesMonitors = isOfLibrary || isNew && Redirects.JDK_MONITORS.contains(name);
     if (info.isPerNode()) {
-      // Reflection may be the first to use it.
+      // Register the class now, because reflection may use it before any rewritten code does.
       info.number();
     }
   }

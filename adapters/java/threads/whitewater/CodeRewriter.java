@@ -18,7 +18,10 @@ class CodeRewriter extends MethodVisitor implements Opcodes {
   private final boolean addsMonitors;
   private final boolean keepsCalls;
 
-  /** Whether the object of a real monitor that was just left is still on the operand stack. */
+  /**
+   * Whether the hook that exits the node's monitor has yet to be called. The real monitor was just
+   * exited, and its object is still on the operand stack.
+   */
   private boolean owesExit;
 
   CodeRewriter(MethodVisitor next, String self, String method) {
@@ -53,7 +56,10 @@ class CodeRewriter extends MethodVisitor implements Opcodes {
     mv.visitInsn(opcode);
   }
 
-  /** A label ends each synchronized block. A call before it would keep the JIT from compiling. */
+  /**
+   * Calls the exit hook after the label that ends a synchronized block. A call before that label
+   * would keep the JIT from compiling the method.
+   */
   @Override
   public void visitLabel(Label label) {
     mv.visitLabel(label);

@@ -17,7 +17,10 @@ final class LoopRewriter extends MethodVisitor implements Opcodes {
   private static final Set<String> CONCURRENT_POLLS =
       Set.of("get", "compareAndSet", "poll", "isEmpty", "isDone", "isTerminated", "tryLock");
 
-  /** For each read so far, whether another thread may change its result. Only a loop asks. */
+  /**
+   * For each read so far, whether another thread may change its result. The suppliers are evaluated
+   * only for reads inside a loop.
+   */
   private final List<BooleanSupplier> reads = new ArrayList<>();
 
   private final Map<Label, Place> passed = new HashMap<>();

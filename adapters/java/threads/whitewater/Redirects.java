@@ -52,7 +52,10 @@ final class Redirects {
           "java/util/TimerThread",
           "java/util/concurrent/TimeUnit");
 
-  /** Classes of the JDK whose synchronized methods cannot wait for a thread of the node. */
+  /**
+   * Classes of the JDK whose synchronized methods keep their real monitor, and so cannot wait for a
+   * thread of the node. The kit only checks that no other thread holds the node's monitor.
+   */
   static final Set<String> CHECKED_MONITORS =
       Set.of("java/lang/StringBuffer", "java/util/Hashtable", "java/util/Vector");
 
@@ -136,7 +139,8 @@ final class Redirects {
     if (key.equals(IDENTITY) && caller.equals("java/lang/Enum")) {
       return new Hook(SYSTEM, "hashOfEnum");
     } else if (key.equals(IDENTITY)) {
-      // A shared class may keep a hash for longer than a node lives.
+      // A class that all nodes share keeps the JVM's identity hashes, because it may store a hash
+      // for longer than a node lives.
       boolean isOwn = ClassInfo.isOfLibrary(caller) && !ClassInfo.isListedAsShared(caller);
       return isOwn ? new Hook(REFLECTION, "identityHashCode") : null;
     } else if (key.equals(CARRIER) && caller.equals(POOL)) {

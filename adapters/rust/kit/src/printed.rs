@@ -17,7 +17,7 @@ thread_local! {
 
 struct Printed {
     standard_error: File,
-    /// `Some(None)` if there can be none.
+    /// The file that captures printed text. It is `Some(None)` if none is available.
     file: Option<Option<File>>,
     is_diverted: bool,
     lines: Vec<String>,

@@ -8,7 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reports syncs to the node's folder and to the adapter's listener. Linux knows their files. */
+/**
+ * Reports syncs to the node's folder and to the adapter's listener. The synced file is looked up in
+ * Linux's /proc.
+ */
 public final class FileHooks {
   private FileHooks() {}
 
@@ -39,7 +42,7 @@ public final class FileHooks {
     }
   }
 
-  /** It leads to the file even after a rename. */
+  /** The link in /proc for an open file. The link leads to the file even after a rename. */
   private static Path linkTo(Object file) {
     return Path.of("/proc/self/fd", String.valueOf(Internals.descriptorOf(file)));
   }

@@ -21,7 +21,10 @@ public final class Jvm {
   /** So that threads which wake each other without end also reach the limit. */
   private static final int TURNS_PER_SWITCH = 50;
 
-  /** A loop that counts, such as over the bytes of an array, is likely to end. */
+  /**
+   * So many iterations of a counting loop count as one turn toward {@code_TURNS MAX}. Such a loop,
+   * for example over the bytes of an array, is likely to end.
+   */
   private static final int COUNTS_PER_TURN = 16;
 
   /** Above the numbers of a node's fibers. */
@@ -49,7 +52,7 @@ public final class Jvm {
   /** How often a thread or a task of the common pool was started or woken. */
   long wakeCount;
 
-  /** That of {@code Node.status}: see {@link ForkJoinHooks#probe}. */
+  /** The {@link ForkJoinHooks#probe} of code outside any fiber, such as {@code Node.status}. */
   int probe = 1;
 
   /** Its own, unless the initializer of a shared class is running. */

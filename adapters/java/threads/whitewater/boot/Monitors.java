@@ -83,7 +83,10 @@ public final class Monitors {
     }
   }
 
-  /** For a method that has the real monitor already, and would keep it from the owner. */
+  /**
+   * Refuses the library if another thread holds the node's monitor of an object. The caller cannot
+   * wait for that thread, because it already holds the real monitor, which that thread may need.
+   */
   public static void requireFree(Object object) {
     Fiber owner = isInFiber() ? Jvm.current.monitors.ownerOf(object) : null;
     if (owner != null && owner != Jvm.running) {

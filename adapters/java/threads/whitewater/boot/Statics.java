@@ -22,7 +22,10 @@ public final class Statics {
   /** For code that runs outside every node. */
   private static final Statics OUTSIDE = new Statics(0);
 
-  /** By the JVM's message for a shared class whose initializer the kit has ended. */
+  /**
+   * The refusals that have aborted the initializer of a shared class. The key is the message of the
+   * {@link NoClassDefFoundError} that the JVM throws at each later use of that class.
+   */
   private static final Map<String, String> REFUSALS = new HashMap<>();
 
   final SplittableRandom random;
@@ -32,7 +35,7 @@ public final class Statics {
 
   private final Class<?> shared;
 
-  /** Whether that class is an enum, and the adapter has not asked to share it. */
+  /** Whether {@code shared} is an enum that the adapter has not listed as shared. */
   private final boolean isOfEnum;
 
   /** Of the classes that are initialized. */
@@ -133,7 +136,11 @@ public final class Statics {
         || VALUES.matcher(value.getClass().getName()).matches();
   }
 
-  /** The enum would get a copy that no node has. Each node repeats what other initializers do. */
+  /**
+   * Refuses an enum's initializer that uses a static field of which each node has its own copy.
+   * Nodes share enums, so the enum would use a further copy that belongs to no node. Initializers
+   * of other classes that run meanwhile may use such fields, because each node runs them again.
+   */
   private void refuseInEnum(int type, int field) {
     if (unfinished.isEmpty()) {
       Layout layout = Layout.ALL.get(type);
@@ -186,7 +193,10 @@ public final class Statics {
     }
   }
 
-  /** The JVM will not try again to initialize the shared classes that this refusal interrupts. */
+  /**
+   * Remembers why the kit has refused the library while shared classes were being initialized. The
+   * JVM will not try to initialize those classes again, so later nodes need the same refusal.
+   */
   void remember(String refusal) {
     for (Statics next = this; next.outer != null; next = next.outer) {
       REFUSALS.putIfAbsent(messageFor(next.shared.getName()), refusal);

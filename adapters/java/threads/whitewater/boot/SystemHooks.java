@@ -144,7 +144,7 @@ public final class SystemHooks {
     throw Jvm.current.refuse("starts a process", "turn that part of the library off");
   }
 
-  /** Without an executor, real threads of the JDK would do the work. */
+  /** Refuses an asynchronous channel without an executor, for which the JDK uses real threads. */
   public static void openAsynchronous(Object executor) {
     if (Jvm.isInside() && executor == null) {
       throw Jvm.current.refuse(

@@ -169,7 +169,7 @@ pub enum Access {
     Load,
 }
 
-/// An access whose next one returns an error.
+/// A kind of storage access that is to fail the next time that the library makes it.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Failing {
     pub access: Access,

@@ -58,7 +58,10 @@ final class Machine extends StateMachineAdapter {
     offered = snapshot;
   }
 
-  /** Until the returned closure runs, a save asks Whitewater for the state if it has no offer. */
+  /**
+   * Until the returned closure runs, a snapshot save fetches the state from Whitewater if
+   * Whitewater has not already offered the state at the applied index.
+   */
   Closure saveUnoffered(Closure done) {
     unofferedSaves++;
     return result -> {

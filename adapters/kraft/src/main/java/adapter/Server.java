@@ -221,7 +221,7 @@ final class Server implements Node {
         });
   }
 
-  /** To close a writer before {@code freeze} aborts its snapshot. */
+  /** Closing a writer before {@code freeze} aborts its snapshot. */
   private void write(SnapshotWriter<String> writer, String state) {
     try (writer) {
       writer.append(List.of(state));

@@ -170,7 +170,10 @@ final class Disk {
     }
   }
 
-  /** The last write that can fail while the older snapshot is still in its place. */
+  /**
+   * Lets an injected write error fail the download of a snapshot. This is the last write before the
+   * library replaces its older snapshot.
+   */
   private void snapshotDownloaded() throws WriteError {
     try {
       host.access(Call.Access.WRITE);
