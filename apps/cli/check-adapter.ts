@@ -97,7 +97,8 @@ export async function checkAdapterCommand(
     out.write(`${style.bad(`✗ ${more} failed with an answer that is shown above`)}\n`);
   }
   const status = counts.passed === 0 || firstFailure !== undefined ? EXIT.failed : EXIT.ok;
-  // Only all checks together show what a Raft never does.
+  // A stage is suggested only after all checks, because only all of them together show what a Raft
+  // never does.
   const { failure } = results.at(-1) ?? {};
   const isWhole = grep === '' && (!failure || isOfStub(`${failure.message} ${failure.lastOutput}`));
   const suggested = isWhole ? firstFailure && abilities.suggestion(stage) : undefined;

@@ -84,7 +84,7 @@ export function nextStep(
   }
   if (!isComplete) return step('To make all checks:', check);
   const missing = REPORTS.find((report) => !isReported(about, report));
-  // Most tests of the first stage need only the status.
+  // Most tests of the stage `elections` need only the report `status`.
   if (missing === undefined || (tested.stage === 'elections' && missing !== 'status'))
     return step('Now the adapter can run scenarios:', suite);
   // Most tests of the suite need more than such an adapter reports.

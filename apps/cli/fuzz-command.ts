@@ -130,7 +130,7 @@ async function fuzzOn(
       ...settings,
       ...(repeated && { tests: repeated.tests }),
     });
-    // Without samples, all of its runs may have to be repeated.
+    // Progress that has no sample runs may have to be verified by repeating all of its runs.
     if (stored.samples === undefined) refuseFewer(stored, options);
     const resumption = { progress: stored, session: sessionOf(stored), code, options };
     const stale = await whyStale({ ...resumption, workers, host, variants });

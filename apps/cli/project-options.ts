@@ -32,7 +32,8 @@ export function useProjectFile(command: CommandUnknownOpts, folder: string): str
     // The commands that this one prints must not test the project's library either.
     command.setOptionValue('builtIn', true);
   } else if (!isChosen) useAdapter(command, typed, folder);
-  // A line means the same whichever Raft is tested. The suite has no scenario of the project.
+  // The project's edition applies whichever Raft is tested, so that a scenario keeps its meaning.
+  // `suite` runs none of the project's scenarios.
   if (typed.edition === undefined && command.name() !== 'suite')
     command.setOptionValue('projectEdition', near.edition());
   return undefined;

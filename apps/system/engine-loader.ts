@@ -122,7 +122,10 @@ export async function loadEngine(tested?: Tested, folder?: string): Promise<Engi
   return engineOf(await loadModules(tested, folder));
 }
 
-/** The real language, in the edition of the project around a folder or some paths. Errors: a `UsageError`. */
+/**
+ * The engine without a planted bug, in the edition of the project around a folder or some paths.
+ * Errors: a `UsageError`.
+ */
 export async function projectEngine(paths: readonly string[], folder: string): Promise<Engine> {
   return loadEngine({ projectEdition: nearProject(folder, paths)?.edition() }, folder);
 }

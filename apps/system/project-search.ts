@@ -59,7 +59,8 @@ export function outsideProject(
   if (project === undefined) return undefined;
   const go = `run it in the project’s folder (cd ${quoted(project.folder)})`;
   const choose = `to test the built-in Raft, ${howToChoose}`;
-  // Beside a project, there may be tests that have nothing to do with it.
+  // It is an error only inside a project that has an edition. Tests in a folder next to a project
+  // may have nothing to do with it.
   if (near?.edition() === undefined) {
     const warning = `this tests the built-in Raft, not the one in ${printable(project.file)}`;
     return `${warning}\nhint: ${printable(go)}; ${choose}`;

@@ -30,7 +30,7 @@ export interface Examiner {
   readonly engine?: Engine;
   /** The adapter of that engine. */
   readonly raft?: RaftFactory | undefined;
-  /** All that runs scenarios with that engine. */
+  /** The modules that run scenarios with `engine`. */
   readonly modules?: Modules;
   run(file: string, options?: SavedOptions): Promise<SavedRun>;
   /** How the saved scenario of a bug fails. */
@@ -47,7 +47,7 @@ export interface Examiner {
   list(failures: readonly (SavedOutcome | null)[], totals: Totals): boolean;
   /** The rates that the list has for such a session. */
   readonly rates?: Rates | undefined;
-  /** Whether such a session cannot update the list. */
+  /** Whether `--update-known` would refuse the adapter or the `--fail-on` of this fuzz session. */
   readonly refusesUpdate?: boolean | undefined;
   /** Tells the list what the runs have shown, which decides whether some entries are fixed. */
   searched?(totals: Totals): Promise<void>;

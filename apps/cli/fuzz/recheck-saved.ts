@@ -19,7 +19,10 @@ import type { SavedOutcome } from './saved.ts';
 import type { Totals } from './schemas.ts';
 import { searchText } from './session.ts';
 
-/** The scenarios of an answer are files. `command` would tell more, or shows the run with one more fault. */
+/**
+ * The result of rechecking a saved failure, with file names for its scenarios. `command` would tell
+ * more, or shows the run with one more fault.
+ */
 export type SavedRecheck = Recheck<string> & { readonly command?: string };
 
 /** `outcome` is the run of the file on its own seed. `others`: the keys of the bugs that other saved files show. */

@@ -20,7 +20,7 @@ const FEW = 5;
 
 export interface Resumption {
   readonly progress: Progress;
-  /** In the edition of the progress. */
+  /** The fuzz session, in the edition in which `progress` was saved. */
   readonly session: FuzzSession;
   readonly code: Code;
   readonly options: FuzzOptions;
@@ -29,7 +29,10 @@ export interface Resumption {
   readonly variants?: VariantSource | undefined;
 }
 
-/** The samples of a progress, with the runs that were counted next if it needs more. */
+/**
+ * Adds the runs of `made` to the sample runs that are saved with a session's progress, unless there
+ * are enough samples already.
+ */
 export function withSample(samples: readonly Sample[], from: number, made: Summary): Sample[] {
   const { runs, digest } = made.totals;
   return runsIn(samples) >= FEW ? [...samples] : [...samples, { from, to: from + runs, digest }];
@@ -70,7 +73,7 @@ export function restartText(why: string, { totals }: Progress, folder: FuzzSessi
 function samplesOf({ progress: { totals, samples = [] }, options }: Resumption): Sample[] {
   const failed = totals.bugs
     .map(({ first }) => first)
-    // The others did not come back, or have waited for a timeout.
+    // Leave out runs that did not return, or that waited for a timeout.
     .filter(({ finding, verdict }) => finding !== undefined || verdict === 'failed')
     .slice(0, FEW)
     .map(({ index, hash }) => ({ from: index, to: index + 1, digest: digestOf(index, hash) }));

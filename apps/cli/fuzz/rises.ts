@@ -24,7 +24,10 @@ export function sampleOf(session: FuzzSession, { runs, signatures }: Totals): Sa
   return signatures && { ...kindOf(session), runs, signatures };
 }
 
-/** What a session says if it was compared with no rates. A shard's file must not hold the command, which names a program. */
+/**
+ * Why a fuzz session could not be compared with recorded rates, and the command that records some.
+ * A shard's file must not store that command, because it names a program to run.
+ */
 export function unratedIn(
   known: KnownSummary,
   totals: Totals,

@@ -46,7 +46,10 @@ export interface Tools {
   readonly command: string;
   /** The command that makes its runs with other options. */
   readonly commandWith: (tested: Tested) => string;
-  /** If it repeats tests: its runs, unless shards have made them, and the command that makes all. */
+  /**
+   * Only if the session repeats tests: the source of its runs, unless shards have made them, and
+   * the command that makes all of these runs.
+   */
   readonly variants?: VariantSource | undefined;
   readonly commandForAll?: string | undefined;
   /** For a shard: saves what it came to, and returns the name of the file. */

@@ -95,8 +95,9 @@ export class FuzzSessionFolder extends FailureFolder {
   }
 
   /**
-   * How far the fuzz session was when it was interrupted; the beginning if it was not, or with `fresh`. Without `edition`, it
-   * continues in its own, or begins in the project's or else the newest.
+   * How far the fuzz session was when it was interrupted; the beginning if it was not, or with
+   * `fresh`. Without `edition`, an interrupted session keeps its edition. A new session takes the
+   * project's edition, or else the newest.
    */
   async load({
     edition,

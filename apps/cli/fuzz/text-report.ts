@@ -86,7 +86,8 @@ class TextReport {
     else if (isDrawn) this.print(`seed ${session.seed}, drawn at random`);
     if (resumed > 0)
       this.print(`continuing after ${counted(resumed, 'run')}, in edition ${session.edition}`);
-    // Many tests of the suite need what a library lacks, and `suite` says which.
+    // Skipped tests of the suite are listed only with `--verbose`. Many of them need what a library
+    // lacks, and the command `suite` says which.
     for (const test of head.skippedTests ?? [])
       if (verbose === true || head.suite !== true)
         this.print(`${this.look.style.remark('-')} ${skippedText(test)}`);

@@ -36,7 +36,10 @@ function foundIn(task: TaskName, answer: unknown): readonly Finding[] {
   return task === 'test' ? findingsOf(answer as TestResult) : [];
 }
 
-/** Verifying a panic gives it a line, which seldom changes what it accepts. */
+/**
+ * Whether two sets of patterns accept the same panics among `found`. Rerunning the scenario of a
+ * listed panic gives its pattern a line, which seldom changes what the pattern accepts.
+ */
 function agreeOnPanics(
   before: readonly KnownPattern[],
   after: readonly KnownPattern[],

@@ -105,7 +105,10 @@ function besideKit(folder: string, { folder: language }: Language, below: string
   return unless('tsconfig.json', lists, keyLine('exclude', ['node_modules', below]));
 }
 
-/** How an adapter in a subfolder reaches the project's library. The files are new, but the example needs no library. */
+/**
+ * What the user must add so that an adapter in a subfolder can use the project's library. `init`
+ * leaves this out of the files that it writes, because the example needs no library.
+ */
 export function linkToLibrary(folder: string, language: Language, below: string): Addition {
   const nameIn = (file: string, pattern: RegExp, otherwise: string): string =>
     pattern.exec(textAt(join(folder, file)) ?? '')?.[1] ?? otherwise;

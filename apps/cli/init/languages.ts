@@ -35,7 +35,10 @@ export interface Language {
   readonly tools: readonly Tool[];
   /** The first one is a black box. The workflows, the next command and the README's steps use it. */
   readonly programs: readonly [Program, ...Program[]];
-  /** The commands of the first program for the project file, which has no shell. `below` is the kit's folder, or empty. */
+  /**
+   * The commands of `programs[0]` for the project file, which runs them without a shell. `below` is
+   * the kit's folder, or empty.
+   */
   readonly commands: (below: string) => Commands;
   /** For the project file. They also cover a library around the kit's folder. */
   readonly sources: readonly string[];
@@ -222,7 +225,10 @@ export function languageOn(platform: NodeJS.Platform, language: Language): Langu
   };
 }
 
-/** The language as seen from the folder above its kit. Only the first program has commands from there. */
+/**
+ * The language with paths and commands for the folder above its kit. It keeps only `programs[0]`,
+ * because the other programs have no commands for that folder.
+ */
 export function languageBelow(below: string, language: Language): Language {
   if (below === '') return language;
   const { install, build, adapter } = language.commands(below);

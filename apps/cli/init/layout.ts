@@ -29,7 +29,7 @@ export function layoutIn(folder: string, language: Language): Layout {
   for (let count = 1; ; count++) {
     const below = count === 1 ? ADAPTER_FOLDER : `${ADAPTER_FOLDER}-${count}`;
     if (!isTaken(join(folder, below))) return { below, readme: 'README.md' };
-    // With a guide, it is a project by itself.
+    // A subfolder that has its own `GUIDE` file is a separate project, so its kit is not reused.
     if (has(below, language.kitFile) && !has(below, GUIDE))
       return { below, readme: 'README.md', isEdited: true };
   }

@@ -47,7 +47,8 @@ export function projectFiles(
     'whitewater-pages/',
   ];
   return new Map([
-    // A kit of an earlier release may lack the script that `build` names.
+    // An existing kit keeps its files. It only gets the script that `build` names, which a kit of
+    // an earlier release may lack.
     ...placed(kitFiles(language), language, layout).filter(
       ([file]) => layout.isEdited !== true || build?.endsWith(` ${file}`),
     ),
@@ -128,7 +129,10 @@ export function checksOf({ adapter }: Program, hasConfig = false): string[] {
   ];
 }
 
-/** What to type before the checks. With a project file, Whitewater builds the first program. */
+/**
+ * What to type before the checks of `programs[at]`. With a project file, Whitewater builds
+ * `programs[0]` itself.
+ */
 export function stepsBefore(
   language: Language,
   at: number,

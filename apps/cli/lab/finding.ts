@@ -25,7 +25,7 @@ export interface Finding extends Sighting {
   readonly needsPause?: boolean;
   /** Without a scenario: the key of the finding that ends its example first. */
   readonly hiddenBy?: string | undefined;
-  /** With `hiddenBy`: the test that ends so. */
+  /** With `hiddenBy`: the test that ends with that other finding. */
   readonly hidingTest?: language.TestCase;
   readonly inSuite?: string | undefined;
 }

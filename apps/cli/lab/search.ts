@@ -259,7 +259,10 @@ export function searchText({ version }: Implementation): string {
   return `lab, ${version}, edition ${NEWEST_EDITION}`;
 }
 
-/** Whether a saved scenario can stay as it is. Otherwise shrinking goes on, or the search has a shorter run. */
+/**
+ * Whether a saved scenario is shrunk enough to stay as it is. Otherwise it is shrunk further, or
+ * replaced by a shorter run of the search.
+ */
 export function isShrunk(text: string): boolean {
   const { unfinished } = remarksIn(text);
   return unfinished === 'cut' ? statementsIn(text) <= SCENARIO_LINES_MAX : unfinished === undefined;

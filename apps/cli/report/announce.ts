@@ -24,7 +24,7 @@ export function announceAndExplain(
   const { interrupted } = host;
   if (failure === undefined || engine.findCause === undefined || interrupted.aborted)
     return Promise.resolve(result);
-  // The search leaves such a failure as it is.
+  // `findCause` does not search for a cause if the Raft seems to have only elections.
   if (failure.suggestedStage?.stage === 'elections') return Promise.resolve(result);
   let due = host.now() + (engine.implementation === undefined ? BUILT_IN_DELAY_MS : 0);
   const announceIfDue = (): void => {

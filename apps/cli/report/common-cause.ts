@@ -35,7 +35,7 @@ export interface CommonCause {
   readonly declarations?: readonly {
     readonly name: string;
     readonly seen: string;
-    /** The bug that the declaration would hide. */
+    /** The bug that the adapter would hide by making this declaration. */
     readonly lookalike?: string;
   }[];
   readonly checked?: { readonly cases: number; readonly passed: number; readonly skipped: number };

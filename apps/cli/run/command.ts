@@ -112,7 +112,8 @@ async function runOnce(
     shrink,
     keepPage,
     lastFailures,
-    // Its bugs still count. But verifying them would lead other runs past the breakpoints.
+    // The listed bugs are still accepted. But their scenarios are not rerun, because those runs
+    // would hit the breakpoints too.
     known: options.debugger ? undefined : modules.known,
     raft: modules.raft,
     commandWith: (tested: Tested) => commandLine(paths, options, tested),

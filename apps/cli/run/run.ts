@@ -68,7 +68,10 @@ class Run {
   private readonly lookahead: Lookahead;
   /** Files that were read for it, until it is their turn. */
   private readonly readAhead = new Map<FoundFile, Loaded>();
-  /** The files of the last failures, undefined if they cannot run, and those tests, which have run ahead of their turn. */
+  /**
+   * `begun` has the files of the last failures, with undefined for a file that cannot run. `early`
+   * has the tests that failed last time, which have run ahead of their turn.
+   */
   private readonly begun = new Map<FoundFile, LoadedFile | undefined>();
   private readonly early = new Set<TestCase>();
   private readonly score: Score;
@@ -185,7 +188,7 @@ class Run {
       for (const test of tests) this.early.add(test);
       await this.runTests(loaded, tests, (outcome, test) => this.take(outcome, test));
     }
-    // The suite has no line for a test that passes.
+    // `suite` prints nothing for a test that passes, so say how the last failures have ended.
     if (!this.options.isSuite || this.early.size === 0 || this.interrupted) return;
     const { passed } = this.tally.verdicts;
     this.tools.progress.hide();

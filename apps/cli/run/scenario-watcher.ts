@@ -22,7 +22,7 @@ export async function watchScenarios(
     nearestExisting(resolve(folder, pickedLine(path, folder)?.path ?? path)),
   );
   const ignored = (path: string): boolean => isIgnored(path, [folder, ...places]);
-  // A build may delete folders and other files.
+  // Only changes of scenario files count, because a build may delete folders and other files.
   return watchPlaces(places, ignored, (path) => {
     if (SCENARIO.test(path)) onChange(shownPath(resolve(folder, path), folder));
   });

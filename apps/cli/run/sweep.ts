@@ -13,8 +13,10 @@ const NOTES_MAX = 20;
 type Notes = Map<string, { readonly text: string; readonly seed: string; count: number }>;
 
 /**
- * Runs the seeds in order. Returns the first failure or skip of the whole test, or else the first with a known failure or the last one, with the notes of all. Memory
- * does not grow with the number of seeds. A test of the suite is inconclusive only if it is with every seed.
+ * Runs the seeds in order, and returns the first outcome that is a failure or a skip of the whole
+ * test. If there is none, it returns the first outcome with a known failure, or else the last pass,
+ * with the notes of all seeds. Memory does not grow with the number of seeds. A test of the suite
+ * is inconclusive only if it is inconclusive with every seed.
  */
 export async function sweep(
   { first, last }: SeedRange,

@@ -143,7 +143,8 @@ export class TestRunner {
     const { engine, host, known } = this.tools;
     const { settings } = this;
     const signal = host.interrupted;
-    // A list may yet turn out to accept it.
+    // With a list of known bugs, a failure is not announced early, because the list may yet accept
+    // it.
     const failed = (result: TestResult): void => {
       if (known === undefined) this.later?.announce(test, result);
     };

@@ -21,7 +21,7 @@ export interface Watched {
   /** Those of the user's scenarios. */
   readonly paths: readonly string[];
   readonly options: RunOptions;
-  /** Absent without a command line. */
+  /** Reads the project file again. Undefined if the caller has passed no parsed command line. */
   readonly reread: Reread | undefined;
   /** One run; what it read. */
   readonly run: (options: RunOptions, host: Host) => Promise<{ readonly used: readonly string[] }>;

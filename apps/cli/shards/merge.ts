@@ -148,8 +148,9 @@ function shardRunner({ whole, shards }: Gathered): Runner {
 }
 
 /**
- * Without the implementation, it answers with what the shards have seen. They hold no commands, so an entry that they leave
- * undecided gets `fullMerge`, which has the options that are `lacking` and judges it by the runs of all shards.
+ * An examiner for a merge that lacks the implementation. It answers with what the shards have seen.
+ * Shard files store no commands, so for an entry that they leave undecided it suggests `fullMerge`.
+ * That command adds the options that are `lacking`, and judges the entry by the runs of all shards.
  */
 function recordedExaminer(
   shards: readonly ShardFile[],

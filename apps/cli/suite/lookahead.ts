@@ -188,6 +188,7 @@ function compare(one: Place, other: Place): number {
 
 /** What can change while the suite runs. */
 function inputsOf({ suite, known }: SuiteOrder): string {
-  // A panic ends its run, known or not, so the run does not depend on where a listed one turns out to be.
+  // The place of a listed panic is left out. A panic ends its run whether it is known or not, so
+  // that place cannot change the run.
   return JSON.stringify([suite, known?.map(({ site: _site, line: _line, ...rest }) => rest)]);
 }

@@ -57,7 +57,10 @@ export function namedPipes(guardWords: readonly string[], isDebugged: boolean): 
   }
 }
 
-/** The adapter gets it too, so that its kit can turn off a watchdog for a debugger. */
+/**
+ * The environment of guard.js, the process that supervises the adapter. The adapter inherits it, so
+ * that its kit can turn off a watchdog under a debugger.
+ */
 function guardEnvironment(isDebugged: boolean): NodeJS.ProcessEnv {
   // Node reads extra certificates as it starts, which can triple the time for that. Only the adapter may need them.
   const { NODE_EXTRA_CA_CERTS, ...rest } = process.env;

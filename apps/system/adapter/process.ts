@@ -29,7 +29,10 @@ const AHEAD_MAX = 4096;
 const INTERVAL_MS = 250;
 /** Milliseconds that a program has at least until its first answer, because it must start first. */
 const START_MS = 5000;
-/** Milliseconds for an answer after SIGTERM. That may have been meant for the guard alone, so an adapter that answers goes on. */
+/**
+ * Milliseconds to wait for an answer after SIGTERM. The signal may have been meant only for the
+ * supervising process (guard.js), so an adapter that answers goes on.
+ */
 const TERMINATED_MS = 1000;
 /** The signals that only come from outside, with their numbers. */
 const KILLS = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15 };

@@ -1,4 +1,5 @@
-// What the last build was made from, and the lock that lets one command build at a time. Neither names a program.
+// What the last build was made from, and the lock that lets one command build at a time. Neither
+// file stores a command to run.
 
 import { closeSync, openSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

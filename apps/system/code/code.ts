@@ -13,7 +13,10 @@ import {
 import { namedFiles } from './named-files.ts';
 import { sourceFiles } from './sources.ts';
 
-/** It gets stored, so it has no command, and its paths are only compared and shown. */
+/**
+ * Identifies the code under test. It is stored in files, so it holds no command to run, and its
+ * paths are only compared and shown.
+ */
 export interface Code {
   /** A checksum of the commands that build and start the adapter. */
   readonly commands: string;

@@ -1,4 +1,5 @@
-// How much the last steps before "fixed" may run for one bug. Each ends at the first of its two limits.
+// How much the last searches may run before one bug is called fixed. Each search ends when it
+// reaches its limit of runs or its limit of ticks.
 
 export interface Budget {
   runs: number;

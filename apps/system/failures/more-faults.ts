@@ -148,7 +148,8 @@ async function resultOf<Scenario>(
 ): Promise<TestResult> {
   const run = new modules.TestRun(testIn(text, modules), { ...options, raft: modules.raft });
   const result = await runToEnd(run, signal, {});
-  // Ctrl-C also ends the adapter, which is no finding. The first turn may end before signals are read.
+  // Ctrl-C also ends the adapter, which is not a finding. Yield twice, because the first turn of
+  // the event loop may end before signals are read.
   await breathe();
   await breathe();
   return result;

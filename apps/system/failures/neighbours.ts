@@ -94,7 +94,8 @@ async function runOf<Scenario>(
     ...{ record: true, skipsLacks: true, staysInModel: script.staysInModel },
   });
   const result = await runToEnd(run, signal, {});
-  // Ctrl-C also ends the adapter, which is no finding. The first turn may end before signals are read.
+  // Ctrl-C also ends the adapter, which is not a finding. Yield twice, because the first turn of
+  // the event loop may end before signals are read.
   await breathe();
   await breathe();
   const comments = [`${script.place} with ${what}`];

@@ -37,7 +37,10 @@ export interface Checked {
   readonly scenarios: number;
   /** Of each scenario. */
   readonly seeds: number;
-  /** Runs with one more fault, apart from those that another bug has ended. Absent if none could show it. */
+  /**
+   * Runs with one more fault, apart from those that another bug has ended. Absent if such runs
+   * cannot show the bug.
+   */
   readonly faults?: number;
   /** Edited scenarios, and random runs with related faults, that have passed. Only for an entry of a list. */
   readonly edits?: number;

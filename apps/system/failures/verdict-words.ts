@@ -45,7 +45,8 @@ export function commandFor<Scenario>(
   if (next.kind === 'more-faults')
     return `${commandName()} fuzz ${quoted(replay.file)}${testedOptions(tested)}`;
   if (next.kind === 'saved') {
-    // Without the list, the report explains the failure. With it, the run gets past an earlier bug.
+    // The command leaves out the list of known bugs, so that its report explains the failure. It
+    // keeps the list if the run must first get past an earlier bug.
     const { tolerated = [], failure } = next.result;
     const isAlone = tolerated.length + (failure === undefined ? 0 : 1) <= 1;
     return reproduceLine({ ...replay, tested: isAlone ? { ...tested, known: undefined } : tested });

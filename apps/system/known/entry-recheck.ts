@@ -60,7 +60,8 @@ export async function recheckEntry(entry: SuspectEntry): Promise<Recheck<KnownCa
     (one, at) => cases.findIndex((other) => runKeyOf(other) === runKeyOf(one)) === at,
   );
   const checked = { ...whole.checked, scenarios: scenarios.length };
-  // Those runs leave out the test's own assertions.
+  // Runs with one more fault and edited scenarios leave out the test's own assertions, so they
+  // cannot show a failure of such a line.
   if (cases.every(isOfLine)) return { answer: 'fixed', checked };
   const search = entry.faultSearch(scenarios);
   const faulted = await withOneMoreFault(search, checked);

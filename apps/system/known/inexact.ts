@@ -3,7 +3,7 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import { crashFacts, type Finding, isPanic } from '../../../sim/index.ts';
 
-/** The actual message of a panic, and the place of the entry that has accepted it. */
+/** The actual message of a panic, and the index of the entry that has accepted it. */
 export interface Inexact {
   readonly entry: number;
   readonly message: string;

@@ -39,7 +39,10 @@ export function likenessOf(
   return attributions.length === findingsOf(result).length ? 'silent' : 'other-bug';
 }
 
-/** The facts of a stall are symptoms, so a bug that is listed with some of them can cause them all. */
+/**
+ * Whether a finding is a stall that shares a fact with a stall of another entry. The facts of a
+ * stall are only symptoms, so a bug that is listed with some of them can cause them all.
+ */
 function isCommonStall(
   entry: number,
   patterns: readonly KnownPattern[],

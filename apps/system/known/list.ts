@@ -133,7 +133,10 @@ export class KnownFindings {
     return this.verifier.verify(() => true, signal);
   }
 
-  /** Verifies the cases that may have accepted some findings, and the panics that may once their place is known. */
+  /**
+   * Reruns the scenarios of the cases that may have accepted some findings. That includes listed
+   * panics that may accept a finding once the rerun has shown their function and line.
+   */
   verifyFindings(findings: readonly Finding[], signal: AbortSignal): Promise<void> {
     const hasNewPanic = findings.some(
       (finding) => isPanic(finding) && !this.patterns.some((one) => matchesFinding(one, finding)),
@@ -318,7 +321,10 @@ export class KnownFindings {
     this.saved = { ...(needsSuite && { needsSuite }), ...this.recording };
   }
 
-  /** `runs`: how many showed each entry, by its place. `ofThreads`: the inexact matches that `match` has not seen. */
+  /**
+   * `runs`: how many runs showed each entry, by the entry's index. `ofThreads`: the inexact matches
+   * of worker threads, which `match` has not seen.
+   */
   summary(
     runs: Readonly<Record<string, number>>,
     ofThreads: readonly Inexact[] = [],

@@ -38,7 +38,10 @@ const mergedEntry: Join<KnownEntry> = (base, ours, theirs) => {
   return entry;
 };
 
-/** Each session has counted only the signatures that it knew. */
+/**
+ * Takes the counts of both sides, because each fuzz session has counted only the signatures that it
+ * knew.
+ */
 const mergedRates: Join<Rates> = (base, ours, theirs) => {
   if (ours.runs !== theirs.runs) throw new Conflict(ratesName(ours));
   const isOld = (name: string): boolean =>
@@ -95,7 +98,10 @@ function byField<Whole extends object>(
   };
 }
 
-/** Keeps their order, and appends what we have added. Items with one key are paired in their order. */
+/**
+ * Merges lists by key. It keeps the order of `theirs`, and appends what `ours` has added. Items
+ * with the same key are paired in the order in which they occur.
+ */
 function byKey<Item>(
   keyOf: (item: Item) => string,
   nameOf: (item: Item) => string,

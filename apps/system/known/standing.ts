@@ -21,8 +21,9 @@ interface Command {
 }
 
 /**
- * If an expired entry has the signature of a failure that no other entry accepts, its fix is incomplete or another bug looks
- * alike. Either way the failure stays new.
+ * Sorts the entries into fixed, unfixed and undecided ones. If an entry that no longer counts has
+ * the signature of a failure that no other entry accepts, its fix is incomplete or another bug
+ * looks alike. Either way the failure stays new.
  */
 export function standingOf(
   { findings }: KnownFile,
@@ -63,7 +64,10 @@ export function standingOf(
   return { fixed, unfixed, undecided };
 }
 
-/** The same from the shards of a fuzz session, each of which has seen only its own runs. `command` would tell more. */
+/**
+ * The fixed and undecided entries over all shards of a fuzz session, each of which has seen only
+ * its own runs. `command` is suggested for the undecided entries.
+ */
 export function jointStanding(
   parts: readonly KnownSummary[],
   runs: Readonly<Record<string, number>>,

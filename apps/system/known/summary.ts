@@ -80,7 +80,10 @@ export interface OpenEntry {
   readonly reason: string;
   /** Why it cannot be called fixed. */
   readonly why: string;
-  /** The command that shows the bug, or would tell more. A shard's file does not hold it, because it names a program. */
+  /**
+   * The command that shows the bug, or would tell more. A shard's file does not store the command,
+   * because it names a program to run.
+   */
   readonly command?: string;
 }
 

@@ -8,8 +8,9 @@ export const V8_FLAGS = [
 ];
 
 /**
- * For threads that end before the compiler's longest work would pay. It costs as much as a few hundred runs.
- * Nearly every function of such a thread is called often, so none starts in the interpreter.
+ * For short-lived threads. These flags limit inlining, because full optimization costs as much time
+ * as a few hundred runs. Nearly every function of such a thread is called often, so none starts in
+ * the interpreter.
  */
 export const BRIEF_V8_FLAGS = [
   '--max-inlined-bytecode-size-cumulative=200',

@@ -43,7 +43,8 @@ export function survey(
   const test = testBy(modules.parseFile);
   const isChosen = edition !== undefined && testBy(parseFile).edition === undefined;
   const { raft, patterns = [] } = modules;
-  // A variant is no test of a list, so only what counts in a random run is tolerated.
+  // A variant is not a test that a list of known bugs names, so only the known bugs that count in a
+  // random run are tolerated.
   const known = modules.patterns && knownIn(patterns, '.');
   const options = { seed, raft, known, staysInModel: isOfSuite };
   const run = new modules.SurveyRun(modules, isChosen ? { ...test, edition } : test, options);

@@ -32,7 +32,7 @@ export interface GivenTest {
   readonly isOfSuite: boolean;
 }
 
-/** What the tests came to. */
+/** The tests that a fuzz session repeats, their variants, and the tests that it cannot repeat. */
 export interface Repeated {
   readonly tests: Tests;
   readonly variants: Variants;
