@@ -35,7 +35,8 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   const isOne = ids.length === 1;
   world.remark('note', `recovery of ${names} alone: ${state}`);
   if (excuse !== undefined) world.noteGap(checkGap('recover-alone', excuse, reason));
-  // A check that has run has counted its own excuse, and turned itself off.
+  // If the copy's final check has run, it has already counted the waiver, and turned `convergence`
+  // off.
   if (excuse !== undefined && copy.checker.checks('convergence')) countExcuse(world, excuse);
   if (state === 'impossible' && !outcome.warnings.addSkipped(place, reason)) {
     const note = `cannot check whether ${names} ${isOne ? 'recovers' : 'recover'} alone: ${reason}`;

@@ -28,7 +28,10 @@ export class AimedEvents {
       this.events.push(event);
   }
 
-  /** The `when` statements that answer the oldest new event, each at the line of the random run. */
+  /**
+   * The `when` statements that react to the oldest event that the generator has not seen. Each gets
+   * the source position of the statement that began the random run.
+   */
   answerNext({ frames, world, test }: RunState): readonly Place[] {
     const event = this.events[this.told];
     this.told += 1;

@@ -23,7 +23,10 @@ export interface Change {
   readonly key: unknown;
   /** Puts back what was there before. It gets the world, because a copy of the run has its own. */
   readonly undo: (world: World) => unknown;
-  /** For a change of later nodes: the same change of a node that has inherited it. */
+  /**
+   * For a change of `LATER`, the stand-in for nodes that join later: the same change for a node
+   * that has joined and inherited it.
+   */
   readonly heirs?: ((id: Endpoint) => readonly Change[]) | undefined;
   /** Puts the end into the hash and the trace, unless `undo` does. Called once for all changes of a statement. */
   readonly note?: (world: World, text: string) => void;
@@ -66,7 +69,7 @@ export function pausing({ id, isLive }: Server): readonly Change[] {
   return isLive ? [{ key: `pause ${id}`, undo: (world) => faults.resume(world, id) }] : [];
 }
 
-/** A change of one node. A new node inherits it if that is `LATER`. */
+/** A change of one node. If `id` is `LATER`, each new node inherits the change. */
 function ofNode(what: string, id: Endpoint, undo: (world: World, id: Endpoint) => unknown): Change {
   return {
     key: `${what} ${id}`,
@@ -168,7 +171,10 @@ export function linksOf(link: Link, scope: Scope): readonly Direction[] {
   return coveredLinks(link, scope, [endpointsOf(link.from, scope), endpointsOf(link.to, scope)]);
 }
 
-/** Each direction that a fault on a link covers. */
+/**
+ * Each direction that a fault on a link covers. Unlike `linksOf`, that may include nodes that join
+ * later.
+ */
 export function coveredLinks(
   link: Link,
   scope: Scope,

@@ -19,7 +19,7 @@ export function departureOf(action: Action, about: Implementation): ExcludableFa
   return faults.find((fault) => isOutside(about, fault) && causes(action, fault));
 }
 
-/** Whether a statement, or the one after its colon, is such a fault. */
+/** Whether a statement, or the statement after its colon, causes `fault`. */
 export function causes(action: Action, fault: ExcludableFault): boolean {
   if ('statement' in action) return causes(action.statement.action, fault);
   return CAUSED_BY[fault]?.test(nameOf(action)) === true;

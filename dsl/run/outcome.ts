@@ -58,7 +58,10 @@ interface Requested {
 export class Outcome {
   /** Whether nothing more is carried out. */
   hasEnded = false;
-  /** Whether an exception has ended the run, so that not even an open one can go on. */
+  /**
+   * Whether an exception has ended the run. Then not even a run that is open for more statements,
+   * as in the REPL, can go on.
+   */
   hasBrokenDown = false;
   /** Whether the final recovery has begun. */
   isRecovering = false;

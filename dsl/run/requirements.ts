@@ -108,7 +108,7 @@ function withAdvice(lack: Lack | undefined, action: Action): Lack | undefined {
 function adviceFor({ code }: Lack, action: Action): string | undefined {
   if (code === 'needs-reads' && action.kind === 'clientReads' && action.how === null)
     return 'to read through the log, begin the file with `edition 0.9`, or add `--edition 0.9`';
-  // Most tests set a timer only to choose their leader.
+  // Most tests set a timer only to choose their leader, so suggest `elect` instead.
   if (code !== 'needs-timeouts' || action.kind !== 'set') return undefined;
   const named = operandText(action.target.selector);
   const node = nodeIndex(named) === undefined ? 'NODE' : named;

@@ -21,7 +21,7 @@ export function stageLackOfTest(test: TestCase, about: Implementation): Lack | u
     return laterStageLack(test.stage, 'the test has a `stage` line');
   if (test.stage === undefined && test.isSaved === true)
     return laterStageLack(undefined, 'this failure was found without a stage');
-  // Without writes, nothing but the status shows whether anybody leads.
+  // The stage `elections` has no client writes, so only the status shows whether anybody leads.
   return stage === 'elections' ? lackOf(['status'], about) : undefined;
 }
 

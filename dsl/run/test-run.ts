@@ -331,7 +331,8 @@ export class TestRun {
           copy.execute(generated(parseStatement(line), place));
           if (!copy.hasEnded) copy.watcher.check();
         } catch (error) {
-          // That is no finding, and the search cannot say what lies behind it.
+          // A run that cannot continue is not a finding. It ends the search, which cannot tell what
+          // states would follow.
           if (error instanceof CannotContinue && !world.halted && !copy.hasFailed) throw error;
           copy.outcome.breakDown(error);
         }

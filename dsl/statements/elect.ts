@@ -59,7 +59,10 @@ interface Limits {
   /** The ticks that the node gets. */
   readonly most: number;
   readonly deposesFrom: number;
-  /** Whether it gets as many again if a leader is in its way. So an older edition changes only runs that would fail. */
+  /**
+   * Whether the node gets `most` ticks more if a leader is in its way. Older editions depose that
+   * leader only in this extra time, so only runs that would otherwise fail change.
+   */
   readonly hasOvertime: boolean;
 }
 

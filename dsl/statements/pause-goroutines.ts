@@ -32,7 +32,8 @@ export const pauseGoroutines = statement({
     ofNodes(nodes, run, (server) => goroutinePause(server, textOf(place, run))),
   effect: ({ place, nodes }, run) => {
     const name = textOf(place, run);
-    // A place that is gone has a note of its own.
+    // A pause at a place that the library's code no longer has gets another note, so it needs no
+    // probe.
     if (run.world.raft.about.places?.some((known) => known.name === name) !== true) return [];
     const holds = ({ goroutines }: Server): boolean => goroutines.wanted.has(name);
     const caught = ({ goroutines }: Server): number => goroutines.caught?.get(name) ?? 0;

@@ -128,7 +128,10 @@ export class ValueGrammar extends EmbeddedActionsParser {
     return { kind: 'path', selector, names, span: t.spanBetween(first, this.LA(0)) };
   });
 
-  /** What follows the selector of a path, in the table's spelling. A key or the name of an own value stays as it is. */
+  /**
+   * The properties that follow the selector of a path, in their canonical spelling. A key of the
+   * state machine, or the name of an own value, stays as it was written.
+   */
   readonly properties = this.RULE('properties', (): readonly Name[] => {
     const names: Name[] = [];
     this.AT_LEAST_ONE(() => {

@@ -89,7 +89,10 @@ export class Warnings {
     return () => this.add(place, remark);
   }
 
-  /** Call it just before a statement acts, and its result if it could. */
+  /**
+   * Call this just before a statement acts. If the statement could act, call the returned function
+   * afterwards.
+   */
   beginFault(
     effect: Effect<unknown> | undefined,
     action: Action,
@@ -128,7 +131,10 @@ export class Warnings {
     this.endedAt = momentOf(this.state.world);
   }
 
-  /** The remarks beside the `listed` warnings, which fail no strict run. Some may explain why a later line has failed. */
+  /**
+   * The remarks that are not among the `listed` warnings. These remarks never fail a strict run,
+   * but some may explain why a later line has failed.
+   */
   listNotes(verdict: Verdict, listed: readonly Warning[]): readonly Warning[] {
     const {
       misread,

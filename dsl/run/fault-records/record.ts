@@ -21,6 +21,9 @@ export interface FaultRecord {
   readonly causes?: readonly ExcludableFault[];
   /** Only editions with this switch draw it, unless a test names it. */
   readonly drawnIf?: keyof World['edition'];
-  /** Whether the runs of an implementation that lacks its `needs` are as if it did not exist. Other kinds are drawn all the same. */
+  /**
+   * If true, this kind is never drawn for an implementation that lacks its `needs`, so it does not
+   * affect that implementation's runs. Other kinds are drawn even if they cannot be carried out.
+   */
   readonly isDrawnOnlyIfPossible?: boolean;
 }

@@ -1,4 +1,5 @@
-// Shows a run to the probes of its written faults. It listens only while a probe is open, so other runs pay nothing.
+// Passes the events of a run to the probes of the faults that its scenario names. It listens only
+// while a probe is open, so other runs pay nothing.
 
 import type { Listener, World } from '../../../sim/index.ts';
 import type { Place } from '../../run/frames.ts';
@@ -65,7 +66,7 @@ export class FaultWatch {
     this.review();
     this.show('statement', place);
     if (place.statement.action.kind !== 'explore') return;
-    // The faults take effect in the copies that it searches.
+    // The faults take effect in the copies that `explore` searches, so they all count as effective.
     for (const watch of this.open) this.effective.add(watch.place.statement);
     this.open = [];
   }

@@ -42,7 +42,9 @@ type Links = readonly (readonly [End, End])[];
 /** Whether a fault is in effect on a link. */
 type Holds = (network: Network, link: Direction) => boolean;
 
-/** The link between later nodes has the settings of the whole network. */
+/**
+ * Stands for any endpoint. The link from `LATER` to `LATER` has the settings of the whole network.
+ */
 const ANY_END: End = { ids: [LATER], adds: () => true };
 const EVERY_LINK: Links = [[ANY_END, ANY_END]];
 
@@ -96,7 +98,10 @@ export function delayEffect(links: Links, latency: Range, { world }: Scope): rea
 }
 
 const PAST = { lose: 'lost', duplicate: 'duplicated', reorder: 'reordered', replay: 'replayed' };
-/** The network calls a packet `replayed` that it has also duplicated. */
+/**
+ * A packet that is both duplicated and replayed is labelled `replayed`, so that label also counts
+ * for `duplicate`.
+ */
 const DIVERSIONS = {
   lose: ['lost'],
   duplicate: ['twice', 'replayed'],
@@ -145,7 +150,8 @@ function onLinks(
   const ends = links.flat();
   if (!ends.some((end) => isLate(end, LATER))) return [effect];
   const isJoiner = (id: Endpoint): boolean => ends.some((end) => isLate(end, id));
-  // A joiner would have the fault if the nodes of its end still have it.
+  // An older edition gives a joining node no fault. To tell whether edition 0.9 would, look at the
+  // nodes that its end of the link named.
   const standIns = (end: End, id: Endpoint): End['ids'] => (isLate(end, id) ? end.ids : [id]);
   const escapes = (world: World, { from, to }: Direction): boolean =>
     links.some(
@@ -183,7 +189,8 @@ function endsCuts(
   isJoiner: (id: Endpoint) => boolean,
 ): boolean {
   if (action.kind !== 'heal') return action.kind === 'partition';
-  // A role names no node of a black box, which the statement itself must report.
+  // Without a status, a role such as `leader` selects no node. The statement itself must report
+  // that, so its nodes are not resolved here.
   if (!isReported(world.raft.about, 'status')) return true;
   return action.nodes.some((node) => endpointsOf(node, { world, variables }).some(isJoiner));
 }
@@ -216,7 +223,11 @@ export function detourEffect(
   return [effect, ...ruleEffect(filter, scope)];
 }
 
-/** Only what a filter misses in an older edition. A rule counts what it catches, and `Warnings` reads that. */
+/**
+ * The probe of a `drop` or `hold` rule. It watches only for messages of new nodes that the filter
+ * misses in an older edition. The rule itself counts what it catches, and `Warnings` reads that
+ * count.
+ */
 export function ruleEffect(filter: MessageFilter, scope: Scope): readonly Probe[] {
   const [isFromAll, isToAll] = [filter.from, filter.to].map(
     (end) => end !== null && namesAll(end, scope),

@@ -22,7 +22,7 @@ interface NodeFault {
   readonly needsRunning?: boolean;
 }
 
-/** The nodes under a fault in any copy of a world. */
+/** Returns a function that finds the nodes under a fault, in the world or in any copy of it. */
 export function serversUnder(
   selectors: readonly Operand[],
   scope: Scope,

@@ -152,7 +152,7 @@ export function compactionEffect(id: NodeId, upTo: number, { world }: Scope): Pr
   return { on: { state }, otherwise };
 }
 
-/** In an older edition, `compact` drops the entries that `snapshot.keep` asks for. */
+/** In an older edition, `compact` also drops the entries that `snapshot.keep` asks to keep. */
 export function ignoredKeep({ world }: Scope): readonly Probe[] {
   const { snapshotKeep } = world.settings;
   if (snapshotKeep === 0 || world.edition.compactKeepsEntries === true) return [];
