@@ -162,7 +162,7 @@ function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId):
       [`disk ${id} fails next snapshot ${dice.pick(['save', 'load', 'load'])}`],
       can.has('snapshot-errors') && isOfSnapshot ? 8 : 0,
     ],
-    // The writes that follow become steps of their own.
+    // On a slow disk, each of the following writes becomes a separate step that a fault can hit.
     [[`disk ${id} slow ${dice.pick([1, 2, 4, timeout])} for ${2 * timeout}`], 2],
     [[`disk ${id} full ${lasting}`], 2],
     [[`pause apply on ${id} ${lasting}`], 1],
@@ -196,7 +196,7 @@ export function rareSteps(context: Context): Step {
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const { length: voters } = leaderAndVoters(context)?.voters ?? [];
-  // With small batches, a repair has more steps.
+  // With small batches, a log repair has more steps, so it gets a higher weight.
   const repairs = leader.options.batchEntriesMax <= 3 ? 9 : 4;
   const steps = context.dice.weighted([
     [logRepair, voters > 1 ? repairs : 0],
@@ -229,11 +229,11 @@ function logRepair(context: Context, id: NodeId, others: readonly NodeId[]): Ste
     'settle',
     election(others, 85),
     dice.chance(75) ? progress : outrun(id),
-    // Another leader knows nothing of that log yet.
+    // A further leader knows nothing yet about the log of the isolated node.
     dice.chance(20) && election(others, 85),
     dice.weighted<Step>([
       [[slowDisk(context, id), heal], 2],
-      // Its first access comes before any event.
+      // The node first reads its storage before any event, so the error is injected in advance.
       [[`disk ${id} fails next read`, heal], can.has('read-errors') ? 5 : 0],
       [afterTruncation, 3],
       [betweenWrites(id, heal), 1],
@@ -261,7 +261,8 @@ function snapshotInstallation(context: Context, leader: NodeId, others: readonly
           heal,
         ],
   ];
-  // The snapshot waits behind a write, together with the node's own work.
+  // The leader's snapshot waits behind a stalled write, together with the node's own snapshot or
+  // another operation.
   const afterStall = [
     `disk ${id} full`,
     outrun(id),

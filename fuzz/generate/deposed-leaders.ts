@@ -21,7 +21,10 @@ export function isLeaderCutOff(world: World): boolean {
   return !hasMajority(core.configuration, (voter) => !world.network.isCut(id, voter));
 }
 
-/** A leader that is cut off notices that later if its clock stops. Leases must not rely on such a clock. */
+/**
+ * Stops the clock of a leader that is cut off, so that it steps down later. Never with lease reads,
+ * because a stopped clock breaks a lease.
+ */
 export function delayedStepDown(context: Context): Step {
   const leader = context.world.leader();
   if (leader === undefined || leader.options.leaseReads || !context.dice.chance(35)) return null;

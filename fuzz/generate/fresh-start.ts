@@ -32,7 +32,10 @@ function regrowth(context: Context): Step {
   return changes.slice(0, lacking).map((line) => [line, 'settle', 'tick 5']);
 }
 
-/** Whether a leader has committed its whole log. Of a black box, whether there seems to be a leader. */
+/**
+ * Whether a leader has committed its whole log. If the adapter does not report writes, whether
+ * there seems to be a leader.
+ */
 function isWorking(world: World): boolean {
   const leader = presumedLeader(world);
   if (leader?.isLive !== true) return false;

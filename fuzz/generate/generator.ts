@@ -113,7 +113,10 @@ export class Generator implements RandomStream {
   /** The last term whose leader was cut off. */
   private cutOffTerm = 0;
   private hasOverlapped = false;
-  /** Whether an aimed fault has added steps to this decision. Only one does, or these could go on for ever. */
+  /**
+   * Whether an aimed fault has added steps since the generator last chose what to do. Only one
+   * aimed fault may do so, or added steps could lead to further ones for ever.
+   */
   private hasSequel = false;
   /** Situations covered so far, and the time of the last new one. */
   private covered = 0;
@@ -140,7 +143,10 @@ export class Generator implements RandomStream {
     return this.aims && !this.hasEnded && !this.isBusyPhase;
   }
 
-  /** No other fault comes then, because it would excuse an operation that does not succeed. */
+  /**
+   * No other fault is added during a busy phase, because the checks would then accept an operation
+   * that does not succeed.
+   */
   private get isBusyPhase(): boolean {
     return this.decisions === 1 && isOn({ profile: this.profile }, 'busy-phases');
   }
@@ -199,7 +205,10 @@ export class Generator implements RandomStream {
     }
   }
 
-  /** Each of these happens once in a term. */
+  /**
+   * Reacts to a leader that is cut off, and to a deposed leader that still acts as one. Each
+   * reaction happens at most once in a term.
+   */
   private meetDeposedLeader(world: World): void {
     const term = world.leader()?.core.currentTerm ?? 0;
     if (this.aims && term > this.cutOffTerm && isLeaderCutOff(world)) {

@@ -8,7 +8,7 @@ import type { Statement } from '../../dsl/index.ts';
 import { isReported, mayVote, newestConfiguration, type World } from '../../sim/index.ts';
 import { streamsOf } from './dice.ts';
 
-/** How many runs keep such requests, in percent. Twice as many since edition 0.9. */
+/** How many runs keep their invalid requests, in percent. Twice as many do since edition 0.9. */
 const KEEPING_PERCENT = 10;
 
 /** Whether the run with this seed leaves them out. `words` are those of its `run random` line. */

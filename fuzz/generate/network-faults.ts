@@ -175,7 +175,8 @@ export function holds(context: Context): Step {
 
 export function deliveries(context: Context): Step {
   const { edition, network } = context.world;
-  // The repairs of edition 0.9 seldom leave a hold in place.
+  // Since edition 0.9, a run repairs its cluster so often that messages are seldom held, so hold
+  // some first.
   const needsHold = edition.aimsFaults === true && network.held.length === 0;
   return needsHold ? [holds(context), 'tick 3', delivery] : delivery(context);
 }

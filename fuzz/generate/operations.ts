@@ -77,7 +77,8 @@ export function readOnlyPeers(context: Context): Step {
   const sources = ids(running(context)).filter((id) => id !== node);
   if (sources.length === 0) return false;
   const attach = `attach ${node} to ${context.dice.pick(sources)}`;
-  // Where single operations are rare, two of them would hardly ever make a chain, or add a peer.
+  // Separately drawn operations would hardly ever chain two read-only peers, or add a peer to the
+  // configuration. So one draw may do both steps.
   const { edition, raft } = context.world;
   const mayJoin = edition.aimsFaults === true && raft.about.can.has('read-only-peers');
   if (mayJoin && context.dice.chance(35)) return [attach, 'tick 8', `add ${node}`, 'tick 8'];

@@ -35,7 +35,10 @@ export interface Profile {
   readonly overlapPercent?: number;
   /** A cluster that does not work is repaired before a sequence of faults. */
   readonly freshStartPercent?: number;
-  /** A single fault comes before a decision. Sequences take so long that single faults would be rare otherwise. */
+  /**
+   * An extra single fault comes before the generator's next choice. Sequences take so long that
+   * single faults would be rare otherwise.
+   */
   readonly extraFaultPercent?: number;
   readonly clients: number;
   /** How many keys the clients use: 1 to 3. */
@@ -84,7 +87,8 @@ export function drawProfile(
   const dice = streamsOf(seed, 'profile');
   const isQuiet = dice('quiet').chance(30);
   const pace = currentName(overrides.pace) ?? drawPace(seed);
-  // A long run would pay for the long log in every later snapshot and copy.
+  // A backlog makes the log long, which would slow down every later snapshot and copy of a long
+  // run.
   const isAffordable = (name: RandomFault): boolean =>
     name !== 'long-backlogs' || pace === 'stepwise' || words.includes(name);
   const faults = drawFaults(dice, words, edition, about).filter(([{ name }]) => isAffordable(name));

@@ -31,7 +31,10 @@ export function profileWithin(
   return { ...profile, faults, keepsOrder: isOutside(about, 'reordering') && !isAsked };
 }
 
-/** Whether a step of a fault sequence leaves the stage or the model. If `words` name faults, the model does not count. */
+/**
+ * Whether a step of a fault sequence is outside the stage or the model. If `words`, the arguments
+ * of `random`, name kinds of faults, only the stage counts.
+ */
 export function isLeftOut({ action }: Statement, world: World, words: readonly string[]): boolean {
   const { about } = world.raft;
   if (isBeyondStage(action, world)) return true;

@@ -27,8 +27,9 @@ export interface Neighbour {
 const MISSES_MAX = 200;
 
 /**
- * The scenarios take turns. Every other edit of a scenario is the next of its siblings and other clusters, as long as
- * these last. The others are one to three edits of any kind.
+ * Edits the scenarios in turn. Every second edit of a scenario is the next one from a fixed list,
+ * until that is used up: a similar statement (siblings.ts) or another cluster (clusters.ts). The
+ * other edits combine one to three edits of any kind.
  */
 export function editedScenarios(
   scripts: readonly Script[],

@@ -75,7 +75,10 @@ const TOPICS: readonly (readonly [RegExp, readonly RandomFault[]])[] = [
   [/\battach\b/, ['read-only-peers']],
 ];
 
-/** Some kinds for most topics of a scenario, and some for a topic that it may lack: the open path can need either. */
+/**
+ * Chooses kinds of faults for most topics of a scenario, and for some topics that it may lack. The
+ * path that an incomplete fix leaves open can need either.
+ */
 export function relatedFaults(scenario: string, about: Implementation, dice: Dice): RandomFault[] {
   const possible = (kinds: readonly RandomFault[]): RandomFault[] =>
     kinds.filter(

@@ -62,7 +62,7 @@ function replacedByEach(place: Place, lines: readonly string[]): Edit[] {
   return lines.filter((line) => line !== place.line).map((line) => replaced(place, [line]));
 }
 
-/** The same, after a line that runs as soon as there is a leader. */
+/** Replaces a line, and also inserts the line `first` where the scenario first has a leader. */
 function prepared(place: Place, first: string, line: string): Edit {
   const { outline } = replaced(place, [line]);
   const start = Math.min(afterElection(outline), place.at);

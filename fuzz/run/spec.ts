@@ -100,8 +100,9 @@ const STEADY_TICKS: Weights = [
 ];
 
 /**
- * Since edition 0.9, fewer ticks are lost on clusters that cannot work, and a stepwise run has several sequences of faults.
- * A tick of a working cluster costs more, so the long runs are as many as 1.25 times the cost of edition 0.8 allows.
+ * Since edition 0.9, fewer ticks are lost on clusters that cannot work, and a stepwise run has
+ * several sequences of faults. A tick of a working cluster costs more, so the share of long runs is
+ * limited to keep the cost at 1.25 times that of edition 0.8.
  */
 const AIMED = {
   sizes: [

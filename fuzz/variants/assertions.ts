@@ -38,7 +38,11 @@ export function withoutAssertion(statement: Statement, { ticks, slack }: Course)
   return [...printStatements([plain]), ...(hasWaited ? [`tick ${ticks}`] : [])];
 }
 
-/** Null if nothing is left of it. A recording has the values of `let`, and lets every request fail. */
+/**
+ * The statement without its expectation, or null if nothing is left. `let` and expected errors can
+ * go, because a recorded run has the values of variables filled in, and allows every request to
+ * fail.
+ */
 function withoutExpectation(statement: Statement): Statement | null {
   const { action } = statement;
   if (isAssertion(statement) || action.kind === 'let') return null;

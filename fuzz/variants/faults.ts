@@ -164,7 +164,10 @@ export class FaultFinder {
     ]);
   }
 
-  /** The last pause before a stretch, unless a rival comes in between. */
+  /**
+   * The last point between two ticks or statements before a stretch. If events in between would
+   * take the fault, it is the stretch's own point.
+   */
   private before(stretch: number, isRival: Rival): Point | null {
     for (let at = stretch; at >= 0; at -= 1) {
       const { point, events } = this.stretches[at];
@@ -174,7 +177,10 @@ export class FaultFinder {
     return this.stretches[stretch].point;
   }
 
-  /** The first pause after a stretch, or the point before a rival that comes earlier. */
+  /**
+   * The first point between two ticks or statements after a stretch. If earlier events would take
+   * the fault, it is the point just before them.
+   */
   private after(stretch: number, isRival: Rival): Point | null {
     for (let at = stretch + 1; at < this.stretches.length; at += 1) {
       const { point, events } = this.stretches[at];

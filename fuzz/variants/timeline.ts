@@ -20,7 +20,7 @@ export interface Stretch {
   readonly events: readonly TraceEvent[];
 }
 
-/** Their deliveries do not wait for `at event`. */
+/** `at event` cannot run a statement between the deliveries that these statements make. */
 const DELIVERING: readonly string[] = ['deliver', 'resume', 'calm'];
 /** They are recorded as the statements that they lead to. */
 const BLOCKS: readonly string[] = ['repeat', 'call', 'runRandom'];

@@ -12,7 +12,10 @@ export interface Variant {
   readonly fault: string | null;
   /** A file with one test. */
   readonly text: string;
-  /** For `RunOptions`: the fault must not make the test's own lines leave the library's model. */
+  /**
+   * For `RunOptions`: the variant is skipped if the added fault makes the test's own lines leave
+   * the library's model.
+   */
   readonly staysInModel: boolean;
   /** Whether it is the last fault of its moment. */
   readonly endsMoment: boolean;
@@ -26,7 +29,10 @@ interface Entry {
 
 interface Candidate extends Moment {
   readonly script: Script;
-  /** How many moments of its kind come before it in its test, in the order of `lot`. */
+  /**
+   * How many moments of its kind come before it in its test, when they are sorted by the random
+   * number `lot`.
+   */
   readonly repeats: number;
   readonly lot: number;
 }

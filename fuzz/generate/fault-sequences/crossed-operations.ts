@@ -34,7 +34,7 @@ export function crossedOperations(context: Context): Step {
     steps.push([gap, (later) => operation(later, leader, other)]);
   }
   const [fault, end] = obstacle(context, leader, other);
-  // With time, the other node falls behind.
+  // Requests and a wait after the fault let the other node fall behind.
   const lead = (later: Context): Step =>
     later.world.leader()?.id === leader &&
     later.dice.chance(45) && [requestsToLeader, wait(later, [-1, 3, timeout])];

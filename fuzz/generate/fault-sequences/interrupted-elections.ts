@@ -37,7 +37,10 @@ function campaigns(id: NodeId): (context: Context) => boolean {
   return ({ world }) => world.node(id).state === 'candidate';
 }
 
-/** A campaign waits for its order, its disk, its requests or their answers. */
+/**
+ * Stalls a campaign at one step: its TimeoutNow, its disk write, its vote requests or their
+ * responses.
+ */
 function stalledCampaign(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
   const { dice, world } = context;
   const id = dice.pick(others);
@@ -61,7 +64,8 @@ function stalledCampaign(context: Context, leader: NodeId, others: readonly Node
       wait(context),
     ];
   }
-  // A campaign lasts longer if its clock stops. Leases must not rely on such a clock.
+  // A campaign lasts longer if the candidate's clock stops. Never with lease reads, because a
+  // stopped clock breaks a lease.
   const isSlow = !world.node(id).options.leaseReads && dice.chance(90);
   return [
     start,

@@ -39,7 +39,8 @@ export function missedChanges(context: Context): Step {
     [[`isolate ${absent}`, `heal ${absent}`], 3],
     [[`crash ${absent}`, `restart ${absent}`], 1],
   ]);
-  // Without pre-vote, a long absence is worth more: the node returns with a later term.
+  // Without pre-vote, this short absence is drawn less often, because after a long one the node
+  // returns with a later term.
   if (isVoter && dice.chance(world.node(absent).options.preVote ? 40 : 15)) {
     const followers = voters.filter((id) => id !== absent && id !== cluster.leader.id);
     const side = [absent, ...dice.take(followers, voters.length >> 1)];

@@ -192,7 +192,11 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
   };
 }
 
-/** Without campaigns, an election takes several timeouts. A transfer is faster, and a hopeless election is mostly left out. */
+/**
+ * Elects a node of an implementation that cannot be told to campaign. Such an election takes
+ * several timeouts, so a leadership transfer may replace it. An election that the node cannot win
+ * is mostly left out.
+ */
 function steeredElection(id: NodeId, transferPercent: number): Step {
   return ({ dice, world }) => {
     const leads = (later: Context): boolean => later.world.leader()?.id === id;

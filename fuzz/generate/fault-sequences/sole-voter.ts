@@ -31,7 +31,7 @@ export function soleVoters(context: Context): Step {
         ? hastyDeparture(`${verb} ${voter}`, id, voter)
         : [`${verb} ${voter}`, 'tick 12'],
     ),
-    // The leader has to refuse this.
+    // The leader must reject this change, which would leave no voter.
     isAimed && dice.chance(60) && [`${verb} ${id} through ${id}`, 'settle'],
     isAimed && [burst(1), 'settle'],
     dice.chance(80) && slowDisk(context, String(id)),

@@ -23,7 +23,8 @@ export function strainedLeases(context: Context): Step {
   const rivals = dice.take(others, others.length >> 1);
   const voters = others.filter((other) => !rivals.includes(other));
   const lease = { leader: id, voters, rivals };
-  // Only without pre-vote do the rivals reach a later term, of which their answers can tell. One voter must be enough for them.
+  // Only without pre-vote do the rivals reach a later term, which their late responses then carry.
+  // The rivals must also need only one more vote for a majority.
   const hasLateAnswers =
     voters.length === rivals.length &&
     world.raft.about.can.has('transfer') &&
@@ -105,7 +106,10 @@ function temptation(context: Context, { leader, voters }: Lease): Step {
   ]);
 }
 
-/** The leader becomes one of its successor's voters. The rivals get its old requests late, and answer them during the lease. */
+/**
+ * The leader transfers its leadership, and becomes one of the voters on which its successor's lease
+ * rests. The rivals get the former leader's requests late, and respond during that lease.
+ */
 function lateAnswers(context: Context, { leader: former, voters, rivals }: Lease): Step {
   const [leader, ...rest] = voters;
   const lease = { leader, voters: [former, ...rest], rivals };
