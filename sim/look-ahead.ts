@@ -55,7 +55,10 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect)
   const steps: Ahead[] = [];
   /** Nodes that may get something in between. */
   const waiting: NodeId[] = [];
-  /** Nodes with a message of the kind `other`. What follows it is guessed, but listed only in the next look. */
+  /**
+   * Nodes that get a message of the kind `other`. Their later calls are guessed, but enter their
+   * agenda (protocol/agenda.ts) only at the next look-ahead.
+   */
   const unlisted: NodeId[] = [];
   let seen = due.length;
   for (let offset = 0; offset < due.length; offset++) {

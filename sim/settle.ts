@@ -63,7 +63,10 @@ class Polls {
   private rounds = 0;
   /** Those at the end in which no leader took part at all. */
   private roundsWithoutLeader = 0;
-  /** Those at the end with only messages of replication, with which nobody looks for a leader. */
+  /**
+   * The latest rounds in a row that had only replication messages, so that nobody was looking for a
+   * leader.
+   */
   private roundsWithoutPoll = 0;
   /** A round delivers as many packets as were in flight when it began. */
   private left: number;

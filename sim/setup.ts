@@ -79,7 +79,10 @@ export interface WorldSetup {
   readonly eventsPerTick?: number;
   /** A fault outside the library's model throws `Unsupported`, instead of being carried out. */
   readonly staysInModel?: boolean | undefined;
-  /** @internal A call that is left halfway throws `CannotContinue` if `off` keeps it from being a violation. */
+  /**
+   * @internal A call that is left halfway throws `CannotContinue` if it is no violation, because
+   * its property is listed in `off`.
+   */
   readonly needsWholeCalls?: boolean;
   /** Properties that are not checked. */
   readonly off?: readonly PropertyId[];

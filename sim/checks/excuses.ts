@@ -1,4 +1,5 @@
-// The excuses of `sim/common/gaps.ts` as exemptions, for the rules that declare them.
+// Exemptions for the reasons why a cluster cannot be expected to recover (`sim/common/gaps.ts`).
+// Each rule declares those that apply to it.
 
 import { type Excuse, EXCUSES } from '../common/gaps.ts';
 import type { Exemption } from './waivers.ts';

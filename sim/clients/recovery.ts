@@ -117,7 +117,10 @@ function restartAll(world: World, recovery: Recovery): void {
   }
 }
 
-/** Checks the answers so far, and turns off what the recovery can break. */
+/**
+ * Checks the clients' answers so far, and turns off the properties that the statement `recover` can
+ * break.
+ */
 function endChecks(world: World, why: string, fencing: readonly NodeId[]): void {
   const { rules } = world.checks;
   const voided = VOIDED_BY_RECOVERY.filter((property) => world.checker.checks(property));

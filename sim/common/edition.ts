@@ -82,13 +82,23 @@ export interface Edition {
   readonly compactKeepsEntries?: boolean;
   /** A strict run fails on every fault that never took effect. Otherwise most of them only get a note. */
   readonly failsOnIdleFaults?: boolean;
-  /** A plain read goes through the log if there is no ReadIndex. Otherwise it does so only if writes are not reported. */
+  /**
+   * A plain read goes through the log if there is no ReadIndex. Without this switch, it does so
+   * only if the adapter does not report writes either.
+   */
   readonly fallsBackToLogReads?: boolean;
-  /** `elect` soon deposes a leader that rejects votes. Otherwise only a written line without `within` does, once its time is up. */
+  /**
+   * `elect` soon deposes a leader that rejects votes. Without this switch, only a written `elect`
+   * without `within` does so, once its time is up.
+   */
   readonly deposesStickyLeaders?: boolean;
   /** Random runs aim faults at events, cross operations, and spend little time on a cluster that cannot work. */
   readonly aimsFaults?: boolean;
-  /** A host that has stopped a removed leader three times lets it lead until its successors know of the removal, and then stops it for good. */
+  /**
+   * A host stops a leader whose removal is applied. If that has happened three times for one
+   * removal, the host lets the node lead until its successors know of the removal, and then stops
+   * it for good.
+   */
   readonly sparesRemovedLeaders?: boolean;
   /** A sender also learns of a snapshot that is discarded while it waits, as by the crash of a paused receiver. */
   readonly reportsDiscardedSnapshots?: boolean;

@@ -85,7 +85,11 @@ export function isPanic({ rule, facts }: Finding): boolean {
   return rule === 'crash' && facts.length === 1;
 }
 
-/** Two assertions can have the same message, such as none. A library's own error can surface in several functions. */
+/**
+ * Whether two panics with the same message come from different assertions. In different functions,
+ * that holds only for a commonplace message, such as none, because a library's own error can
+ * surface in several functions.
+ */
 function isPanicElsewhere(one: Finding, other: Finding): boolean {
   if (!isPanic(one) || one.facts[0] !== other.facts[0]) return false;
   return differ(one.site, other.site) ? isCommonplace(one.facts[0]) : differ(one.line, other.line);

@@ -45,13 +45,21 @@ export type Notice =
   /** The library has got an error that the test asked for. */
   | { readonly kind: 'raised'; readonly access: StorageAccess }
   | Stopped
-  /** A wiped node leads as the sole voter of a configuration that it was given, and does not know that it was added again. */
+  /**
+   * A wiped node leads as the sole voter of an old configuration that it has received. It does not
+   * know that it was added again.
+   */
   | { readonly kind: 'former-leader' }
   /** The log on the disk now continues from a stored snapshot that is not the newest. */
   | { readonly kind: 'older-snapshot'; readonly snapshot: Snapshot }
-  /** The library's commit index has fallen below its snapshot or durable state, where the node's data stays. */
+  /**
+   * The library's commit index has fallen below its snapshot or its durable state. The mirror's
+   * commit index does not follow it there.
+   */
   | { readonly kind: 'commit-fell'; readonly commitIndex: LogIndex }
-  /** The node's data has only the part of the library's commit index that is about its log. */
+  /**
+   * The mirror keeps only the part of the library's commit index that lies within the node's log.
+   */
   | { readonly kind: 'commit-beyond-log' | 'commit-fell-outside-log' }
   /** The library's own shutdown has returned, and so many requests still wait for it. */
   | { readonly kind: 'shut-down'; readonly open: number }
@@ -135,7 +143,10 @@ export interface Library {
   readonly hearsOfLosses: boolean;
   /** Hands out what a node wants done as it starts. Null if that comes with its next call. */
   readonly afterStart: ((node: Node, out: Output) => void) | null;
-  /** Makes a call that needs no translation, for a `step` with its `packet`. Returns why it was refused. */
+  /**
+   * Passes a call of the adapter protocol to a node as it is. `packet` is the message of a `step`.
+   * Returns why the call was refused.
+   */
   order(node: Node, order: Order, out: Output, packet?: OtherMessage): string | undefined;
   /** Lets a node take its next ticks in one round trip, up to the first with output. It changes no run. */
   tickAhead?(node: Node, most: number): void;

@@ -81,7 +81,10 @@ function ownWordsOf(fact: string): string[] {
   return templateOf(fact).replace(KIND, '').match(/\S+/g) ?? [];
 }
 
-/** Whether more than its place is cut off. A blank at the cut was trimmed. */
+/**
+ * Whether the length limit has cut off more of a fact than the file and line at its end. A cut fact
+ * can be one character below the limit, because a trailing blank is trimmed.
+ */
 function isCut(fact: string): boolean {
   return fact.length >= FACT_MAX - 1 && !PLACE.test(fact);
 }

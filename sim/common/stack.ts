@@ -41,7 +41,10 @@ export interface Panic {
   readonly place?: string;
   /** From the function that panicked outwards. Empty if the adapter names none. */
   readonly frames: readonly StackFrame[];
-  /** The frames within the first of those, if the panic is in a function without a name. */
+  /**
+   * If the panic is in a function without a name: the frames that are further in than the first of
+   * `frames`.
+   */
   readonly nameless?: readonly StackFrame[];
 }
 

@@ -55,7 +55,10 @@ export function isStage(name: unknown): name is Stage {
   return STAGES.includes(name as Stage);
 }
 
-/** Whether one stage comes before another. No stage comes after all. */
+/**
+ * Whether one stage comes before another. Undefined means that everything is tested, which comes
+ * after every stage.
+ */
 export function isEarlierStage(stage: Stage | undefined, than: Stage | undefined): boolean {
   if (stage === undefined) return false;
   return than === undefined || STAGES.indexOf(stage) < STAGES.indexOf(than);

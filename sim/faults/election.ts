@@ -120,7 +120,10 @@ export function blockingLeaders({ network, nodes }: World, id: NodeId): readonly
   return isBlocked ? leaders : [];
 }
 
-/** With pre-vote no term rises, and without check-quorum no loss of messages makes a leader step down. */
+/**
+ * Makes a leader step down, or else restarts it. With pre-vote no term rises, and without
+ * check-quorum no loss of messages makes a leader step down.
+ */
 function depose(world: World, { id, core }: RunningServer): void {
   const { about } = world.raft;
   if (core.options.checkQuorum) return;

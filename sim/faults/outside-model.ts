@@ -19,7 +19,10 @@ export function noteShortTimeouts(world: World): void {
     noteDeparture(world, 'short-timeout');
 }
 
-/** After a line that has changed options or settings. It has had its effect by then, so a plan cannot skip it. */
+/**
+ * Notes options that are outside the model, after a line that has changed options or settings. The
+ * line has had its effect by then, so a recorded run cannot skip it.
+ */
 export function noteMixedOptions(world: World): void {
   world.guarded(() => noteOptions(world));
 }

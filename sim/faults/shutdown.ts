@@ -68,7 +68,8 @@ export function advanceShutdown(world: World, server: Server): void {
   }
   if (!hasReturned && ownTicks - freeSince > usual)
     world.checks.rules.waive('shutdown-hangs/by-adapter');
-  // Open requests only warn, and a warning must not change when the node ends.
+  // Open requests cause only a warning, and a warning must not change the tick in which the node
+  // stops.
   if (ticks <= INTERRUPTED * bound && free.ticks > INTERRUPTED * bound && open !== 0)
     world.checks.rules.shutdownOverdue(server, bound, open);
   if (hindrance !== undefined && open !== 0 && world.now - shutdown.since > bound)

@@ -47,7 +47,10 @@ export class CatchUp {
     return true;
   }
 
-  /** Whether all members have applied all that their leader can commit without a new write. Then it counts what they lack. */
+  /**
+   * Whether all members have applied all that their leader can commit without a new write. If so,
+   * it records the exemptions for the entries that they still lack.
+   */
   isDone(): boolean {
     const { world, end } = this;
     const members = membersOf(world);
@@ -61,7 +64,10 @@ export class CatchUp {
     return true;
   }
 
-  /** All members have what they owe, which is the log up to `index`. */
+  /**
+   * Records the exemptions for what members still lack, once all have the log up to `index`, which
+   * is what they must have.
+   */
   private countRest(members: readonly NodeView[], index: LogIndex): void {
     const { checks, checker, raft } = this.world;
     const all = Math.min(this.end, checks.commands?.all.length ?? checker.committedIndex);

@@ -164,7 +164,10 @@ export class Convergence {
     return this.world.nodes.some(({ options }) => options.maxLeaderTicks > 0);
   }
 
-  /** That has its own warning. If such a candidate applies the new write, no user sees a stall. */
+  /**
+   * Whether a candidate has accepted entries without stepping down, which has its own warning. If
+   * such a candidate applies the new write, no user sees a stall.
+   */
   private get obeysAsCandidate(): boolean {
     return this.world.warnings.some(({ rule }) => rule === 'candidate-stays');
   }
@@ -330,7 +333,8 @@ export class Convergence {
 
   private checkStall(): void {
     const { world } = this;
-    // In a retimed copy, the rivals have already waited for an election.
+    // A retimed copy has already held back the nodes whose shorter timeouts prevent an election, so
+    // those timeouts explain no stall there.
     const excuse: StallExcuse | undefined =
       unrecoverable(world) ?? (this.isRetimed ? undefined : outrunExcuse(world));
     if (

@@ -1,4 +1,5 @@
-// Which exemption an excuse is. One that no broken rule declares does not apply.
+// Maps each reason why a cluster cannot recover to an exemption. A reason applies only if a broken
+// rule declares it.
 
 import { type ExemptionId, EXEMPTIONS } from '../checks/catalogue.ts';
 import type { Excuse } from '../common/gaps.ts';
@@ -18,8 +19,9 @@ const PROVEN: Partial<Record<Excuse['code'], ExemptionId>> = {
 };
 
 /**
- * The exemption for a stall, if it has one. `rule` names the step at which the time was over. A cluster that lacks
- * a quorum, an intact log or a lasting leader may be at any step then, and its stall is that lack.
+ * The exemption for a stall, if it has one. `rule` names the step of the final check at which the
+ * time was over. A cluster that lacks a quorum, an intact log or a lasting leader may be at any
+ * step then, so it gets the exemption for what it lacks.
  */
 export function exemptionFor(
   world: World,

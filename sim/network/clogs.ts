@@ -24,7 +24,10 @@ export class Clogs {
     this.count = this.clogs.size;
   }
 
-  /** @internal Clogs further links for as long as each that is clogged. */
+  /**
+   * @internal For each clogged link, also clogs the links that `further` returns, until the same
+   * tick.
+   */
   spread(further: (link: number) => readonly number[]): void {
     for (const [link, { until }] of [...this.clogs])
       for (const other of further(link)) this.add(other, until);

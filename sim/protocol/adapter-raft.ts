@@ -146,7 +146,8 @@ export class AdapterRaft implements Raft {
     mirror.writesInRow += 1;
     if (mirror.writesInRow < WRITES_IN_ROW_MAX) return;
     const seen = `n${id} answers \`written\` with another write ${WRITES_IN_ROW_MAX} times in a row`;
-    // One write that is reported again and again may bring one new term.
+    // A write that the adapter reports again and again can raise the term once. More terms point to
+    // an election loop in the library.
     const message =
       currentTerm > mirror.termOfFirstWrite + 1
         ? `${seen}, and goes from term ${mirror.termOfFirstWrite} to ${currentTerm} while no time passes: look for an election that starts again without waiting for its timeout`
@@ -322,7 +323,8 @@ function libraryOf(adapter: Adapter, { ownNames }: Extent): Library {
     tickAhead(node, most) {
       const { remote } = mirrored(node);
       const isNext = !remote.isAhead && !standsStill(node) && remote.deliveries.length === 0;
-      // An adapter of an earlier version gets through most runs even if it ignores `count`.
+      // Only since protocol 5, because an older adapter may ignore `count`, which most runs would
+      // not have revealed.
       if (isNext && hello.protocol >= 5) askTicks(adapter, remote, most);
     },
     stored(node) {

@@ -24,7 +24,8 @@ export function workAhead(
   isCalm: boolean,
 ): void {
   const trip = new RoundTrip(adapter, isCalm);
-  // The agenda decides the names of reads, on which stored replay ids rely. It ends before a message of the kind `other`.
+  // A node's agenda decides which ids its reads get, and stored replay ids rely on those. So the
+  // agenda ends before a message of the kind `other`.
   const unlisted: Node[] = [];
   for (const { node, packet, isDurable, isInDoubt = false, isLast = false } of steps) {
     const { remote } = node as MirroredNode;

@@ -32,8 +32,9 @@ export function introduce(world: World, id: NodeId, to: Server): void {
 }
 
 /**
- * No host can keep back a sole voter that leads without a tick. Errors: throws `CannotContinue` if the cluster did have the
- * configuration by which a wiped node leads. The rules judge any other.
+ * Ends the run if a wiped node leads as the sole voter of a configuration that the cluster really
+ * had. Such a node leads without a tick or a message, so no host can prevent it. If the cluster
+ * never had that configuration, the rules judge the node. Errors: throws `CannotContinue`.
  */
 export function endAtFormerLeader(
   { checker }: World,

@@ -1,5 +1,5 @@
-// The events that a test can wait for, and that a random run aims its faults at. Some come from the node, and the host sees
-// the others, so for any implementation.
+// The events that a test can wait for, and that a random run aims its faults at. The node reports
+// some of them. The host sees the others itself, so those work with any implementation.
 
 import { type CoreEvent, type LogIndex, NOBODY, type NodeId } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';

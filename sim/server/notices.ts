@@ -40,7 +40,7 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         world.checks.snapshotStored(server, core, notice.snapshot);
         break;
       case 'older-snapshot':
-        // No restart will load it, so this is the only chance to check it.
+        // No restart will load this older snapshot, so this is the only chance to check it.
         world.checks.snapshotStored(server, core, notice.snapshot);
         world.checks.rules.waive('crash/older-snapshot');
         break;

@@ -1,4 +1,5 @@
-// The end of an adapter's own operations. An error is a legal result, so it is only shown.
+// Handles the results of the operations that an adapter declares. An error is a legal result, so it
+// is only shown.
 
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';

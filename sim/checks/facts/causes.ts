@@ -87,7 +87,10 @@ export class Causes {
     this.hasDiskAhead ||= hasStorageError && disk.lastIndex > log.lastIndex;
   }
 
-  /** The parts of Raft that the run has used so far, and what storage errors have left behind. */
+  /**
+   * The circumstances of a finding: the parts of Raft that the run has used so far, and what
+   * storage errors have left behind.
+   */
   ofRun(property: PropertyId, nodes: readonly Server[]): string[] {
     if (OF_READS.includes(property)) return [];
     const hasSnapshot = ({ id, disk, core }: Server): boolean =>

@@ -215,7 +215,10 @@ function mixedKey(operations: readonly HistoryOperation[]): string | null | unde
   })?.key;
 }
 
-/** Keys are independent, so one without a model leaves the others checked. */
+/**
+ * Leaves out the keys whose operations the linearizability check cannot model. Keys are
+ * independent, so the others are still checked.
+ */
 function withoutMixedKeys(
   world: World,
   all: readonly HistoryOperation[],

@@ -25,7 +25,7 @@ export const OTHER_QUORUMS = {
   },
 } as const;
 
-/** Waives what it takes for the nodes that count to be a quorum. */
+/** Records the exemptions that are needed for the nodes that `counts` accepts to be a quorum. */
 export function waiveOtherQuorum(
   check: Check<unknown, keyof typeof OTHER_QUORUMS>,
   server: Server,
@@ -61,8 +61,9 @@ export function configurationsFor(
 }
 
 /**
- * Where a change takes effect when it is applied, it cannot be committed by its own quorum. Returns the
- * configuration that a node has left by a change which no quorum of that has acknowledged.
+ * Where a membership change takes effect when it is applied, the old configuration must commit it.
+ * Returns the old configuration if a node has applied a change that no quorum of that configuration
+ * has acknowledged.
  */
 function bypassedConfiguration(
   { world: { raft, nodes, evidence }, committedIndex, generation }: Ledger,

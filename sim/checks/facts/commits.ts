@@ -99,7 +99,7 @@ function isGiven(ledger: Ledger, { isMirror, role, log }: NodeView, entry: Entry
     ledger.elections > 0
   )
     return false;
-  // A recovery writes its configuration at the end of the log.
+  // The statement `recover` writes its configuration at the end of the log.
   if (ledger.generation > 0) return true;
   const first = ledger.world.nodes[0].initialConfiguration;
   const voters = votersIn(entry);

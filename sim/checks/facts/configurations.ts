@@ -134,7 +134,10 @@ export function noteConfiguration(
   });
 }
 
-/** The commit before entry `next` that a leader reports for the end of its write, if it is acknowledged. Otherwise 0. */
+/**
+ * The commit index, below entry `next`, that a leader will have once its pending write ends. It is
+ * 0 unless a quorum may have acknowledged that index.
+ */
 function waitingCommitOf(
   { world }: Ledger,
   { configurations }: Server,

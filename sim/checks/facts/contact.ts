@@ -21,7 +21,10 @@ export interface Contact {
   since: number;
   /** The node's own clock when it last heard from the leader; -1 for never. */
   heardAt: number;
-  /** The same for the other results of `hearingOf`, and for the last request before `interrupt`. */
+  /**
+   * The node's own clock at the last request that `hearingOf` found `rejected` or `unread`, and at
+   * the last request before `interrupt`.
+   */
   rejectedAt: number;
   unreadAt: number;
   interruptedAt: number;

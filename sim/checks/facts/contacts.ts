@@ -214,7 +214,10 @@ export class Contacts {
     this.term = 0;
   }
 
-  /** Stops checking the present term. Only programs call this, through `listeners.disruption`. */
+  /**
+   * Stops checking the present term. Only users' programs call this, through
+   * `listeners.disruption`.
+   */
   handedOver(): void {
     this.forgetLeader();
   }

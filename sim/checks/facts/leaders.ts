@@ -140,7 +140,9 @@ function electorates(
 ): readonly ConfigurationAt[] {
   if (currentTerm <= term) return configurations.slice(-1);
   const earlier = configurations.filter(({ index }) => (log.termAt(index) ?? 0) < term);
-  // A snapshot hides the terms of its entries, and no log tells when an entry was applied.
+  // Any configuration may have elected the leader if a snapshot hides the terms of its entries.
+  // Where changes take effect on apply, any earlier one may have, because no log tells when an
+  // entry was applied.
   if (log.baseTerm >= term || earlier.length === 0) return configurations;
   return raft.about.membersCountOn === 'append' ? earlier.slice(-1) : earlier;
 }

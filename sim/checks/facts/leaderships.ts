@@ -10,7 +10,7 @@ import type { World } from '../../world.ts';
 import { blocksOnWrites } from '../design.ts';
 import type { RuleBook } from '../rule-book.ts';
 
-/** The time in which a leader has checked its quorum with one timeout. */
+/** A period in which one leader checks its quorum with an unchanged election timeout. */
 export interface Leadership {
   readonly term: Term;
   readonly configuration: Configuration;

@@ -11,7 +11,10 @@ export interface Ordered {
   readonly oldOrderInTerm: Term;
   /** Terms for which the test made it campaign by force. */
   readonly forcedTerms: readonly Term[];
-  /** Whether it was told so during a write, and may still obey, in a term that is not known. */
+  /**
+   * Whether it was told to campaign by force during a write, and may still do so, in a term that is
+   * not known.
+   */
   readonly mayForceLate: boolean;
 }
 

@@ -31,7 +31,10 @@ type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
 const FOR_LEADER: Wait = { for: 'leader' };
 
-/** The exemptions for what a former leader has dropped. Its host rejects the reads that it knows to be lost. */
+/**
+ * The exemptions for requests that a former leader has dropped. Its host rejects the reads that it
+ * knows to be lost, so a read stays open only if its wait was unseen.
+ */
 const DROPPED: Partial<Record<Ask['kind'], ExemptionId>> = {
   command: 'unanswered-command/stepped-down',
   read: 'unanswered-read/unseen-wait',

@@ -122,7 +122,10 @@ export class StaleReads {
     return { facts, details, fitsBrokenLease: this.fitsBrokenLease(server, index, sending.tick) };
   }
 
-  /** A broken lease hides only that there is a later leader. It is unknown whose lease a follower relied on. */
+  /**
+   * Whether a broken lease can explain a stale read. It can only hide that there is a later leader.
+   * For a read at a follower, it is unknown whose lease was used, so any lease counts.
+   */
   private fitsBrokenLease({ core }: Server, index: LogIndex, sentAt: number): boolean {
     const { checker, checks } = this.world;
     const newest = checker.commitOf(checker.committedIndex)?.inTerm ?? Infinity;

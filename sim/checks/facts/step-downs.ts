@@ -4,7 +4,10 @@ import type { Endpoint } from '../../common/endpoint.ts';
 import type { Fault } from '../../common/fault.ts';
 import type { Server } from '../../server/server.ts';
 
-/** A follower rejects a request of an earlier term in its own term, so that looks like any other answer. */
+/**
+ * A follower's rejection of a request from an earlier term carries the follower's own term. So it
+ * looks like any other response to the leader, although the library may ignore it.
+ */
 export const EARLIER_REQUEST = {
   when: 'a library may have ignored answers to requests that its leader sent before it took office',
   still: 'the recent answers to its later requests are no quorum',

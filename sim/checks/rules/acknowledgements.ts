@@ -98,7 +98,10 @@ function wereNeverWritten(
   return matchIndex <= (ledger.gotWhileWriting[id]?.get(term) ?? 0) && disk.readableTerm > term;
 }
 
-/** The term of the last acknowledged entry. Undefined if no leader counts it, or its log differs. */
+/**
+ * The term of the last acknowledged entry. Undefined if the receiver no longer leads that term, or
+ * if its log differs from the follower's.
+ */
 function termOf({ world, ledger }: Check, server: Server, response: Response): Term | undefined {
   const { kind, to, matchIndex: index } = response;
   if (kind === 'snapshot-response') return ledger.committed.at(index)?.term;

@@ -83,13 +83,20 @@ function isCommitted({ committed }: Ledger, node: NodeView, index: LogIndex): bo
   return index < committed.length && index <= node.commitIndex;
 }
 
-/** The commit index of a library's node ends with its log, so it cannot show what the node knows of such an entry. */
+/**
+ * Whether an entry beyond the log of a library's node is committed. The mirror limits the node's
+ * commit index to its log, so that index cannot show what the node knows about the entry.
+ */
 function isCommittedBeyondLog({ ledger }: Check, node: NodeView, { index, term }: Entry): boolean {
   const isBeyond = index > node.log.lastIndex;
   return node.isMirror === true && isBeyond && ledger.commitOf(index)?.term === term;
 }
 
-/** For an entry whose predecessors are gone. If nothing is committed there, `snapshot-not-committed` fails. */
+/**
+ * Whether an entry differs from the committed one at its index. The entries before it are gone, so
+ * only its term and command are compared. If nothing is committed there, `snapshot-not-committed`
+ * fails instead.
+ */
 function contradicts(ledger: Ledger, { generation }: Server, entry: Entry): boolean {
   const { index, term, command } = entry;
   if (generation !== ledger.generation || index > ledger.committedIndex) return false;

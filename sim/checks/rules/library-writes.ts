@@ -48,7 +48,10 @@ export const conflictKeptAfterSnapshot = rule({
   },
 });
 
-/** The acknowledgement of a heartbeat does not, and a library may send that from another thread. */
+/**
+ * Whether a message depends on its sender's log. The acknowledgement of a heartbeat does not, and a
+ * library may send it from another thread.
+ */
 function dependsOnLog(packet: Packet): boolean {
   if (packet.kind === 'snapshot-response') return packet.matchIndex > 0;
   if (packet.kind !== 'append-response') return packet.kind.includes('vote-');
@@ -76,7 +79,7 @@ function reportKept(check: Check, kept: KeptEntries): void {
     expected: 'a log that ends with the snapshot',
     observed: `entries from ${positionName(next.index, next.term)} on`,
   });
-  // A run goes on past a known bug.
+  // If the failure above is a known bug, the run goes on, so the divergence is reported too.
   if (divergence !== undefined && core !== null && !world.halted)
     world.checks.rules.logsDiverge(server, core, divergence);
 }

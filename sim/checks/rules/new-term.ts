@@ -117,7 +117,10 @@ function hasKeptQuorum(node: NodeView, tick: number, contacts: Contacts): boolea
   return hasMajority(node.configuration, (id) => hasHeard(id, tick, contacts));
 }
 
-/** Whether a node has left a term whose leader has such a quorum, if lapsed contacts count too. */
+/**
+ * Whether a node has left a term whose leader has had a quorum in contact since `tick`, if lapsed
+ * contacts count too.
+ */
 function disrupts({ world }: Check, node: NodeView, tick: number, contacts: Contacts): boolean {
   const counts = (id: NodeId): boolean =>
     hasHeard(id, tick, contacts) ||

@@ -61,7 +61,8 @@ export const ordersNonVoter = rule({
     handedOver(check, { from, to, term }) {
       const server = check.world.nodes[from];
       const { core, name } = server;
-      // It may have stepped down in the same call.
+      // The sender may have stepped down in the same call, so its term is checked, and not its
+      // role.
       if (core?.currentTerm !== term || canBeElected(server, core, to)) return;
       if (check.state.asked[to]?.term === term) return check.waive('former-voter');
       check.fail(from, {

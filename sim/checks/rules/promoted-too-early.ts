@@ -15,7 +15,7 @@ interface Mark {
 }
 
 interface Rounds {
-  /** By leader, oldest first. A learner needs the first to be promoted. */
+  /** By leader, oldest first. To be promoted, a learner needs the log up to the oldest mark. */
   readonly marks: Mark[][];
   /** By leader: its election timeout, and until when a round may count that was measured against another. */
   readonly timeouts: ({ readonly ticks: number; readonly mixedUntil: number } | undefined)[];

@@ -7,7 +7,7 @@ interface Dropped {
   /** What the library calls it. */
   readonly name: string;
   readonly request: RequestId;
-  /** When it began. */
+  /** The tick in which the read began. */
   readonly tick: number;
   /** The newest entry whose result a client had when the read began. */
   readonly answeredIndex: LogIndex;

@@ -18,7 +18,8 @@ export const snapshotHasOtherMembers = rule({
       still: 'the snapshot comes from such a node, has no voters, and covers no configuration',
     },
   },
-  // Where the snapshots of such nodes end. They may send them to others.
+  // The last indexes of the snapshots of nodes that joined with an empty disk. These nodes may send
+  // their snapshots to others.
   state: () => ({ ofJoiners: [] as readonly LogIndex[] }),
   on: {
     holdsSnapshot(check, { id, name, initialConfiguration }, snapshot) {

@@ -57,7 +57,10 @@ export const stepsDownEarly = rule({
     errors: [] as number[],
     /** By node: the term in which it was told to step down. */
     toldIn: [] as (Term | undefined)[],
-    /** Whether the leader that steps down in this call has just had a quorum of answers in turn. */
+    /**
+     * Whether a quorum has answered the leader that steps down in this call, within the last half
+     * of an election timeout.
+     */
     hadQuorum: false,
   }),
   on: {

@@ -32,7 +32,7 @@ interface Transfers {
   readonly open: (Transfer | undefined)[];
   /** The latest TimeoutNow that was the first in its term. */
   order: TimeoutNow | null;
-  /** By node: the tick in which it was last sent one. */
+  /** By node: the tick in which it was last sent a TimeoutNow. */
   readonly orderedAt: (number | undefined)[];
   /** The tick in which a leader last gave up a transfer. */
   abortedAt: number;

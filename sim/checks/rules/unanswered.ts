@@ -67,7 +67,8 @@ export const unansweredChange = rule({
   exemptions: DELAYS,
   on: {
     ...owed('change'),
-    // Only after `removed`, which has been counted.
+    // What a change waits for is unknown only after the exemption `removed`, which has been counted
+    // already.
     requestUnseen: (check, server, open) => void notesGap(check, 'change', server, open),
   },
 });
@@ -76,7 +77,7 @@ export const unansweredTransfer = rule({
   ...about('transfer', 'a leadership transfer'),
   needs: ['own-host'],
   on: {
-    // The host answers in the same call, so nothing can hold that up.
+    // The host answers a transfer request in the same call, so no delay is exempt.
     requestOwed(check, server, _node, open, wait) {
       if (kindOf(open.packet) === 'transfer' && isLate(check, server, wait.since))
         reportSilence(check, server, open, wait);

@@ -53,7 +53,7 @@ export class Mirror {
   writes: readonly number[] = [];
   /** How often the end of a write has led to another, since any other call. */
   writesInRow = 0;
-  /** The node's term at the first of them. */
+  /** The node's term at the first of the writes that `writesInRow` counts. */
   termOfFirstWrite = 0;
   waiting: readonly WaitingCommit[] = [];
   /** If its writes are not reported: how many commands it has applied, or loaded with a snapshot. */

@@ -13,7 +13,8 @@ export function watchTerm(node: MirroredNode, write: NonNullable<AdapterOutput['
   if (lastWrite === undefined || !mirror.hasLog) return;
   const stored = { term: mirror.stored.currentTerm, vote: mirror.stored.votedFor };
   const { term = node.currentTerm, vote = node.votedFor } = write;
-  // If the status itself has gone back, the library has.
+  // If the term or vote of the status itself has gone back, the library is to blame, and not the
+  // adapter.
   const isOld = term < node.currentTerm || vote !== node.votedFor;
   if (!isOld || !takesBack(lastWrite, stored, { term, vote })) return;
   mirror.notify({
@@ -25,7 +26,8 @@ export function watchTerm(node: MirroredNode, write: NonNullable<AdapterOutput['
 
 /** Takes an answer after the mirror has its changes of the log. */
 export function watchEntries({ id, mirror, log }: MirroredNode, output: AdapterOutput): void {
-  // What comes with a write may have been sent before that shortened the log.
+  // An answer with a write is skipped, because its messages may have been sent before that write
+  // shortened the log.
   const isWaiting = output.write === undefined && mirror.writesAsked > mirror.writesDurable;
   if (!mirror.hasLog || !isWaiting) return;
   let last = output.committed?.at(-1)?.index ?? 0;
