@@ -50,6 +50,7 @@ it.each(sampleOf(Object.entries(FINDINGS), 2))('%s is found as %s', async (id, e
   const textOf = ({ rule, facts }: ReturnType<typeof find>) => `${rule}: ${facts.join(' ')}`;
   const first = find([]);
   expect(textOf(first)).toBe(EARLIER[id] ?? expected);
-  // A leader that counts learners also steps down while a quorum of voters answers.
+  // The bug that counts learners also makes a leader step down while a quorum of voters answers, so
+  // `no-disruption` is left out too.
   if (id in EARLIER) expect(textOf(find([first.property, 'no-disruption']))).toBe(expected);
 });

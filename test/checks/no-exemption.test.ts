@@ -17,7 +17,7 @@ test('a backlog extends the deadline of the final check only while it shrinks', 
 test('an excuse that its rule does not declare is none under a leader that lasts', () => {
   const given = `${CORE_LED}; set 1.maxLeaderTicks to 2; attach 3 to 2`;
   const bug = instead('fetch-response', (node, response, out) => {
-    // The copy with a better timing has no such limit, and would recover.
+    // The retimed copy of the final check has no `maxLeaderTicks`, and so would recover.
     if (node.options.maxLeaderTicks === 0) step(node, response, out);
   });
   const lines = 'set 3.maxLeaderTicks to 2';

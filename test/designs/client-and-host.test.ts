@@ -240,7 +240,7 @@ describe('a removed leader that forgets its commit index, and is the first to ti
   const edits = [
     ['node.ts', 'Math.min(start.commit, this.log.last.index)', '0'],
     ['node.ts', '(most - least + 1));', '(most - least + 1)) + 2 * this.id * least;'],
-    // Only the data of such an entry survives a restart.
+    // Only the data of a configuration entry survives a restart, so the members are stored there.
     ['requests.ts', 'JSON.stringify(retired)', 'JSON.stringify(members)'],
     ['log.ts', 'const { index, members, data } = entry;', RESTORES_MEMBERS],
   ] as const;

@@ -131,7 +131,7 @@ test('nor can a program that drives a world by itself, or a copy of that', () =>
 test('shrinking goes on past smaller tests that cannot continue, and keeps none', () => {
   let refusals = 0;
   const counts = changing(({ refused }) => void (refusals += Number(refused === REASON)));
-  // n1 can restart only because it has never heard of a term.
+  // The adapter refuses to restart a node with a term above 0, and n1 has never heard of one.
   const lines =
     'cluster of 3; isolate 1; elect 0; tick 5; crash 1; restart 1; heal; tick 5; check 1.term is 0';
   const raft = adapterWith(counts);

@@ -6,7 +6,9 @@ import { atTick, bootstraps, stopping } from '../checks/exemptions/protocol.ts';
 import { runTrial, type Trial } from '../checks/exemptions/trial.ts';
 import { changing, type Habit, libraryWith } from './habits.ts';
 
-/** The same as a written test and as a plan, or else both. */
+/**
+ * The outcome of a trial. If the written test and the recorded run differ, it has both outcomes.
+ */
 async function endOf(trial: Trial): Promise<string> {
   return [...new Set((await runTrial(trial)).map(outcomeOf))].join();
 }

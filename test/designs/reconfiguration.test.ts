@@ -1,4 +1,5 @@
-// The eight reconfiguration tests of the requirements must run on every design that can change members.
+// The eight required reconfiguration tests (`REQUIRED`) must run on every design that supports
+// membership changes.
 
 import { expect, test } from 'vitest';
 import type { HelloAnswer } from '../../sim/protocol/index.ts';

@@ -22,7 +22,10 @@ export async function checkWritingARaft(empty: Shell, packed: string): Promise<v
   await follow('docs/writing-a-raft.md', empty, packed);
 }
 
-/** Returns the shell in the folder where the page ends. A block of `sh` needs code that the reader writes. */
+/**
+ * Follows a page, and returns the shell in the folder where it ends. Blocks of `sh` are skipped,
+ * because they need code that the reader writes.
+ */
 async function follow(page: string, empty: Shell, packed: string): Promise<Shell> {
   let shell = empty;
   for (const { language, word, text } of blocksOf(page)) {

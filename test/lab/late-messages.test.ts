@@ -14,7 +14,10 @@ const core = await plantInCore(loadBug(join(BUGS, 'truncate-on-stale-append')));
 /** Before a handler's first lock, before the sending of a request, and between two locks of a handler. */
 const [HANDLER, SENDER, GAP] = ['AppendEntries/1', 'sendEntries/1', 'AppendEntries/2'];
 
-/** One node has one pause. With `GAP`, what goes wrong is no fault of the request. */
+/**
+ * An adapter whose nodes have one pause each. A pause at `GAP` causes a panic that a late request
+ * alone would not cause.
+ */
 function createAnswerer(): (call: Call) => unknown {
   const answer = answerer(core) as (call: Call) => AdapterOutput;
   const wanted = new Map<number, string>();

@@ -77,7 +77,7 @@ test('three bugs get their timeline, and the summary says how to see the others'
     const timeline = texts.map((text) => ({ time: '0 ms', text }));
     report.add({ ...plain, scenario: [], timeline } as unknown as FindingItem);
   };
-  // The failure of a trial run has no timeline, and takes the place of none.
+  // A finding without a timeline does not count toward the three that get one.
   add([]);
   for (const number of [1, 2, 3, 4]) add([`moment ${number}`]);
   const counts = { tests: 0, runs: 0, failed: 0, bugs: 5, warnings: 0, milliseconds: 0, status: 1 };

@@ -16,7 +16,7 @@ interface DesignTrial {
   readonly lines: string;
 }
 
-/** A scenario on any adapter, such as one with habits. */
+/** A scenario on any adapter, such as one with the habits of test/designs/habits.ts. */
 interface LibraryTrial {
   readonly library: () => Answerer;
   readonly lines: string;

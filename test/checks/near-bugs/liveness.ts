@@ -8,7 +8,7 @@ import { EACH_MESSAGE, type NearBugs } from './near-bug.ts';
 export const LIVENESS: NearBugs = {
   'quorum-is-ready/unseen-wait': {
     mistake: 'does not count acknowledgements of entries that it had to send again',
-    // The second write would commit the first one, too.
+    // The second write commits the first one too, so the bug must be found before that write.
     twin: paper(
       `${LED}; set client.retry to 1000; drop next 2 append-request with entries; ${WRITE}; tick 150; client 2 sends b to 0; tick 9`,
       before('replication.ts', 'peer.next = Math.min(', 'node.resentUpTo = node.log.last.index;'),

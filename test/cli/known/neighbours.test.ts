@@ -33,7 +33,10 @@ function project(edits: number, related: number) {
   return { folder, summary };
 }
 
-/** A bug that the scenario's removal does not reach. */
+/**
+ * Plants a bug that shows only if `isOpen` holds, which the listed scenario with its `remove` does
+ * not reach.
+ */
 function breaksIf(isOpen: (world: World) => boolean): void {
   inject(() => [CASE.rule], isOpen);
 }

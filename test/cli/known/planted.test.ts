@@ -96,7 +96,8 @@ if (IS_LONG)
     expect(first.status).toBe(0);
     expect(first.bugs[0].signature).toMatch(/^confirmed-reads\/read-before-commit-in-term/);
 
-    // Once the rule is known, its harm shows. At a follower or a sole voter, that is a case of its own.
+    // Once the broken rule is a known bug, runs go on to its user-visible failure. At a follower or
+    // a sole voter, that failure is a separate case.
     const update = ['--bug', EARLY_READ, '--known', 'known.json', '--update-known', '--no-cause'];
     for (const path of ['early.raft', 'forwarded.raft', 'alone.raft', 'found'])
       expect((await whitewater(folder, ['run', path, ...update])).status).toBe(0);

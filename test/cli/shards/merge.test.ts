@@ -117,7 +117,8 @@ if (IS_LONG)
     });
     const names = await shards(parts, 2, options, setup);
     expect(resultOf(await merge(parts, names, known, setup))).toEqual(resultOf(alone));
-    // Without `--bug`, the command that records rates cannot name the bug's folder.
+    // A merge without `--bug` cannot name the planted bug's folder in the command that records
+    // rates.
     const out = alone.out.replace(
       /(?<="ratesCommand":"whitewater fuzz --bug ).*?(?= --edition)/,
       'FOLDER',

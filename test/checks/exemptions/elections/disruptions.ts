@@ -66,7 +66,7 @@ const forced = (design: string, lines: string, edits: readonly Edit[] = []) => (
 });
 const OBEYS_TOO_LATE = { mistake: 'forces a campaign long after its order', edits: KEEPS_ORDER };
 
-/** A leader that restarts leaves its term, as in KRaft. */
+/** A leader that restarts moves on to the next term, as in KRaft. */
 const LEAVES_TERM = eachTick(
   "if (node.role.kind === 'follower' && node.hard.vote === node.id && node.now === 3) node.enterTerm(node.term + 1);",
 );

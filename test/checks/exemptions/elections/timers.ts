@@ -52,7 +52,7 @@ const PAUSES: readonly Edit[] = [
     node.outbox.open.paused = [{ place: input.place, where: 'loop', waits: node.waits }];
   }`),
 ];
-/** With that version of the protocol, conventions only warn by default. */
+/** `PAUSES` declares protocol 4, with which conventions only warn by default. */
 const STRICT = { failOn: 'convention' } as const;
 const PAUSE = 'pause goroutines at "loop/1" on 1';
 /** That goroutine resets the timer. */

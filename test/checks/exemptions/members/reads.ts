@@ -60,7 +60,7 @@ export const READS = {
     },
   },
   'read-before-commit-in-term/sole-voter': pair(
-    // Its log has an entry that was never committed.
+    // The sole voter's log has an entry that was never committed.
     {
       design: 'no-no-op',
       edits: [READS_ALONE],

@@ -25,7 +25,7 @@ const ELECTED = 'cluster of 3; hold append-request; elect 0';
 function delays(kind: Kind) {
   const asked = `release; tick 6; ${ASK[kind]}`;
   const slowShutdown = shutsDownIf('node.now > node.closingAt + 40');
-  /** A leader begins to apply a little late, and a shutdown ends that. */
+  /** A leader begins to apply a little late, and applies nothing once its shutdown has begun. */
   const batches = appliesUnless('node.closingAt || node.now < node.role.membersAt + 14');
   const leaving = (line: string) =>
     `${LED}; hold append-response; ${line} through 0; tick 2; ${kind === 'change' ? 'tick' : ASK[kind]}; tick 2; release; tick 60; no convergence`;
@@ -80,7 +80,7 @@ function delays(kind: Kind) {
         ...paper(leaving('demote 0'), stopsIf('((members) => members.voters.includes(id))')),
         design: 'steps-down-later',
         mistake: 'also stops a node that is only demoted',
-        // Its operator is the first to wait.
+        // The request for the demotion is the first one that stays unanswered.
         failsBy: 'unanswered-change',
       },
     },
