@@ -21,7 +21,7 @@ export class Switches {
     writeFileSync(path, this.bytesFor(undefined));
   }
 
-  /** Switches on only these bugs, and forgets what has struck. */
+  /** Switches on only these bugs, and clears the record of which bugs have taken effect. */
   set(bugs: BugsOn): void {
     // A file that is mapped must not become shorter, not even for a moment.
     const file = openSync(this.path, 'r+');
