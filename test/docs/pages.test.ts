@@ -41,6 +41,11 @@ test('the README has the count of defects that the table has', () => {
     read('docs/bugs-found.md'),
   )!;
   expect(read('README.md')).toContain(`${defects} defects in ${libraries} unmodified libraries`);
+  const [, found, known] = /found (\d+) of the defects[^]*know of (\d+)/.exec(
+    read('docs/bugs-found.md'),
+  )!;
+  expect(read('README.md')).toContain(`random runs found ${found} of them`);
+  expect(read('README.md')).toContain(`reported or fixed ${known}.`);
 });
 
 test('the manual is short', () => {

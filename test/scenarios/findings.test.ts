@@ -8,7 +8,7 @@ import { createRandomPort } from '../../fuzz/index.ts';
 import { levelOf, NO_OPERATIONS, PROPERTIES } from '../../sim/index.ts';
 import { findingsOf } from '../../tools/implementations/findings.ts';
 import { entriesOf, listOf, scenarioOf } from '../../tools/implementations/known.ts';
-import { LABELS } from '../../tools/implementations/labels.ts';
+import { LABELS } from '../../tools/implementations/labels/index.ts';
 import { PROGRAMS } from '../../tools/implementations/programs.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
@@ -44,8 +44,27 @@ test('every list belongs to a program', () => {
 });
 
 test('every label belongs to an entry', () => {
-  const titles = entries.map(({ title }) => title);
-  expect(Object.keys(LABELS).filter((title) => !titles.includes(title))).toEqual([]);
+  const listed = entries.map(({ program, title = '' }) => `${program.name}: ${title}`);
+  const labelled = Object.entries(LABELS).flatMap(([name, labels = {}]) =>
+    Object.keys(labels).map((title) => `${name}: ${title}`),
+  );
+  expect(labelled.filter((one) => !listed.includes(one))).toEqual([]);
+});
+
+test('an entry without a label is refused', () => {
+  expect(() => entriesOf({ ...PROGRAMS[0], name: 'ratis' })).toThrow(/has no label/);
+});
+
+test('an entry that counts as known upstream says where', () => {
+  const known = entries.filter(({ status }) => status !== 'unreported');
+  expect(known.filter(({ upstream }) => upstream === undefined)).toEqual([]);
+});
+
+test('every report belongs to an entry', () => {
+  const named = entries.flatMap(({ program, report }) =>
+    report === undefined ? [] : `${program.folder}/reports/${report}/README.md`,
+  );
+  expect([...new Set(named)].sort()).toEqual(globSync('adapters/*/reports/*/README.md').sort());
 });
 
 test('an entry with a user-visible case has a command that ends at such a failure', () => {

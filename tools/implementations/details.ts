@@ -5,6 +5,7 @@ import { grouped } from '../../sim/view/index.ts';
 import { FIXES, fixFiles, loadFix } from '../fixes/fix.ts';
 import { type Finding, findingsOf, KINDS } from './findings.ts';
 import { LISTS_EDITION, optionsOf } from './known.ts';
+import { FINDERS } from './labels/index.ts';
 import { commands, distinct, table } from './markdown.ts';
 import { measuredOf } from './measure.ts';
 import type { Program } from './programs.ts';
@@ -16,7 +17,7 @@ export function detailsText(programs: readonly Program[]): string {
     `# Bugs found in ${library}`,
     '<!-- Written by `npm run implementations`. -->',
     `An AI model traced the causes and classified the findings, and we have reported nothing upstream.
-[Bugs found](../../docs/bugs-found.md) explains the classes, and how to set up the commands below. The figures beside each version
+[Bugs found](../../docs/bugs-found.md) explains what counts as a defect, the classes, and how to set up the commands below. The figures beside each version
 say how often the finding came up in [a fuzz session](#what-was-tested).`,
     ...KINDS.flatMap((kind) => {
       const some = findings.filter((finding) => finding.kind === kind);
@@ -27,7 +28,7 @@ say how often the finding came up in [a fuzz session](#what-was-tested).`,
 }
 
 function section({ title, entries, shown }: Finding): string[] {
-  const [{ program, exempt, report }] = entries;
+  const [{ program, exempt, report, found }] = entries;
   const said = (field: 'reason' | 'upstream' | 'certainty'): string =>
     distinct(entries.map((entry) => entry[field])).join(' ');
   const seen = entries.map(({ program: one }) => {
@@ -39,8 +40,12 @@ function section({ title, entries, shown }: Finding): string[] {
   const fix = fixOf(program, title);
   const facts = [
     ['Versions', seen.join(', ')],
+    ['Found by', FINDERS[found]],
     exempt && ['Not counted', exempt[1]],
-    report && ['Report', `[${report}](reports/${report}/README.md), with a test and a fix`],
+    report && [
+      'Report',
+      `[${report}](reports/${report}/README.md), with a test on the library alone`,
+    ],
     fix && [
       'Fix',
       `[${basename(fix)}](${posix.relative(program.folder, fix)}), written by an AI model`,

@@ -1,11 +1,11 @@
-// The findings of the pages. Entries with the same title are one finding.
+// The findings of the pages. Entries with the same title are one finding, in all versions and ports of a library.
 
 import { type Demonstration, demonstrationOf, entriesOf, type Listed } from './known.ts';
-import { EXEMPTIONS, IMPACTS } from './labels.ts';
+import { EXEMPTIONS, IMPACTS } from './labels/index.ts';
 import { distinct } from './markdown.ts';
 import type { Program } from './programs.ts';
 
-/** The columns of the table of counts, the worst first. A finding is counted in one of them. */
+/** The classes of findings, the worst first. A finding has one of them. */
 export const KINDS = [...IMPACTS, 'other defects', ...EXEMPTIONS] as const;
 
 export type Kind = (typeof KINDS)[number];
@@ -21,11 +21,14 @@ export interface Finding {
 /** The worst first. */
 export function findingsOf(programs: readonly Program[]): Finding[] {
   const all = programs.flatMap(entriesOf);
-  return distinct(all.map(({ title }) => title))
-    .map((title): Finding => {
-      const entries = all.filter((entry) => entry.title === title);
+  const keyOf = ({ program, title = '' }: Listed): string =>
+    `${program.portOf ?? program.name} ${title}`;
+  return distinct(all.map(keyOf))
+    .map((key): Finding => {
+      const entries = all.filter((entry) => keyOf(entry) === key);
+      const [{ title = '', exempt, testShows }] = entries;
       const shown = demonstrationOf(entries[0]);
-      const kind = entries[0].exempt?.[0] ?? shown.impact ?? 'other defects';
+      const kind = exempt?.[0] ?? testShows ?? shown.impact ?? 'other defects';
       return { title, kind, entries, shown };
     })
     .sort((one, other) => KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind));

@@ -3,10 +3,15 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { shownPath } from '../../apps/system/files/port.ts';
-import { type KnownCase, type KnownEntry, readKnownFile } from '../../apps/system/known/format.ts';
+import {
+  type KnownCase,
+  type KnownEntry,
+  readKnownFile,
+  UNEXPLAINED,
+} from '../../apps/system/known/format.ts';
 import { scenarioPath } from '../../apps/system/known/scenarios.ts';
 import type { EditionName } from '../../sim/index.ts';
-import { type Impact, IMPACTS, type Label, LABELS } from './labels.ts';
+import { type Impact, IMPACTS, type Label, labelOf } from './labels/index.ts';
 import type { Program } from './programs.ts';
 
 /** The edition in which the lists have their rates, and so that of the random runs that check them. */
@@ -38,10 +43,26 @@ export function listOf({ id }: Program): string {
   return `adapters/known/${id}.json`;
 }
 
+/** Throws if an entry has no label. */
 export function entriesOf(program: Program): Listed[] {
   const file = listOf(program);
   const { findings } = readKnownFile(file, file);
-  return findings.map((entry) => ({ ...entry, ...LABELS[entry.title ?? ''], program }));
+  return findings.map((entry) => {
+    const label = labelOf(program, entry.title ?? '');
+    if (label === undefined) throw new Error(unlabelled(program).join('\n'));
+    return { ...entry, ...label, program };
+  });
+}
+
+/** A problem for each entry that lacks a title or a label. */
+export function unlabelled(program: Program): string[] {
+  const file = listOf(program);
+  return readKnownFile(file, file).findings.flatMap(({ title, reason }) => {
+    if (title === undefined || reason.startsWith(UNEXPLAINED))
+      return `${file}: trace this to a defect, and give it a title: ${reason}`;
+    if (labelOf(program, title) !== undefined) return [];
+    return `${file}: "${title}" has no label; say in tools/implementations/labels/${program.name}.ts how it was found, and whether upstream knows of it`;
+  });
 }
 
 /** The options that test a program with its list. */

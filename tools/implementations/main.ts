@@ -1,5 +1,5 @@
 // `npm run implementations` writes `docs/bugs-found.md` and each adapter's `BUGS.md` from `adapters/known/`,
-// `labels.ts` and `measured/`.
+// `labels/` and `measured/`.
 //
 //   -- ID …              first measures these libraries again; `--only suite` or `--only fuzz`
 //   -- ID --from FILE    takes the output of an earlier `suite --json` or `fuzz --json` instead
@@ -9,10 +9,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { UNEXPLAINED } from '../../apps/system/known/format.ts';
 import { demonstrationProblems } from './demonstrations.ts';
 import { byAdapter } from './findings.ts';
-import { entriesOf, listOf } from './known.ts';
+import { unlabelled } from './known.ts';
 import {
   figuresOf,
   measuredFile,
@@ -47,6 +46,7 @@ const problems = ids
 if (commands.length === 0) problems.push('--only takes suite or fuzz');
 if (!(Number(values.jobs) >= 1)) problems.push('--jobs takes a number from 1');
 if (values.from !== undefined && ids.length !== 1) problems.push('--from needs exactly one ID');
+problems.push(...PROGRAMS.flatMap(unlabelled));
 
 if (problems.length === 0) await (values.check ? check() : write());
 if (problems.length > 0) {
@@ -77,10 +77,6 @@ async function check(): Promise<void> {
   for (const [path, text] of await pages()) {
     if (readFileSync(path, 'utf8') !== text)
       problems.push(`${path} is out of date; type npm run implementations`);
-  }
-  for (const { program, title, reason } of PROGRAMS.flatMap(entriesOf)) {
-    if (title === undefined || reason.startsWith(UNEXPLAINED))
-      problems.push(`${listOf(program)}: trace this to a defect, and give it a title: ${reason}`);
   }
   const adapters = byAdapter(ids.length > 0 ? chosen : PROGRAMS).values();
   const queue = (ids.length > 0 ? chosen : PROGRAMS).values();

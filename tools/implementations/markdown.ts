@@ -16,14 +16,6 @@ export function commands(...lines: readonly (readonly string[])[]): string {
   return ['```sh', ...typed, '```'].join('\n');
 }
 
-/** A link to the section with this title, by default on the same page. */
-export function linked(title: string, page = ''): string {
-  return `[${title}](${page}#${title
-    .toLowerCase()
-    .replace(/[^\w -]/g, '')
-    .replaceAll(' ', '-')})`;
-}
-
 export function distinct(texts: readonly (string | undefined)[]): string[] {
   return [...new Set(texts.filter((text) => text !== undefined))];
 }

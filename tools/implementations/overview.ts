@@ -1,48 +1,40 @@
 // `docs/bugs-found.md` as text.
 
-import { byAdapter, type Finding, findingsOf, type Kind, KINDS } from './findings.ts';
-import { optionsOf } from './known.ts';
-import { EXEMPTIONS, IMPACTS } from './labels.ts';
-import { commands, distinct, linked, table } from './markdown.ts';
+import { basename, dirname } from 'node:path';
+import { byAdapter, type Finding, findingsOf, type Kind } from './findings.ts';
+import { type Listed, optionsOf } from './known.ts';
+import { EXEMPTIONS, FIRST_REPORTS, IMPACTS } from './labels/index.ts';
+import { commands, distinct, table } from './markdown.ts';
 import type { Program } from './programs.ts';
 
-const CLASSES = `A row counts each finding once, by the worst result that a scenario shows. Versions share defects, so the rows add up to more than the total.
-The two rows of etcd raft 3.7.0 are alike because tests and random runs can turn on asynchronous writes themselves. The classes are model-labelled:
+const DEFECTS = [...IMPACTS, 'other defects'] as const;
 
-- **Lost write or divergence, stale read, crash and stall** are user-visible. A stall is a connected majority that elects
-  no leader or commits no write, or a follower that never catches up.
-- **Other defects** violate an invariant or cause a needless election or wait, but we have no scenario in which they do more.
-- **By design** means that the library's documentation allows the behaviour, or that it is a limit of the library's variant of Raft.
-- **Needs an unusual host** means that it takes a call, setting, transport or disk that an ordinary deployment does not have.
+const RULE = `A finding counts as a defect if it breaks a rule of Raft or a promise of the library's manual, and can be reached through the public API
+by a host that the manual allows. Some need a rare setting or timing, which their entries state. One cause counts once, even if several versions have it. So does a
+defect that raft-rs or @coaty/consensus.raft has inherited from etcd's raft. KRaft has no public API, so Kafka's controller stands for the allowed host.`;
+
+const CLASSES = `A row counts each defect by the worst result that a scenario or a test on the library alone shows. Versions and ports share defects, so the rows add up to more than the total.
+The first four classes are user-visible. A stall is a connected majority that elects no leader or commits no write, or a follower that never catches up.
+Other defects violate an invariant, fail a debug assertion, or cause a needless election, error or wait.
 
 The table is not a ranking. A library with more features runs more tests, and we have searched some libraries for longer than
-others. Most of them run in production, inside servers that avoid some of these conditions. raft-rs and @coaty/consensus.raft
-are ports of etcd's raft, and share several of its defects.`;
+others. Most of them run in production, inside servers that avoid some of these conditions.`;
 
 export function overviewText(programs: readonly Program[]): string {
   const findings = findingsOf(programs);
   const [worst] = findings;
-  const reported = findings.filter(reportOf);
-  const reports = distinct(reported.map(reportOf));
-  const unreported = findings.filter((one) => one.kind === IMPACTS[0] && !reportOf(one));
-  const count = (kinds: readonly Kind[]): number =>
-    findings.filter(({ kind }) => kinds.includes(kind)).length;
   return [
     '# Bugs found',
     '<!-- Written by `npm run implementations`. -->',
-    `Whitewater has found ${findings.length - count(EXEMPTIONS)} distinct defects in ${byAdapter(programs).length} unmodified Raft libraries, and ${count(IMPACTS)} of them are user-visible.
-Some were already known upstream, or are fixed in later versions. Not counted as defects are ${count([EXEMPTIONS[0]])} findings that are by design, and
-${count([EXEMPTIONS[1]])} that need an unusual host.`,
-    `An AI model traced the causes, and we have reported nothing upstream. Each library's name links to its findings, with
-the cause, the conditions, any upstream issue, the evidence and a command for each.`,
-    table(['library', 'version', ...KINDS], programs.map(counts)),
+    `Whitewater reproduces ${count(findings, DEFECTS)} distinct defects in ${byAdapter(programs).length} unmodified Raft libraries, and ${count(findings, IMPACTS)} of them are user-visible.
+An AI model traced the causes, all judgements are model-labelled, and we have reported nothing upstream.`,
+    ...reports(findings),
+    '## What is counted',
+    RULE,
+    tallies(findings),
+    "Each library's name links to its findings, with the cause, the conditions, any upstream report, the evidence and a command for each.",
+    table(['library', 'version', ...DEFECTS, 'not counted'], programs.map(counts)),
     CLASSES,
-    '## The worst defects',
-    `For the worst defects in the newest versions, we have written ${reports.length} reports for the maintainers. Each has a test that uses the library alone and fails
-while the bug exists, and a fix that we have tried.`,
-    table(['library', 'defect', 'result', 'report'], reported.map(reportRow)),
-    'These defects also lose a write or make replicas diverge, and have no report:',
-    unreported.map(listItem).join('\n'),
     '## Reproduce a finding',
     `In a clone of this repository, run \`npm ci\` and then \`npm run adapters\`, which builds the adapters and needs Go, Rust, Java, Python and C.
 Type \`node bin/whitewater.js\` for \`whitewater\`. This command shows the ${worst.kind} in ${worst.entries[0].program.library}:`,
@@ -55,35 +47,56 @@ Type \`view\` instead of \`run\` to step through the run in [the viewer](debuggi
   ].join('\n\n');
 }
 
+function count(findings: readonly Finding[], kinds: readonly Kind[]): number {
+  return findings.filter(({ kind }) => kinds.includes(kind)).length;
+}
+
+function reports(findings: readonly Finding[]): string[] {
+  const all = distinct(findings.map(reportOf));
+  const rows = FIRST_REPORTS.map((path) => {
+    const finding = findings.find((one) => reportOf(one) === path);
+    if (finding === undefined)
+      throw new Error(
+        `FIRST_REPORTS has ${basename(dirname(path))}, but no label names that report`,
+      );
+    return [finding.entries[0].program.library, `[${finding.title}](../${path})`, finding.kind];
+  });
+  const unreported = findings.filter((one) => reportOf(one) === undefined);
+  return [
+    '## The worst defects',
+    `These ${rows.length} reports most deserve to be sent to the maintainers. Each has a test that uses the library alone and fails while the bug exists, and a fix that we have tried.`,
+    table(['library', 'report', 'result'], rows),
+    `The libraries' pages link to ${all.length - rows.length} more reports. They also have ${count(unreported, [IMPACTS[0]])} defects that lose a write or make replicas diverge, and have no report.`,
+  ];
+}
+
+function tallies(findings: readonly Finding[]): string {
+  const kinds: readonly Kind[] = DEFECTS;
+  const defects = findings
+    .filter(({ kind }) => kinds.includes(kind))
+    .map(({ entries }) => entries[0]);
+  const found = (...finders: readonly Listed['found'][]): number =>
+    defects.filter((one) => finders.includes(one.found)).length;
+  const upstream = (status: Listed['status']): number =>
+    defects.filter((one) => one.status === status).length;
+  const [byDesign, outOfReach, elsewhere] = EXEMPTIONS.map((kind) => count(findings, [kind]));
+  return `- **Not counted** are ${byDesign} findings that are by design, ${outOfReach} that are out of such a host's reach, and ${elsewhere} whose cause is counted elsewhere.
+- **Whitewater found ${found('suite', 'fuzz', 'suite or fuzz')} of the defects,** with its suite or random runs. An AI model found ${found('reading')} by reading the source or a public report.
+  For the other ${found('not recorded')}, we have no record of which came first.
+- **Others know of ${upstream('fixed') + upstream('reported')}:** ${upstream('fixed')} are fixed in a later version or a fork, and ${upstream('reported')} more have a public report. We searched stored copies of GitHub's
+  issues, pull requests and commits, which are incomplete. We did not search Kafka's commits, or the Jira of Kafka and Ratis.`;
+}
+
 function counts(program: Program): string[] {
-  const kinds = findingsOf([program]).map(({ kind }) => kind);
+  const findings = findingsOf([program]);
+  const columns = [...DEFECTS.map((kind) => [kind]), EXEMPTIONS];
   return [
     `[${program.library}](../${program.folder}/BUGS.md)`,
     program.version,
-    ...KINDS.map((kind) => String(kinds.filter((one) => one === kind).length)),
+    ...columns.map((kinds) => String(count(findings, kinds))),
   ];
 }
 
 function reportOf({ entries: [{ program, report }] }: Finding): string | undefined {
   return report && `${program.folder}/reports/${report}/README.md`;
-}
-
-function reportRow(finding: Finding): string[] {
-  const [{ program, report = '' }] = finding.entries;
-  return [
-    program.library,
-    detailsLink(finding),
-    finding.kind,
-    `[${report}](../${reportOf(finding) ?? ''})`,
-  ];
-}
-
-function listItem(finding: Finding): string {
-  const programs = finding.entries.map(({ program }) => program);
-  const versions = new Intl.ListFormat('en-GB').format(programs.map(({ version }) => version));
-  return `- ${programs[0].library} ${versions}: ${detailsLink(finding)}`;
-}
-
-function detailsLink({ title, entries: [{ program }] }: Finding): string {
-  return linked(title, `../${program.folder}/BUGS.md`);
 }

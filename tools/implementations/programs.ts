@@ -4,6 +4,10 @@
 export interface Program {
   /** The name of its files in `adapters/known/` and `measured/`. */
   readonly id: string;
+  /** The name of its adapter, and of its file in `labels/`. */
+  readonly name: string;
+  /** The name of the library from which it was ported. A defect that both have counts once. */
+  readonly portOf?: string;
   readonly library: string;
   readonly version: string;
   /** For `--adapter`. */
@@ -17,7 +21,7 @@ export interface Program {
 /** `adapters/bin/NAME-VERSION`, built from `adapters/NAME`. */
 function built(library: string, name: string, version: string): Program {
   const id = `${name}-${version}`;
-  return { id, library, version, adapter: `adapters/bin/${id}`, folder: `adapters/${name}` };
+  return { id, name, library, version, adapter: `adapters/bin/${id}`, folder: `adapters/${name}` };
 }
 
 export const PROGRAMS: readonly Program[] = [
@@ -30,14 +34,14 @@ export const PROGRAMS: readonly Program[] = [
   built('etcd raft', 'etcd', '3.6.0'),
   built('etcd raft', 'etcd', '3.5.4'),
   built('hashicorp/raft', 'hashicorp', '1.8.0'),
-  built('raft-rs', 'raft-rs', '0.7.0'),
+  { ...built('raft-rs', 'raft-rs', '0.7.0'), portOf: 'etcd' },
   built('openraft', 'openraft', '0.9.26'),
   built('openraft', 'openraft', '0.10.0-alpha.37'),
   built('MicroRaft', 'microraft', '0.9'),
   { ...built('Kafka KRaft', 'kraft', '4.4.0'), lacksWideSession: true },
   { ...built('SOFAJRaft', 'jraft', '1.4.1'), lacksWideSession: true },
   { ...built('Apache Ratis', 'ratis', '3.2.2'), lacksWideSession: true },
-  built('@coaty/consensus.raft', 'coaty', '1.0.0'),
+  { ...built('@coaty/consensus.raft', 'coaty', '1.0.0'), portOf: 'etcd' },
   { ...built('PySyncObj', 'pysyncobj', '0.3.17'), lacksWideSession: true },
   { ...built('libraft', 'libraft', '0.15.0'), lacksWideSession: true },
 ];

@@ -69,7 +69,7 @@ func Run(t *testing.T, options Options, test func(*Cluster)) {
 			for j, peer := range c.Nodes {
 				n.wire.Connect(address(j), peer.wire)
 			}
-			c.start(i)
+			c.Must(c.start(i))
 			defer c.stop(i)
 			if servers[i].Suffrage == raft.Voter {
 				c.Must(n.BootstrapCluster(raft.Configuration{Servers: servers}).Error())
@@ -91,7 +91,7 @@ func Run(t *testing.T, options Options, test func(*Cluster)) {
 func id(i int) raft.ServerID           { return raft.ServerID(strconv.Itoa(i)) }
 func address(i int) raft.ServerAddress { return raft.ServerAddress(id(i)) }
 
-func (c *Cluster) start(i int) {
+func (c *Cluster) start(i int) error {
 	n, config := c.Nodes[i], raft.DefaultConfig()
 	config.LocalID, config.LogOutput = id(i), io.Discard
 	if testing.Verbose() {
@@ -105,8 +105,11 @@ func (c *Cluster) start(i int) {
 	n.Store, err = c.options.Open(n.folder)
 	c.Must(err)
 	n.fsm = &fsm{}
-	n.Raft, err = raft.NewRaft(config, n.fsm, n.Store, n.Store, snapshots, &transport{n.wire, &c.network, i})
-	c.Must(err)
+	started, err := raft.NewRaft(config, n.fsm, n.Store, n.Store, snapshots, &transport{n.wire, &c.network, i})
+	if err == nil {
+		n.Raft = started
+	}
+	return err
 }
 
 func (c *Cluster) stop(i int) {
@@ -116,12 +119,15 @@ func (c *Cluster) stop(i int) {
 }
 
 // Restart starts a node from a copy of its files, because a closed raft-wal keeps its file lock.
-func (c *Cluster) Restart(i int) {
+func (c *Cluster) Restart(i int) { c.Must(c.TryRestart(i)) }
+
+// TryRestart is like Restart, but returns the error of NewRaft.
+func (c *Cluster) TryRestart(i int) error {
 	c.stop(i)
 	files := os.DirFS(c.Nodes[i].folder)
 	c.Nodes[i].folder = c.TempDir()
 	c.Must(os.CopyFS(c.Nodes[i].folder, files))
-	c.start(i)
+	return c.start(i)
 }
 
 // Transfer starts a leadership transfer, and does not wait for its result.
@@ -167,6 +173,9 @@ func (c *Cluster) Must(err error) {
 		c.Fatal("setup failed: ", err)
 	}
 }
+
+// Folder has the node's log and its folder of snapshots.
+func (n *Node) Folder() string { return n.folder }
 
 // Applied is the node's state: all commands that its FSM has applied, concatenated.
 func (n *Node) Applied() string { return string(n.fsm.get()) }

@@ -1,0 +1,52 @@
+import type { Labels } from './label.ts';
+
+export const OPENRAFT: Labels = {
+  'A crash during snapshot installation can restore an old configuration': {
+    found: 'not recorded',
+    status: 'unreported',
+    testShows: 'lost write or divergence',
+  },
+  'A follower purges its log before the snapshot is durable': {
+    found: 'not recorded',
+    status: 'fixed',
+  },
+  'A follower campaigns during a slow snapshot transfer': {
+    found: 'not recorded',
+    status: 'fixed',
+  },
+  'A leader that removes itself can block elections in a joint configuration': {
+    found: 'not recorded',
+    status: 'fixed',
+  },
+  'A leader shuts down if it sends a snapshot to a follower with a higher term': {
+    found: 'fuzz',
+    status: 'unreported',
+  },
+  'A removed leader accepts a membership change, and fails an assertion': {
+    found: 'suite or fuzz',
+    status: 'unreported',
+    shownBy: ['change-at-a-removed-leader.raft'],
+  },
+  'A deposed leader keeps replicating, from its overwritten log': {
+    found: 'fuzz',
+    status: 'unreported',
+  },
+  'The purge policy undoes a requested purge, and fails an assertion': {
+    found: 'suite or fuzz',
+    status: 'unreported',
+    shownBy: ['purge-goes-back.raft'],
+  },
+  'A restarted leader can give two commands the same index and term': {
+    found: 'not recorded',
+    status: 'fixed',
+  },
+  'After a failed transfer, a sole voter rejects every write': {
+    found: 'not recorded',
+    status: 'unreported',
+  },
+  'A pending read times out when the leader becomes the sole voter': {
+    found: 'fuzz',
+    status: 'unreported',
+    exempt: ['by design', 'The read fails within its timeout, as any read may.'],
+  },
+};
