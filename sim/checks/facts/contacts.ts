@@ -314,9 +314,9 @@ export class Contacts {
     contact.asked = null;
     // A node that needs pre-votes but requested none is checked as if it had requested them now.
     const own = asked?.at ?? (node.options.preVote ? now : NEVER);
+    if (own === NEVER) return;
     const isLate = askedEarlier?.term === node.currentTerm;
     const askedAt = isLate ? Math.min(own, askedEarlier.at) : own;
-    if (askedAt === NEVER) return;
     const by = asked === null ? 'no-pre-votes' : 'pre-votes';
     this.rules.termRaised(server, node, { by, since: askedAt }, this);
   }
