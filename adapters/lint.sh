@@ -86,7 +86,7 @@ lint_python() {
   "$tools/bin/ruff" format --check --no-cache python pysyncobj
   "$tools/bin/ruff" check --no-cache python pysyncobj
   "$tools/bin/mypy" --strict --cache-dir "$tools/cache" python
-  "$tools/bin/mypy" --config-file pysyncobj/mypy.ini --cache-dir "$tools/cache" pysyncobj/*.py pysyncobj/reports/*/*.py
+  "$tools/bin/mypy" --config-file pysyncobj/mypy.ini --cache-dir "$tools/cache" pysyncobj/*.py pysyncobj/reports/*.py pysyncobj/reports/*/*.py
 }
 
 lint_c() {

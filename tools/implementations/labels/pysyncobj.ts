@@ -57,13 +57,13 @@ export const PYSYNCOBJ: Labels = {
       "The library's transport never duplicates a message, and its manual does not say that another may.",
     ],
   },
-  'A node takes a term that it could not store': { found: 'reading', status: 'unreported' },
+  'A node takes a term that it could not store': { found: 'reading', status: 'unreported', report: 'failed-term-write' },
   'A node runs on without a dump that it could not load': {
     found: 'reading',
     status: 'unreported',
   },
   'A node counts entries that its journal could not take': {
     found: 'reading',
-    status: 'unreported',
+    status: 'unreported', report: 'full-journal',
   },
 };
