@@ -27,7 +27,7 @@ export interface Label {
   readonly found: keyof typeof FINDERS;
   /** Whether others have reported or fixed the same cause. The entry's `upstream` says where. */
   readonly status: 'fixed' | 'reported' | 'unreported';
-  readonly exempt?: Exempt;
+  readonly exempt?: Exempt | undefined;
   /** The folder of its report, in `adapters/NAME/reports/`. */
   readonly report?: string;
   /**
