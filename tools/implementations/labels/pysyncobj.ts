@@ -57,13 +57,18 @@ export const PYSYNCOBJ: Labels = {
       "The library's transport never duplicates a message, and its manual does not say that another may.",
     ],
   },
-  'A node takes a term that it could not store': { found: 'reading', status: 'unreported', report: 'failed-term-write' },
+  'A node takes a term that it could not store': {
+    found: 'reading',
+    status: 'unreported',
+    report: 'failed-term-write',
+  },
   'A node runs on without a dump that it could not load': {
     found: 'reading',
     status: 'unreported',
   },
   'A node counts entries that its journal could not take': {
     found: 'reading',
-    status: 'unreported', report: 'full-journal',
+    status: 'unreported',
+    report: 'full-journal',
   },
 };
