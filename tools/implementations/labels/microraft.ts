@@ -94,5 +94,6 @@ export const MICRORAFT: Labels = {
     found: 'reading',
     status: 'unreported',
     exempt: ['out of reach', '`StateMachine` documents no way for a snapshot to fail.'],
+    shownBy: ['failed-snapshot-save.raft'],
   },
 };
