@@ -42,6 +42,7 @@ export async function checkLab(shell: Shell, packed: readonly string[]): Promise
     correct: checkCorrect,
     bugs: checkBugs,
     late: checkLateMessages,
+    order: checkOrder,
     pauses: checkHarmlessPauses,
     trial: checkTrialFailure,
     unread: checkUnread,
@@ -159,12 +160,18 @@ async function checkCorrect(shell: Shell): Promise<void> {
  * run, so it comes first.
  */
 async function checkLateMessages(shell: Shell): Promise<void> {
-  layOut(shell.folder, '2025', ['truncates-always', 'counts-stale-replies', 'clears-vote']);
-  const { findings } = await itemsOf(shell, '--runs 0', 1);
+  layOut(shell.folder, '2025', ['truncates-always', 'counts-stale-replies']);
+  const { findings } = await itemsOf(shell, '--runs 0 --part B', 1);
   const ids = findings.map(({ id }) => id);
   for (const id of ['committed-entry-lost', 'commit-without-majority'])
     assert.ok(ids.includes(id), ids.join());
-  assert.deepEqual([ids[0], findings[0].timeline.length > 0], ['two-votes', true]);
+}
+
+/** A bug that fails every run comes first, with a timeline. */
+async function checkOrder(shell: Shell): Promise<void> {
+  layOut(shell.folder, '2025', ['truncates-always', 'clears-vote']);
+  const [{ id, timeline }] = (await itemsOf(shell, '--runs 0', 1)).findings;
+  assert.deepEqual([id, timeline.length > 0], ['two-votes', true]);
 }
 
 /** Saved failures whose pause only makes a message late: before the first lock of a handler, and after a reply. */
