@@ -79,7 +79,13 @@ describe('a campaign on threads', () => {
       expect(lastLines(last.out).split('  ')[0]).toMatchInlineSnapshot(
         `"Some checks did not apply. For details, add --verbose."`,
       );
-      const whole = { runs: 24, profile: 'network', ticks: '10', nodes: '2' };
+      const whole = {
+        edition: '0.8' as const,
+        runs: 24,
+        profile: 'network',
+        ticks: '10',
+        nodes: '2',
+      };
       expect(hashIn(last)).toBe(hashIn(await campaign(hostIn(folderWith({})), whole)));
     });
 });
