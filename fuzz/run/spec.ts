@@ -102,7 +102,7 @@ const STEADY_TICKS: Weights = [
 /**
  * Since edition 0.9, fewer ticks are lost on clusters that cannot work, and a stepwise run has
  * several sequences of faults. A tick of a working cluster costs more, so the share of long runs is
- * limited to keep the cost at 1.25 times that of edition 0.8.
+ * lower than in edition 0.8.
  */
 const AIMED = {
   sizes: [
