@@ -42,11 +42,13 @@ func main() {
 			{Name: "shutdownOnRemove", Max: 1},
 			{Name: "liveBootstrap", Max: 1},
 			{Name: "notifyCh", Max: 1},
+			{Name: "readsBeforeError", Max: 2},
 		},
 		Added: []protocol.Addition{
 			{Name: "shutdownOnRemove", Edition: "0.9"},
 			{Name: "liveBootstrap", Edition: "0.9"},
 			{Name: "notifyCh", Edition: "0.9"},
+			{Name: "readsBeforeError", Edition: "0.9"},
 		},
 		Operations: operations,
 		Contract: &protocol.Contract{

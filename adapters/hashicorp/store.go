@@ -24,6 +24,8 @@ type store struct {
 	failsNext    map[string]bool // by kind of access
 	failsWhen    string          // as in the call failStorage
 	failsRestore bool
+	readDelay    int    // how many reads succeed before one that is to fail
+	readsLeft    int    // how many of those are still to come
 	unknownFrom  uint64 // the first entry that was stored in spite of an error; 0 for none
 	staged       uint64 // the commit index for the next entries
 	onReceived   func() // is called before a received snapshot is stored
@@ -51,6 +53,7 @@ type contents struct {
 func openStore(host *goroutines.Host, call *protocol.Call) *store {
 	s := &store{host: host, contents: contents{term: call.Term}, failsNext: map[string]bool{}}
 	s.isMonotonic = call.Setting("monotonicLogs") == 1
+	s.readDelay = call.Setting("readsBeforeError")
 	if call.State != "" {
 		decode(bytesOf(call.State), &s.contents)
 	} else if call.Vote >= 0 {
@@ -75,14 +78,21 @@ func openStore(host *goroutines.Host, call *protocol.Call) *store {
 
 func (s *store) failNext(access, when string) {
 	s.failsNext[access] = true
-	if access == "write" {
+	switch access {
+	case "write":
 		s.failsWhen = when
+	case "read":
+		s.readsLeft = s.readDelay
 	}
 }
 
 // fails says whether the test wants an error from this access.
 func (s *store) fails(access string) bool {
 	if !s.failsNext[access] {
+		return false
+	}
+	if access == "read" && s.readsLeft > 0 {
+		s.readsLeft--
 		return false
 	}
 	delete(s.failsNext, access)

@@ -200,7 +200,7 @@ export function rareSteps(context: Context): Step {
   const repairs = leader.options.batchEntriesMax <= 3 ? 9 : 4;
   const steps = context.dice.weighted([
     [logRepair, voters > 1 ? repairs : 0],
-    [snapshotInstallation, others.length > 1 ? 4 : 1],
+    [snapshotInstallation, others.length > 1 ? 5 : 1],
     [failedOperation, 2],
   ]);
   return steps(context, leader.id, others);
@@ -261,21 +261,25 @@ function snapshotInstallation(context: Context, leader: NodeId, others: readonly
           heal,
         ],
   ];
-  // The leader's snapshot waits behind a stalled write, together with the node's own snapshot or
-  // another operation.
+  const arrival = [untilEvent('snapshot-sent', leader, 4 * timeout), 'tick 2'];
+  // The leader's snapshot waits behind a stalled write, together with the node's own snapshot, a
+  // later one of the leader, or another operation.
   const afterStall = [
     `disk ${id} full`,
     outrun(id),
-    untilEvent('snapshot-sent', leader, 4 * timeout),
-    'tick 2',
-    dice.chance(80) ? `snapshot ${id}` : operation(context, id, leader),
+    arrival,
+    dice.weighted<Step>([
+      [`snapshot ${id}`, 5],
+      [[`isolate ${id}`, progress, `compact ${leader}`, heal, arrival], 4],
+      [operation(context, id, leader), 1],
+    ]),
     'tick 1',
     `disk ${id} works`,
     slowDisk(context, id),
   ];
   return [
     [progress, 'tick 3'],
-    dice.chance(65) ? afterAbsence : afterStall,
+    dice.chance(50) ? afterAbsence : afterStall,
     catchUp(context, id),
     dice.chance(40) ? newcomerOf(id) : dice.chance(40) && exposure(id),
   ];

@@ -18,6 +18,7 @@ import {
 } from '../../sim/index.ts';
 import { strikeAt } from './aimed-faults.ts';
 import { steadyLoad } from './client-requests.ts';
+import { coldStart } from './cold-start.ts';
 import { type Context, isOn, type Step } from './context.ts';
 import {
   delayedStepDown,
@@ -273,6 +274,7 @@ export class Generator implements RandomStream {
         world.noteGap(checkGap('recover-alone', 'no-intact-majority'));
         countExcuse(world, 'no-intact-majority');
       } else this.queue.push(`check {${majority.join(' ')}} recover alone`);
+      if (world.edition.aimsFaults === true) this.queue.push(coldStart);
     }
   }
 

@@ -124,6 +124,8 @@ const RAISED: readonly RandomFault[] = [
   'errors-under-load',
   'lost-acknowledgements',
   'disturbed-transfers',
+  'rings',
+  'lost-entries',
 ];
 
 /** A kind that is named always occurs. Of the other kinds in a profile, the seed selects some. */

@@ -87,7 +87,7 @@ function exchange(
         messages: isRequest ? `snapshot-request ${down}` : `snapshot-response ${up}`,
         cause: `heal ${follower}`,
       },
-      can.has('snapshots') && others.length > 1 ? 5 : 0,
+      can.has('snapshots') && others.length > 1 ? 7 : 0,
     ],
     [
       {

@@ -76,6 +76,21 @@ function dwindlingQuorum(context: Context, leader: NodeId, others: readonly Node
       `tick ${Math.ceil((dice.between(50, 80) * timeout) / 100)}`,
     ]),
     dice.chance(90) && `isolate ${leader} for ${3 * timeout}`,
-    waitUntil(({ world }) => world.node(leader).state !== 'leader', 3 * timeout),
+    context.world.raft.about.can.has('unreachable-peers') && dice.chance(70)
+      ? reportFailedSends(leader, others, 3 * timeout)
+      : waitUntil(({ world }) => world.node(leader).state !== 'leader', 3 * timeout),
   ];
+}
+
+/** A transport reports every send that fails, for as long as the node leads, but at most so many ticks. */
+function reportFailedSends(leader: NodeId, peers: readonly NodeId[], ticks: number): Step {
+  return ({ world }) => {
+    const { state, options } = world.node(leader);
+    if (ticks <= 0 || state !== 'leader') return null;
+    return [
+      `report ${group(peers)} unreachable to ${leader}`,
+      `tick ${options.heartbeatTicks}`,
+      reportFailedSends(leader, peers, ticks - options.heartbeatTicks),
+    ];
+  };
 }

@@ -98,7 +98,7 @@ function temptation(context: Context, { leader, voters }: Lease): Step {
     [[cut, `tick ${timeoutOf(context) + dice.between(0, 1)}`], 2],
     [[cut, restartOf(voters)], 2],
     [[cut, voters.map((voter) => election([voter], 0))], 4],
-    [[cut, `forget leader ${voters.join(' ')}`], can.has('forget-leader') ? 1 : 0],
+    [[cut, `forget leader ${voters.join(' ')}`], can.has('forget-leader') ? 3 : 0],
     [
       [transfer, delay, cut, 'deliver all timeout-now', 'release', 'settle'],
       can.has('transfer') ? 2 : 0,

@@ -5,7 +5,7 @@ import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, objectsIn } from './local-workers.ts';
 
-test('the default campaign has every situation, and each fault and operation in two runs', async () => {
+test('the default campaign has every situation, and each fault and operation in three runs', async () => {
   const options = { runs: 1000, coverage: true, json: true, seed: '1' };
   const done = await campaign(hostIn(folderWith({})), options);
   expect(done.status).toBe(0);
@@ -14,6 +14,6 @@ test('the default campaign has every situation, and each fault and operation in 
   // The built-in Raft has no operations of its own.
   const drawn = RANDOM_FAULTS.filter((kind) => kind !== 'own-operations');
   expect(kinds.map(([kind]) => kind)).toEqual(drawn);
-  expect(kinds.filter(([, runs]) => runs < 2)).toEqual([]);
+  expect(kinds.filter(([, runs]) => runs < 3)).toEqual([]);
   expect(coverage).toMatchObject({ runs: 1000, isRequired: true, missing: [] });
 });
