@@ -234,7 +234,7 @@ function logRepair(context: Context, id: NodeId, others: readonly NodeId[]): Ste
     dice.weighted<Step>([
       [[slowDisk(context, id), heal], 2],
       // The node first reads its storage before any event, so the error is injected in advance.
-      [[`disk ${id} fails next read`, heal], can.has('read-errors') ? 5 : 0],
+      [[`disk ${id} fails next read`, heal], can.has('read-errors') ? 8 : 0],
       [afterTruncation, 3],
       [betweenWrites(id, heal), 1],
     ]),
@@ -245,7 +245,8 @@ function logRepair(context: Context, id: NodeId, others: readonly NodeId[]): Ste
 
 function snapshotInstallation(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
   const { dice } = context;
-  const id = dice.pick(others);
+  // A learner can show fewer kinds of damage, because it neither votes nor leads.
+  const id = dice.pick((dice.chance(80) && leaderAndVoters(context)?.voters) || others);
   const timeout = timeoutOf(context);
   const heal = `heal ${id}`;
   const afterAbsence = [
@@ -267,7 +268,10 @@ function snapshotInstallation(context: Context, leader: NodeId, others: readonly
   const afterStall = [
     `disk ${id} full`,
     outrun(id),
+    burst(1),
     arrival,
+    // The leader may give up on that request, and send it again.
+    wait(context, [0, timeout, timeout, 2 * timeout]),
     dice.weighted<Step>([
       [`snapshot ${id}`, 5],
       [[`isolate ${id}`, progress, `compact ${leader}`, heal, arrival], 4],
@@ -277,11 +281,12 @@ function snapshotInstallation(context: Context, leader: NodeId, others: readonly
     `disk ${id} works`,
     slowDisk(context, id),
   ];
+  const isStalled = dice.chance(50);
   return [
     [progress, 'tick 3'],
-    dice.chance(50) ? afterAbsence : afterStall,
+    isStalled ? afterStall : afterAbsence,
     catchUp(context, id),
-    dice.chance(40) ? newcomerOf(id) : dice.chance(40) && exposure(id),
+    dice.chance(isStalled ? 75 : 40) ? newcomerOf(id) : dice.chance(40) && exposure(id),
   ];
 }
 
@@ -334,6 +339,6 @@ function newcomerOf(id: NodeId): Step {
     const newcomer = outsidersOf(context).at(0);
     if (newcomer === undefined || !context.world.raft.about.can.has('changes')) return exposure(id);
     const addition = ['tick 2', `add ${newcomer}`, 'tick 2', catchUp(context, newcomer)];
-    return [election([id], 85), ({ world }) => world.leader()?.id === id && addition];
+    return [election([id], 100), ({ world }) => world.leader()?.id === id && addition];
   };
 }

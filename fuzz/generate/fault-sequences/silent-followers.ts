@@ -5,14 +5,37 @@ import type { NodeId } from '../../../core/index.ts';
 import { type Context, group, type Step } from '../context.ts';
 import { operation } from './crossed-operations.ts';
 import { leaderAndVoters } from './interruptions.ts';
-import { burst, nextTerm, recoveryOf, timeoutOf, waitUntil } from './parts.ts';
+import { burst, nextTerm, readFrom, recoveryOf, timeoutOf, wait, waitUntil } from './parts.ts';
 
 export function silentFollowers(context: Context): Step {
   const cluster = leaderAndVoters(context);
   if (cluster === null) return null;
   const { leader, voters } = cluster;
-  const isLong = voters.length > 1 && context.dice.chance(60);
-  return (isLong ? longSilence : dwindlingQuorum)(context, leader, voters);
+  // Only among an even number of voters does one removal make the quorum smaller.
+  const mayEvict = voters.length % 2 === 1 && context.world.raft.about.can.has('changes');
+  const sequence = context.dice.weighted([
+    [longSilence, voters.length > 1 ? 6 : 0],
+    [dwindlingQuorum, 4],
+    [eviction, mayEvict ? 6 : 0],
+  ]);
+  return sequence(context, leader, voters);
+}
+
+/** Requests wait for a quorum, which the leader regains by removing a silent follower. */
+function eviction(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
+  const { dice } = context;
+  const silent = dice.take(others, Math.ceil(others.length / 2));
+  return [
+    'tick 2',
+    `isolate ${group(silent)}`,
+    dice.chance(50) && wait(context, [1, 2]),
+    dice.chance(80) && ((later) => readFrom(later, leader)),
+    dice.chance(40) && burst(1),
+    wait(context, [0, 1, 2]),
+    `remove ${silent[0]}`,
+    `tick ${dice.pick([2, 6, 6]) * timeoutOf(context)}`,
+    'heal',
+  ];
 }
 
 /** One follower is silent until the leader has backed off. */
