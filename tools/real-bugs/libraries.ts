@@ -27,7 +27,7 @@ export interface Library {
   build(workshop: Workshop): void;
 }
 
-const GO_KIT = ['go/go.mod', 'go/{protocol,blocking,goroutines}/**/*.go'];
+const GO_KIT = ['go/go.mod', 'go/{protocol,blocking,folder,goroutines}/**/*.go'];
 
 export const LIBRARIES = {
   etcd: {

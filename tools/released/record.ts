@@ -36,7 +36,7 @@ const OVERRIDES: readonly Whitewater.Overrides[] = [
 
 /** What builds etcd's adapter, and the lists of known findings. Go fetches the library. */
 const ADAPTER_FILES = [
-  'adapters/{etcd,go,go/protocol}/{*.go,go.mod,go.sum}',
+  'adapters/{etcd,go,go/folder,go/protocol}/{*.go,go.mod,go.sum}',
   'adapters/{etcd,raft-rs}/findings/*.raft',
   'adapters/known/*.json',
   '!**/*_test.go',
