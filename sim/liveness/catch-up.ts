@@ -4,7 +4,7 @@
 
 import type { LogIndex, NodeId } from '../../core/index.ts';
 import { checkGap, type Excuse, type Gap } from '../common/gaps.ts';
-import { isMember } from '../common/majority.ts';
+import { hasMajority, isMember } from '../common/majority.ts';
 import { isReported } from '../common/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { World } from '../world.ts';
@@ -108,7 +108,7 @@ export class CatchUp {
     const { world } = this;
     if (exemptionFor(world, excuse.code, 'idle-member-behind') === undefined) return behind;
     if (excuse.code === 'damaged-leader' && hasSteadyLeader(world, liveServers(world)))
-      return behind.filter((id) => !world.node(id).eventCounts.has('checksum-mismatch'));
+      return behindDespiteDamage(world, behind);
     const copy = this.isRetimed ? undefined : retimedCopy(world, excuse);
     if (copy === undefined) return [];
     const again = new CatchUp(copy);
@@ -117,6 +117,23 @@ export class CatchUp {
     takeOutcome(world, copy, 'a better timing');
     return behind.filter((id) => again.behind.includes(id));
   }
+}
+
+/**
+ * Those of the members `behind` that have rejected no damaged entry. If all such members are no
+ * quorum, the leader cannot commit, and they owe only what it has committed already.
+ */
+function behindDespiteDamage(world: World, behind: readonly NodeId[]): readonly NodeId[] {
+  const intact = membersOf(world).filter(
+    ({ id }) => !world.node(id).eventCounts.has('checksum-mismatch'),
+  );
+  const leader = world.currentLeader()?.core;
+  const isStuck =
+    leader !== undefined &&
+    !hasMajority(leader.configuration, (voter) => intact.some(({ id }) => id === voter));
+  return intact
+    .filter((one) => behind.includes(one.id) && !(isStuck && has(one, leader.commitIndex)))
+    .map(({ id }) => id);
 }
 
 /** The running voters and learners of the leader's configuration. Without logs, it never changes. */

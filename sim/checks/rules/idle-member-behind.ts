@@ -16,7 +16,8 @@ export const idleMemberBehind = rule({
     ...excuses('slow-messages', 'short-terms'),
     'damaged-leader': {
       when: EXCUSES['damaged-leader'],
-      still: 'members that have rejected no damaged entry catch up',
+      still:
+        'members that have rejected no damaged entry catch up; if they are no quorum, to the leader’s commit index',
     },
     'no-entry-in-term': {
       when: 'the leader has no entry of its term, so it cannot know all that is committed',

@@ -31,6 +31,10 @@ const DISTURBED =
 /** n2 lacks an entry that is damaged at the leader. */
 const DAMAGED = `${CORE_LED}; crash 2; client 1 sends a to 0; tick 5; corrupt 0 entry 2`;
 
+/** So do half of the nodes, and the leader has forgotten its commit index. */
+const DAMAGED_FOR_QUORUM =
+  'cluster of 4; elect 0; tick 9; crash 2 3; client 1 sends a to 0; tick 3; crash 0 1; restart 0 1 2 3; drop all append-request; elect 0; corrupt 0 entry 2';
+
 /** n2 needs a snapshot that takes longer than a term. */
 const SHORT_TERMS =
   'cluster of 3 with snapshotChunk 1, maxLeaderTicks 25; set snapshot.every to 1; campaign 0; settle; isolate 2; client foo; tick 6';
@@ -182,7 +186,7 @@ export const STALLS = {
     },
   },
   'idle-member-behind/damaged-leader': {
-    legal: { given: DAMAGED },
+    legal: { given: DAMAGED_FOR_QUORUM },
     bug: {
       given:
         'cluster of 5; elect 0; tick 9; crash 2; client 1 sends a to 0; tick 9; crash 3; client 1 sends b to 0; tick 9; corrupt 0 entry 2',
