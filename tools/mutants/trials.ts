@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { isInSuite } from '../../apps/cli/suite/score.ts';
 import { engineOf, type Modules, type RunningTest } from '../../apps/system/engine-loader.ts';
+import type { RandomProfile } from '../../dsl/index.ts';
 import { type EditionName, NEWEST_EDITION } from '../../sim/index.ts';
 import { readScenario } from './scenario.ts';
 
@@ -14,6 +15,7 @@ export interface FuzzSession {
   readonly seed: string;
   readonly runs: number;
   readonly edition?: EditionName | undefined;
+  readonly profile?: RandomProfile;
 }
 
 export function suiteTrials(language: Modules, root: string): Trials {
@@ -34,8 +36,9 @@ export function suiteTrials(language: Modules, root: string): Trials {
 }
 
 /** The runs of `fuzz`, which counts them from 0. */
-export function randomTrials({ seed, runs, edition = NEWEST_EDITION }: FuzzSession): Trials {
-  const spec = { profile: 'everything', overrides: {}, edition } as const;
+export function randomTrials(session: FuzzSession): Trials {
+  const { seed, runs, edition = NEWEST_EDITION, profile = 'everything' } = session;
+  const spec = { profile, overrides: {}, edition };
   return new Map(
     Array.from({ length: runs }, (_, index) => [
       `run ${index}`,

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { type Static, Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
 import { UsageError } from '../../apps/system/exit.ts';
+import { RANDOM_PROFILES } from '../../dsl/index.ts';
 import { LIBRARIES, type LibraryName } from './libraries.ts';
 
 const Text = Type.String({ minLength: 1 });
@@ -31,7 +32,7 @@ const Entry = Type.Object(
     /** Rules that other defects of `before` break in every run. */
     waive: Type.Optional(Type.Array(Text)),
     /** The faults that are left, if those defects need one. */
-    profile: Type.Optional(Text),
+    profile: Type.Optional(Type.Union(RANDOM_PROFILES.map((name) => Type.Literal(name)))),
     title: Text,
     upstream: Text,
     /** The rule by which its scenario fails. See `caughtRule`. */

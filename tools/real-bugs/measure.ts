@@ -1,7 +1,6 @@
 // Measures the bugs that were fixed between the same two versions, with the same searches for all of them.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from '../../apps/system/host.ts';
 import { buildAdapter, OUTPUTS } from './build.ts';
@@ -30,10 +29,9 @@ export async function measure(
 ): Promise<Map<string, Failure>[]> {
   const [{ library, before, planted, fix, waive = [], profile = 'everything' }] = bugs;
   const after = (planted ?? fix) ? before : bugs[0].after;
-  const folder = mkdtempSync(join(tmpdir(), 'whitewater-real-bugs-'));
   // It stays, because the command that shows a lost catch needs it.
   const known = `${OUTPUTS}/${bugs[0].id}.known.json`;
-  const surroundings = { root, known, waive, profile, folder, signal: host.interrupted };
+  const surroundings = { root, known, waive, profile, signal: host.interrupted };
   // Both versions get the same adapter, so that a seed draws the same faults for both.
   const edits = editsFor(library, before);
   const open = async (version: string, planted: Bug['planted'], what: string): Promise<Version> => {
@@ -44,23 +42,19 @@ export async function measure(
     await built.checkSanity(version);
     return built;
   };
-  try {
-    const old = await open(before, planted, 'the planted bug');
-    const fixed = after === undefined ? undefined : await open(after, fix, 'the fix');
-    const listed = bugs.flatMap(({ symptoms = [] }) => symptoms);
-    writeFileSync(join(root, known), knownFindingsFor(bugs[0], root, listed));
-    const symptoms = new Map<string, string[]>();
-    for (const bug of bugs) symptoms.set(bug.id, await symptomsOf(bug, old, fixed));
-    const catches = [];
-    for (const one of searches) {
-      host.err.write(`searching ${old.name} with seed ${one.seed} …\n`);
-      const passesWhenFixed = async (trial: Trial): Promise<boolean> =>
-        (await fixed?.passes(trial, one)) ?? true;
-      const pair = { failures: () => old.failures(one), passesWhenFixed };
-      catches.push(await search(pair, symptoms, onOther));
-    }
-    return catches;
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
+  const old = await open(before, planted, 'the planted bug');
+  const fixed = after === undefined ? undefined : await open(after, fix, 'the fix');
+  const listed = bugs.flatMap(({ symptoms = [] }) => symptoms);
+  writeFileSync(join(root, known), knownFindingsFor(bugs[0], root, listed));
+  const symptoms = new Map<string, string[]>();
+  for (const bug of bugs) symptoms.set(bug.id, await symptomsOf(bug, old, fixed));
+  const catches = [];
+  for (const one of searches) {
+    host.err.write(`searching ${old.name} with seed ${one.seed} …\n`);
+    const passesWhenFixed = async (trial: Trial): Promise<boolean> =>
+      (await fixed?.passes(trial, one)) ?? true;
+    const pair = { failures: () => old.failures(one), passesWhenFixed };
+    catches.push(await search(pair, symptoms, onOther));
   }
+  return catches;
 }

@@ -1,40 +1,24 @@
-// One version of a library, searched through the command line with its defaults, as a user would.
+// One version of a library, searched with the tests of `suite` and the default runs of `fuzz`. They run in this process, because
+// after a failure those commands verify the whole list of known bugs, which takes far longer on an old version than the search.
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { createInterface } from 'node:readline';
-import { loadModules } from '../../apps/system/engine-loader.ts';
+import { join, relative, resolve } from 'node:path';
+import { loadModules, type Modules, type RunningTest } from '../../apps/system/engine-loader.ts';
 import { UsageError } from '../../apps/system/exit.ts';
-import type { EditionName, Finding } from '../../sim/index.ts';
+import { matchOf } from '../../apps/system/known/match.ts';
+import type { RandomProfile, TestResult } from '../../dsl/index.ts';
+import { bugIdOf, type EditionName } from '../../sim/index.ts';
 import { quoted } from '../../sim/view/index.ts';
-import { outcomeOf, readScenario } from '../mutants/scenario.ts';
+import { finish, outcomeOf, readScenario } from '../mutants/scenario.ts';
+import { randomTrials, suiteTrials } from '../mutants/trials.ts';
 import type { Failure, Trial } from './search.ts';
-
-/** The fields that are needed of a line of `--json`. */
-interface Line {
-  readonly type: string;
-  readonly version?: string;
-  readonly verdict?: string;
-  readonly accepted?: boolean;
-  readonly file: string;
-  readonly scenario?: string;
-  readonly test: string;
-  readonly index: number;
-  readonly finding?: Finding;
-  readonly message?: string;
-  readonly failure?: { readonly finding?: Finding; readonly message: string };
-}
 
 export interface Surroundings {
   readonly root: string;
-  /** The list of known findings, and a folder for what `fuzz` saves. */
+  /** The list of known findings. */
   readonly known: string;
-  readonly folder: string;
   /** Rules that are off. */
   readonly waive: readonly string[];
-  readonly profile: string;
+  readonly profile: RandomProfile;
   readonly signal: AbortSignal;
 }
 
@@ -46,10 +30,16 @@ export interface Search {
   readonly edition: EditionName;
 }
 
+interface Attempt {
+  readonly trial: Trial;
+  readonly path?: string | undefined;
+  readonly start: (modules: Modules) => RunningTest;
+}
+
 const SANITY = 'tools/real-bugs/sanity.raft';
-/** A session reports only the first run of each bug, which may fail on the fixed version too. Each shard reports its own. */
-const SHARD_RUNS = 200;
-const FAILED = ['failed', 'violated', 'stalled', 'broken'];
+/** A fuzz session reports only the first run of each bug, which may fail on the fixed version too. So many runs are one session. */
+const SESSION_RUNS = 200;
+const FAILED: readonly TestResult['verdict'][] = ['failed', 'violated', 'stalled', 'broken'];
 
 export class Version {
   /** Such as `etcd 3.6.0`. */
@@ -65,23 +55,27 @@ export class Version {
 
   /** An adapter that does not fit its library fails everything, which must not pass for a catch. Errors: a `UsageError`. */
   async checkSanity(version: string): Promise<void> {
-    const lines = await this.all(['run', SANITY]);
-    const reported = lines.find(({ type }) => type === 'implementation')?.version;
-    if (reported?.replace(/\+local$/, '') !== version)
-      throw new UsageError(`the adapter for ${this.name} reports version ${String(reported)}`);
-    const test = lines.find(({ type }) => type === 'test');
-    if (test?.verdict === 'passed') return;
-    throw new UsageError(
-      `${this.name} fails without any fault: ${test?.failure?.message ?? 'the test did not run'}`,
-      `whitewater run ${SANITY} --adapter ${this.adapter}`,
-    );
+    const { root, signal } = this.surroundings;
+    const modules = await this.open({ hasList: false });
+    try {
+      const reported = modules.raft?.about.version;
+      if (reported?.replace(/\+local$/, '') !== version)
+        throw new UsageError(`the adapter for ${this.name} reports version ${String(reported)}`);
+      const [test] = readScenario(SANITY, modules, root).tests;
+      const { verdict, failure } = await outcomeOf(test, modules, root, signal);
+      if (verdict === 'passed') return;
+      throw new UsageError(
+        `${this.name} fails without any fault: ${failure?.message ?? 'the test did not run'}`,
+        `whitewater run ${SANITY} --adapter ${this.adapter}`,
+      );
+    } finally {
+      modules.raft?.end();
+    }
   }
 
-  /** In this process, because after a failure the command verifies the whole list, which takes far longer than a scenario. */
   async run(file: string): Promise<{ failures: Failure[]; passed: number; tests: number }> {
-    const { root, known, waive, signal } = this.surroundings;
-    const adapter = quoted(join(root, this.adapter));
-    const modules = await loadModules({ adapter, known, waive, verifiesLater: true }, root);
+    const { root, signal } = this.surroundings;
+    const modules = await this.open();
     try {
       const { tests } = readScenario(file, modules, root);
       const failures: Failure[] = [];
@@ -100,96 +94,74 @@ export class Version {
 
   /** What to type for the same run. */
   commandFor(file: string): string {
-    const { root, known } = this.surroundings;
-    const words = this.typed(['run', relative(root, file), '--verbose', '--known', known]);
+    const { root, known, waive } = this.surroundings;
+    const words = [
+      ...['run', relative(root, file), '--verbose', '--known', known],
+      ...waive.flatMap((rule) => ['--waive', rule]),
+      ...['--adapter', this.adapter],
+    ];
     return `node bin/whitewater.js ${words.map(quoted).join(' ')}`;
   }
 
-  async *failures({ hasSuite, runs, seed, edition }: Search): AsyncGenerator<Failure> {
-    const { known, folder, profile } = this.surroundings;
-    for await (const line of hasSuite ? this.lines(['suite', '--known', known]) : [])
-      // The list's own scenarios were written for a defect, and have no name in the suite.
-      if (line.type === 'test' && line.scenario !== undefined && isFailure(line))
-        yield failureOf(line);
-    const options = ['--runs', String(runs), '--seed', seed, '--edition', edition, '--no-shrink'];
-    // One thread, so that the first catch is always the same. A new folder, so that no session is continued.
-    options.push('--jobs', '1', '--out', mkdtempSync(join(folder, 'out-')), '--known', known);
-    options.push('--profile', profile);
-    const shards = Math.ceil(runs / SHARD_RUNS);
-    for (let shard = 1; shard <= shards; shard++) {
-      for await (const line of this.lines(['fuzz', ...options, '--shard', `${shard}/${shards}`])) {
-        const { type, index, finding, message = '' } = line;
-        if (type === 'run' && isFailure(line))
-          yield { trial: { seed, run: index }, finding, message };
+  async *failures(search: Search): AsyncGenerator<Failure> {
+    const modules = await this.open();
+    const reported = new Set<string>();
+    try {
+      for (const { trial, path, start } of this.attempts(search, modules)) {
+        const result = await finish(start(modules), this.surroundings.signal);
+        if (!FAILED.includes(result.verdict)) continue;
+        if (matchOf(modules.patterns ?? [], result, path).isAccepted) continue;
+        const { finding, message = '' } = result.failure ?? {};
+        if ('run' in trial && finding !== undefined) {
+          const key = `${Math.trunc(trial.run / SESSION_RUNS)} ${bugIdOf(finding)}`;
+          if (reported.has(key)) continue;
+          reported.add(key);
+        }
+        yield { trial, finding, message };
       }
+    } finally {
+      modules.raft?.end();
     }
   }
 
   /** A trial that ends at a known finding has not passed, because it may have ended before the bug. */
-  async passes(trial: Trial, { edition }: Search): Promise<boolean> {
-    const words =
-      'run' in trial
-        ? [
-            'replay',
-            `${trial.seed}.${trial.run}`,
-            '--edition',
-            edition,
-            '--profile',
-            this.surroundings.profile,
-          ]
-        : ['suite', trial.scenario, '--grep', trial.test];
-    for await (const line of this.lines([...words, '--known', this.surroundings.known]))
-      if (line.type === 'test' && ('run' in trial || line.test === trial.test))
-        return line.verdict === 'passed';
-    return false;
-  }
-
-  private typed(words: readonly string[]): string[] {
-    const waivers = this.surroundings.waive.flatMap((rule) => ['--waive', rule]);
-    return [...words, ...waivers, '--adapter', this.adapter];
-  }
-
-  private async all(words: readonly string[]): Promise<Line[]> {
-    const lines: Line[] = [];
-    for await (const line of this.lines(words)) lines.push(line);
-    return lines;
-  }
-
-  /** The command ends when the caller stops reading. Errors: a `UsageError` unless it reaches a verdict. */
-  private async *lines(words: readonly string[]): AsyncGenerator<Line> {
-    const { root, signal } = this.surroundings;
-    const typed = this.typed(words);
-    const child = spawn(process.execPath, ['bin/whitewater.js', ...typed, '--no-cause', '--json'], {
-      cwd: root,
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
-    const closed = once(child, 'close');
-    const stop = (): boolean => child.kill();
-    signal.addEventListener('abort', stop);
-    let said = '';
-    child.stderr.on('data', (chunk) => (said = (said + String(chunk)).slice(-2_000)));
+  async passes(trial: Trial, search: Search): Promise<boolean> {
+    const modules = await this.open();
     try {
-      for await (const text of createInterface(child.stdout)) yield JSON.parse(text) as Line;
-      const [status] = (await closed) as [number | null];
-      signal.throwIfAborted();
-      if (status === 0 || status === 1) return;
-      throw new UsageError(
-        `cannot test ${this.name}: \`whitewater ${typed.join(' ')}\` ends with status ${String(status)}`,
-        ...said.split('\n').filter((line) => line !== ''),
+      const wanted = JSON.stringify(trial);
+      const same = this.attempts(search, modules).find(
+        (one) => JSON.stringify(one.trial) === wanted,
       );
+      const result = same && (await finish(same.start(modules), this.surroundings.signal));
+      return result?.verdict === 'passed';
     } finally {
-      signal.removeEventListener('abort', stop);
-      child.stdout.resume();
-      stop();
-      await closed;
+      modules.raft?.end();
     }
   }
-}
 
-function isFailure({ verdict = '', accepted }: Line): boolean {
-  return FAILED.includes(verdict) && accepted !== true;
-}
+  private attempts({ hasSuite, ...session }: Search, modules: Modules): Attempt[] {
+    const { root, profile } = this.surroundings;
+    const tests = [...(hasSuite ? suiteTrials(modules, root) : [])].map(([test, attempt]) => {
+      const scenario = relative(join(root, 'scenarios'), attempt.path ?? '');
+      return { ...attempt, trial: { scenario, test } };
+    });
+    const runs = [...randomTrials({ ...session, profile }).values()].map((attempt, run) => ({
+      ...attempt,
+      trial: { seed: session.seed, run },
+    }));
+    return [...tests, ...runs];
+  }
 
-function failureOf({ file, scenario = file, test, failure }: Line): Failure {
-  return { trial: { scenario, test }, finding: failure?.finding, message: failure?.message ?? '' };
+  /** Errors: a `UsageError` if the adapter does not start. */
+  private async open({ hasList = true } = {}): Promise<Modules> {
+    const { root, known, waive } = this.surroundings;
+    const adapter = quoted(resolve(root, this.adapter));
+    try {
+      const list = hasList && { known, verifiesLater: true };
+      return await loadModules({ adapter, waive, ...list }, root);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      throw new UsageError(`cannot test ${this.name}: ${error.message}`, ...error.hint);
+    }
+  }
 }
