@@ -140,8 +140,9 @@ typedef enum ww_failing_when {
 
 typedef struct ww_failing {
   ww_failing_access access;
-  // For a `write`. `late`: report a write that changes nothing, and return the error once it is
-  // durable. `stored`: the same, but with the library's write.
+  // Delays the error of a `write`: report a write, and give the library the error at its
+  // `written`. With `late`, report an empty write, so nothing is stored. With `stored`, report the
+  // library's write, so it is stored despite the error.
   ww_failing_when when;
 } ww_failing;
 
@@ -329,7 +330,8 @@ typedef struct ww_operation {
 } ww_operation;
 
 typedef struct ww_addition {
-  // A setting, `shutdown`, or a capability for storage errors.
+  // What the adapter has gained: the name of a setting, the capability `shutdown`, or a capability
+  // that ends in `-errors`.
   const char *name;
   // The first edition whose random runs draw it, such as `0.9`.
   const char *edition;
@@ -494,8 +496,9 @@ typedef struct ww_write {
   int64_t vote;
   // Anything else to store. It replaces the previous `state`.
   const char *state;
-  // Version 5, if `reports` lacks `writes`: the `state` that a crash leaves while this is the
-  // oldest pending write.
+  // Version 5, if `reports` lacks `writes`: `state` as it is when only a part of this write is on
+  // disk. The node restarts with it after a crash that comes while this is the oldest pending
+  // write.
   const char *partial_state;
   // It leaves the log and the state machine in memory as they are.
   bool disk_only;
@@ -726,7 +729,8 @@ typedef struct ww_output {
   // Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
   // after its removal.
   const char *stopped;
-  // Lines that the node has logged or printed. They also count beside `panic`.
+  // Lines that the node has logged or printed. Whitewater reads them even if the answer has
+  // `panic`.
   const char *const *log;
   size_t log_count;
   // The library's own description of its state, if it has changed.
@@ -753,7 +757,8 @@ typedef struct ww_output {
   const ww_stored_members *stored_members;
   // The library's shutdown has returned. Report it again whenever `open` changes.
   const ww_shut_down *shut_down;
-  // The injected storage errors that the library has got. It also counts beside `stopped`.
+  // The errors from `failStorage` that have reached the library. Whitewater reads them even if the
+  // answer has `stopped`.
   const ww_raised *raised;
   size_t raised_count;
   // Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
@@ -895,8 +900,9 @@ typedef struct ww_call {
   // The last index that may be applied, or -1 for no limit.
   int64_t limit;
   ww_access access;
-  // For a `write`. `late`: report a write that changes nothing, and return the error once it is
-  // durable. `stored`: the same, but with the library's write.
+  // Delays the error of a `write`: report a write, and give the library the error at its
+  // `written`. With `late`, report an empty write, so nothing is stored. With `stored`, report the
+  // library's write, so it is stored despite the error.
   ww_call_when when;
   // One of `places` in `hello`.
   const char *place;

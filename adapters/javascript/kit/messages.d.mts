@@ -108,8 +108,9 @@ export interface Pauses {
 export interface Failing {
   access: 'write' | 'read' | 'save' | 'load';
   /**
-   * For a `write`. `late`: report a write that changes nothing, and return the error once it is
-   * durable. `stored`: the same, but with the library’s write.
+   * Delays the error of a `write`: report a write, and give the library the error at its
+   * `written`. With `late`, report an empty write, so nothing is stored. With `stored`, report the
+   * library’s write, so it is stored despite the error.
    */
   when?: 'late' | 'stored';
 }
@@ -345,8 +346,9 @@ export interface FailStorageCall {
   node: number;
   access: 'write' | 'read' | 'save' | 'load';
   /**
-   * For a `write`. `late`: report a write that changes nothing, and return the error once it is
-   * durable. `stored`: the same, but with the library’s write.
+   * Delays the error of a `write`: report a write, and give the library the error at its
+   * `written`. With `late`, report an empty write, so nothing is stored. With `stored`, report the
+   * library’s write, so it is stored despite the error.
    */
   when?: 'late' | 'stored';
 }
@@ -571,7 +573,10 @@ export interface Operation {
 }
 
 export interface Addition {
-  /** A setting, `shutdown`, or a capability for storage errors. */
+  /**
+   * What the adapter has gained: the name of a setting, the capability `shutdown`, or a capability
+   * that ends in `-errors`.
+   */
   name: string;
   /** The first edition whose random runs draw it, such as `0.9`. */
   edition: string;
@@ -661,8 +666,9 @@ export interface Write {
   /** Anything else to store. It replaces the previous `state`. */
   state?: string;
   /**
-   * Version 5, if `reports` lacks `writes`: the `state` that a crash leaves while this is the
-   * oldest pending write.
+   * Version 5, if `reports` lacks `writes`: `state` as it is when only a part of this write is on
+   * disk. The node restarts with it after a crash that comes while this is the oldest pending
+   * write.
    */
   partialState?: string;
   /** It leaves the log and the state machine in memory as they are. */
@@ -876,7 +882,10 @@ export interface Output {
    * after its removal.
    */
   stopped?: string;
-  /** Lines that the node has logged or printed. They also count beside `panic`. */
+  /**
+   * Lines that the node has logged or printed. Whitewater reads them even if the answer has
+   * `panic`.
+   */
   log?: string[];
   /** The library’s own description of its state, if it has changed. */
   view?: string;
@@ -901,7 +910,10 @@ export interface Output {
   storedMembers?: StoredMembers;
   /** The library’s shutdown has returned. Report it again whenever `open` changes. */
   shutDown?: ShutDown;
-  /** The injected storage errors that the library has got. It also counts beside `stopped`. */
+  /**
+   * The errors from `failStorage` that have reached the library. Whitewater reads them even if the
+   * answer has `stopped`.
+   */
   raised?: Raised[];
   /**
    * Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
@@ -963,7 +975,10 @@ export interface NodeOutput {
    * after its removal.
    */
   stopped?: string;
-  /** Lines that the node has logged or printed. They also count beside `panic`. */
+  /**
+   * Lines that the node has logged or printed. Whitewater reads them even if the answer has
+   * `panic`.
+   */
   log?: string[];
   /** The library’s own description of its state, if it has changed. */
   view?: string;
@@ -988,7 +1003,10 @@ export interface NodeOutput {
   storedMembers?: StoredMembers;
   /** The library’s shutdown has returned. Report it again whenever `open` changes. */
   shutDown?: ShutDown;
-  /** The injected storage errors that the library has got. It also counts beside `stopped`. */
+  /**
+   * The errors from `failStorage` that have reached the library. Whitewater reads them even if the
+   * answer has `stopped`.
+   */
   raised?: Raised[];
   /**
    * Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is

@@ -113,8 +113,9 @@ class _Failing(TypedDict):
 
 
 class Failing(_Failing, total=False):
-    # For a `write`. `late`: report a write that changes nothing, and return the error once it is
-    # durable. `stored`: the same, but with the library’s write.
+    # Delays the error of a `write`: report a write, and give the library the error at its
+    # `written`. With `late`, report an empty write, so nothing is stored. With `stored`, report the
+    # library’s write, so it is stored despite the error.
     when: Literal["late", "stored"]
 
 
@@ -332,8 +333,9 @@ class _FailStorageCall(TypedDict):
 
 
 class FailStorageCall(_FailStorageCall, total=False):
-    # For a `write`. `late`: report a write that changes nothing, and return the error once it is
-    # durable. `stored`: the same, but with the library’s write.
+    # Delays the error of a `write`: report a write, and give the library the error at its
+    # `written`. With `late`, report an empty write, so nothing is stored. With `stored`, report the
+    # library’s write, so it is stored despite the error.
     when: Literal["late", "stored"]
 
 
@@ -550,7 +552,8 @@ class Operation(_Operation, total=False):
 
 
 class Addition(TypedDict):
-    # A setting, `shutdown`, or a capability for storage errors.
+    # What the adapter has gained: the name of a setting, the capability `shutdown`, or a capability
+    # that ends in `-errors`.
     name: str
     # The first edition whose random runs draw it, such as `0.9`.
     edition: str
@@ -640,8 +643,9 @@ class Write(TypedDict, total=False):
     vote: int
     # Anything else to store. It replaces the previous `state`.
     state: str
-    # Version 5, if `reports` lacks `writes`: the `state` that a crash leaves while this is the
-    # oldest pending write.
+    # Version 5, if `reports` lacks `writes`: `state` as it is when only a part of this write is on
+    # disk. The node restarts with it after a crash that comes while this is the oldest pending
+    # write.
     partialState: str
     # It leaves the log and the state machine in memory as they are.
     diskOnly: bool
@@ -847,7 +851,8 @@ class Output(TypedDict, total=False):
     # Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
     # after its removal.
     stopped: str
-    # Lines that the node has logged or printed. They also count beside `panic`.
+    # Lines that the node has logged or printed. Whitewater reads them even if the answer has
+    # `panic`.
     log: list[str]
     # The library’s own description of its state, if it has changed.
     view: str
@@ -870,7 +875,8 @@ class Output(TypedDict, total=False):
     storedMembers: StoredMembers
     # The library’s shutdown has returned. Report it again whenever `open` changes.
     shutDown: ShutDown
-    # The injected storage errors that the library has got. It also counts beside `stopped`.
+    # The errors from `failStorage` that have reached the library. Whitewater reads them even if the
+    # answer has `stopped`.
     raised: list[Raised]
     # Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
     # reported again.
@@ -921,7 +927,8 @@ class NodeOutput(_NodeOutput, total=False):
     # Why the library shuts the node down: after an error from `failStorage`, or from version 3 on,
     # after its removal.
     stopped: str
-    # Lines that the node has logged or printed. They also count beside `panic`.
+    # Lines that the node has logged or printed. Whitewater reads them even if the answer has
+    # `panic`.
     log: list[str]
     # The library’s own description of its state, if it has changed.
     view: str
@@ -944,7 +951,8 @@ class NodeOutput(_NodeOutput, total=False):
     storedMembers: StoredMembers
     # The library’s shutdown has returned. Report it again whenever `open` changes.
     shutDown: ShutDown
-    # The injected storage errors that the library has got. It also counts beside `stopped`.
+    # The errors from `failStorage` that have reached the library. Whitewater reads them even if the
+    # answer has `stopped`.
     raised: list[Raised]
     # Version 5: values that conditions read as `NODE.own.NAME`. Each holds until its name is
     # reported again.

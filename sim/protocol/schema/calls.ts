@@ -28,7 +28,7 @@ const failing = {
   access: Type.Union(STORAGE_ACCESSES.map((access) => Type.Literal(access))),
   when: choice(
     ['late', 'stored'],
-    'For a `write`. `late`: report a write that changes nothing, and return the error once it is durable. `stored`: the same, but with the library’s write.',
+    'Delays the error of a `write`: report a write, and give the library the error at its `written`. With `late`, report an empty write, so nothing is stored. With `stored`, report the library’s write, so it is stored despite the error.',
   ),
 };
 

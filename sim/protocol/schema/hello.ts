@@ -305,7 +305,9 @@ export const HelloAnswerSchema = object(
     added: Type.Optional(
       Type.Array(
         object({
-          name: text('A setting, `shutdown`, or a capability for storage errors.'),
+          name: text(
+            'What the adapter has gained: the name of a setting, the capability `shutdown`, or a capability that ends in `-errors`.',
+          ),
           edition: text('The first edition whose random runs draw it, such as `0.9`.'),
         }),
         { description: 'Version 5: what random runs of earlier editions leave out.' },

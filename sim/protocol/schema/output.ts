@@ -123,7 +123,7 @@ const output = {
         state: Type.Optional(text('Anything else to store. It replaces the previous `state`.')),
         partialState: Type.Optional(
           text(
-            'Version 5, if `reports` lacks `writes`: the `state` that a crash leaves while this is the oldest pending write.',
+            'Version 5, if `reports` lacks `writes`: `state` as it is when only a part of this write is on disk. The node restarts with it after a crash that comes while this is the oldest pending write.',
           ),
         ),
         diskOnly: flag('It leaves the log and the state machine in memory as they are.'),
@@ -199,7 +199,8 @@ const output = {
   ),
   log: Type.Optional(
     Type.Array(Type.String(), {
-      description: 'Lines that the node has logged or printed. They also count beside `panic`.',
+      description:
+        'Lines that the node has logged or printed. Whitewater reads them even if the answer has `panic`.',
     }),
   ),
   view: Type.Optional(text('The library’s own description of its state, if it has changed.')),
@@ -261,7 +262,7 @@ const output = {
       object({ access: Type.Union(STORAGE_ACCESSES.map((access) => Type.Literal(access))) }),
       {
         description:
-          'The injected storage errors that the library has got. It also counts beside `stopped`.',
+          'The errors from `failStorage` that have reached the library. Whitewater reads them even if the answer has `stopped`.',
       },
     ),
   ),

@@ -175,8 +175,9 @@ public final class Protocol {
     public Access access;
 
     /**
-     * For a {@code write}. {@code late}: report a write that changes nothing, and return the error
-     * once it is durable. {@code stored}: the same, but with the library's write.
+     * Delays the error of a {@code write}: report a write, and give the library the error at its
+     * {@code written}. With {@code late}, report an empty write, so nothing is stored. With {@code
+     * stored}, report the library's write, so it is stored despite the error.
      */
     public When when;
 
@@ -393,8 +394,9 @@ public final class Protocol {
     public Access access;
 
     /**
-     * For a {@code write}. {@code late}: report a write that changes nothing, and return the error
-     * once it is durable. {@code stored}: the same, but with the library's write.
+     * Delays the error of a {@code write}: report a write, and give the library the error at its
+     * {@code written}. With {@code late}, report an empty write, so nothing is stored. With {@code
+     * stored}, report the library's write, so it is stored despite the error.
      */
     public When when;
 
@@ -1031,8 +1033,9 @@ public final class Protocol {
     public String state;
 
     /**
-     * Version 5, if {@code reports} lacks {@code writes}: the {@code state} that a crash leaves
-     * while this is the oldest pending write.
+     * Version 5, if {@code reports} lacks {@code writes}: {@code state} as it is when only a part
+     * of this write is on disk. The node restarts with it after a crash that comes while this is
+     * the oldest pending write.
      */
     public String partialState;
 
@@ -1422,7 +1425,10 @@ public final class Protocol {
      */
     public String stopped;
 
-    /** Lines that the node has logged or printed. They also count beside {@code panic}. */
+    /**
+     * Lines that the node has logged or printed. Whitewater reads them even if the answer has
+     * {@code panic}.
+     */
     public List<String> log;
 
     /** The library's own description of its state, if it has changed. */
@@ -1461,7 +1467,8 @@ public final class Protocol {
     public ShutDown shutDown;
 
     /**
-     * The injected storage errors that the library has got. It also counts beside {@code stopped}.
+     * The errors from {@code failStorage} that have reached the library. Whitewater reads them
+     * even if the answer has {@code stopped}.
      */
     public List<Raised> raised;
 
