@@ -4,7 +4,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
-import { buildLibrary, COMMON } from './library.ts';
+import { buildLibrary, COMMON, COMPACT } from './library.ts';
 import { licencesOf } from './licences.ts';
 
 /** Replaces the content of a folder by the bundles. Errors: throws if a source does not compile. */
@@ -43,9 +43,7 @@ function functionOf(entry: string): { source: string; inputs: readonly string[] 
       'vscode-languageserver-textdocument',
     ],
     define: { 'import.meta.url': 'bundleUrl' },
-    // A quarter less. Names stay, so that a stack can be read.
-    minifyWhitespace: true,
-    lineLimit: 200,
+    ...COMPACT,
     metafile: true,
     write: false,
   });

@@ -1,8 +1,9 @@
 // Bundles what programs import, and the helpers that the command starts. They share their chunks, so
 // the package has the simulator once for all of them, and vitest loads a few files for each test file.
 
+import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type BuildOptions, buildSync } from 'esbuild';
+import { type BuildOptions, buildSync, transformSync } from 'esbuild';
 
 export const COMMON = {
   absWorkingDir: resolve(import.meta.dirname, '../..'),
@@ -13,9 +14,12 @@ export const COMMON = {
   logLevel: 'warning',
 } satisfies BuildOptions;
 
+/** A quarter less. Names stay, so that a stack can be read. */
+export const COMPACT = { minifyWhitespace: true, lineLimit: 200 } satisfies BuildOptions;
+
 /** Errors: throws if a source does not compile. */
 export function buildLibrary(outdir: string): void {
-  buildSync({
+  const { outputFiles } = buildSync({
     ...COMMON,
     entryPoints: {
       index: 'index.ts',
@@ -35,5 +39,10 @@ export function buildLibrary(outdir: string): void {
     splitting: true,
     packages: 'external',
     outdir,
+    write: false,
   });
+  for (const { path, text } of outputFiles) {
+    // Without that comment, Vite warns in a project that links to a clone.
+    writeFileSync(path, text.includes('@vite-ignore') ? text : transformSync(text, COMPACT).code);
+  }
 }
