@@ -64,6 +64,35 @@ test('an expected value changes only with a reason', () => {
   expect(breaks).toThrow('changes.jsonl:2');
 });
 
+test('a sample excuses only the absence of what it has left out', () => {
+  const corpus = mkdtempSync(join(folder, 'corpus-'));
+  const [whole, newest, older] = [undefined, { age: 0 }, { age: 1 }].map(
+    (sample) => new Workspace(corpus, corpus, sample),
+  );
+  const things = ['#1', '#2', '#3'];
+  const uses = [whole, newest, older].map((user) => {
+    onTestFinished(() => rmSync(user.folder, { recursive: true }));
+    return [user.some(things, 2).join(), user.leavesToNewest('field')];
+  });
+  expect(uses).toEqual([
+    ['#1,#2,#3', false],
+    ['#1,#3', false],
+    ['#2', true],
+  ]);
+  const results = Object.fromEntries(things.map((thing) => [thing, 'passed']));
+  older.gives('#3', 'failed');
+  const outcomes = outcomesOf(
+    corpus,
+    { names: { field: ['a'], flag: ['-a'] }, results },
+    older.observed,
+  );
+  expect(outcomes.map(({ what, is }) => `${what} ${is}`)).toEqual([
+    'flag: -a gone',
+    '#2 missing',
+    '#3 failed',
+  ]);
+});
+
 test('a JUnit report may gain attributes and reword messages, but not lose or change one', () => {
   const was = '<suite tests="1"><case line="3" time="0.1"><failure message="a"/></case></suite>';
   const lost = (is: string) => contentsOf(was).filter((each) => !contentsOf(is).includes(each));

@@ -45,7 +45,7 @@ export function expectedOf(corpus: string): Record<string, Observed> {
 export function outcomesOf(
   corpus: string,
   expected: Observed,
-  { names, results }: Observed,
+  { names, results, leftOut = [] }: Observed,
 ): Outcome[] {
   const changes = changesOf(corpus);
   const ofNames = Object.entries(expected.names).flatMap(([group, list]) =>
@@ -61,10 +61,11 @@ export function outcomesOf(
     // An input that is no longer required breaks nothing.
     is: results[what] ?? (expected.results[what] === 'required' ? 'required' : 'missing'),
   }));
-  return [...ofNames, ...ofResults].map((each) => ({
-    ...each,
-    was: changes.get(each.what) ?? each.was,
-  }));
+  const isLeftOut = ({ what, is }: Outcome): boolean =>
+    ['gone', 'missing'].includes(is) && leftOut.some((name) => what.includes(name));
+  return [...ofNames, ...ofResults]
+    .filter((each) => !isLeftOut(each))
+    .map((each) => ({ ...each, was: changes.get(each.what) ?? each.was }));
 }
 
 export function accept(corpus: string, { what, is }: Outcome, because: string): void {

@@ -24,6 +24,9 @@ const OPTIONS: ts.CompilerOptions = {
 };
 const SUFFIX = '_released';
 
+/** By path. Each release needs two programs, and all of them have today's files. */
+const parsed = new Map<string, ts.SourceFile>();
+
 /** The entry points of the package in a folder, by the name under which they are imported. */
 export function entriesOf(folder: string): Map<string, Entry> {
   const text = readFileSync(join(folder, 'package.json'), 'utf8');
@@ -38,7 +41,12 @@ export function programOf(
   texts = new Map<string, string>(),
 ): ts.Program {
   const host = ts.createCompilerHost(OPTIONS);
-  host.readFile = (file) => texts.get(file) ?? ts.sys.readFile(file);
+  host.getSourceFile = (file, options) => {
+    const text = texts.get(file) ?? ts.sys.readFile(file);
+    if (text === undefined) return undefined;
+    if (parsed.get(file)?.text !== text) parsed.set(file, ts.createSourceFile(file, text, options));
+    return parsed.get(file);
+  };
   const roots = folders.flatMap((folder) =>
     [...entriesOf(folder).values()].map(({ types }) => join(folder, types)),
   );

@@ -12,6 +12,10 @@ const program = new Command('npm run released --')
   .addArgument(new Argument('[parts...]', 'default: all').choices(Object.keys(PARTS)))
   .addOption(new Option('--release <version>', 'default: all').choices(releases()))
   .option(
+    '--sample',
+    'every part, but few tickets, and few lists and fuzz sessions of older releases',
+  )
+  .option(
     '--accept <text>',
     'from now on expect the new value of each break whose name contains this',
   )
@@ -34,7 +38,8 @@ try {
 
 async function check(release: string): Promise<void> {
   const corpus = join(CORPORA, release);
-  const user = new Workspace(corpus, PROJECT);
+  const sample = options.sample && { age: releases().reverse().indexOf(release) };
+  const user = new Workspace(corpus, PROJECT, sample);
   for (const [name, expected] of Object.entries(expectedOf(corpus))) {
     if (chosen.length > 0 && !chosen.includes(name)) continue;
     const observed = await observe(user, name, PARTS[name]);

@@ -20,6 +20,7 @@ export const FAILURES = 'fuzz -j 1 -n 25 -p crash --no-shrink --out failures --a
 export const FORGETFUL_RUNS = 'fuzz -j 1 -n 12 -p crash --ticks 300 --no-shrink --no-cause';
 export const LAB = 'lab course --runs 2 --out lab';
 
+const FUZZ_FIELD = 'JSON field of fuzz';
 const ETCD_LIST = 'adapters/known/etcd-3.7.0.json';
 
 /** So many tickets go through `replay`. The others save the start of a process. */
@@ -36,12 +37,11 @@ export const PARTS: Record<string, Part> = {
       user.gives(name, state);
   },
   commands(user) {
-    const help = (...words: string[]) => user.node(user.command, ...words, '--help').stdout;
-    const top = help();
+    const top = helpOf(user);
     const names = top.split('Commands:')[1].match(/(?<=^ {2})(?!help)[a-z][\w-]*/gm) ?? [];
     user.has('command', names);
     user.has('flag of whitewater', flagsIn(top));
-    for (const name of names) user.has(`flag of ${name}`, flagsIn(help(name)));
+    for (const name of names) user.has(`flag of ${name}`, flagsIn(helpOf(user, name)));
   },
   programs(user) {
     // Only the status counts, because they print sentences that may be reworded.
@@ -70,14 +70,17 @@ export const PARTS: Record<string, Part> = {
     verdicts(user, 'adapter', 'run one-write.raft --adapter', ADAPTER);
     user.whitewater('run passing.raft --adapter', ADAPTER); // Is skipped, because it reads.
     verdicts(user, 'saved failure', 'run failures --adapter', FORGETFUL);
-    user.whitewater(FAILURES, FORGETFUL);
+    if (!user.leavesToNewest(FAILURES, FUZZ_FIELD)) user.whitewater(FAILURES, FORGETFUL);
   },
   async tickets(user) {
     const { RandomRun, readTicket } = await user.load<typeof Fuzz>('whitewater/fuzz');
-    for (const ticket of user.read('tickets.txt').split('\n').slice(REPLAYED_TICKETS)) {
+    const tickets = user.read('tickets.txt').split('\n').slice(REPLAYED_TICKETS);
+    // This step shares no factor with the numbers of profiles, editions and overrides.
+    const taken = user.some(tickets, 11);
+    for (const ticket of tickets) {
       const read = readTicket(ticket);
       if (!read.ok) throw new Error(`${ticket}: ${read.problem}`);
-      if (read.implementation !== undefined) continue;
+      if (read.implementation !== undefined || !taken.includes(ticket)) continue;
       const run = new RandomRun(read.spec);
       while (!run.advance(1000)) continue;
       const { verdict, ticks, hash } = run.result();
@@ -85,9 +88,12 @@ export const PARTS: Record<string, Part> = {
     }
   },
   replay(user) {
-    for (const [offset, ticket] of user.read('tickets.txt').split('\n').entries()) {
-      const adapter = ticket.includes(':on=') ? ['--adapter', ADAPTER] : [];
-      if (offset >= REPLAYED_TICKETS && adapter.length === 0) continue;
+    const tickets = user.read('tickets.txt').split('\n');
+    const ofAdapter = tickets.filter((ticket) => ticket.includes(':on='));
+    const step = user.leavesToNewest('JSON field of replay') ? Infinity : 1;
+    const kinds = [tickets.slice(0, REPLAYED_TICKETS), ofAdapter];
+    for (const ticket of kinds.flatMap((kind) => user.some(kind, step))) {
+      const adapter = ofAdapter.includes(ticket) ? ['--adapter', ADAPTER] : [];
       user.gives(
         `ticket ${ticket}`,
         runText(user.whitewater(`replay ${ticket}`, ...adapter).of('test')[0]),
@@ -139,7 +145,12 @@ export const PARTS: Record<string, Part> = {
   },
   lists(user) {
     // Their libraries are not here. On the built-in Raft, a case that was read is reported as stale.
-    for (const name of user.list('adapters/known')) {
+    // In version 1, that takes a long search if its scenario is in the suite, so a sample has the list with the fewest.
+    const inSuite = (name: string): number =>
+      user.read(`adapters/known/${name}`).split('"whitewater:scenarios/').length;
+    const names = user.list('adapters/known').sort((one, other) => inSuite(one) - inSuite(other));
+    for (const name of names) {
+      if (name !== names[0] && user.leavesToNewest(name, 'JSON field of run')) continue;
       const list = JSON.parse(user.read(`adapters/known/${name}`)) as object;
       const implementation = { name: 'whitewater' };
       writeFileSync(user.path(name), JSON.stringify({ ...list, implementation }));
@@ -158,7 +169,8 @@ export const PARTS: Record<string, Part> = {
     const adapter = ['--adapter', './etcd'];
     runs(user, 'etcd', 'run old-heartbeat.raft one-write.raft', ...adapter);
     const line = 'fuzz -j 1 -n 16 --ticks 300 --no-shrink --no-cause';
-    session(user, 'etcd with crashes', `${line} -p crash --out etcd-crash`, ...adapter);
+    if (!user.leavesToNewest('etcd with crashes', '--out etcd-crash', FUZZ_FIELD))
+      session(user, 'etcd with crashes', `${line} -p crash --out etcd-crash`, ...adapter);
     // Lists began with 0.6.0.
     if (existsSync(user.path(ETCD_LIST))) {
       adapter.push('--known', ETCD_LIST);
@@ -176,6 +188,16 @@ export const PARTS: Record<string, Part> = {
     for (const { id } of of('fixed')) user.has('fixed in lab', [String(id)]);
   },
 };
+
+/** The help is the same in the folder of every release. */
+const helps = new Map<string, string>();
+
+function helpOf(user: Workspace, ...words: string[]): string {
+  const line = [user.command, ...words, '--help'];
+  const help = helps.get(line.join()) ?? user.node(...line).stdout;
+  helps.set(line.join(), help);
+  return help;
+}
 
 function buildEtcd(user: Workspace): void {
   const words = ['build', '-trimpath', '-buildvcs=false', '-o', user.path('etcd')];

@@ -32,14 +32,23 @@ export interface Observed {
   readonly names: Record<string, string[]>;
   /** What each stored thing gives. */
   readonly results: Record<string, string>;
+  /** What a sample has left out. An outcome whose name contains one of these may be absent. */
+  leftOut?: string[];
+}
+
+export interface Sample {
+  /** How many releases are newer. Releases take turns by it, so that their samples differ. */
+  readonly age: number;
 }
 
 export class Workspace {
   readonly project: string;
   readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'released-')));
   observed: Observed = { names: {}, results: {} };
+  private readonly sample: Sample | undefined;
 
-  constructor(corpus: string, project: string) {
+  constructor(corpus: string, project: string, sample?: Sample) {
+    this.sample = sample;
     this.project = project;
     process.on('exit', () => rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 }));
     cpSync(corpus, this.folder, { recursive: true });
@@ -59,6 +68,22 @@ export class Workspace {
 
   read(name: string): string {
     return readFileSync(this.path(name), 'utf8').trim();
+  }
+
+  /** All of some stored things, or in a sample every `step`th, and at least one. Each occurs in the names of its outcomes. */
+  some(things: readonly string[], step: number): readonly string[] {
+    if (this.sample === undefined) return things;
+    const first = this.sample.age % Math.min(step, things.length);
+    const taken = things.filter((_, at) => at % step === first);
+    (this.observed.leftOut ??= []).push(...things.filter((one) => !taken.includes(one)));
+    return taken;
+  }
+
+  /** Whether a sample leaves some work to the newest release. `names` occur in the names of its outcomes. */
+  leavesToNewest(...names: string[]): boolean {
+    if (this.sample === undefined || this.sample.age === 0) return false;
+    (this.observed.leftOut ??= []).push(...names);
+    return true;
   }
 
   /** Imports an entry point such as `whitewater/fuzz`, or a file of the project. */
