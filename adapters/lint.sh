@@ -22,17 +22,28 @@ lint_go() {
   for version in 3.5.4 3.6.0; do
     go vet -C etcd -trimpath -modfile "$version.mod" -tags "v$version" .
   done
-  staticcheck_kit
+  staticcheck_all
 }
 
 # Staticcheck ignores the overlay of simgo, so it gets a GOROOT of simgo's edits and of links to all other files.
-staticcheck_kit() {
-  local tools=$PWD/../.whitewater/go
+# All modules use it, so that the standard library is analysed once.
+staticcheck_all() {
+  local tools=$PWD/../.whitewater/go module version
   GOBIN=$tools go install honnef.co/go/tools/cmd/staticcheck@v0.7.0
   rm -rf "$tools/root"
   go run -C go -trimpath ./goroutines/simgo edits "$tools/root"
   cp -RLsn "$(go env GOROOT)"/{src,pkg,lib,VERSION,go.env} "$tools/root"
-  env -C go GOROOT="$tools/root" GOFLAGS=-trimpath "$tools/staticcheck" -tags simgo ./...
+  local check=(GOROOT="$tools/root" GOFLAGS=-trimpath "$tools/staticcheck")
+  for module in {go,etcd,hashicorp,etcd/reports/*,hashicorp/reports,../tools/bench/peers/etcd}/go.mod; do
+    env -C "${module%/go.mod}" "${check[@]}" -tags simgo ./...
+  done
+  # Staticcheck cannot take `-modfile`, so the older versions get a copy.
+  cp -R go etcd "$tools/root"
+  for version in 3.5.4 3.6.0; do
+    cp "etcd/$version.mod" "$tools/root/etcd/go.mod"
+    cp "etcd/$version.sum" "$tools/root/etcd/go.sum"
+    env -C "$tools/root/etcd" "${check[@]}" -tags "simgo,v$version" .
+  done
   rm -r "$tools/root"
 }
 
