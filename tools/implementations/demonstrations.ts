@@ -13,9 +13,14 @@ interface Line {
   readonly failure?: { readonly message: string; readonly finding?: Seen };
 }
 
-/** Takes the programs of one adapter. Commands with the same options share a process. */
-export async function demonstrationProblems(programs: readonly Program[]): Promise<string[]> {
-  const visible = findingsOf(programs).filter(({ shown }) => shown.impact !== undefined);
+/** Takes the programs of one adapter. Commands with the same options share a process. A stall takes thousands of ticks. */
+export async function demonstrationProblems(
+  programs: readonly Program[],
+  stallsMax: number,
+): Promise<string[]> {
+  const all = findingsOf(programs);
+  const leftOut = all.filter(({ shown }) => shown.impact === 'stall').slice(stallsMax);
+  const visible = all.filter((one) => one.shown.impact !== undefined && !leftOut.includes(one));
   const problems: string[] = [];
   for (const options of distinct(visible.map(({ shown }) => shown.options.join(' ')))) {
     const batch = visible.filter(({ shown }) => shown.options.join(' ') === options);
