@@ -5,6 +5,7 @@ import { globSync } from 'tinyglobby';
 import { defineConfig } from 'vitest/config';
 import { TotalsReporter } from './test/project/totals-reporter.ts';
 import { compiledSources } from './test/setup/compiled.ts';
+import { IS_FULL } from './test/setup/sweep.ts';
 
 /** For what is built once and used by all threads. */
 const shared = realpathSync(mkdtempSync(join(tmpdir(), 'whitewater-tests-')));
@@ -12,18 +13,24 @@ process.once('exit', () => rmSync(shared, { recursive: true, force: true }));
 // Root can read everything, so some tests run the command as another user.
 chmodSync(shared, 0o755);
 
+/** Dear tests of tools that only measure Whitewater. */
+const ONLY_IN_FULL = ['test/real-bugs/command.long.ts', 'test/zoo/zoo.long.ts'];
+
 /** `--mode long` runs the whole sweeps, and `--mode queue` the tests that need Redis. */
 function filesFor(mode: string): string[] {
   if (mode === 'queue') return ['test/**/*.queue.ts'];
   const tests = 'test/**/*.test.ts';
   if (mode !== 'long') return [tests];
-  const isSample = Number(process.env.WHITEWATER_PERCENT ?? 100) < 100;
   // A sample leaves out the sweeps that `npm test` has sampled, except those over the planted bugs.
   const hasSweep = (file: string): boolean =>
     readFileSync(file, 'utf8').includes(
-      isSample && !file.startsWith('test/bugs/') ? 'IS_LONG' : '/sweep.ts',
+      !IS_FULL && !file.startsWith('test/bugs/') ? 'IS_LONG' : '/sweep.ts',
     );
-  return ['test/**/*.long.ts', ...globSync(tests, { ignore: '**/node_modules' }).filter(hasSweep)];
+  const ignore = ['**/node_modules', ...(IS_FULL ? [] : ONLY_IN_FULL)];
+  return [
+    ...globSync('test/**/*.long.ts', { ignore }),
+    ...globSync(tests, { ignore }).filter(hasSweep),
+  ];
 }
 
 export default defineConfig(({ mode }) => {

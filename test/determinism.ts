@@ -7,14 +7,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RANDOM_PROFILES } from '../dsl/index.ts';
-import { shareOf } from './setup/sweep.ts';
+import { IS_FULL } from './setup/sweep.ts';
 
 /** The prefixes of the seeds in the tests' campaigns, by profile. Most use `everything`. */
 const SEEDS_OF_EVERYTHING = ['1', 'other', 'kinds', 'plan'];
 const SEEDS = ['1'];
 
-const RUNS_OF_EVERYTHING = shareOf(600);
-const RUNS = 60;
+const RUNS_OF_EVERYTHING = IS_FULL ? 600 : 30;
+const RUNS = IS_FULL ? 60 : 15;
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-determinism-'));
 try {

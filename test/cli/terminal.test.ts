@@ -7,7 +7,7 @@ import { runCommandLine } from '../../apps/cli/program.ts';
 import type { Output } from '../../apps/system/host.ts';
 import { campaign } from './fuzz/local-workers.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
-import { IS_LONG, sampleOf, sweep } from '../setup/sweep.ts';
+import { IS_LONG, partOf, sampleOf, sweep } from '../setup/sweep.ts';
 
 const NAME = 'a leader that nobody hears steps down before another one commits';
 const FORGED = '\\n✓forged\\n0 errors\\t.';
@@ -77,7 +77,7 @@ const COMMANDS: readonly (readonly string[])[] = [
   ['rnu\n✓forged'],
 ];
 
-const WIDTHS = sweep([20, 80, 120, Infinity], [20]);
+const WIDTHS = sweep(partOf([20, 80, 120, Infinity], 3), [20]);
 
 /** Everything a command prints, on both outputs. */
 type Say = (host: CapturedHost) => Promise<unknown>;

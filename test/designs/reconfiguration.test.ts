@@ -6,7 +6,7 @@ import type { HelloAnswer } from '../../sim/protocol/index.ts';
 import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { failureLine, runSuite, suiteTests } from '../../tools/designs/suite.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { IS_LONG, partOf } from '../setup/sweep.ts';
 import { edited } from './planted.ts';
 
 /** Each requirement, and the test of it that needs no more than changes of one voter. */
@@ -46,7 +46,7 @@ const ALL = [...Object.values(REQUIRED), DEADLOCK];
 /** `required-calls` cannot change members. */
 const CHANGING = DESIGNS.filter((design) => design !== 'required-calls');
 
-test.each(IS_LONG ? CHANGING : ['like-microraft'])('they pass on %s', (design) => {
+test.each(IS_LONG ? partOf(CHANGING, 4) : ['like-microraft'])('they pass on %s', (design) => {
   expectToPass(() => createDesign(design), ALL);
 });
 

@@ -3,14 +3,15 @@
 import { expect, test } from 'vitest';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { failureLine, runSuite, suiteTests } from '../../tools/designs/suite.ts';
+import { partOf } from '../setup/sweep.ts';
 
-const tests = suiteTests();
+const DESIGNS = ['no-no-op', 'required-calls', 'like-hashicorp', 'like-openraft', 'like-microraft'];
+const all = suiteTests();
 
-test.each(['no-no-op', 'required-calls', 'like-hashicorp', 'like-openraft', 'like-microraft'])(
-  '%s',
-  (design) => {
-    const results = runSuite(() => createDesign(design), tests);
-    expect(results.flatMap((result) => failureLine(result) ?? [])).toEqual([]);
-    expect(results.filter(({ verdict }) => verdict === 'passed').length).toBeGreaterThan(90);
-  },
-);
+test.each(DESIGNS)('%s', (design) => {
+  const tests = partOf(all, DESIGNS.length, DESIGNS.indexOf(design));
+  const results = runSuite(() => createDesign(design), tests);
+  expect(results.flatMap((result) => failureLine(result) ?? [])).toEqual([]);
+  const passed = results.filter(({ verdict }) => verdict === 'passed');
+  expect(passed.length).toBeGreaterThan((90 * tests.length) / all.length);
+});

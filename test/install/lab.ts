@@ -7,6 +7,7 @@ import type { FindingItem, Item, Summary } from '../../apps/cli/lab/report.ts';
 import type { Change } from '../lab/changes.ts';
 import { type Layout, layOut } from '../lab/course.ts';
 import { LOCKING_HABITS } from '../lab/locking-habits.ts';
+import { IS_FULL } from '../setup/sweep.ts';
 import type { Shell } from './shell.ts';
 
 /** Planted bugs, each with the topic under which it must be reported, and options. Scenarios find them, so no random draw matters. */
@@ -41,13 +42,15 @@ export async function checkLab(shell: Shell, packed: readonly string[]): Promise
     locking: checkLockingFix,
     correct: checkCorrect,
     bugs: checkBugs,
-    late: checkLateMessages,
-    order: checkOrder,
-    pauses: checkHarmlessPauses,
-    trial: checkTrialFailure,
-    unread: checkUnread,
-    habits: checkHabits,
     bad: checkBadInput,
+    ...(IS_FULL && {
+      late: checkLateMessages,
+      order: checkOrder,
+      pauses: checkHarmlessPauses,
+      trial: checkTrialFailure,
+      unread: checkUnread,
+      habits: checkHabits,
+    }),
   };
   // They take minutes together, so one run names all that fail.
   const failed: string[] = [];
@@ -138,12 +141,13 @@ settle
 `;
 
 async function checkCorrect(shell: Shell): Promise<void> {
-  for (const [changes, options, part] of [
+  const stages = [
     [Object.keys(LOCKING_HABITS) as Change[], '', 'D'],
     [['only-a'], '', 'A'],
     [['only-a-b'], '', 'B'],
     [['snapshot-lost'], '--part C', 'C'],
-  ] as const) {
+  ] as const;
+  for (const [changes, options, part] of IS_FULL ? stages : stages.slice(0, 2)) {
     layOut(shell.folder, '2021', changes);
     const { findings, summary } = await itemsOf(shell, `--runs 10 ${options}`, 0);
     assert.deepEqual([findings, summary.part], [[], part]);
@@ -223,7 +227,7 @@ async function checkHarmlessPauses(shell: Shell): Promise<void> {
 }
 
 async function checkBugs(home: Shell): Promise<void> {
-  for (const [at, [layout, bugs, options]] of BUGS.entries()) {
+  for (const [at, [layout, bugs, options]] of (IS_FULL ? BUGS : BUGS.slice(0, 2)).entries()) {
     const shell = home.in(`${at}`);
     layOut(shell.folder, layout, Object.keys(bugs) as Change[]);
     const { findings } = await itemsOf(shell, options, 1);

@@ -4,6 +4,7 @@
 
 import assert from 'node:assert/strict';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { IS_FULL } from '../setup/sweep.ts';
 import { checkAction, checkRecipe, lintWorkflows } from './ci.ts';
 import { checkCommands, checkMainCommands } from './commands.ts';
 import { checkGuide } from './guide.ts';
@@ -68,7 +69,8 @@ const ADAPTERS: Parts = {
   guide: () => checkGuide(home.in('guide'), packed.file),
   writing: () => checkWritingARaft(home.in('writing'), packed.file),
   lab: async () => checkLab(await withCommand('lab'), packed.paths),
-  recipe: async () => checkRecipe(await withCommand('recipe'), packed.file),
+  // The action has the same steps, so plain `.ci/run` checks only that.
+  ...(IS_FULL && { recipe: async () => checkRecipe(await withCommand('recipe'), packed.file) }),
   ...Object.fromEntries(
     Object.keys(LANGUAGES).map((name) => [
       name,
@@ -77,7 +79,7 @@ const ADAPTERS: Parts = {
   ),
 };
 
-/** These take minutes, so CI leaves them out. */
+/** These take minutes, so only `.ci/run full` has them. */
 const STEPS: Parts = Object.fromEntries(
   Object.keys(LANGUAGES).map((name) => [
     `${name}-steps`,

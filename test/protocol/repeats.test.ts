@@ -7,7 +7,7 @@ import { type AdapterOutput, connectionTo } from '../../sim/protocol/index.ts';
 import { countCalls, randomScenario } from '../../tools/bench/count-calls.ts';
 import { shippedAdapters } from '../../tools/bench/shipped.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
-import { IS_LONG, sweep } from '../setup/sweep.ts';
+import { IS_LONG, partOf, sweep } from '../setup/sweep.ts';
 import type { Answer } from './mistakes.ts';
 
 /** After its nth message, a node makes `count(n)` writes in a row that change nothing. */
@@ -47,7 +47,7 @@ test('a library with blocking storage, in a random run', () => {
 });
 
 const SHIPPED = shippedAdapters('.').flatMap((name) =>
-  [200, 2000].map((ticks) => ({ name, ticks })),
+  partOf([200, 2000], 2).map((ticks) => ({ name, ticks })),
 );
 
 test.runIf(IS_LONG).each(SHIPPED)('$name in $ticks ticks', ({ name, ticks }) => {

@@ -15,9 +15,19 @@ export function sampleOf<Case>(cases: readonly Case[], count: number): readonly 
   return cases.filter((_, at) => at % step === 0);
 }
 
-/** The size of one of the largest sweeps. CI sets `WHITEWATER_PERCENT` to make only a share of it. */
+const PERCENT = Number(process.env.WHITEWATER_PERCENT ?? 100);
+
+/** False if `.ci/run` has set `WHITEWATER_PERCENT`, to leave the dearest cases to `.ci/run full`. */
+export const IS_FULL = PERCENT >= 100;
+
+/** All cases. `test:long` in plain `.ci/run` gets every `step`th, from the one at `first`. */
+export function partOf<Case>(cases: readonly Case[], step: number, first = 0): readonly Case[] {
+  return IS_FULL || !IS_LONG ? cases : cases.filter((_, at) => at % step === first);
+}
+
+/** The size of one of the largest sweeps, of which plain `.ci/run` makes only a share. */
 export function shareOf(whole: number): number {
-  return Math.ceil((whole * Number(process.env.WHITEWATER_PERCENT ?? 100)) / 100);
+  return Math.ceil((whole * PERCENT) / 100);
 }
 
 /** That share of the cases, evenly spaced and starting with the first. */

@@ -8,7 +8,7 @@ import type { KnownFile } from '../../../apps/system/known/format.ts';
 import { cleanTwin, scenarioOf } from '../../bugs/planted.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
-import { IS_LONG, sweep } from '../../setup/sweep.ts';
+import { IS_FULL, IS_LONG, sweep } from '../../setup/sweep.ts';
 
 const EARLY_READ = resolve('fixtures/bugs/readindex-before-noop-commit');
 const LOCAL_READ = resolve('fixtures/bugs/leader-local-read-no-quorum');
@@ -83,7 +83,7 @@ test.runIf(IS_LONG)('a known stale read does not excuse one of another cause', a
 });
 
 // Hundreds of runs are needed to meet both bugs.
-if (IS_LONG)
+if (IS_LONG && IS_FULL)
   test('with one stale read known, another seed passes, and a stale read of another cause fails', async () => {
     const folder = staleReads();
     const first = await fuzz(folder, {
