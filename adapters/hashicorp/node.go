@@ -19,8 +19,8 @@ type node struct {
 	status  protocol.Status
 	members protocol.Members // as in the call start
 	reading map[string]bool
-	// Whether the test has asked for a shutdown, and whether an earlier answer has seen one.
-	isToShutDown, hasShutDown bool
+	// Whether the test has asked for a shutdown.
+	isToShutDown bool
 	// readIndex waits until a read is allowed.
 	readIndex func() (uint64, error)
 }
@@ -42,11 +42,11 @@ func (n *node) Report(out *protocol.Output) {
 	if n.host.Log != io.Discard {
 		out.View = n.view()
 	}
-	// Whitewater drops the rest of an answer with Stopped, so the library's last output goes first.
-	if n.hasShutDown && !n.isToShutDown {
+	// This loses the library's last output, as if its process ended at once. The next call would be
+	// too late: if the node's clock stands still, that call may come after it was added again.
+	if n.raft.State() == raft.Shutdown && !n.isToShutDown {
 		out.Stopped = "the library has shut itself down because of ShutdownOnRemove"
 	}
-	n.hasShutDown = n.raft.State() == raft.Shutdown
 }
 
 // role tells apart what the library calls Candidate: a node that asks for pre-votes, one that has
