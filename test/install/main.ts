@@ -69,8 +69,7 @@ const ADAPTERS: Parts = {
   guide: () => checkGuide(home.in('guide'), packed.file),
   writing: () => checkWritingARaft(home.in('writing'), packed.file),
   lab: async () => checkLab(await withCommand('lab'), packed.paths),
-  // The action has the same steps, so plain `.ci/run` checks only that.
-  ...(IS_FULL && { recipe: async () => checkRecipe(await withCommand('recipe'), packed.file) }),
+  recipe: async () => checkRecipe(await withCommand('recipe'), packed.file),
   ...Object.fromEntries(
     Object.keys(LANGUAGES).map((name) => [
       name,
@@ -94,9 +93,13 @@ const GROUPS: Partial<Record<string, Parts>> = {
   steps: STEPS,
 };
 
+/** Plain `.ci/run` leaves them out. `node24` types the commands of the first, and `action` has the steps of the second. */
+const ONLY_IN_FULL = ['git', 'recipe'];
+
 const named = process.argv
   .slice(2)
-  .flatMap((name) => Object.keys(GROUPS[name] ?? { [name]: null }));
+  .flatMap((name) => Object.keys(GROUPS[name] ?? { [name]: null }))
+  .filter((name, _, all) => IS_FULL || all.length === 1 || !ONLY_IN_FULL.includes(name));
 const names = Object.keys(PARTS);
 for (const name of named) assert(names.includes(name), `the parts are: ${names.join(', ')}`);
 for (const name of named.length > 0 ? named : names) {
