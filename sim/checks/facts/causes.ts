@@ -157,6 +157,19 @@ export function otherQuorum(
     : [];
 }
 
+/** The newest committed configuration in the log of a node that still uses an earlier one. */
+export function unusedConfiguration(
+  { configurations, committed }: Ledger,
+  { log, configurationIndex }: NodeView,
+): Ledger['configurations'][number] | undefined {
+  return configurations.findLast(
+    ({ index }) =>
+      index > configurationIndex &&
+      index <= log.lastIndex &&
+      log.termAt(index) === committed.at(index)?.term,
+  );
+}
+
 function replaced<Item>(items: readonly Item[], id: NodeId, item: Item): Item[] {
   const copy = items.slice();
   copy[id] = item;

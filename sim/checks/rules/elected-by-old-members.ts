@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { hasMajority } from '../../common/majority.ts';
+import { unusedConfiguration } from '../facts/causes.ts';
 import { rule } from '../rule.ts';
 
 export const electedByOldMembers = rule({
@@ -19,16 +20,10 @@ export const electedByOldMembers = rule({
   },
   on: {
     votesCounted(check, { id, name }, node, { term, voted, hasQuorum }) {
-      const { log, configuration, configurationIndex } = node;
+      const { configuration } = node;
       if (!hasQuorum) return;
-      const { configurations, committed, world } = check.ledger;
-      const newer = configurations.findLast(
-        ({ index }) =>
-          index > configurationIndex &&
-          index <= log.lastIndex &&
-          log.termAt(index) === committed.at(index)?.term,
-      );
-      const campaign = world.evidence?.campaignOf(id);
+      const newer = unusedConfiguration(check.ledger, node);
+      const campaign = check.ledger.world.evidence?.campaignOf(id);
       const isKnown = campaign?.term === term && !campaign.pre;
       const isAbsent = (voter: NodeId): boolean =>
         voter !== id && !(isKnown ? campaign.everGranted[voter] : voted(voter));

@@ -58,7 +58,10 @@ function checkHolds(
       ledger.votes[id].get(term) === server.id && chain[index] === ledger.committed.chain[index],
   );
   check.fail(server.id, {
-    details: [isHeld ? 'voter-has-entry' : 'no-voter-has-entry'],
+    details: [
+      isHeld ? 'voter-has-entry' : 'no-voter-has-entry',
+      ...(looksUpToDate(server, index, inTerm, term) ? ['has-later-entry'] : []),
+    ],
     ...(isByStatus && { evidence: 'convention' }),
     ...lostWrite(ledger, index),
     facts: by === server.id ? ['own-commit'] : [],
@@ -67,4 +70,14 @@ function checkHolds(
     expected: `entry ${missing} in its log`,
     observed: logText(server, index),
   });
+}
+
+/** Whether the log, from `index` on, has an entry that only a leader with the committed one can have written. */
+function looksUpToDate({ core }: Server, index: LogIndex, inTerm: Term, ownTerm: Term): boolean {
+  if (core === null) return false;
+  for (let at = core.log.lastIndex; at >= index; at--) {
+    const term = core.log.termAt(at) ?? 0;
+    if (term < ownTerm) return term >= inTerm;
+  }
+  return false;
 }

@@ -1,5 +1,6 @@
 import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
+import { unusedConfiguration } from '../facts/causes.ts';
 import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
 import { pretenceOf } from '../facts/pretence.ts';
 import { rule } from '../rule.ts';
@@ -29,8 +30,10 @@ export const twoLeaders = rule({
       );
       if (pretence !== undefined) return check.fail(id, { ...pretence, about });
       const isOutside = core !== null && !mayVote(core.configuration, id);
+      const isOutdated = core !== null && unusedConfiguration(check.ledger, core) !== undefined;
       check.fail(id, {
         facts: isOutside ? ['non-voter-leads'] : [],
+        details: isOutdated ? ['log-has-newer-configuration'] : [],
         about,
         message: `${endpointName(first)} and ${name} both became leader of term ${term}`,
         expected: `one leader of term ${term}`,
