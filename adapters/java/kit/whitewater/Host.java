@@ -53,6 +53,9 @@ public final class Host {
   final boolean isProtocol3;
   final Set<String> printedErrors = new HashSet<>();
 
+  /** The last exception that this node has logged as an error, or null. */
+  Throwable loggedError;
+
   /** Whether the function that starts the node is running. */
   boolean isStarting;
 
@@ -394,6 +397,19 @@ public final class Host {
   public void giveUp(String why) {
     hasFailed = hasEverFailed;
     panic(why);
+  }
+
+  /**
+   * Like {@link #giveUp}, for a library that only logs the cause. The report has the text and the
+   * stack of the last exception that this node has logged as an error with SLF4J, if there is one.
+   */
+  public void giveUpWithLoggedError(String why) {
+    if (loggedError == null) {
+      giveUp(why);
+      return;
+    }
+    hasFailed = hasEverFailed;
+    fail(why + ": " + loggedError, false, loggedError);
   }
 
   /** Lets real threads run whose names begin like this, such as one that only updates metrics. */

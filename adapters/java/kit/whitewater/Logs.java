@@ -97,6 +97,7 @@ public final class Logs implements SLF4JServiceProvider {
       host.log(level + " " + line + (failure == null ? "" : ": " + failure));
       errorCount += level == Level.ERROR ? 1 : 0;
       if (failure != null && level == Level.ERROR) {
+        host.loggedError = failure;
         if (failure instanceof AssertionError) {
           Printed.unlogged().println(line);
           host.crash(failure);

@@ -572,6 +572,22 @@ class AdapterTest {
   }
 
   @Test
+  void givingUpCanNameTheLastLoggedError() {
+    Logs.install();
+    Logger logger = LoggerFactory.getLogger("raft");
+    Consumer<Host> closing = host -> host.giveUpWithLoggedError("closed");
+    assertEquals(List.of("{'panic':'closed'}"), answers(closing, PROPOSE));
+    Consumer<Host> logging =
+        host -> {
+          logger.error("a", new Error("earlier"));
+          logger.error("a", new Error("last"));
+          logger.warn("a", new Error("harmless"));
+        };
+    String answer = answers(logging.andThen(closing), PROPOSE).get(0);
+    assertTrue(answer.contains("'panic':'closed: java.lang.Error: last'"), answer);
+  }
+
+  @Test
   void aNodePrintsARepeatedErrorOnce() {
     Logs.install();
     Logger logger = LoggerFactory.getLogger("raft");

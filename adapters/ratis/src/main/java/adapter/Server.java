@@ -123,7 +123,7 @@ final class Server implements Node {
     if (self == null) {
       host.out().stopped = "it is not in the configuration";
     } else if (!division.getInfo().isCandidate()) {
-      host.giveUp("the server closes itself after an error");
+      host.giveUpWithLoggedError("the server closes itself");
     } else if (members.getCurrentPeers().contains(self)) {
       host.out().stopped = "a leader tells it to shut down";
     } else {
