@@ -53,6 +53,8 @@ export class Contacts {
   isOutdated = false;
   /** The highest term that any node campaigned for. */
   private campaignedTerm: Term = 0;
+  /** The last term that a node has stored for a campaign without showing itself as a candidate. */
+  unfinishedTerm: Term = 0;
   /** The index of the leader's newest configuration, and its own clock when that was noticed. */
   private configurationIndex = 0;
   configuredAt = 0;
@@ -172,6 +174,11 @@ export class Contacts {
   }
 
   crashing(server: Server): void {
+    const { id, core, disk } = server;
+    const { term } = disk.pending.at(-1) ?? disk;
+    const isUnshown = core !== null && term > core.currentTerm;
+    if (isUnshown && (this.contacts[id].asked?.term === term || this.maySkipPreVote(id)))
+      this.unfinishedTerm = term;
     this.started(server);
   }
 
@@ -277,7 +284,12 @@ export class Contacts {
       this.campaignedTerm = Math.max(this.campaignedTerm, currentTerm);
     } else if (currentTerm > this.campaignedTerm) {
       this.rules.termRaised(server, node, { by: 'no-campaign', since: this.world.now }, this);
+      if (this.maySkipPreVote(id)) this.unfinishedTerm = currentTerm;
     }
+  }
+
+  private maySkipPreVote(id: NodeId): boolean {
+    return this.world.checker.orders.openTo(id, this.term).some(({ skipsPreVote }) => skipsPreVote);
   }
 
   /** Where late pre-votes count, the first request for a term may be the one that was granted. */

@@ -13,6 +13,11 @@ const HURRIED = {
   still: 'an order explains one campaign of that node, within one election timeout',
 };
 
+const UNFINISHED_CAMPAIGN = {
+  when: 'another node has stored that term for a campaign, but has never shown itself as a candidate, as when it cannot store its vote',
+  still: 'that node had an order, or crashed after it requested pre-votes for that term',
+};
+
 const DURING_WRITE = {
   when: 'the node was told to campaign during a blocking write, and may obey after it',
   still: 'the order explains one campaign, within one election timeout after the write',
@@ -41,6 +46,7 @@ export const termWithoutCampaign = rule({
     hurried: HURRIED,
     'former-leader': FORMER_LEADER,
     'lapsed-contact': LAPSED_CONTACT,
+    'unfinished-campaign': UNFINISHED_CAMPAIGN,
   },
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
@@ -48,6 +54,7 @@ export const termWithoutCampaign = rule({
       if (isFormerLeader(check, node, contacts)) return check.waive('former-leader');
       if (orderOf(check, node, contacts) !== undefined) return check.waive('hurried');
       if (!hasKeptQuorum(node, since, contacts)) return check.waive('lapsed-contact');
+      if (node.currentTerm === contacts.unfinishedTerm) return check.waive('unfinished-campaign');
       check.fail(server.id, {
         facts: contacts.factsOf(server),
         about: { nodes: [contacts.leader], term: contacts.term },

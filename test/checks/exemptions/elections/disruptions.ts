@@ -46,6 +46,13 @@ const SHOWS_ROLE_LAST = before(
   'node.save({ vote: node.id });',
 );
 
+/** A node gives up the campaign of a transfer between storing its new term and its vote. */
+const STOPS_BEFORE_VOTE = before(
+  'election.ts',
+  "node.become({ kind: 'candidate'",
+  "if (forced) return node.become({ kind: 'follower' });",
+);
+
 /** A node remembers an order instead of obeying it, and forces the campaign of its next timeout. */
 const KEEPS_ORDER: readonly Edit[] = [
   eachCall(
@@ -163,6 +170,18 @@ export const DISRUPTIONS = {
   'term-without-campaign/hurried': beside(
     forced('separate-vote', BLOCKED, [SHOWS_ROLE_LAST]),
     OBEYS_TOO_LATE,
+  ),
+  'term-without-campaign/unfinished-campaign': beside(
+    {
+      design: 'separate-vote',
+      edits: [STOPS_BEFORE_VOTE],
+      lines: `cluster of 5; ${ELECT}; tick 5; allow error timed-out: transfer leadership to 1; tick 5; elect 0; ${DEAF_LATER}`,
+      options: { waive: ['transfer-fails'] },
+    },
+    {
+      mistake: 'repeats the order at its next timeout, and so enters another term',
+      edits: [eachCall("node.wasForced ||= input.body?.kind === 'timeout-now';"), KEEPS_ORDER[1]],
+    },
   ),
   'term-without-campaign/former-leader': beside(
     {
