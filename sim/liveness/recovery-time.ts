@@ -3,7 +3,7 @@
 
 import { entrySize, majorityOf } from '../../core/index.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
-import { rpcTicksOf } from '../checks/design.ts';
+import { isBlockedByWrite, rpcTicksOf } from '../checks/design.ts';
 import { drawBetween } from '../common/random.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -64,10 +64,22 @@ export function longestTimeout(servers: readonly Server[]): number {
  */
 export function remainingTicks(world: World, servers: readonly Server[], elapsed: number): number {
   const pending = pendingTicks(world, servers);
-  const catchUp = catchUpTicks(world, servers);
+  const catchUp = catchUpTicks(world, servers) + storingTicks(world, servers);
   if (pending > 0 || world.currentLeader() !== undefined) return pending + catchUp;
   const elections = electionsNeeded(decidedPercent(world, servers));
   return catchUp + Math.max(0, elections * longestTimeout(servers) - elapsed);
+}
+
+/**
+ * A library that blocks on writes may give each entry of a batch its own write. These are the ticks
+ * for all entries that a node lacks, if that node is writing now.
+ */
+function storingTicks(world: World, servers: readonly Server[]): number {
+  const end = Math.max(...servers.map(({ core }) => core?.log.lastIndex ?? 0));
+  const lacking = servers
+    .filter((server) => isBlockedByWrite(world, server))
+    .map(({ core }) => end - (core?.log.lastIndex ?? end));
+  return Math.max(0, ...lacking) * world.settings.diskLatency.max;
 }
 
 /** How many elections may tie in a row by chance alone, when so many of 100 are decided. */

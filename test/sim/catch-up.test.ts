@@ -1,9 +1,10 @@
 // The final check demands that an idle cluster catches up, before a write can hide that it does not.
 
 import { describe, expect, it } from 'vitest';
+import * as core from '../../core/index.ts';
 import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
-import type { Report } from '../../sim/index.ts';
-import { LED, misreads } from '../checks/bugs.ts';
+import { CORE, type Report } from '../../sim/index.ts';
+import { instead, LED, misreads } from '../checks/bugs.ts';
 import { type Case, outcomeOf, runCase } from '../checks/case.ts';
 import { CASES } from '../checks/cases/index.ts';
 
@@ -62,4 +63,26 @@ it.each([
   const { verdict, ticks } = runTest(test, { edition: '0.7' });
   expect(verdict).toBe('passed');
   expect(ticks).toBeLessThan(100);
+});
+
+describe('a follower that blocks on one write after another', () => {
+  const can = new Set([...CORE.about.can].filter((one) => one !== 'concurrent-writes'));
+  const commands = Array.from({ length: 100 }, (_, i) => `v${i}`).join(' ');
+  const storing = (count: number): TestResult =>
+    runCase({
+      given: `${LED}; isolate 2; client ${commands}; tick until 0 has applied v99 within 900; set disk.latency to 5`,
+      declares: { can },
+      bug: instead('append-request', (node, request, out) => {
+        core.step(node, { ...request, entries: request.entries.slice(0, count) }, out);
+        out.write.needed = true;
+      }),
+    });
+
+  it('gets the time for a write for each entry', () => {
+    expect(outcomeOf(storing(1))).toBe('passed');
+  });
+
+  it('fails if its log does not grow', () => {
+    expect(storing(0).verdict).toBe('stalled');
+  });
 });
