@@ -47,6 +47,7 @@ export const readOutlivesLeader = rule({
       if (server.options.leaseReads && check.world.checks.leases.doubtUntil >= read.tick)
         return check.waive('broken-lease');
       check.fail(server.id, {
+        details: server.options.leaseReads ? ['with-leases'] : [],
         about: { requests: [read.request], index: read.answeredIndex },
         message: `${server.name} confirms the read ${requestName(read.request)} after a change of leader, without entry ${read.answeredIndex}, which was answered before the read began`,
         expected: 'a read that still waits when the leader changes is dropped, or gets a new index',
