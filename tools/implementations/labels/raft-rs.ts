@@ -6,6 +6,10 @@ export const RAFT_RS: Labels = {
     status: 'unreported',
     report: 'sole-voter-diverges',
   },
+  'A crash between entries and the commit index lets an outdated configuration elect a leader': {
+    found: 'fuzz',
+    status: 'unreported',
+  },
   'A follower panics if it campaigns while it persists a snapshot': {
     found: 'suite or fuzz',
     status: 'unreported',
