@@ -4,7 +4,7 @@ import { basename, posix } from 'node:path';
 import { grouped } from '../../sim/view/index.ts';
 import { FIXES, fixFiles, loadFix } from '../fixes/fix.ts';
 import { type Finding, findingsOf, KINDS } from './findings.ts';
-import { LISTS_EDITION, optionsOf } from './known.ts';
+import { editionOf, optionsOf } from './known.ts';
 import { FINDERS } from './labels/index.ts';
 import { commands, distinct, table } from './markdown.ts';
 import { measuredOf } from './measure.ts';
@@ -83,13 +83,23 @@ function figures(programs: readonly Program[]): string[] {
       program.version,
       ...counts.map((count) => (count === undefined ? '–' : grouped(count))),
       fuzz?.seed ?? '–',
+      fuzz === undefined ? '–' : editionOf(program),
     ];
   });
   const { seed = '1', runs = 1000 } = measuredOf(first).fuzz ?? {};
   return [
     '## What was tested',
     table(
-      ['version', 'suite tests', 'known to fail', 'skipped', 'runs', 'known to fail', 'seed'],
+      [
+        'version',
+        'suite tests',
+        'known to fail',
+        'skipped',
+        'runs',
+        'known to fail',
+        'seed',
+        'edition',
+      ],
       rows,
     ),
     commands(
@@ -97,7 +107,7 @@ function figures(programs: readonly Program[]): string[] {
       [
         'fuzz',
         '--edition',
-        LISTS_EDITION,
+        editionOf(first),
         '--runs',
         `${runs}`,
         '--seed',

@@ -14,7 +14,7 @@ import type { EditionName } from '../../sim/index.ts';
 import { type Impact, IMPACTS, type Label, labelOf } from './labels/index.ts';
 import type { Program } from './programs.ts';
 
-/** The edition in which the lists have their rates, and so that of the random runs that check them. */
+/** The edition in which every list has rates. */
 export const LISTS_EDITION: EditionName = '0.8';
 
 /** An entry of a program's list. */
@@ -41,6 +41,12 @@ const RULES: Readonly<Record<Impact, readonly string[]>> = {
 
 export function listOf({ id }: Program): string {
   return `adapters/known/${id}.json`;
+}
+
+/** The edition of the list's newest rates, and so that of the random runs in `measured/`. */
+export function editionOf(program: Program): string {
+  const file = listOf(program);
+  return readKnownFile(file, file).rates?.at(-1)?.edition ?? LISTS_EDITION;
 }
 
 /** Throws if an entry has no label. */

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import type { Account } from '../../apps/cli/report/account.ts';
 import type { SuiteSummary } from '../../apps/cli/report/reporter.ts';
-import { listOf, LISTS_EDITION, optionsOf } from './known.ts';
+import { editionOf, listOf, optionsOf } from './known.ts';
 import type { Program } from './programs.ts';
 
 type Counts = Readonly<Record<string, number | undefined>>;
@@ -58,7 +58,7 @@ export async function whitewater(program: Program, words: readonly string[]): Pr
   rmSync(out, { recursive: true, force: true });
   mkdirSync(OUTPUTS, { recursive: true });
   const fuzzing =
-    words[0] === 'fuzz' ? ['--edition', LISTS_EDITION, '--no-shrink', '--out', out] : [];
+    words[0] === 'fuzz' ? ['--edition', editionOf(program), '--no-shrink', '--out', out] : [];
   const all = [...words, ...optionsOf(program), ...fuzzing, '--no-cause', '--json'];
   const output = openSync(`${out}.jsonl`, 'w');
   await once(
