@@ -96,6 +96,24 @@ test.each([
   expect([...causes.ofProgress(0, 1), ...causes.ofLeader(0, core.currentTerm)]).toEqual(details);
 });
 
+// Each request has a term, its last index and its commit index.
+test.each([
+  ['1 3 4', ['request-ended-before-it']],
+  ['1 3 4, 1 4 5', ['request-ended-before-it']],
+  ['1 3 4, 2 4 5', []],
+  ['1 3 3', []],
+  ['1 4 5', []],
+])('a wrong commit of entry 4 after the requests %s has %j', (requests, details) => {
+  const world = worldAfter(LED);
+  const { causes } = world.checker;
+  for (const request of requests.split(', ')) {
+    const [term, end, leaderCommit] = request.split(' ').map(Number);
+    const packet = { kind: 'append-request', to: 1, term, prevLogIndex: end - 1, leaderCommit };
+    causes.delivered({ ...packet, entries: [{}] } as unknown as AppendRequest, world.nodes);
+  }
+  expect(causes.ofCommit(1, 4)).toEqual(details);
+});
+
 test.each([
   [[-1], ['snapshot-overlaps-entries']],
   [[-1, 0], []],

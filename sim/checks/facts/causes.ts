@@ -20,6 +20,12 @@ interface Granted {
   readonly voters: readonly NodeId[];
 }
 
+/** The earliest end of a term's AppendEntries whose commit index was beyond their last entry. */
+interface ShortRequest {
+  readonly term: Term;
+  readonly end: LogIndex;
+}
+
 /** Its lists are replaced, never changed. */
 export class Causes {
   /** Whether a snapshot has reached a node whose log went further, or ended there with another entry. */
@@ -34,6 +40,7 @@ export class Causes {
   /** By node: where its log ended after the last truncation that came without new entries. */
   private truncatedTo: readonly (LogIndex | undefined)[] = [];
   private granted: readonly (Granted | undefined)[] = [];
+  private shortRequests: readonly (ShortRequest | undefined)[] = [];
   /** By node: the last term in which it stayed, although a response had a later one. */
   private outdatedIn: readonly (Term | undefined)[] = [];
   /** By leader and peer: whether the last response that found nextIndex in order has rejected it, before the end of the log. */
@@ -48,7 +55,14 @@ export class Causes {
   delivered(packet: Packet, nodes: readonly Server[]): void {
     const { kind, to } = packet;
     if (kind === 'timeout-now') this.hasTransfer = true;
-    else if (kind === 'snapshot-request') {
+    else if (kind === 'append-request') {
+      const { term, prevLogIndex, entries, leaderCommit } = packet;
+      const end = prevLogIndex + entries.length;
+      if (leaderCommit <= end) return;
+      const old = this.shortRequests.at(to);
+      if (old === undefined || term > old.term || (term === old.term && end < old.end))
+        this.shortRequests = replaced(this.shortRequests, to, { term, end });
+    } else if (kind === 'snapshot-request') {
       const { core, incarnation } = nodes[to];
       const { index, indexTerm } = packet;
       this.snapshotIn = replaced(this.snapshotIn, to, incarnation);
@@ -111,6 +125,11 @@ export class Causes {
   /** For a node that damages its own log. */
   ofLog({ id, incarnation }: Server): string[] {
     return this.snapshotIn.at(id) === incarnation ? ['node-got-a-snapshot'] : [];
+  }
+
+  /** For a follower that commits a wrong entry. */
+  ofCommit(id: NodeId, index: LogIndex): string[] {
+    return (this.shortRequests.at(id)?.end ?? index) < index ? ['request-ended-before-it'] : [];
   }
 
   /** For a candidate that wins too easily. */

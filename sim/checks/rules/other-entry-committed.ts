@@ -34,7 +34,7 @@ function otherEntry(ledger: Ledger, server: Server, upTo: LogIndex): Breach {
   const index = firstDifference(ledger, server, upTo);
   const { by, tick } = ledger.committed.get(index);
   return {
-    details: ledger.causes.ofLog(server),
+    details: [...ledger.causes.ofLog(server), ...ledger.causes.ofCommit(server.id, index)],
     about: { nodes: [by], index },
     message: `${server.name} commits a different entry at index ${index} than ${endpointName(by)} did in tick ${tick}`,
     expected: `entry ${ledger.committedText(index)}`,
