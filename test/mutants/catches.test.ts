@@ -20,7 +20,6 @@ const NEVER_CAUGHT = [
   'etcd-ignored-snapshot-acks-tail',
   'etcd-reads-survive-step-down',
   'hashicorp-transfer-picks-nonvoter',
-  'hashicorp-unreadable-entry-matches',
 ];
 
 test('a bug without a scenario is declared as never caught', () => {
