@@ -56,6 +56,7 @@ export { WAIVERS } from './checks/waivers.ts';
 export { copyOfStates, isInCoreSearch, type RuleStates } from './checks/rule-book.ts';
 export { SafetyChecker } from './checks/facts/checker.ts';
 export {
+  AMBIGUOUS,
   bugIdOf,
   bugKeyOf,
   detailedName,

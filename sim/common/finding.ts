@@ -67,6 +67,9 @@ export function findingOf(
   };
 }
 
+/** The detail of a finding whose facts name only one of several mistakes that would explain it. */
+export const AMBIGUOUS = 'several-mistakes-fit';
+
 /** Whether the rule and all facts are the same, the finding has the pattern's details, and what must come first did. */
 export function matchesFinding(pattern: FindingPattern, finding: Finding): boolean {
   if (pattern.property !== finding.property || pattern.rule !== finding.rule) return false;

@@ -2,7 +2,13 @@
 // signature can fit several entries.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { acceptorsOf, type Finding, isCorrupting, matchesFinding } from '../../../sim/index.ts';
+import {
+  acceptorsOf,
+  AMBIGUOUS,
+  type Finding,
+  isCorrupting,
+  matchesFinding,
+} from '../../../sim/index.ts';
 import type { Bearing } from '../failures/more-faults.ts';
 import { findingsOf, type KnownPattern } from './match.ts';
 
@@ -41,12 +47,18 @@ export function ownFinding(
   )?.finding;
 }
 
+/** Whether a rule could not tell which mistake a run shows. Such a run speaks against no fix. */
+export function isAmbiguous(result: TestResult): boolean {
+  return findingsOf(result).at(0)?.details?.includes(AMBIGUOUS) === true;
+}
+
 /** What a run with one more fault says about an entry. */
 export function bearingOn(
   entry: number,
   patterns: readonly KnownPattern[],
   result: TestResult,
 ): Bearing {
+  if (isAmbiguous(result)) return 'other-bug';
   if (ownFinding(entry, patterns, result) !== undefined) return 'shows';
   const isShared = attributionsIn(patterns, result).some(({ entries }) => entries.includes(entry));
   const { finding } = result.failure ?? {};

@@ -4,7 +4,7 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import { detailedName, type Finding, isPanic, matchesFinding } from '../../../sim/index.ts';
 import type { Likeness } from '../failures/neighbours.ts';
-import { attributionsIn } from './bearing.ts';
+import { attributionsIn, isAmbiguous } from './bearing.ts';
 import { findingsOf, type KnownPattern } from './match.ts';
 
 /** A violation of these leaves the nodes as they would be without it. */
@@ -17,6 +17,7 @@ export function likenessOf(
   result: TestResult,
   isEdit: boolean,
 ): Likeness {
+  if (isAmbiguous(result)) return 'other-bug';
   const attributions = attributionsIn(patterns, result);
   for (const { finding, entries } of attributions) {
     const name = detailedName(finding);

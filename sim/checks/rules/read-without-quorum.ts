@@ -1,12 +1,13 @@
 import type { Configuration, NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { requestName } from '../../common/endpoint.ts';
+import { AMBIGUOUS } from '../../common/finding.ts';
 import { mayVote, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
 import type { ReadStart } from '../facts/reads.ts';
 import { supportText } from '../facts/harm.ts';
-import { decisiveMiscount } from '../facts/miscounts.ts';
+import { decisiveMiscount, likelyMiscounts } from '../facts/miscounts.ts';
 import { rule } from '../rule.ts';
 
 export const readWithoutQuorum = rule({
@@ -42,6 +43,7 @@ export const readWithoutQuorum = rule({
       const leads = node.role.kind === 'leader' || world.before.role === 'leader';
       check.fail(id, {
         facts: [leads ? whyAllowed(world, node, start) : 'not-the-leader'],
+        ...(leads && likelyMiscounts(world, node, start).length > 1 && { details: [AMBIGUOUS] }),
         about: { requests: [request], term: node.currentTerm },
         message: `${name} allows the read ${requestName(request)} before a quorum has confirmed ${leads ? 'that it still leads' : 'its leader'}`,
         expected: `answers of a quorum of ${configurationText(node.configuration)} to requests that were sent after the read began`,
