@@ -49,7 +49,7 @@ export function ownFinding(
 
 /** Whether a rule could not tell which mistake a run shows. Such a run speaks against no fix. */
 export function isAmbiguous(result: TestResult): boolean {
-  return findingsOf(result).at(0)?.details?.includes(AMBIGUOUS) === true;
+  return findingsOf(result).some(({ details }) => details?.includes(AMBIGUOUS));
 }
 
 /** What a run with one more fault says about an entry. */

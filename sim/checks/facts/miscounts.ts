@@ -11,20 +11,10 @@ export type Miscount = 'earlier-requests-answered' | 'non-voter-answered' | 'lea
 
 /** The only mistake that makes a quorum of the answers, or that needs the one which has just arrived. Otherwise undefined. */
 export function decisiveMiscount(
-  world: World,
-  leader: NodeView,
-  start: ReadStart,
-): Miscount | undefined {
-  const likely = likelyMiscounts(world, leader, start);
-  return likely.length === 1 ? likely[0] : undefined;
-}
-
-/** That mistake, or else all that make a quorum of the answers. */
-export function likelyMiscounts(
   { checks, evidence, nodes, raft, now }: World,
   leader: NodeView,
   start: ReadStart,
-): readonly Miscount[] {
+): Miscount | undefined {
   const { id, configuration } = leader;
   const answered = [...nodes.keys()].filter((peer) =>
     evidence.hasAnswered(leader, peer, start.answers),
@@ -49,12 +39,10 @@ export function likelyMiscounts(
   };
   const fitting = (Object.keys(suffices) as Miscount[]).filter((one) => suffices[one](answered));
   // A leader that allows a read as it arrives has not waited for any answer.
-  if (fitting.length > 1 && checks.staleReads.isAtOnce(nodes[id])) {
-    const alone = fitting.find((one) => suffices[one]([]));
-    return alone === undefined ? fitting : [alone];
-  }
+  if (fitting.length > 1 && checks.staleReads.isAtOnce(nodes[id]))
+    return fitting.find((one) => suffices[one]([]));
   const last = evidence.lastToAnswer(leader);
   const earlier = answered.filter((peer) => peer !== last || nodes[id].answeredAt[peer] !== now);
   const decisive = fitting.length > 1 ? fitting.filter((one) => !suffices[one](earlier)) : fitting;
-  return decisive.length === 1 ? decisive : fitting;
+  return decisive.length === 1 ? decisive[0] : undefined;
 }

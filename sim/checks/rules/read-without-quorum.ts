@@ -7,7 +7,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
 import type { ReadStart } from '../facts/reads.ts';
 import { supportText } from '../facts/harm.ts';
-import { decisiveMiscount, likelyMiscounts } from '../facts/miscounts.ts';
+import { decisiveMiscount, type Miscount } from '../facts/miscounts.ts';
 import { rule } from '../rule.ts';
 
 export const readWithoutQuorum = rule({
@@ -42,8 +42,7 @@ export const readWithoutQuorum = rule({
       // It may have stepped down in the same call.
       const leads = node.role.kind === 'leader' || world.before.role === 'leader';
       check.fail(id, {
-        facts: [leads ? whyAllowed(world, node, start) : 'not-the-leader'],
-        ...(leads && likelyMiscounts(world, node, start).length > 1 && { details: [AMBIGUOUS] }),
+        ...(leads ? whyAllowed(world, node, start) : { facts: ['not-the-leader'] }),
         about: { requests: [request], term: node.currentTerm },
         message: `${name} allows the read ${requestName(request)} before a quorum has confirmed ${leads ? 'that it still leads' : 'its leader'}`,
         expected: `answers of a quorum of ${configurationText(node.configuration)} to requests that were sent after the read began`,
@@ -55,9 +54,21 @@ export const readWithoutQuorum = rule({
   },
 });
 
-function whyAllowed(world: World, leader: NodeView, start: ReadStart): string {
+function whyAllowed(
+  world: World,
+  leader: NodeView,
+  start: ReadStart,
+): { facts: string[]; details?: string[] } {
   const decisive = decisiveMiscount(world, leader, start);
-  if (decisive !== undefined) return decisive;
+  if (decisive !== undefined) return { facts: [decisive] };
+  const possible = possibleMiscount(world, leader, start);
+  return possible === undefined
+    ? { facts: ['too-few-answers'] }
+    : { facts: [possible], details: [AMBIGUOUS] };
+}
+
+/** A mistake that may have a share in the count, if no single one explains it. */
+function possibleMiscount(world: World, leader: NodeView, start: ReadStart): Miscount | undefined {
   const { evidence, nodes, raft, checks } = world;
   const { id, configuration } = leader;
   if (!mayVote(configuration, id)) return 'leader-is-no-voter';
@@ -68,5 +79,5 @@ function whyAllowed(world: World, leader: NodeView, start: ReadStart): string {
   if (checks.reads.configurationsOf(leader, start).some(isQuorum))
     return 'earlier-requests-answered';
   const hasOthers = [...nodes.keys()].some((peer) => !mayVote(configuration, peer) && isLate(peer));
-  return hasOthers ? 'non-voter-answered' : 'too-few-answers';
+  return hasOthers ? 'non-voter-answered' : undefined;
 }

@@ -10,7 +10,7 @@ import { likenessOf } from '../../../apps/system/known/likeness.ts';
 import type { KnownPattern } from '../../../apps/system/known/match.ts';
 import type { KnownSummary } from '../../../apps/system/known/summary.ts';
 import type { TestResult } from '../../../dsl/index.ts';
-import type { Finding, World } from '../../../sim/index.ts';
+import { AMBIGUOUS, type Finding, type World } from '../../../sim/index.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { inject } from './injected.ts';
@@ -116,6 +116,12 @@ describe('a failure of a neighbour', () => {
       'other-bug',
       [stale('a'), stale('a', 'b')],
       [stale('a', 'b')],
+    ],
+    [
+      'a read that several mistakes explain',
+      'other-bug',
+      [read],
+      [{ ...read, details: [AMBIGUOUS] }],
     ],
     ['its own after an unconfirmed read', 'shows', [stale('a'), read], [read, stale('a')]],
     ['its own after another violation', 'other-bug', [stale('a'), falls], [falls, stale('a')]],
