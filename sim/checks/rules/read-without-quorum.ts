@@ -60,7 +60,9 @@ function whyAllowed(
   start: ReadStart,
 ): { facts: string[]; details?: string[] } {
   const decisive = decisiveMiscount(world, leader, start);
-  if (decisive !== undefined) return { facts: [decisive] };
+  // The late answer of another non-voter can stand for the vote that such a leader gives itself.
+  const hasRival = decisive === 'leader-is-no-voter' && hasNonVoterAnswered(world, leader, start);
+  if (decisive !== undefined && !hasRival) return { facts: [decisive] };
   const possible = possibleMiscount(world, leader, start);
   return possible === undefined
     ? { facts: ['too-few-answers'] }
@@ -69,7 +71,7 @@ function whyAllowed(
 
 /** A mistake that may have a share in the count, if no single one explains it. */
 function possibleMiscount(world: World, leader: NodeView, start: ReadStart): Miscount | undefined {
-  const { evidence, nodes, raft, checks } = world;
+  const { evidence, raft, checks } = world;
   const { id, configuration } = leader;
   if (!mayVote(configuration, id)) return 'leader-is-no-voter';
   const isLate = (peer: NodeId): boolean =>
@@ -78,6 +80,18 @@ function possibleMiscount(world: World, leader: NodeView, start: ReadStart): Mis
     one.voters.length > 0 && quorumOf(raft.about)(one, isLate);
   if (checks.reads.configurationsOf(leader, start).some(isQuorum))
     return 'earlier-requests-answered';
-  const hasOthers = [...nodes.keys()].some((peer) => !mayVote(configuration, peer) && isLate(peer));
-  return hasOthers ? 'non-voter-answered' : undefined;
+  return hasNonVoterAnswered(world, leader, start) ? 'non-voter-answered' : undefined;
+}
+
+function hasNonVoterAnswered(
+  { evidence, nodes }: World,
+  leader: NodeView,
+  start: ReadStart,
+): boolean {
+  return [...nodes.keys()].some(
+    (peer) =>
+      peer !== leader.id &&
+      !mayVote(leader.configuration, peer) &&
+      evidence.hasAnswered(leader, peer, start.answers),
+  );
 }
