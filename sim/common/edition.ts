@@ -102,6 +102,8 @@ export interface Edition {
   readonly sparesRemovedLeaders?: boolean;
   /** A sender also learns of a snapshot that is discarded while it waits, as by the crash of a paused receiver. */
   readonly reportsDiscardedSnapshots?: boolean;
+  /** The final check gives a node that is blocked by a write the time to store each missing entry by itself. */
+  readonly awaitsBlockedWrites?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -191,6 +193,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     aimsFaults: true,
     sparesRemovedLeaders: true,
     reportsDiscardedSnapshots: true,
+    awaitsBlockedWrites: true,
   },
 };
 

@@ -75,6 +75,7 @@ export function remainingTicks(world: World, servers: readonly Server[], elapsed
  * for all entries that a node lacks, if that node is writing now.
  */
 function storingTicks(world: World, servers: readonly Server[]): number {
+  if (world.edition.awaitsBlockedWrites !== true) return 0;
   const end = Math.max(...servers.map(({ core }) => core?.log.lastIndex ?? 0));
   const lacking = servers
     .filter((server) => isBlockedByWrite(world, server))

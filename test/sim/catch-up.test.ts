@@ -70,7 +70,7 @@ describe('a follower that blocks on one write after another', () => {
   const commands = Array.from({ length: 100 }, (_, i) => `v${i}`).join(' ');
   const storing = (count: number): TestResult =>
     runCase({
-      given: `${LED}; isolate 2; client ${commands}; tick until 0 has applied v99 within 900; set disk.latency to 5`,
+      given: `edition 0.9; ${LED}; isolate 2; client ${commands}; tick until 0 has applied v99 within 900; set disk.latency to 5`,
       declares: { can },
       bug: instead('append-request', (node, request, out) => {
         core.step(node, { ...request, entries: request.entries.slice(0, count) }, out);
