@@ -47,9 +47,11 @@ export function ownFinding(
   )?.finding;
 }
 
-/** Whether a rule could not tell which mistake a run shows. Such a run speaks against no fix. */
-export function isAmbiguous(result: TestResult): boolean {
-  return findingsOf(result).some(({ details }) => details?.includes(AMBIGUOUS));
+/** Whether a finding fits this entry, but its rule could not tell which mistake it shows. */
+export function isAmbiguous(entry: number, attributions: readonly Attribution[]): boolean {
+  return attributions.some(
+    ({ finding, entries }) => entries.includes(entry) && finding.details?.includes(AMBIGUOUS),
+  );
 }
 
 /** What a run with one more fault says about an entry. */
@@ -58,9 +60,10 @@ export function bearingOn(
   patterns: readonly KnownPattern[],
   result: TestResult,
 ): Bearing {
-  if (isAmbiguous(result)) return 'other-bug';
+  const attributions = attributionsIn(patterns, result);
+  if (isAmbiguous(entry, attributions)) return 'other-bug';
   if (ownFinding(entry, patterns, result) !== undefined) return 'shows';
-  const isShared = attributionsIn(patterns, result).some(({ entries }) => entries.includes(entry));
+  const isShared = attributions.some(({ entries }) => entries.includes(entry));
   const { finding } = result.failure ?? {};
   if (finding === undefined) return isShared ? 'other-bug' : 'silent';
   const acceptors = acceptorsOf(patterns, findingsOf(result));

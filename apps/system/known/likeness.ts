@@ -17,8 +17,8 @@ export function likenessOf(
   result: TestResult,
   isEdit: boolean,
 ): Likeness {
-  if (isAmbiguous(result)) return 'other-bug';
   const attributions = attributionsIn(patterns, result);
+  if (isAmbiguous(entry, attributions)) return 'other-bug';
   for (const { finding, entries } of attributions) {
     const name = detailedName(finding);
     if (entries.length === 0)

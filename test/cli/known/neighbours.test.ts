@@ -123,6 +123,12 @@ describe('a failure of a neighbour', () => {
       [read],
       [{ ...read, details: [AMBIGUOUS] }],
     ],
+    [
+      'its own after such a read',
+      'shows',
+      [stale('a'), read],
+      [{ ...read, details: [AMBIGUOUS] }, stale('a')],
+    ],
     ['its own after an unconfirmed read', 'shows', [stale('a'), read], [read, stale('a')]],
     ['its own after another violation', 'other-bug', [stale('a'), falls], [falls, stale('a')]],
     ['its rule with other facts', 'doubt', [stale('a', 'b'), stale('c', 'd')], [stale('a', 'e')]],
