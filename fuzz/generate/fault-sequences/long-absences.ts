@@ -17,12 +17,18 @@ import {
 } from './parts.ts';
 
 export function longAbsences(context: Context): Step {
-  const { dice } = context;
+  const { dice, world } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null || cluster.others.length < 2) return null;
   const { leader, others } = cluster;
-  if (dice.chance(35)) return idleAbsence(context, leader.id, others);
-  const absent = dice.take(others, dice.chance(70) ? 1 : dice.between(1, others.length >> 1));
+  const isAimed = world.edition.aimsFaults === true;
+  // So many can be away while a majority replaces a leader without its vote.
+  const spare = (leader.core.configuration.voters.length - 3) >> 1;
+  if (dice.chance(isAimed && spare > 0 ? 10 : 35)) return idleAbsence(context, leader.id, others);
+  const limit = isAimed ? Math.max(1, spare) : others.length >> 1;
+  const absent = dice.take(others, dice.chance(70) ? 1 : dice.between(1, limit));
+  // In a smaller cluster, each leader has to vote for the next one, so only the last can be ahead of the others.
+  const needsVote = isAimed && spare < 1;
   const rest = [leader.id, ...others.filter((id) => !absent.includes(id))];
   const nodes = absent.join(' ');
   const [leave, comeBack] = dice.weighted([
@@ -31,7 +37,7 @@ export function longAbsences(context: Context): Step {
     [[`pause ${nodes}`, resumption(context, nodes)], 1],
   ]);
   const leaders = [leader.id];
-  for (let count = dice.between(1, 3); count > 0; count--) {
+  for (let count = dice.between(isAimed ? 2 : 1, 3); count > 0; count--) {
     const former = leaders.at(-2);
     const rivals = rest.filter((id) => id !== leaders.at(-1));
     leaders.push(former !== undefined && dice.chance(70) ? former : dice.pick(rivals));
@@ -41,19 +47,20 @@ export function longAbsences(context: Context): Step {
     const followers = rest.filter((other) => other !== id);
     const most = Math.max(0, ((others.length + 1) >> 1) - 1);
     const reached = dice.take(followers, dice.chance(60) ? most : dice.between(0, most));
+    const isLast = at + 2 === leaders.length;
     return [
       // The old leader's log may be too long for it to vote, and it would undo the cut by replicating.
-      `cut ${leaders[at]} -> ${group(rest.filter((other) => other !== leaders[at]))}`,
+      !needsVote && `cut ${leaders[at]} -> ${group(rest.filter((other) => other !== leaders[at]))}`,
       election([id], 85),
       `heal ${rest.join(' ')}`,
       leave.startsWith('isolate') && leave,
       waitUntil(follows(rest, id), 2 * timeout),
       wait(context, [-1, -1, 3]),
-      dice.chance(at + 2 === leaders.length ? 85 : 30) && lastEntries(context, id, rest, reached),
+      dice.chance(isLast ? 85 : needsVote ? 0 : 30) && lastEntries(context, id, rest, reached),
     ];
   });
   return [
-    dice.chance(75) && lastEntries(context, leader.id, rest, []),
+    dice.chance(needsVote ? 0 : 75) && lastEntries(context, leader.id, rest, []),
     leave,
     terms,
     comeBack,
