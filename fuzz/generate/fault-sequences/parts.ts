@@ -188,8 +188,22 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
       return [`campaign ${id}${isForced ? ' by force' : ''}`, 'settle'];
     }
     // Without force, voters refuse until they have not heard from a leader for some time.
+    const leader = world.edition.aimsFaults === true ? world.leader() : undefined;
+    if (leader?.isLive === true && !world.network.isCut(leader.id, id))
+      return takeover(leader.id, world.node(id));
     return [`tick ${world.node(id).options.electionTimeoutTicksMin}`, `campaign ${id}`, 'settle'];
   };
+}
+
+/** A leader goes unheard until a node has replaced it. Some voters stay loyal for the longest election timeout. */
+function takeover(leader: NodeId, { id, options }: Server): Step {
+  const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = options;
+  const campaignAfter = (ticks: number): Step => [`tick ${ticks}`, `campaign ${id}`, 'settle'];
+  return [
+    `drop all append-request from ${leader} for ${most + 2}`,
+    campaignAfter(least),
+    ({ world }) => world.leader()?.id !== id && campaignAfter(most + 1 - least),
+  ];
 }
 
 /**
