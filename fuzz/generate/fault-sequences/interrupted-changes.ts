@@ -11,6 +11,7 @@ import {
   follows,
   fullCompaction,
   laterRead,
+  outrun,
   recoveryWith,
   requestsToLeader,
   requestsToOldLeader,
@@ -25,6 +26,7 @@ export function interruptedChanges(context: Context): Step {
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const { id, options } = leader;
+  const isAimed = world.edition.aimsFaults === true;
   const far = dice.take(others, dice.between((others.length >> 1) + 1, others.length));
   const near = ids(world.nodes).filter((one) => !far.includes(one));
   // Newcomers are in neither group, so they reach both sides.
@@ -42,10 +44,12 @@ export function interruptedChanges(context: Context): Step {
       [(later) => restart(later, near), 1],
       [compaction(near), 1],
     ]);
+  // A library may keep some entries, and would then repair the old leader's log without a snapshot.
+  const rest = isAimed && outrun(id);
   const onNewSide = (): Step =>
     dice.weighted<Step>([
       [(later) => writeThenRead(later, id), 2],
-      [[requestsToLeader, 'tick 6', requestsToLeader, 'tick 6', fullCompaction(far)], 4],
+      [[requestsToLeader, 'tick 6', requestsToLeader, 'tick 6', fullCompaction(far), rest], 4],
       [(later) => restart(later, far), 1],
     ]);
   const start = leader.core.configurationIndex;
@@ -62,11 +66,16 @@ export function interruptedChanges(context: Context): Step {
     wait(context),
     'heal',
     // What a node has kept of a change that was lost shows only when it leads.
-    dice.chance(75) && [
+    dice.chance(isAimed ? 90 : 75) && [
       waitUntil((later) => follows([id], later.world.leader()?.id ?? id)(later), 3 * timeout),
       wait(context, [-1, 5, 12]),
-      dice.chance(80) && [election([id], 85), requestsToLeader, 'tick 5'],
+      dice.chance(isAimed ? 95 : 80) && [election([id], 85), requestsToLeader, 'tick 5'],
       dice.chance(70) && recoveryWith(id),
+      // Its next change shows which configuration it starts from.
+      isAimed &&
+        dice.chance(70) &&
+        ((later) =>
+          later.world.leader()?.id === id && [`${change(later, far)} through ${id}`, 'tick 3']),
     ],
   ];
 }
