@@ -2,6 +2,7 @@
 // entries. So logs diverge as in Figure 8, and whatever a leader remembers of a follower is several terms old.
 
 import type { NodeId } from '../../../core/index.ts';
+import { presumedLeader } from '../../../sim/index.ts';
 import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
 import { resumption } from '../node-faults.ts';
 import { outsidersOf } from '../operations.ts';
@@ -11,6 +12,7 @@ import {
   election,
   follows,
   fullCompaction,
+  recoveryOf,
   requestsToLeader,
   wait,
   waitUntil,
@@ -86,7 +88,17 @@ function idleAbsence(context: Context, leader: NodeId, others: readonly NodeId[]
     fullCompaction(rest),
     `heal ${absent}`,
     wait(context),
+    // The run's next request would hide that the leader does nothing by itself.
+    world.edition.aimsFaults === true && recoveryWithLeader(absent),
   ];
+}
+
+/** A majority with the leader and this node has to recover. */
+function recoveryWithLeader(id: NodeId): Step {
+  return ({ world }) => {
+    const leader = presumedLeader(world)?.id ?? id;
+    return recoveryOf((majority) => majority.includes(id) && majority.includes(leader));
+  };
 }
 
 /** A leader gets a burst of writes, and of `among`, it reaches only some. */
