@@ -26,7 +26,9 @@ export function longAbsences(context: Context): Step {
   const isAimed = world.edition.aimsFaults === true;
   // So many can be away while a majority replaces a leader without its vote.
   const spare = (leader.core.configuration.voters.length - 3) >> 1;
-  if (dice.chance(isAimed && spare > 0 ? 10 : 35)) return idleAbsence(context, leader.id, others);
+  // Logs can diverge only where there is a spare voter, so smaller clusters mostly get the other sequence.
+  const idlePercent = spare > 0 ? 10 : 75;
+  if (dice.chance(isAimed ? idlePercent : 35)) return idleAbsence(context, leader.id, others);
   const limit = isAimed ? Math.max(1, spare) : others.length >> 1;
   const absent = dice.take(others, dice.chance(70) ? 1 : dice.between(1, limit));
   // In a smaller cluster, each leader has to vote for the next one, so only the last can be ahead of the others.
