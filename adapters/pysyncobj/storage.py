@@ -28,12 +28,16 @@ class MemoryFile:
         # The library closes the mapping before it extends the file, and after an error it stays so.
         self.is_closed = False
 
-    def write(self, offset: int, values: bytes) -> None:
+    def need_open(self) -> None:
         if self.is_closed:
             raise StorageError("the journal could not grow, and is closed")
+
+    def write(self, offset: int, values: bytes) -> None:
+        self.need_open()
         self.content[offset : offset + len(values)] = values
 
     def read(self, offset: int, size: int) -> bytearray:
+        self.need_open()
         return self.content[offset : offset + size]
 
     def _destroy(self) -> None:
