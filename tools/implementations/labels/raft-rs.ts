@@ -9,6 +9,7 @@ export const RAFT_RS: Labels = {
   'A crash between entries and the commit index lets an outdated configuration elect a leader': {
     found: 'fuzz',
     status: 'unreported',
+    report: 'lost-commit-index',
   },
   'A follower panics if it campaigns while it persists a snapshot': {
     found: 'suite or fuzz',
