@@ -23,7 +23,11 @@ public final class Main {
               "claims-better-log",
               "A leader that resigns before its first append reports its epoch as the last epoch of"
                   + " its log. It won that epoch, so it has every entry committed up to that"
-                  + " epoch."));
+                  + " epoch."),
+          new Waiver(
+              "leader-drops-claimed-entry",
+              "A candidate that reports an epoch in which it led but appended nothing can win. It"
+                  + " never had an entry of that epoch, so it has dropped none."));
 
   private static final List<Bound> BOUNDS =
       List.of(
