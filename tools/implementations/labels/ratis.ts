@@ -88,4 +88,8 @@ export const RATIS: Labels = {
     found: 'fuzz',
     status: 'unreported',
   },
+  'A follower that crashes while it installs a snapshot cannot append after its restart': {
+    found: 'fuzz',
+    status: 'reported',
+  },
 };
