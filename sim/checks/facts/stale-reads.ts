@@ -119,6 +119,8 @@ export class StaleReads {
     const facts = this.causeOf(server, read, index, isByLease, sending.answers ?? 0).sort();
     const isOfLease = facts.includes('by-lease') && facts.includes('replaced-leader');
     const details = isOfLease && !this.isPromised(server) ? ['promises-expired'] : [];
+    // A leader's confirmation can wait behind a write until the node has stepped down.
+    if (isByLease && server.core?.role.kind !== 'leader') details.push('with-leases');
     return { facts, details, fitsBrokenLease: this.fitsBrokenLease(server, index, sending.tick) };
   }
 
