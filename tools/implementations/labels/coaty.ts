@@ -32,12 +32,6 @@ export const COATY: Labels = {
     status: 'unreported',
     exempt: ['by design', 'The host asks for a cluster without voters.'],
   },
-  'A removed leader skips the ReadIndex quorum if one voter is left': {
-    found: 'fuzz',
-    status: 'unreported',
-    exempt: NO_READS,
-    shownBy: ['stale-read-at-a-removed-leader.raft', 'stale read'],
-  },
   'A leader throws if its snapshot is temporarily unavailable': {
     found: 'reading',
     status: 'unreported',
@@ -47,6 +41,7 @@ export const COATY: Labels = {
     ],
   },
   ...inherited('A retried ReadIndex lets a deposed leader serve a stale read', NO_READS),
+  ...inherited('A removed leader skips the ReadIndex quorum if one voter is left', NO_READS),
   ...inherited('A pending read is dropped when the leader becomes the sole voter', NO_READS),
   ...inherited(
     'A node with a higher term ignores a leader outside its configuration',

@@ -59,6 +59,18 @@ export const ETCD: Labels = {
     status: 'unreported',
     report: 'lost-commit-index',
   },
+  'A new leader can wait for a voter that has been removed': {
+    found: 'fuzz',
+    status: 'unreported',
+    exempt: [
+      'by design',
+      'A design in which a configuration takes effect when it is applied needs the old voters until the commit is known.',
+    ],
+  },
+  'A removed leader skips the ReadIndex quorum if one voter is left': {
+    found: 'fuzz',
+    status: 'unreported',
+  },
   'A retried ReadIndex lets a deposed leader serve a stale read': {
     found: 'fuzz',
     status: 'fixed',

@@ -29,12 +29,4 @@ export const RAFT_RS: Labels = {
     exempt: ['by design', 'The node campaigns, as the documentation of the call says.'],
   },
   'A sole voter panics if it campaigns during a write': { found: 'fuzz', status: 'unreported' },
-  'A new leader can wait for a voter that has been removed': {
-    found: 'fuzz',
-    status: 'unreported',
-    exempt: [
-      'by design',
-      'A design in which a configuration takes effect when it is applied needs the old voters until the commit is known.',
-    ],
-  },
 };
