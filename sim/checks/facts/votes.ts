@@ -51,7 +51,8 @@ export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteR
     core.role.kind === 'candidate' &&
     mayVote(core.configuration, from) &&
     !checker.votes[from].has(term);
-  if (stands && lacksOwnVote(checker, sender, term)) {
+  // After an error, an own vote on the disk proves nothing: it may be a failed write, or half of this vote.
+  if (stands && sender.hasStorageError) {
     if (!checker.wasElected(to, term)) checker.rules.waive('two-votes/own-vote-not-stored');
     noteVote(checker, from, term, to);
   } else if (stands) {
@@ -66,11 +67,6 @@ export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteR
     const { lastIndex, lastTerm } = core.log;
     checker.lastVote[from] = { term, lastIndex, lastTerm, hasRestarted: false };
   }
-}
-
-/** Whether a storage error may have kept a candidate from voting for itself. */
-function lacksOwnVote({ durable }: Ledger, server: Server, term: Term): boolean {
-  return server.hasStorageError && durable[server.id].ownVoteTerm !== term;
 }
 
 /** A write became durable. */

@@ -12,7 +12,7 @@ export const twoVotes = rule({
   reports: ['status', 'messages'],
   exemptions: {
     'own-vote-not-stored': {
-      when: 'a candidate with a storage error has not stored its own vote, and votes for another',
+      when: 'a candidate votes for another after a storage error, which may have hit its own vote',
       still: 'it does not lead by its own vote in that term',
     },
   },
