@@ -34,6 +34,10 @@ export const quorumIsReady = rule({
       when: 'a goroutine is paused on the leader, or on a peer whose acknowledgement it needs',
       still: 'a leader that is not paused commits with any quorum of the other nodes',
     },
+    shutdown: {
+      when: 'the leader is shutting down',
+      still: 'the shutdown of another node is no reason',
+    },
     'unseen-wait': {
       when: OMISSIONS['unseen-wait'],
       still: 'it commits with any healthy quorum that gets all its messages',
@@ -41,6 +45,7 @@ export const quorumIsReady = rule({
   },
   on: {
     commitStalls(check, server, _node, stall) {
+      if (server.shutdown !== null) return check.waive('shutdown');
       // A response that comes after its timeout is ignored.
       const countsAll = rpcTicksOf(check.world, server.options) === 0;
       const probes = countsAll && check.world.raft.about.can.has('probing-heartbeats');

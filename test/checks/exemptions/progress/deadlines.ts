@@ -185,6 +185,17 @@ export const DEADLINES = {
       mistake: 'waits for a paused follower that its quorum does not need',
     },
   },
+  'quorum-is-ready/shutdown': {
+    legal: paper(
+      `${LED}; ${WRITE}; tick 1; shut down 0 cleanly`,
+      ...shutsDownIf('node.now > node.closingAt + 30'),
+      commitsUnless('node.closingAt !== undefined'),
+    ),
+    bug: {
+      ...paper(`${LED}; ${SHUT_DOWN}; ${WRITE}; tick 80`, ...shutsDownIf('true'), AWAITS_ALL),
+      mistake: 'waits for a follower that has shut down',
+    },
+  },
   'quorum-is-ready/unseen-wait': {
     legal: paper(
       `${LED}; drop all append-request with entries; ${WRITE}; tick 120`,
