@@ -4,7 +4,7 @@
 import { AssertionFailure, continueAfterFailures } from '../core/index.ts';
 import { BoundReached, reportOverrun } from './bounds.ts';
 import { CannotContinue, type Lack, lackIn } from './common/gaps.ts';
-import { Unsupported } from './common/implementation.ts';
+import { ImplementationFailure, Unsupported } from './common/implementation.ts';
 import type { World } from './world.ts';
 
 const UNREPORTED: Lack = {
@@ -29,6 +29,7 @@ function endHalfway(world: World, error: unknown): void {
   else {
     // The next node would inherit this output.
     world.out.clear();
+    if (error instanceof ImplementationFailure) error.after ??= world.tolerated;
     if (error instanceof Unsupported)
       breakOff(world, Object.assign(new CannotContinue(lackIn(error)), error));
     if (!(error instanceof AssertionFailure)) throw error;

@@ -258,6 +258,7 @@ export class Outcome {
       const headline = 'Error in the adapter';
       return this.fail('broken', this.state.frames.current(), { ...problem, headline });
     }
+    if (failure.after !== undefined) this.state.world.tolerated = failure.after;
     if (panic !== undefined) this.state.world.trace?.panicked(panic.node);
     const crash = {
       said: ownWords,

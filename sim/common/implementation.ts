@@ -3,6 +3,7 @@
 
 import type { NodeId, Options } from '../../core/index.ts';
 import type { Design, WriteOrder } from './design.ts';
+import type { Tolerated } from './finding.ts';
 import type { FaultModel, Report } from './model.ts';
 import type { OwnOperation } from './own-operations.ts';
 import type { OwnSetting } from './own-settings.ts';
@@ -187,6 +188,8 @@ export class ImplementationFailure extends Error {
   isOfAdapter = false;
   /** Whether its process was ended from outside, as when memory runs out. */
   isKilled = false;
+  /** The known violations before it, in the world where it happened. That may be the copy of a recovery check. */
+  after: readonly Tolerated[] | undefined;
 
   constructor(message: string, isSilent: boolean) {
     super(message);

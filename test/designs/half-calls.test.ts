@@ -63,6 +63,25 @@ describe.each<[string, RunOptions]>([
   });
 });
 
+test('a panic in a copy comes after the known violations of that copy', () => {
+  const compactsAndPanics: Habit = (inner) => {
+    let hasCompacted = false;
+    return (call) => {
+      if (hasCompacted) return { panic: 'no entries' };
+      hasCompacted = call.call === 'propose';
+      return hasCompacted ? { write: { compact: 1 } } : inner(call);
+    };
+  };
+  const text = `${LED}; check {0 1} recover alone`;
+  const { finding } = run(text, { raft: adapterWith(compactsAndPanics) }).failure!;
+  expect(run(text, { raft: adapterWith(compactsAndPanics), known: [finding!] })).toMatchObject({
+    tolerated: [{ rule: 'compacted-beyond-snapshot' }],
+    failure: {
+      finding: { rule: 'crash', after: ['snapshot-integrity/compacted-beyond-snapshot'] },
+    },
+  });
+});
+
 test('a plan goes on past a statement that cannot run', () => {
   const { verdict, gaps = [] } = run(`plan; ${LED}; step down 0`);
   expect(verdict).toBe('passed');
