@@ -76,7 +76,7 @@ function isQuorumAlone({ id, configuration }: NodeView): boolean {
 export function resumeForNewVoter(world: World, node: NodeView, open: Open): void {
   const { wait, ledTerm: term } = open;
   if (wait.for !== 'nothing' || wait.because !== ALONE) return;
-  if (!leads(node, term) || isQuorumAlone(node)) return;
+  if (isQuorumAlone(node)) return;
   const { now: since, lastMessageId: sent } = world;
   open.wait = { for: 'clear-links', term, configuration: node.configuration, since, sent };
 }
