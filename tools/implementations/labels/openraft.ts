@@ -40,6 +40,7 @@ export const OPENRAFT: Labels = {
     found: 'not recorded',
     status: 'fixed',
   },
+  "A restarted follower votes during the leader's lease": { found: 'fuzz', status: 'unreported' },
   'After a failed transfer, a sole voter rejects every write': {
     found: 'not recorded',
     status: 'unreported',
