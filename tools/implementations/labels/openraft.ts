@@ -41,6 +41,11 @@ export const OPENRAFT: Labels = {
     status: 'fixed',
   },
   "A restarted follower votes during the leader's lease": { found: 'fuzz', status: 'unreported' },
+  "A triggered election makes a follower vote during the leader's lease": {
+    found: 'fuzz',
+    status: 'unreported',
+    exempt: ['by design', 'The node campaigns, as the documentation of the call says.'],
+  },
   'After a failed transfer, a sole voter rejects every write': {
     found: 'not recorded',
     status: 'unreported',
