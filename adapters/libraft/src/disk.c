@@ -68,6 +68,18 @@ static int on_bootstrap(struct raft_io *io, const struct raft_configuration *con
   return 0;
 }
 
+// After a failed write, the disk's log can contradict the snapshot. Whitewater would assume that a
+// start discards such a log, but the library keeps it.
+static void report_kept_entries(const ww_call *disk) {
+  for (size_t i = 1; disk->snapshot && i < disk->entries_count; i++) {
+    const ww_entry *previous = &disk->entries[i - 1];
+    if (previous->index != disk->snapshot->index || previous->term == disk->snapshot->term)
+      continue;
+    change_memory(
+        (ww_memory_change){.entries = disk->entries + i, .entries_count = disk->entries_count - i});
+  }
+}
+
 static int on_load(struct raft_io *io, raft_term *term, raft_id *vote,
                    struct raft_snapshot **snapshot, raft_index *first_index,
                    struct raft_entry *entries[], size_t *count) {
@@ -84,6 +96,7 @@ static int on_load(struct raft_io *io, raft_term *term, raft_id *vote,
   *count = disk->entries_count;
   if (disk->snapshot) keep_snapshot(node, copy_snapshot(disk->snapshot));
   note_entries(node, disk->entries, disk->entries_count);
+  report_kept_entries(disk);
   node->next_index = first + (int64_t)disk->entries_count;
   return 0;
 }
