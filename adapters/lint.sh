@@ -102,8 +102,8 @@ lint_python() {
 
 lint_c() {
   local sources others file standard
-  mapfile -t sources < <(find c libraft/src -name '*.c' -not -path '*/build/*')
-  mapfile -t others < <(find c libraft/src \( -name '*.h' -o -name '*.cpp' \) -not -path '*/build/*')
+  mapfile -t sources < <(find c libraft/{src,reports} -name '*.c' -not -path '*/build/*')
+  mapfile -t others < <(find c libraft/{src,reports} \( -name '*.h' -o -name '*.cpp' \) -not -path '*/build/*')
   if ! clang-format --dry-run --Werror "${sources[@]}" "${others[@]}"; then
     echo 'not formatted; in adapters/, type: clang-format -i FILE' >&2
     return 1

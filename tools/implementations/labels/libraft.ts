@@ -65,7 +65,11 @@ export const LIBRAFT: Labels = {
     found: 'suite',
     status: 'unreported',
   },
-  'A leader reuses an index after a failed write': { found: 'reading', status: 'fixed' },
+  'A leader reuses an index after a failed write': {
+    found: 'reading',
+    status: 'fixed',
+    report: 'reused-index',
+  },
   'A follower keeps the entries of a failed write': { found: 'reading', status: 'fixed' },
   'A follower does not recover from a failed snapshot installation': {
     found: 'reading',
@@ -74,5 +78,10 @@ export const LIBRAFT: Labels = {
   'The target of a transfer crashes if it cannot store its term': {
     found: 'reading',
     status: 'unreported',
+  },
+  'A node that campaigns during a write skips its membership changes': {
+    found: 'fuzz',
+    status: 'fixed',
+    report: 'skipped-changes',
   },
 };
