@@ -32,6 +32,7 @@ class Server(Transport):
         conf = SyncObjConf(
             autoTick=False,
             useFork=False,
+            dynamicMembershipChange=True,
             journalFile=self.journal,
             fullDumpFile=f"{folder}/{name}.dump",
         )

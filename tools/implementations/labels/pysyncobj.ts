@@ -71,4 +71,9 @@ export const PYSYNCOBJ: Labels = {
     status: 'unreported',
     report: 'full-journal',
   },
+  'Applying a membership change undoes a later one': {
+    found: 'fuzz',
+    status: 'unreported',
+    report: 'reapplied-change',
+  },
 };
