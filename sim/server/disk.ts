@@ -289,14 +289,16 @@ export class Disk {
 
   /**
    * Loses what is not durable. Torn: the beginning of the oldest write's new entries stays, the
-   * last of it damaged. An opaque write says itself what it leaves.
+   * last of it damaged. An opaque write says itself what it leaves. An atomic write that changes
+   * `state` tears in its first entry, because the state may describe the entries.
    */
-  losePending(isTorn: boolean): void {
+  losePending(isTorn: boolean, isAtomic = false): void {
     const [oldest] = this.pending;
     this.pending = [];
     this.state = oldest?.partialState ?? this.state;
     if (!isTorn || oldest?.fromIndex !== this.lastIndex + 1) return;
-    const count = Math.ceil(oldest.entries.length / 2);
+    const count =
+      isAtomic && oldest.state !== this.state ? 1 : Math.ceil(oldest.entries.length / 2);
     const written = oldest.entries.slice(0, count);
     const last = written.pop();
     if (last === undefined) return;

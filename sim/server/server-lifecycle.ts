@@ -9,6 +9,7 @@ import {
   type Node,
   type Snapshot,
 } from '../../core/index.ts';
+import { HELLO_DEFAULTS } from '../common/contract.ts';
 import { type Boot, CORE } from '../common/raft.ts';
 import { saltOf } from '../common/random.ts';
 import { passOver } from '../guard.ts';
@@ -267,7 +268,9 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   server.applier.beginAt(0);
   if (server.disk.pending.at(0)?.partialState !== undefined)
     world.remark('note', `the disk of ${server.name} keeps some of what was not synced`);
-  server.disk.losePending(isTorn);
+  const { writeOrder = HELLO_DEFAULTS.writeOrder } = world.raft.about;
+  const isAtomic = world.edition.keepsEntriesWithState === true && writeOrder === 'atomic';
+  server.disk.losePending(isTorn, isAtomic);
   forgetAskers(server);
   server.machine = new StateMachine(world.setup.sessionsMax, world.setup.machine);
 }
