@@ -68,6 +68,13 @@ test('a failure has a detail once a node with a storage error has stored more th
   expect(detailsAfterStoring(1, 1)).toEqual(['disk-was-ahead-of-memory']);
 });
 
+test('a second leader has a detail if all its votes are of earlier terms', () => {
+  const { causes } = worldAfter(LED).checker;
+  expect(causes.ofVictory(0, 1)).toEqual([]);
+  expect(causes.ofVictory(0, 2)).toEqual(['only-earlier-votes']);
+  expect(causes.ofVictory(1, 2)).toEqual([]);
+});
+
 test('a panic has a detail while a write is pending', () => {
   const world = worldAfter(LED);
   faults.slowDisk(world, 0, { min: 50, max: 50 });

@@ -138,6 +138,11 @@ export class Causes {
     return new Set(voters).size < voters.length ? ['vote-arrived-twice'] : [];
   }
 
+  /** For the second leader of a term. */
+  ofVictory(id: NodeId, term: Term): string[] {
+    return (this.granted.at(id)?.term ?? term) < term ? ['only-earlier-votes'] : [];
+  }
+
   /** For a leader that does not step down. */
   ofLeader(id: NodeId, term: Term): string[] {
     return this.outdatedIn.at(id) === term ? ['response-had-later-term'] : [];

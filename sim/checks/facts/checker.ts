@@ -214,8 +214,10 @@ export class SafetyChecker extends Ledger implements Listener {
     const { core, disk } = this.world.nodes[to];
     const { term } = packet;
     if (kind === 'timeout-now') {
-      if (core !== null && term < core.currentTerm)
-        this.orders.note(to, { oldOrderInTerm: core.currentTerm });
+      // A blocking write may hide the term of a later leader.
+      const hidden = disk.pending.length > 0 ? this.newestLeaderTerm[to] : 0;
+      const latest = Math.max(core?.currentTerm ?? 0, hidden);
+      if (term < latest) this.orders.note(to, { oldOrderInTerm: latest });
     } else if (disk.pending.length > 0 && packet.entries.length > 0) {
       const index = packet.prevLogIndex + packet.entries.length;
       const got = this.gotWhileWriting[to];

@@ -22,6 +22,7 @@ export const acknowledgedEntryRemoved = rule({
       const { id, name } = server;
       const breach = {
         facts: how === 'by-snapshot' ? [how] : [],
+        details: check.ledger.causes.ofLog(server),
         about: { index, term },
         message: `${name} removes entry ${index} in term ${term}, although it has acknowledged it to the leader of that term`,
         expected: `its log keeps the entries up to ${check.ledger.promisedIndex[id]}`,

@@ -90,6 +90,7 @@ export const timesOutEarly = rule({
       const { id, name, ownTicks, options } = server;
       check.fail(id, {
         facts: node.configurationIndex > node.commitIndex ? ['change-is-open'] : [],
+        details: check.ledger.orders.of(id).oldOrderInTerm === term ? ['old-order'] : [],
         about: { nodes: [leader] },
         message: `${name} gives up its leader ${endpointName(leader)} before the shortest election timeout has passed`,
         expected: `it waits for at least ${options.electionTimeoutTicksMin} ticks`,

@@ -33,7 +33,10 @@ export const twoLeaders = rule({
       const isOutdated = core !== null && unusedConfiguration(check.ledger, core) !== undefined;
       check.fail(id, {
         facts: isOutside ? ['non-voter-leads'] : [],
-        details: isOutdated ? ['log-has-newer-configuration'] : [],
+        details: [
+          ...(isOutdated ? ['log-has-newer-configuration'] : []),
+          ...check.ledger.causes.ofVictory(id, term),
+        ],
         about,
         message: `${endpointName(first)} and ${name} both became leader of term ${term}`,
         expected: `one leader of term ${term}`,
