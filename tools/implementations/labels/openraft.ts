@@ -30,6 +30,11 @@ export const OPENRAFT: Labels = {
   'A deposed leader keeps replicating, from its overwritten log': {
     found: 'fuzz',
     status: 'unreported',
+    shownBy: ['deposed-leader-replicates.raft'],
+  },
+  'A node draws its election timeout only once, so it can lose every election': {
+    found: 'fuzz',
+    status: 'fixed',
   },
   'The purge policy undoes a requested purge, and fails an assertion': {
     found: 'suite or fuzz',
