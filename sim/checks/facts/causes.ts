@@ -132,6 +132,12 @@ export class Causes {
     return (this.shortRequests.at(id)?.end ?? index) < index ? ['request-ended-before-it'] : [];
   }
 
+  /** For a follower with a wrong entry, which its leader may have kept from before a snapshot that it installed. */
+  ofSender({ id, core }: Server, index: LogIndex): string[] {
+    const isCovered = this.snapshotIn.at(id) !== undefined && index <= (core?.snapshot?.index ?? 0);
+    return isCovered ? ['leader-got-a-later-snapshot'] : [];
+  }
+
   /** For a candidate that wins too easily. */
   ofCount(id: NodeId, term: Term): string[] {
     const { voters = [] } = this.granted.at(id)?.term === term ? (this.granted[id] ?? {}) : {};

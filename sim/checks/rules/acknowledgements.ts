@@ -68,7 +68,8 @@ export const acknowledgesOtherEntries = rule({
         return check.waive('unreported-entries');
       if (isLate(server, term) && hadEntries(check.ledger, server, leader, response))
         return check.waive('replaced-since');
-      check.fail(server.id, otherLog(server, leader, index));
+      const details = check.ledger.causes.ofSender(leader, index);
+      check.fail(server.id, { ...otherLog(server, leader, index), details });
     },
   },
 });

@@ -2,8 +2,7 @@ import type { LogIndex } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { firstDifference, logText } from '../facts/logs.ts';
 import type { Server } from '../../server/server.ts';
-import type { Ledger } from '../facts/ledger.ts';
-import { type Breach, rule } from '../rule.ts';
+import { type Breach, type Check, rule } from '../rule.ts';
 
 export const otherEntryCommitted = rule({
   property: 'committed-never-changes',
@@ -25,16 +24,21 @@ export const otherEntryCommitted = rule({
       const { chain } = check.ledger.committed;
       const known = Math.min(commitIndex, chain.length - 1);
       if (server.chain[known] !== chain[known] && commitIndex >= before.commitIndex)
-        check.fail(server.id, otherEntry(check.ledger, server, known));
+        check.fail(server.id, otherEntry(check, server, known));
     },
   },
 });
 
-function otherEntry(ledger: Ledger, server: Server, upTo: LogIndex): Breach {
+function otherEntry({ ledger, world }: Check, server: Server, upTo: LogIndex): Breach {
   const index = firstDifference(ledger, server, upTo);
   const { by, tick } = ledger.committed.get(index);
+  const leader = world.nodes.find(({ id }) => id === server.core?.leaderId);
   return {
-    details: [...ledger.causes.ofLog(server), ...ledger.causes.ofCommit(server.id, index)],
+    details: [
+      ...ledger.causes.ofLog(server),
+      ...ledger.causes.ofCommit(server.id, index),
+      ...(leader === undefined ? [] : ledger.causes.ofSender(leader, index)),
+    ],
     about: { nodes: [by], index },
     message: `${server.name} commits a different entry at index ${index} than ${endpointName(by)} did in tick ${tick}`,
     expected: `entry ${ledger.committedText(index)}`,
