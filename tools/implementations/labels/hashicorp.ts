@@ -41,6 +41,7 @@ export const HASHICORP: Labels = {
   'A follower keeps entries that conflict with a snapshot': {
     found: 'not recorded',
     status: 'reported',
+    report: 'entries-before-snapshot',
   },
   'A stale snapshot rolls back the state machine': {
     found: 'not recorded',
