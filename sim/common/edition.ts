@@ -104,6 +104,8 @@ export interface Edition {
   readonly reportsDiscardedSnapshots?: boolean;
   /** The final check gives a node that is blocked by a write the time to store each missing entry by itself. */
   readonly awaitsBlockedWrites?: boolean;
+  /** The final check waits for logs that catch up, even if nothing is committed meanwhile. */
+  readonly awaitsUncommittedBacklog?: boolean;
   /** A torn write that is atomic and changes the adapter's `state` leaves no intact entry. */
   readonly keepsEntriesWithState?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
@@ -196,6 +198,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
     sparesRemovedLeaders: true,
     reportsDiscardedSnapshots: true,
     awaitsBlockedWrites: true,
+    awaitsUncommittedBacklog: true,
     keepsEntriesWithState: true,
   },
 };

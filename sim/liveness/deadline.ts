@@ -39,6 +39,10 @@ export class Deadline {
   private isListening = false;
   /** Ticks of work that were left at the last deadline. */
   private remaining = Infinity;
+  /** Entries that the logs lacked at the last deadline at which they had made progress. */
+  private lacking = Infinity;
+  /** The end of the longest log at the first deadline, until the second. */
+  private firstEnd: number | undefined;
   /** The last tick in which the members had much left to copy, and what was committed then. */
   private backlogAt = 0;
   private committedIndex = 0;
@@ -116,8 +120,8 @@ export class Deadline {
     let from = Math.max(0, ...damaged.map(({ since }) => since));
     const remaining = remainingTicks(world, servers, world.now - this.startedAt);
     // A cluster that makes progress needs less time at each deadline.
-    if (from + usual <= world.now && remaining < this.remaining) {
-      this.remaining = remaining;
+    if (from + usual <= world.now && (this.lacksFewer(servers) || remaining < this.remaining)) {
+      this.remaining = Math.min(this.remaining, remaining);
       from = remaining > 0 ? world.now + remaining : this.backlogAt;
     }
     if (from + usual <= world.now && !this.hasRaced) {
@@ -128,5 +132,19 @@ export class Deadline {
     if (from + usual <= world.now) return false;
     this.at = from + usual;
     return true;
+  }
+
+  /** Whether the logs lack fewer entries than before. A new leader commits nothing until a quorum lacks none. */
+  private lacksFewer(servers: readonly Server[]): boolean {
+    if (this.world.edition.awaitsUncommittedBacklog !== true) return false;
+    const ends = servers.flatMap(({ core }) => core?.log.lastIndex ?? []);
+    const longest = Math.max(...ends);
+    const lackingUpTo = (last: number): number =>
+      ends.reduce((sum, end) => sum + Math.max(0, last - end), 0);
+    // Retries may still be adding to the backlog. That is ignored only once, so that the check ends.
+    const isFewer = lackingUpTo(this.firstEnd ?? longest) < this.lacking;
+    this.firstEnd = this.lacking === Infinity ? longest : undefined;
+    if (isFewer) this.lacking = lackingUpTo(longest);
+    return isFewer;
   }
 }
