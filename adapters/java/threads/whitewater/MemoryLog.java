@@ -71,7 +71,9 @@ public final class MemoryLog {
   /** Returns whether the log leads to the snapshot. */
   private boolean continueAfter(Snapshot snapshot) {
     boolean isKept =
-        compacted == snapshot.index || terms.getOrDefault(snapshot.index, -1L) == snapshot.term;
+        compacted == snapshot.index
+            || loaded == snapshot.index
+            || terms.getOrDefault(snapshot.index, -1L) == snapshot.term;
     if (!isKept) {
       terms.clear();
       compacted = snapshot.index;
