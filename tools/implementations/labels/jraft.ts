@@ -22,6 +22,8 @@ export const JRAFT: Labels = {
   'A node that restarts while it removes all other voters takes its log for committed': {
     found: 'not recorded',
     status: 'unreported',
+    report: 'restart-commits-its-log',
+    shownBy: ['restart-commits-without-quorum.raft', 'lost write or divergence'],
   },
   'A node rejects pre-votes from a candidate that it does not know': {
     found: 'not recorded',
