@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,14 +27,18 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.TimeDuration;
 
@@ -53,12 +58,15 @@ final class Group implements AutoCloseable {
   /** Gets the term of the request, which for a pre-vote is the candidate's present one. */
   volatile Rule<Long> votes = (from, to, term) -> true;
 
+  volatile Rule<Object> snapshots = (from, to, request) -> true;
+
   /** Makes every AppendEntries fail after its entries were appended. */
   volatile boolean losesResponses;
 
   private volatile AppendEntriesRequestProto unanswered;
   private final List<RaftPeer> peers = new ArrayList<>();
   private final List<RaftServer> servers = new CopyOnWriteArrayList<>();
+  private final Map<String, String> settings;
 
   record Timeouts(int minSeconds, int maxSeconds) {}
 
@@ -72,6 +80,17 @@ final class Group implements AutoCloseable {
 
   /** Starts the voters, and after them spare servers that are not members yet. */
   Group(Path folder, int voters, int spares, Map<Integer, Timeouts> timeouts) throws IOException {
+    this(folder, voters, spares, timeouts, Map.of());
+  }
+
+  Group(
+      Path folder,
+      int voters,
+      int spares,
+      Map<Integer, Timeouts> timeouts,
+      Map<String, String> settings)
+      throws IOException {
+    this.settings = settings;
     injectFaults();
     for (int id = 0; id < voters + spares; id++) {
       try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -93,6 +112,9 @@ final class Group implements AutoCloseable {
     CodeInjectionForTesting.put(
         "RaftServerImpl.requestVote",
         (to, from, arguments) -> apply(votes, from, to, (Long) arguments[0]));
+    CodeInjectionForTesting.put(
+        "RaftServerImpl.installSnapshot",
+        (to, from, arguments) -> apply(snapshots, from, to, arguments[0]));
   }
 
   private boolean receives(int from, int to, AppendEntriesRequestProto request)
@@ -139,6 +161,7 @@ final class Group implements AutoCloseable {
     RaftServerConfigKeys.Rpc.setRequestTimeout(properties, seconds(60));
     RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
     RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, false);
+    settings.forEach(properties::set);
     servers.add(
         RaftServer.newBuilder()
             .setServerId(peers.get(id).getId())
@@ -197,6 +220,13 @@ final class Group implements AutoCloseable {
     var request =
         new SetConfigurationRequest(ClientId.randomId(), peers.get(leader).getId(), ID, 0, members);
     return servers.get(leader).setConfigurationAsync(request);
+  }
+
+  boolean takeSnapshot(int id) throws IOException {
+    var request =
+        SnapshotManagementRequest.newCreate(
+            ClientId.randomId(), peers.get(id).getId(), ID, 0, 10_000, 1);
+    return servers.get(id).snapshotManagement(request).isSuccess();
   }
 
   CompletableFuture<RaftClientReply> beginWrite(int id, String value) throws IOException {
@@ -260,8 +290,30 @@ final class Group implements AutoCloseable {
     }
   }
 
+  /** No test gets as far as loading a snapshot. */
   private static final class Register extends BaseStateMachine {
+    private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private volatile String value = "";
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId group, RaftStorage files)
+        throws IOException {
+      super.initialize(server, group, files);
+      storage.init(files);
+    }
+
+    @Override
+    public SimpleStateMachineStorage getStateMachineStorage() {
+      return storage;
+    }
+
+    @Override
+    public long takeSnapshot() throws IOException {
+      TermIndex last = getLastAppliedTermIndex();
+      Files.writeString(storage.getSnapshotFile(last.getTerm(), last.getIndex()).toPath(), value);
+      storage.loadLatestSnapshot();
+      return last.getIndex();
+    }
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {

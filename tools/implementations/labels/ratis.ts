@@ -92,4 +92,23 @@ export const RATIS: Labels = {
     found: 'fuzz',
     status: 'reported',
   },
+  'A sole voter serves reads before it has committed an entry of its term': {
+    found: 'fuzz',
+    status: 'unreported',
+  },
+  'A follower cannot start if it crashed while a snapshot replaced its configuration': {
+    found: 'fuzz',
+    status: 'unreported',
+  },
+  'The last voter can be removed': {
+    found: 'fuzz',
+    status: 'unreported',
+    exempt: ['by design', 'The host asks for a cluster without voters.'],
+  },
+  'A node adopts the configuration of a snapshot that it rejects': {
+    found: 'fuzz',
+    status: 'unreported',
+    report: 'rejected-snapshot',
+    shownBy: ['rejected-snapshot-splits-the-cluster.raft', 'lost write or divergence'],
+  },
 };
