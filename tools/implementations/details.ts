@@ -86,7 +86,7 @@ function figures(programs: readonly Program[]): string[] {
       fuzz === undefined ? '–' : editionOf(program),
     ];
   });
-  const { seed = '1', runs = 1000 } = measuredOf(first).fuzz ?? {};
+  const { seed = '1' } = measuredOf(first).fuzz ?? {};
   return [
     '## What was tested',
     table(
@@ -104,16 +104,7 @@ function figures(programs: readonly Program[]): string[] {
     ),
     commands(
       ['suite', ...optionsOf(first)],
-      [
-        'fuzz',
-        '--edition',
-        editionOf(first),
-        '--runs',
-        `${runs}`,
-        '--seed',
-        seed,
-        ...optionsOf(first),
-      ],
+      ['fuzz', '--edition', editionOf(first), '--seed', seed, ...optionsOf(first)],
     ),
     `No other test or run failed. A test is skipped if it needs a feature that the library or its adapter lacks.
 A run counts for a finding if it matches the finding's entry in the list. We did not trace every run, so some may have another cause.
