@@ -14,7 +14,7 @@ import type { EditionName } from '../../sim/index.ts';
 import { type Impact, IMPACTS, type Label, labelOf } from './labels/index.ts';
 import type { Program } from './programs.ts';
 
-/** The edition in which every list has rates. */
+/** A released edition in which every list has rates. */
 export const LISTS_EDITION: EditionName = '0.8';
 
 /** An entry of a program's list. */

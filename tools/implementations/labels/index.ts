@@ -38,10 +38,10 @@ export const FIRST_REPORTS = [
   'ratis/reports/joint-split-brain',
   'ratis/reports/repeated-read-is-stale',
   'etcd/reports/async-writes-diverge',
+  'hashicorp/reports/entries-before-snapshot',
   'hashicorp/reports/old-snapshot',
   'hashicorp/reports/verify-leader-stale-read',
   'microraft/reports/half-quorum-loses-write',
-  'microraft/reports/removed-node-counts-its-vote',
   'pysyncobj/reports/snapshot-chunk-commits',
 ].map((folder) => `adapters/${folder}/README.md`);
 
