@@ -70,7 +70,11 @@ export const LIBRAFT: Labels = {
     status: 'fixed',
     report: 'reused-index',
   },
-  'A follower keeps the entries of a failed write': { found: 'reading', status: 'fixed' },
+  'A follower keeps the entries of a failed write': {
+    found: 'reading',
+    status: 'fixed',
+    report: 'shifted-entries',
+  },
   'A follower does not recover from a failed snapshot installation': {
     found: 'reading',
     status: 'unreported',
