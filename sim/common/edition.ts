@@ -104,7 +104,7 @@ export interface Edition {
   readonly reportsDiscardedSnapshots?: boolean;
   /** The final check gives a node that is blocked by a write the time to store each missing entry by itself. */
   readonly awaitsBlockedWrites?: boolean;
-  /** The final check waits for logs that catch up, even if nothing is committed meanwhile. */
+  /** The final check waits for logs that catch up without a commit, and for a queue of commands that shrinks. */
   readonly awaitsUncommittedBacklog?: boolean;
   /** A torn write that is atomic and changes the adapter's `state` leaves no intact entry. */
   readonly keepsEntriesWithState?: boolean;

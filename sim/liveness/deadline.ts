@@ -46,6 +46,8 @@ export class Deadline {
   /** The last tick in which the members had much left to copy, and what was committed then. */
   private backlogAt = 0;
   private committedIndex = 0;
+  /** The fewest commands that clients were waiting for, when that was, and what was committed then. */
+  private queue: { readonly length: number; readonly at: number; readonly committedIndex: number };
   private hasRaced = false;
   /** The last tick with a leader, and the first one after an election that took half of the usual time or more. */
   private ledAt: number;
@@ -61,6 +63,8 @@ export class Deadline {
     this.longestTimeout = longestTimeout(servers);
     this.at = world.now + pendingTicks(world, servers) + usual;
     this.listenTicks = usual >> 1;
+    const { committedIndex } = world.checker;
+    this.queue = { length: waitingCommands(world), at: world.now, committedIndex };
   }
 
   tick(): void {
@@ -85,7 +89,10 @@ export class Deadline {
   hasPassed(): boolean {
     const { now } = this.world;
     if (now >= this.at) return !this.extend();
-    if (now % this.longestTimeout === 0) this.noteBacklog();
+    if (now % this.longestTimeout === 0) {
+      this.noteBacklog();
+      this.noteQueue();
+    }
     return false;
   }
 
@@ -101,13 +108,20 @@ export class Deadline {
     if (catchUpTicks(world, recoveringServers(world, this.among)) === 0) return;
     this.backlogAt = world.now;
     const { committedIndex } = world.checker;
-    const isLoaded = [...world.clients.values()].some(
-      ({ number, outstanding }) =>
-        !isProbe(number) && outstanding?.operation.ask.kind === 'command',
-    );
+    const isLoaded = waitingCommands(world) > 0;
     // Under load, the backlog of a healthy cluster may grow.
     if (isLoaded && committedIndex > this.committedIndex) this.remaining = Infinity;
     this.committedIndex = committedIndex;
+  }
+
+  /** Notes whether commits have shortened the queue of the clients' commands. It can shrink only so often, so the check ends. */
+  private noteQueue(): void {
+    const { world, queue } = this;
+    if (queue.length === 0 || world.edition.awaitsUncommittedBacklog !== true) return;
+    const { committedIndex } = world.checker;
+    const length = waitingCommands(world);
+    if (length < queue.length && committedIndex > queue.committedIndex)
+      this.queue = { length, at: world.now, committedIndex };
   }
 
   private extend(): boolean {
@@ -124,6 +138,8 @@ export class Deadline {
       this.remaining = Math.min(this.remaining, remaining);
       from = remaining > 0 ? world.now + remaining : this.backlogAt;
     }
+    // A leader that limits its uncommitted entries may serve all other clients before the check's write.
+    if (world.now - this.queue.at < this.listenTicks) from = Math.max(from, this.queue.at);
     if (from + usual <= world.now && !this.hasRaced) {
       this.hasRaced = true;
       const ticks = ticksToWinRace(world, servers);
@@ -147,4 +163,11 @@ export class Deadline {
     if (isFewer) this.lacking = lackingUpTo(longest);
     return isFewer;
   }
+}
+
+/** How many clients wait for the result of a command, apart from those of the checks. */
+function waitingCommands({ clients }: World): number {
+  return [...clients.values()].filter(
+    ({ number, outstanding }) => !isProbe(number) && outstanding?.operation.ask.kind === 'command',
+  ).length;
 }
