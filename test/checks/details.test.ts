@@ -14,6 +14,8 @@ import { Before } from '../../sim/server/before.ts';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import { cleanTwin, runText, scenarioOf } from '../bugs/planted.ts';
 import { IS_LONG } from '../setup/sweep.ts';
+import { assumes } from './bugs.ts';
+import { outcomeOf, runCase } from './case.ts';
 
 const LED = 'cluster of 2\nelect 0\ntick 5\n';
 
@@ -180,4 +182,17 @@ test.runIf(IS_LONG).each([
   const engine = await plantBug(loadBug(`fixtures/bugs/${id}`));
   const { failure } = runText(engine, cleanTwin(scenarioOf(id)));
   expect(failure?.finding).toMatchObject({ details: expect.arrayContaining([detail]) as unknown });
+});
+
+test.each([
+  [30, 'passed'],
+  [90, 'leads-without-quorum'],
+])('with a case for a late step-down, leading alone for %i ticks has %s', (ticks, outcome) => {
+  const finding = { property: 'convergence', rule: 'leads-without-quorum' } as const;
+  const known = [{ ...finding, facts: ['no-answers'], details: ['just-overdue'], after: [] }];
+  const given = 'cluster of 3 with electionTimeout 10..20; elect 0; tick 5';
+  const bug = assumes({ checkQuorum: false });
+  const result = runCase({ given, lines: `isolate 0; tick ${ticks}`, bug }, 'fast', { known });
+  expect(result.tolerated).toMatchObject([finding]);
+  expect(outcomeOf(result)).toBe(outcome);
 });

@@ -1,6 +1,7 @@
 // A leader checks its quorum once per shortest election timeout, and steps down at the first check that
 // fails. So it leads for at most two timeouts after the last answers.
 
+import type { Term } from '../../../core/index.ts';
 import { endpointNames } from '../../common/endpoint.ts';
 import { mayVote, quorumOf } from '../../common/majority.ts';
 import type { Leadership } from '../facts/leaderships.ts';
@@ -36,9 +37,13 @@ export const leadsWithoutQuorum = rule({
       still: 'all other ticks count',
     },
   },
+  state: () => ({
+    /** By node: its term and its own clock when it last broke this rule. */
+    last: [] as ({ readonly term: Term; readonly at: number } | undefined)[],
+  }),
   on: {
     quorumSilent(check, server, leadership, leaderships) {
-      const { world } = check;
+      const { world, state } = check;
       const { id, name, ownTicks } = server;
       const { term, configuration, timeout, configuredAt, transferAt } = leadership;
       const hadQuorum = (after: number): boolean =>
@@ -59,12 +64,19 @@ export const leadsWithoutQuorum = rule({
       const answers = others.some((other) => !mayVote(configuration, other))
         ? 'non-voter-answers'
         : 'minority-answers';
+      // A known case for a leader that steps down late must not accept one that never does.
+      const last = state.last.at(id);
+      const isRepeated = last?.term === term && ownTicks - last.at < span + timeout;
+      state.last[id] = { term, at: ownTicks };
       check.fail(id, {
         facts: [
           others.length === 0 ? 'no-answers' : answers,
           ...(mayVote(configuration, id) ? [] : ['non-voter-leads']),
         ],
-        details: check.ledger.causes.ofLeader(id, term),
+        details: [
+          ...(isRepeated ? [] : ['just-overdue']),
+          ...check.ledger.causes.ofLeader(id, term),
+        ],
         message: `${name} still leads term ${term}, although no quorum answered it for ${span} ticks`,
         expected: 'a leader that no quorum answers steps down',
         observed: `${others.length === 0 ? 'no node' : endpointNames(others)} answered it`,
