@@ -75,5 +75,7 @@ export const PYSYNCOBJ: Labels = {
     found: 'fuzz',
     status: 'unreported',
     report: 'reapplied-change',
+    shownBy: ['applied-change-undoes-a-later-one.raft', 'stall'],
+    testShows: 'lost write or divergence',
   },
 };
