@@ -64,7 +64,7 @@ final class Server implements Node, RaftNodeExecutor, Transport {
     executor = host.newExecutor(1);
     Store store = new Store(host, start);
     machine = new Machine(host, store, index -> state().log().getLogEntry(index));
-    raft =
+    RaftNode.RaftNodeBuilder builder =
         RaftNode.newBuilder()
             .setGroupId(Model.GROUP)
             .setRestoredState(store.restore(start))
@@ -75,8 +75,13 @@ final class Server implements Node, RaftNodeExecutor, Transport {
             .setStateMachine(machine)
             .setRandom(host.random())
             .setClock(host.clock())
-            .setRaftNodeReportListener(this::watch)
-            .build();
+            .setRaftNodeReportListener(this::watch);
+    try {
+      raft = builder.build();
+    } catch (RaftException e) {
+      // Its toString omits the message and the cause, so all failed starts would look alike.
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
     state = ((RaftNodeImpl) raft).state();
     raft.start();
   }
