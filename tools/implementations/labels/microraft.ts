@@ -96,4 +96,8 @@ export const MICRORAFT: Labels = {
     exempt: ['out of reach', '`StateMachine` documents no way for a snapshot to fail.'],
     shownBy: ['failed-snapshot-save.raft'],
   },
+  'A node that crashes while a snapshot promotes it cannot restart': {
+    found: 'fuzz',
+    status: 'unreported',
+  },
 };
