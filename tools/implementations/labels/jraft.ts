@@ -49,4 +49,8 @@ export const JRAFT: Labels = {
     found: 'fuzz',
     status: 'unreported',
   },
+  'A new sole voter answers reads before it has committed an entry of its term': {
+    found: 'fuzz',
+    status: 'unreported',
+  },
 };
