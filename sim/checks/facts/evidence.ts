@@ -1,7 +1,14 @@
 // What messages show about nodes: the ballots of campaigns, and what peers have acknowledged. That is
 // known for every implementation, and better evidence than what a node says about itself.
 
-import type { Ballot, LogIndex, MessageId, NodeId, Term } from '../../../core/index.ts';
+import type {
+  Ballot,
+  Configuration,
+  LogIndex,
+  MessageId,
+  NodeId,
+  Term,
+} from '../../../core/index.ts';
 import type { Endpoint } from '../../common/endpoint.ts';
 import type { Fault } from '../../common/fault.ts';
 import type { NodeView } from '../../common/node-view.ts';
@@ -27,6 +34,8 @@ export interface Campaign {
 interface ArrivedVote {
   readonly term: Term;
   readonly voter: NodeId;
+  /** The newest one in the candidate's log when the vote arrived. */
+  readonly configuration: Configuration | undefined;
   /** The highest term of this vote and the earlier ones. */
   readonly highestTerm: Term;
   readonly earlier: ArrivedVote | undefined;
@@ -95,6 +104,17 @@ export class Evidence implements Listener {
     for (let vote = this.votes[candidate]; vote && vote.highestTerm >= term; vote = vote.earlier)
       if (vote.term === term && vote.voter === voter) return true;
     return false;
+  }
+
+  /**
+   * A candidate's configuration when the first vote of a term reached it.
+   * @internal
+   */
+  electorateOf(candidate: NodeId, term: Term): Configuration | undefined {
+    let first: ArrivedVote | undefined;
+    for (let vote = this.votes[candidate]; vote && vote.highestTerm >= term; vote = vote.earlier)
+      if (vote.term === term) first = vote;
+    return first?.configuration;
   }
 
   /**
@@ -213,7 +233,8 @@ export class Evidence implements Listener {
     }
     const earlier = this.votes[to];
     const highestTerm = Math.max(term, earlier?.highestTerm ?? 0);
-    this.votes[to] = { term, voter, highestTerm, earlier };
+    const configuration = this.world.nodes[to].configurations.at(-1)?.configuration;
+    this.votes[to] = { term, voter, configuration, highestTerm, earlier };
   }
 
   private preVotersDuringWrite(id: NodeId): readonly NodeId[] | undefined {

@@ -92,7 +92,7 @@ function mayHaveWonUnseen(
         term <= currentTerm &&
         campaign?.term !== term &&
         hasMajority(
-          configuration,
+          world.evidence?.electorateOf(id, term) ?? configuration,
           (voter) =>
             voter === id ||
             (world.evidence?.hasVoteArrived(id, term, voter) ?? votes[voter]?.get(term) === id),
