@@ -78,22 +78,28 @@ export function latencyReason(world: World, servers: readonly Server[]): string 
 const RECENT_TERMS = 3;
 
 /**
- * That a quorum grants its votes, but perhaps after the deadline of the candidate's RPC. `rpcTimeout` is rounded. A
- * library that blocks may start that deadline before its own write, and its voters may store term and vote separately.
+ * That a quorum grants its votes, but perhaps after the candidate's RPC or its longest election timeout has ended.
+ * `rpcTimeout` is rounded. A library that blocks may start both before its own write, and its voters may store term and
+ * vote separately. So may the handler of an RPC, even if the log is written concurrently.
  */
 function lateVotesReason(world: World, servers: readonly Server[]): string | undefined {
   const { rpcTimeout } = designOf(world.raft.about);
-  if (rpcTimeout === 0 || !blocksOnWrites(world) || world.currentLeader() !== undefined)
-    return undefined;
+  const blocks = blocksOnWrites(world);
+  if ((rpcTimeout === 0 && !blocks) || world.currentLeader() !== undefined) return undefined;
   const { votes, leaders } = world.checker;
   const ticks = 2 * world.network.latency.max + 3 * world.settings.diskLatency.max;
   for (const { id, name, core, options } of servers) {
     const deadline = Math.floor(((2 * rpcTimeout - 1) * options.electionTimeoutTicksMin) / 2);
-    if (core === null || ticks <= deadline || isSoleVoter(core.configuration, id)) continue;
+    const missesRpc = blocks && rpcTimeout > 0 && ticks > deadline;
+    if (!missesRpc && ticks < options.electionTimeoutTicksMax) continue;
+    const limit = missesRpc
+      ? `with \`rpcTimeout\` ${rpcTimeout} it may wait only ${deadline}`
+      : `its longest election timeout is ${options.electionTimeoutTicksMax}`;
+    if (core === null || isSoleVoter(core.configuration, id)) continue;
     for (let term = core.currentTerm; term > core.currentTerm - RECENT_TERMS; term--) {
       const voted = (voter: number): boolean => voter === id || votes[voter]?.get(term) === id;
       if (leaders.has(term) || !hasMajority(core.configuration, voted)) continue;
-      return `a quorum sent ${name} its votes of term ${term}, but a vote may take ${ticks} ticks, two messages and three writes, and with \`rpcTimeout\` ${rpcTimeout} it may wait only ${deadline}`;
+      return `a quorum sent ${name} its votes of term ${term}, but a vote may take ${ticks} ticks, two messages and three writes, and ${limit}`;
     }
   }
   return undefined;
