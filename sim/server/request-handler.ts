@@ -311,7 +311,10 @@ function answerProposal(
   const { index, term } = entry;
   // A leader may drop an entry that it could not write, and reuse its index and term. The outcome is then unknown.
   const mayBeReused = server.hasStorageError && proposal.term === term;
-  if (mayBeReused && !isSameRequest(entry.request, packet.request)) return;
+  if (mayBeReused && !isSameRequest(entry.request, packet.request)) {
+    if (packet.ask.kind === 'read') redirectRead(world, server, packet);
+    return;
+  }
   // The place alone proves nothing: another leader may have filled it with another entry.
   if (proposal.term !== term) {
     if (packet.ask.kind === 'read') return redirectRead(world, server, packet);
