@@ -38,9 +38,15 @@ func (m *machine) allow(limit uint64) {
 	m.raised = make(chan struct{})
 }
 
-func (m *machine) hurry(upTo uint64) {
-	m.hurried = upTo
+// makeWay releases the entries up to queued, which the FSM gets before a received snapshot.
+func (m *machine) makeWay(snapshot, queued uint64) error {
+	m.hurried = queued
 	m.allow(m.limit)
+	if isReported := m.applied >= queued && len(m.host.Out.Committed) == 0; isReported || queued <= snapshot {
+		return nil
+	}
+	// Within one answer, entries beyond a snapshot count as applied after it. An empty write ends this answer.
+	return m.store.write(func(*contents, *protocol.Write) {})
 }
 
 func (m *machine) mayApply(index uint64) bool { return index <= max(m.limit, m.hurried) }

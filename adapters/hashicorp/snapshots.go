@@ -93,7 +93,9 @@ func (s *snapshot) Close() error {
 		Data: s.String(), Extra: textOf(encode(&meta)),
 	}
 	if !s.isTaken {
-		store.onReceived()
+		if err := store.onReceived(meta.Index); err != nil {
+			return err
+		}
 	}
 	// The write must say whether it replaces the state, so the fate of Restore is settled here.
 	failsToLoad := !s.isTaken && store.fails("load")

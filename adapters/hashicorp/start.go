@@ -31,7 +31,7 @@ func start(host *goroutines.Host, call *protocol.Call) (goroutines.Library, erro
 	if call.Setting("notifyCh") == 1 {
 		config.NotifyCh = n.watchLeadership()
 	}
-	store.onReceived = func() { n.machine.hurry(n.raft.AppliedIndex()) }
+	store.onReceived = func(index uint64) error { return n.machine.makeWay(index, n.raft.AppliedIndex()) }
 
 	// Only a voter can bootstrap while it runs.
 	isLive := call.Setting("liveBootstrap") == 1 && slices.Contains(call.Members.Voters, host.ID)

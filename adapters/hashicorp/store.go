@@ -28,8 +28,9 @@ type store struct {
 	readsLeft    int    // how many of those are still to come
 	unknownFrom  uint64 // the first entry that was stored in spite of an error; 0 for none
 	staged       uint64 // the commit index for the next entries
-	onReceived   func() // is called before a received snapshot is stored
 	voteWrites   voteWrites
+	// onReceived is called before a received snapshot is stored.
+	onReceived func(index uint64) error
 	// snapshots are in the order of FileSnapshotStore, with the highest index first.
 	snapshots []*snapshot
 }
