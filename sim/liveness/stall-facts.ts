@@ -28,7 +28,10 @@ export function stallFacts(world: World, target: LogIndex, traffic: Traffic): re
   return sorted(facts);
 }
 
-/** What else may have caused a stall: a snapshot that overlaps its receiver's log, or all entries that the leader sends. */
+/**
+ * What else may have caused a stall: a snapshot that overlaps its receiver's log, or all entries that the leader sends.
+ * Or a member that keeps refusing while the leader's requests begin before that member's snapshot.
+ */
 export function stallDetails(world: World, traffic: Traffic): readonly string[] {
   const leader = world.currentLeader();
   const getsOnlyCovered = ({ id, core }: Server): boolean => {
@@ -40,7 +43,20 @@ export function stallDetails(world: World, traffic: Traffic): readonly string[] 
   };
   const overlaps =
     world.checker.causes.hasSnapshotOverEntries || liveServers(world).some(getsOnlyCovered);
-  return overlaps ? ['snapshot-overlaps-entries'] : [];
+  const refusesCovered = ({ id, core }: Server): boolean => {
+    if (leader === undefined) return false;
+    const covered = core?.snapshot?.index ?? 0;
+    const answers = traffic.from(id, leader.id);
+    const requests = traffic.from(leader.id, id);
+    return (
+      answers.some((one) => one.kind === 'append-response' && !one.success) &&
+      requests.some((one) => one.kind === 'append-request' && one.prevLogIndex < covered)
+    );
+  };
+  return sorted([
+    overlaps && 'snapshot-overlaps-entries',
+    liveServers(world).some(refusesCovered) && 'refusals-before-snapshot',
+  ]);
 }
 
 /** Where messages or logs are not reported, little more is known than what clients get. */

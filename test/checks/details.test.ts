@@ -138,6 +138,22 @@ test.each([
   expect(stallDetails(world, traffic)).toEqual(details);
 });
 
+test.each([
+  [-1, false, ['refusals-before-snapshot']],
+  [-1, true, []],
+  [0, false, []],
+])('a stall with probes %j after a snapshot and success %j has %j', (offset, success, details) => {
+  const world = worldAfter(`${LED}client a b\ntick 10\nsnapshot 1\ntick 5\n`);
+  const prevLogIndex = world.node(1).core!.snapshot!.index + offset;
+  const traffic = new Traffic();
+  for (const packet of [
+    { kind: 'append-request', from: 0, to: 1, prevLogIndex, entries: [] },
+    { kind: 'append-response', from: 1, to: 0, success },
+  ])
+    traffic.sent(packet as unknown as AppendRequest);
+  expect(stallDetails(world, traffic)).toEqual(details);
+});
+
 test('a stall has a detail if a snapshot has met a conflicting entry', () => {
   const world = worldAfter(
     readFileSync('scenarios/snapshots/conflicting-suffix-goes.raft', 'utf8'),
