@@ -11,6 +11,7 @@ export function endOperation(world: World, server: Server, request: string, erro
   server.operations = server.operations.filter((one) => one !== ended);
   const what = `\`call ${ended.text}\` on ${server.name} returns`;
   if (error === undefined) return world.remark('note', what);
+  world.checker.causes.operationFailed(server);
   world.remark('note', `${what} an error: ${error}`);
   // A random run makes many calls, so a report has only the first error of each operation.
   const place = `${server.name}, tick ${world.now}`;

@@ -70,6 +70,29 @@ test('a failure has a detail once a node with a storage error has stored more th
   expect(detailsAfterStoring(1, 1)).toEqual(['disk-was-ahead-of-memory']);
 });
 
+test('a failure has a detail once an operation has failed on a leader', () => {
+  const world = worldAfter(LED);
+  const { causes } = world.checker;
+  causes.operationFailed(world.node(1));
+  expect(causes.ofRun('convergence', world.nodes)).toEqual([]);
+  causes.operationFailed(world.node(0));
+  expect(causes.ofRun('convergence', world.nodes)).toEqual(['operation-failed-on-a-leader']);
+});
+
+test('a damaged log has a detail if the last entries for it began in its snapshot', () => {
+  const world = worldAfter(`${LED}snapshot 1\ntick 5\n`);
+  const { causes } = world.checker;
+  const { index } = world.node(1).core!.snapshot!;
+  const detailsAfter = (prevLogIndex: number, entries: readonly object[]): string[] => {
+    const request = { kind: 'append-request', to: 1, prevLogIndex, entries, leaderCommit: 0 };
+    causes.delivered(request as AppendRequest, world.nodes);
+    return causes.ofLog(world.node(1));
+  };
+  expect(detailsAfter(index - 1, [])).toEqual([]);
+  expect(detailsAfter(index - 1, [{}])).toEqual(['request-began-in-its-snapshot']);
+  expect(detailsAfter(index, [{}])).toEqual([]);
+});
+
 test('a second leader has a detail if all its votes are of earlier terms', () => {
   const { causes } = worldAfter(LED).checker;
   expect(causes.ofVictory(0, 1)).toEqual([]);

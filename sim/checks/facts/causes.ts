@@ -35,6 +35,9 @@ export class Causes {
   private hasDiskAhead = false;
   private hasChange = false;
   private hasTransfer = false;
+  private hasFailedOperation = false;
+  /** By node: whether the last entries that reached it began at an index that its snapshot covered. */
+  private gotCoveredEntries: readonly (boolean | undefined)[] = [];
   /** By node: the last of its incarnations that an InstallSnapshot has reached. */
   private snapshotIn: readonly (number | undefined)[] = [];
   /** By node: where its log ended after the last truncation that came without new entries. */
@@ -57,6 +60,7 @@ export class Causes {
     if (kind === 'timeout-now') this.hasTransfer = true;
     else if (kind === 'append-request') {
       const { term, prevLogIndex, entries, leaderCommit } = packet;
+      if (entries.length > 0) this.offered(nodes[to], prevLogIndex + 1);
       const end = prevLogIndex + entries.length;
       if (leaderCommit <= end) return;
       const old = this.shortRequests.at(to);
@@ -77,6 +81,16 @@ export class Causes {
       const voters = earlier?.term === term ? earlier.voters : [];
       this.granted = replaced(this.granted, to, { term, voters: [...voters, from] });
     }
+  }
+
+  private offered({ id, core }: Server, first: LogIndex): void {
+    const isCovered = first <= (core?.snapshot?.index ?? 0);
+    if (isCovered !== (this.gotCoveredEntries.at(id) ?? false))
+      this.gotCoveredEntries = replaced(this.gotCoveredEntries, id, isCovered);
+  }
+
+  operationFailed({ core }: Server): void {
+    this.hasFailedOperation ||= core?.role.kind === 'leader';
   }
 
   answered({ id, currentTerm }: NodeView, response: PeerResponse, before: Before): void {
@@ -119,12 +133,16 @@ export class Causes {
       ...(this.hasTransfer ? ['after-a-transfer'] : []),
       ...(this.hasDiskAhead ? ['disk-was-ahead-of-memory'] : []),
       ...(nodes.some(endsAtTruncation) ? ['log-ends-at-a-truncation'] : []),
+      ...(this.hasFailedOperation ? ['operation-failed-on-a-leader'] : []),
     ];
   }
 
   /** For a node that damages its own log. */
   ofLog({ id, incarnation }: Server): string[] {
-    return this.snapshotIn.at(id) === incarnation ? ['node-got-a-snapshot'] : [];
+    return [
+      ...(this.snapshotIn.at(id) === incarnation ? ['node-got-a-snapshot'] : []),
+      ...(this.gotCoveredEntries.at(id) === true ? ['request-began-in-its-snapshot'] : []),
+    ];
   }
 
   /** For a follower that commits a wrong entry. */
