@@ -197,6 +197,11 @@ class Dumps(Serializer):
         if not super().setTransmissionData(data):
             return False
         is_loaded = "load" not in self.disk.host.failing
+        # The node may just have applied or acknowledged entries beyond the dump. In one answer with
+        # the dump, that would count as done after it. So the temporary file is a write of its own.
+        _, last, _, _ = self.read()
+        if is_loaded and any(index > last[1] for _, index, _ in self.disk.journal[-1:]):
+            self.disk.store({})
         write: Write = {"snapshot": self.disk.read_dump(is_loaded)}
         if not is_loaded:
             write["diskOnly"] = write["keepsLog"] = True
