@@ -6,7 +6,7 @@ import { delimiter, dirname, join, resolve } from 'node:path';
 import { archiveOf } from '../../apps/system/page/archive.ts';
 import { buildCommand } from '../../tools/build/index.ts';
 import { playgroundHtml, viewerHtml } from '../../apps/web/build/shell.ts';
-import { TEST_V8_FLAGS } from '../setup/v8-flags.ts';
+import { TEST_V8_FLAGS } from '../../tools/build/v8-flags.ts';
 import type { Ended } from './surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
 

@@ -3,7 +3,7 @@
 import { setFlagsFromString } from 'node:v8';
 import type { TestProject } from 'vitest/node';
 import { BRIEF_V8_FLAGS, V8_FLAGS } from '../../apps/system/workers/v8-flags.ts';
-import { TEST_V8_FLAGS } from './v8-flags.ts';
+import { TEST_V8_FLAGS } from '../../tools/build/v8-flags.ts';
 import { watchThreads } from './watchdog.ts';
 
 /** The timeout of vitest goes first, because the other tests continue after it. */

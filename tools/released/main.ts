@@ -29,6 +29,8 @@ if ((options.accept === undefined) !== !options.because?.trim())
   program.error('give --accept and --because together');
 if (!existsSync(join(PROJECT, 'dist/index.js')))
   program.error('nothing is built: run `npm run build`');
+// Reading certificates triples the cost of starting Node, and only Go uses the network here.
+delete process.env.NODE_EXTRA_CA_CERTS;
 try {
   if (options.record) console.log(`recorded ${await record(PROJECT, CORPORA)}`);
   else for (const release of options.release ? [options.release] : releases()) await check(release);

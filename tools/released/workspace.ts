@@ -14,6 +14,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { TEST_V8_FLAGS } from '../build/v8-flags.ts';
 import { entriesOf } from './declarations.ts';
 
 /** A line of `--json`. Only fields with plain values are read by name. */
@@ -103,7 +104,12 @@ export class Workspace {
 
   node(...words: string[]): SpawnSyncReturns<string> {
     const limits = { timeout: 600_000, maxBuffer: 1e8 };
-    return spawnSync(process.execPath, words, { cwd: this.folder, encoding: 'utf8', ...limits });
+    const flags = this.sample === undefined ? [] : TEST_V8_FLAGS;
+    return spawnSync(process.execPath, [...flags, ...words], {
+      cwd: this.folder,
+      encoding: 'utf8',
+      ...limits,
+    });
   }
 
   get version(): string {
