@@ -44,7 +44,7 @@ describe('a search', () => {
     expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted', abandoned: 0 });
   });
 
-  it('counts the same in both ways if partitions cover the node that joins', () => {
+  it.runIf(IS_LONG)('counts the same in both ways if partitions cover the node that joins', () => {
     const [core, worlds] = bothWays(
       'edition 0.9; cluster of 2; campaign 0; settle; isolate 1; explore 1 change, 2 partitions',
     );

@@ -2,8 +2,9 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { loadModules } from '../../../apps/system/engine-loader.ts';
+import { BUDGETS } from '../../../apps/system/failures/budget.ts';
 import {
   FORMAT,
   type KnownCase,
@@ -105,6 +106,9 @@ describe('in the suite', () => {
   });
 
   test.each(['text', 'tap', 'junit', 'markdown'])('%s says once what is fixed', async (name) => {
+    const { runs } = BUDGETS.faults;
+    BUDGETS.faults.runs = 3;
+    onTestFinished(() => void (BUDGETS.faults.runs = runs));
     bySize({ 6: [LACKS] });
     const { type } = project(
       2,
