@@ -239,8 +239,8 @@ export class Ledger {
 
   /** Whether a node was elected in a term in (after, upTo]. */
   hasLed(id: NodeId, after: Term, upTo: Term): boolean {
-    return [...this.leaders].some(
-      ([term, leader]) => leader === id && term > after && term <= upTo,
+    return [...this.leaders.keys()].some(
+      (term) => term > after && term <= upTo && this.wasElected(id, term),
     );
   }
 

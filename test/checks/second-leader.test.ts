@@ -1,0 +1,26 @@
+// A run can go on after two nodes have led one term. Both then count as leaders of that term.
+
+import { expect, it } from 'vitest';
+import { becomeLeader } from '../../core/transitions.ts';
+import { ELECT } from './bugs.ts';
+import { outcomeOf, runCase } from './case.ts';
+
+it.each([
+  ['the first leader', 0, 'leader-of-earlier-term'],
+  ['the second leader', 1, 'leader-of-earlier-term'],
+  ['a node that never led', 3, 'leader-never-elected'],
+])('judges a follower that names %s in the next term', (_, leaderId, rule) => {
+  const result = runCase({
+    given: `cluster of 4; ${ELECT}`,
+    lines: 'tick 1 1 times; tick 2 1 times; no convergence',
+    bug: {
+      tick(node, _timeout, out) {
+        if (node.id === 1) becomeLeader(node, out);
+        else Object.assign(node, { currentTerm: 2, leaderId });
+      },
+    },
+    off: ['elected-by-quorum', 'durable-promises', 'no-disruption', 'vote-uniqueness'],
+    waive: ['two-leaders'],
+  });
+  expect(outcomeOf(result)).toBe(rule);
+});
