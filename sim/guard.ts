@@ -29,7 +29,7 @@ function endHalfway(world: World, error: unknown): void {
   else {
     // The next node would inherit this output.
     world.out.clear();
-    if (error instanceof ImplementationFailure) error.after ??= world.tolerated;
+    if (error instanceof ImplementationFailure) noteCircumstances(world, error);
     if (error instanceof Unsupported)
       breakOff(world, Object.assign(new CannotContinue(lackIn(error)), error));
     if (!(error instanceof AssertionFailure)) throw error;
@@ -42,6 +42,13 @@ function endHalfway(world: World, error: unknown): void {
   }
   if (!world.halted && world.setup.needsWholeCalls === true)
     breakOff(world, new CannotContinue(UNREPORTED));
+}
+
+/** The innermost world comes first, and is the one in which the implementation has failed. */
+function noteCircumstances(world: World, failure: ImplementationFailure): void {
+  const crash = { said: failure.ownWords, message: failure.message, expected: '', observed: '' };
+  failure.after ??= world.tolerated;
+  failure.details ??= world.checks.rules.firstFailure('crashed', crash).details;
 }
 
 function breakOff(world: World, error: CannotContinue): never {

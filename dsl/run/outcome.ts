@@ -266,7 +266,10 @@ export class Outcome {
       expected: 'an answer to every call',
       observed: lastOutput,
     };
-    const problem = this.state.world.checks.rules.firstFailure('crashed', crash);
+    const problem = {
+      ...this.state.world.checks.rules.firstFailure('crashed', crash),
+      ...(failure.details && { details: failure.details }),
+    };
     const silence = { ...problem, headline: 'No answer from the adapter', why: [SILENT] };
     if (isSilent) this.fail('stalled', this.state.frames.current(), silence);
     else this.violate('violated', 'assertion', { ...problem, ...(panic && { panic }) });

@@ -190,6 +190,8 @@ export class ImplementationFailure extends Error {
   isKilled = false;
   /** The known violations before it, in the world where it happened. That may be the copy of a recovery check. */
   after: readonly Tolerated[] | undefined;
+  /** The details of its finding, from that same world. */
+  details: readonly string[] | undefined;
 
   constructor(message: string, isSilent: boolean) {
     super(message);

@@ -82,6 +82,19 @@ test('a panic in a copy comes after the known violations of that copy', () => {
   });
 });
 
+test('a panic in a copy has the details of that copy', () => {
+  const panics: Habit = (inner) => (call) =>
+    call.call === 'propose' ? { panic: 'no entries' } : inner(call);
+  const detailsAfter = (nodes: string): readonly string[] => {
+    const raft = new Adapter(() => connectionTo(() => libraryWith([panics])));
+    const { finding } = run(`${LED}; crash 1; check {${nodes}} recover alone`, { raft }).failure!;
+    return finding?.details ?? [];
+  };
+  // Only the copy restarts n1.
+  expect(detailsAfter('0 1')).toContain('after-a-restart');
+  expect(detailsAfter('0 2')).not.toContain('after-a-restart');
+});
+
 test('a plan goes on past a statement that cannot run', () => {
   const { verdict, gaps = [] } = run(`plan; ${LED}; step down 0`);
   expect(verdict).toBe('passed');
