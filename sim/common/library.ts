@@ -152,6 +152,8 @@ export interface Library {
   tickAhead?(node: Node, most: number): void;
   /** What the node's last write stores. Ask once for each write. */
   stored(node: Node): Stored;
+  /** Whether the node has made so many writes in a row that the next must take a tick. */
+  delaysWrite?(node: Node): boolean;
   /** The node's ticks since it started, or since a request of its term's leader reached it. */
   unheardTicks(node: Node): number;
   /** The values that nodes report in `own`. */

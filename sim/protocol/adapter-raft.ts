@@ -36,22 +36,19 @@ import {
 } from '../index.ts';
 import type { Adapter } from './adapter.ts';
 import type { Turn } from './agenda.ts';
-import { AdapterFailure } from './connection.ts';
 import { standsStill } from './former-names.ts';
 import { callFor, proposalOf, readOf, workAhead } from './look-ahead.ts';
 import { handOut } from './mirror/answers.ts';
 import { Extent } from './mirror/extent.ts';
 import { finishCall, handOutAfterOldRequest } from './mirror/first-call.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
+import { countWriteInRow } from './mirror/writes-in-row.ts';
 import { compactTo } from './mirror/writes.ts';
 import { type NodeCall, type Past, WRITTEN } from './past.ts';
 import { changeRefusalOf, impossibleTransfer, isChanging, refusalOf } from './refusals.ts';
 import { askTick, askTicks } from './round-trip.ts';
 import { settingsOf, startNode } from './start.ts';
 import { membersOf, requestText, snapshotTo } from './translate.ts';
-
-/** Writes that may follow each other without another call. Each takes a level of the stack. */
-const WRITES_IN_ROW_MAX = 500;
 
 /** The nodes of one cluster that an adapter runs. */
 export class AdapterRaft implements Raft {
@@ -134,25 +131,13 @@ export class AdapterRaft implements Raft {
     const count = mirror.writes.at(0) ?? 0;
     mirror.writes = mirror.writes.slice(1);
     mirror.writesDurable += count;
+    mirror.delaysWrite = false;
     for (let done = 0; done < count; done++) {
       const { write } = remote.reach('written') ?? remote.ask(WRITTEN);
-      if (write !== undefined) this.countWriteInRow(mirrored(node));
+      if (write !== undefined)
+        countWriteInRow(mirrored(node), this.about.unseenSyncs === undefined);
     }
     handOut(mirrored(node), out);
-  }
-
-  private countWriteInRow({ id, mirror, currentTerm }: MirroredNode): void {
-    if (mirror.writesInRow === 0) mirror.termOfFirstWrite = currentTerm;
-    mirror.writesInRow += 1;
-    if (mirror.writesInRow < WRITES_IN_ROW_MAX) return;
-    const seen = `n${id} answers \`written\` with another write ${WRITES_IN_ROW_MAX} times in a row`;
-    // A write that the adapter reports again and again can raise the term once. More terms point to
-    // an election loop in the library.
-    const message =
-      currentTerm > mirror.termOfFirstWrite + 1
-        ? `${seen}, and goes from term ${mirror.termOfFirstWrite} to ${currentTerm} while no time passes: look for an election that starts again without waiting for its timeout`
-        : `${seen}: report each write once`;
-    throw new AdapterFailure('unclear', message);
   }
 
   acknowledgeApply(node: Node, index: LogIndex): void {
@@ -331,6 +316,7 @@ function libraryOf(adapter: Adapter, { ownNames }: Extent): Library {
       const { stored, written } = mirrored(node).mirror;
       return written ? { ...stored, written: written.takeChanges(mirrored(node)) } : stored;
     },
+    delaysWrite: (node) => mirrored(node).mirror.delaysWrite,
     unheardTicks: (node) => mirrored(node).mirror.unheardTicks,
     own: { names: ownNames, valueOf: (node, name) => mirrored(node).mirror.own.get(name) ?? '' },
     takeNotices(node) {

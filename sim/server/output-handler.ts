@@ -224,7 +224,13 @@ export function syncsAtOnce(world: World, server: Server): boolean {
   // The answer with such a write also has the messages that depend on it.
   if (world.raft.about.unseenSyncs !== undefined) return true;
   const { max } = server.disk.latency ?? world.settings.diskLatency;
-  return max === 0 && isIdle(server) && !failsSlowly(world, server);
+  return max === 0 && isIdle(server) && !needsATick(world, server);
+}
+
+/** Whether a write that starts now takes a tick even on a disk without latency. */
+function needsATick(world: World, server: Server): boolean {
+  if (failsSlowly(world, server)) return true;
+  return server.core !== null && world.raft.library?.delaysWrite?.(server.core) === true;
 }
 
 /** Whether a write that starts now is durable by a tick. */
@@ -243,7 +249,7 @@ function drawWriteTicks(world: World, server: Server): number {
   const { disk, diskSalt } = server;
   const { min, max } = disk.latency ?? world.settings.diskLatency;
   const ticks = drawBetween(diskSalt, world.now, disk.pending.length, min, max);
-  return ticks === 0 && failsSlowly(world, server) ? 1 : ticks;
+  return ticks === 0 && needsATick(world, server) ? 1 : ticks;
 }
 
 function syncNow(world: World, server: Server, core: Node): void {

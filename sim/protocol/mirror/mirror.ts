@@ -53,8 +53,11 @@ export class Mirror {
   writes: readonly number[] = [];
   /** How often the end of a write has led to another, since any other call. */
   writesInRow = 0;
-  /** The node's term at the first of the writes that `writesInRow` counts. */
+  /** The node's term and last index at the first of the writes that `writesInRow` counts. */
   termOfFirstWrite = 0;
+  indexOfFirstWrite = 0;
+  /** Set from the limit of writes in a row until the next write is durable. */
+  delaysWrite = false;
   waiting: readonly WaitingCommit[] = [];
   /** If its writes are not reported: how many commands it has applied, or loaded with a snapshot. */
   commandCount = 0;
