@@ -34,6 +34,7 @@ final class Disk {
   private State state;
   private String storedState;
   private long covered;
+  private Snapshot received;
 
   // The log as last reported. It is empty if `last` is less than `first`.
   private long first;
@@ -70,6 +71,11 @@ final class Disk {
 
   List<Integer> group() {
     return state.group;
+  }
+
+  /** The latest snapshot from a leader that is durable, or null. */
+  Snapshot received() {
+    return received;
   }
 
   private void restore(Path folder, Call start) throws IOException {
@@ -191,6 +197,7 @@ final class Disk {
     }
     covered = snapshot.index;
     store(new Write().snapshot(snapshot).keepsLog(true));
+    received = snapshot;
   }
 
   /** For changes whose failure would leave files that the simulated disk cannot hold. */

@@ -35,6 +35,11 @@ final class Machine extends BaseStateMachine {
   private RaftServer.Division division;
   private Snapshot offered;
   private long commit;
+  private TermIndex reportedEnd;
+  private boolean isApplying;
+
+  /** A snapshot that is reported as loaded while its load is still due, or null. */
+  private Snapshot announced;
 
   Machine(Host host, Call start, Disk disk) {
     this.host = host;
@@ -53,19 +58,49 @@ final class Machine extends BaseStateMachine {
 
   /**
    * Returns the commit index. The library moves its log to a received snapshot before the state
-   * machine loads it, but both are one step for Whitewater, so the report waits for the second.
+   * machine loads it, but both are one step for Whitewater, so the report waits for the second. If
+   * the log takes new entries first, the report cannot wait, since the node acknowledges them.
    */
   long reportMemory() {
     RaftLogBase log = (RaftLogBase) division.getRaftLog();
-    long applied = getLastAppliedTermIndex().getIndex();
+    if (log.isOpened() && !isApplying && hasAppendedAfter(disk.received(), log)) {
+      announced = disk.received();
+      memory.load(announced);
+    }
+    long applied = reportedApplied();
     if (log.isOpened() && log.getSnapshotIndex() <= applied) {
       TermIndex end = log.getLastEntryTermIndex();
       long last = Math.max(log.getSnapshotIndex(), end == null ? -1 : end.getIndex()) + 1;
       long first = end == null ? last + 1 : log.getStartIndex() + 1;
       memory.update(first, last, index -> log.getTermIndex(index - 1).getTerm(), this::entryAt);
+      reportedEnd = end;
       commit = log.getLastCommittedIndex() + 1;
     }
     return Math.max(commit, applied + 1);
+  }
+
+  private long reportedApplied() {
+    return announced == null ? getLastAppliedTermIndex().getIndex() : announced.index - 1;
+  }
+
+  /** Whether the snapshot is not reported yet, and new entries follow it. */
+  private boolean hasAppendedAfter(Snapshot snapshot, RaftLogBase log) {
+    long covered = log.getSnapshotIndex();
+    if (snapshot == null || snapshot.index != covered + 1 || covered <= reportedApplied()) {
+      return false;
+    }
+    TermIndex end = log.getLastEntryTermIndex();
+    return end != null && end.getIndex() > covered && !end.equals(reportedEnd);
+  }
+
+  /** Blocks while the test holds back the state machine. */
+  private void apply(Entry entry) {
+    isApplying = true;
+    try {
+      host.apply(entry);
+    } finally {
+      isApplying = false;
+    }
   }
 
   /** Null if a received snapshot has just replaced it. */
@@ -103,7 +138,7 @@ final class Machine extends BaseStateMachine {
 
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-    host.apply(Entries.entryOf(transaction.getLogEntry()));
+    apply(Entries.entryOf(transaction.getLogEntry()));
     return super.applyTransaction(transaction);
   }
 
@@ -111,7 +146,7 @@ final class Machine extends BaseStateMachine {
   public void notifyTermIndexUpdated(long term, long index) {
     Entry entry = entryAt(index + 1);
     if (entry != null) {
-      host.apply(entry);
+      apply(entry);
       super.notifyTermIndexUpdated(term, index);
     }
   }
@@ -152,7 +187,10 @@ final class Machine extends BaseStateMachine {
   public void reinitialize() throws IOException {
     host.access(Call.Access.LOAD);
     SingleFileSnapshotInfo latest = storage.loadLatestSnapshot();
-    memory.load(Disk.snapshotIn(latest.getFile().getPath()));
+    if (announced == null || announced.index != latest.getIndex() + 1) {
+      memory.load(Disk.snapshotIn(latest.getFile().getPath()));
+    }
+    announced = null;
     setLastAppliedTermIndex(latest.getTermIndex());
     getLifeCycle().transition(LifeCycle.State.STARTING);
     getLifeCycle().transition(LifeCycle.State.RUNNING);
