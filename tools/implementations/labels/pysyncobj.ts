@@ -78,4 +78,8 @@ export const PYSYNCOBJ: Labels = {
     shownBy: ['applied-change-undoes-a-later-one.raft', 'stall'],
     testShows: 'lost write or divergence',
   },
+  "A later rejection undoes the leader's search for a matching entry": {
+    found: 'fuzz',
+    status: 'unreported',
+  },
 };
