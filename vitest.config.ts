@@ -13,8 +13,19 @@ process.once('exit', () => rmSync(shared, { recursive: true, force: true }));
 // Root can read everything, so some tests run the command as another user.
 chmodSync(shared, 0o755);
 
-/** Dear tests of tools that only measure Whitewater. */
-const ONLY_IN_FULL = ['test/real-bugs/command.long.ts', 'test/zoo/zoo.long.ts'];
+/** The dearest files of `--mode long`, for which plain `.ci/run` has no time. */
+const ONLY_IN_FULL = [
+  // Tools that only measure Whitewater.
+  'test/{real-bugs/command,zoo/zoo}.long.ts',
+  // Huge or random input.
+  'test/{cli/trace,dsl/garbage,history/garbage}.long.ts',
+  // The coverage of random runs.
+  'test/{cli/fuzz/session,fuzz/situations}.long.ts',
+  // `npm test` has smaller forms of these.
+  'test/{explore/explore,scenarios/scenarios,web/fork}.long.ts',
+  'test/cli/{adapter-output,check-adapter,terminal}.test.ts',
+  'test/{designs/client-and-host,dsl/garbage,fuzz/shrink,protocol/round-trips}.test.ts',
+];
 
 /** `--mode long` runs the whole sweeps, and `--mode queue` the tests that need Redis. */
 function filesFor(mode: string): string[] {

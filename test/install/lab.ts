@@ -39,11 +39,11 @@ export async function checkLab(shell: Shell, packed: readonly string[]): Promise
   );
   const checks = {
     'my course': checkFix,
-    locking: checkLockingFix,
     correct: checkCorrect,
     bugs: checkBugs,
     bad: checkBadInput,
     ...(IS_FULL && {
+      locking: checkLockingFix,
       late: checkLateMessages,
       order: checkOrder,
       pauses: checkHarmlessPauses,
@@ -227,7 +227,7 @@ async function checkHarmlessPauses(shell: Shell): Promise<void> {
 }
 
 async function checkBugs(home: Shell): Promise<void> {
-  for (const [at, [layout, bugs, options]] of (IS_FULL ? BUGS : BUGS.slice(0, 2)).entries()) {
+  for (const [at, [layout, bugs, options]] of (IS_FULL ? BUGS : BUGS.slice(0, 1)).entries()) {
     const shell = home.in(`${at}`);
     layOut(shell.folder, layout, Object.keys(bugs) as Change[]);
     const { findings } = await itemsOf(shell, options, 1);

@@ -93,8 +93,15 @@ const GROUPS: Partial<Record<string, Parts>> = {
   steps: STEPS,
 };
 
-/** Plain `.ci/run` leaves them out. `node24` types the commands of the first, and `action` has the steps of the second. */
-const ONLY_IN_FULL = ['git', 'recipe'];
+/** Plain `.ci/run` leaves them out. */
+const ONLY_IN_FULL = [
+  // `node24` types the same commands.
+  ...['git', 'node22'],
+  // `action` has the same steps.
+  'recipe',
+  // These templates take longest to build. The step `kits` tests their kits.
+  ...['rust', 'java'],
+];
 
 const named = process.argv
   .slice(2)
