@@ -53,4 +53,8 @@ export const KRAFT: Labels = {
     found: 'reading',
     status: 'reported',
   },
+  'A follower ignores the voters of a snapshot that replaces a longer log': {
+    found: 'fuzz',
+    status: 'unreported',
+  },
 };
