@@ -14,8 +14,8 @@ it.each([
     given: `cluster of 4; ${ELECT}`,
     lines: 'tick 1 1 times; tick 2 1 times; no convergence',
     bug: {
-      tick(node, _timeout, out) {
-        if (node.id === 1) becomeLeader(node, out);
+      tick(node) {
+        if (node.id === 1) becomeLeader(node);
         else Object.assign(node, { currentTerm: 2, leaderId });
       },
     },
