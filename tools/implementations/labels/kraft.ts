@@ -56,5 +56,6 @@ export const KRAFT: Labels = {
   'A follower ignores the voters of a snapshot that replaces a longer log': {
     found: 'fuzz',
     status: 'unreported',
+    report: 'split-brain-after-snapshot',
   },
 };

@@ -1,7 +1,6 @@
 package org.apache.kafka.raft;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,19 +39,7 @@ class SplitBrainTest {
       cluster.run(5_000);
 
       assertTrue(cluster.node(1).hasCommitted("majority 2"), "the majority must make progress");
-      assertSameRecords(cluster.node(0), cluster.node(1));
-    }
-  }
-
-  private static void assertSameRecords(Replica one, Replica other) {
-    for (long offset : one.committed.keySet()) {
-      String first = one.committed.get(offset);
-      String second = other.committed.get(offset);
-      if (!first.equals(second)) {
-        fail(
-            "split brain at offset %d: %s committed '%s', and %s committed '%s'"
-                .formatted(offset, one, first, other, second));
-      }
+      Cluster.assertSameRecords(cluster.node(0), cluster.node(1));
     }
   }
 }

@@ -1,7 +1,9 @@
 package org.apache.kafka.raft;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -21,14 +23,18 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.FetchSnapshotResponseData;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.UnalignedFileRecords;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.raft.internals.BlockingMessageQueue;
 import org.apache.kafka.raft.internals.KafkaRaftLog;
 import org.apache.kafka.raft.internals.StringSerde;
 import org.apache.kafka.server.common.KRaftVersion;
+import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.server.util.KafkaScheduler;
 import org.apache.kafka.snapshot.FileRawSnapshotWriter;
 import org.apache.kafka.snapshot.RecordsSnapshotWriter;
@@ -49,9 +55,11 @@ final class Replica implements NetworkChannel, RaftClient.Listener<String> {
 
   private final Cluster cluster;
   private final int id;
+  private final Path folder;
   private final KafkaRaftLog log;
   private final KafkaRaftClient<String> client;
   private int correlationId;
+  private Batch<String> lastCommitted;
 
   /** It never blocks, because all replicas share one thread. */
   private final RaftMessageQueue inbox =
@@ -65,9 +73,9 @@ final class Replica implements NetworkChannel, RaftClient.Listener<String> {
   Replica(Cluster cluster, Path parent, int id, int voterCount) throws IOException {
     this.cluster = cluster;
     this.id = id;
-    Path folder = Files.createDirectories(parent.resolve("__cluster_metadata-0"));
+    folder = Files.createDirectories(parent.resolve("__cluster_metadata-0"));
     if (id < voterCount) {
-      format(folder, voterCount);
+      format(voterCount);
     }
     log =
         KafkaRaftLog.createLog(
@@ -108,7 +116,7 @@ final class Replica implements NetworkChannel, RaftClient.Listener<String> {
   }
 
   /** Writes the bootstrap snapshot, as `kafka-storage format --initial-controllers` does. */
-  private void format(Path folder, int voterCount) {
+  private void format(int voterCount) {
     Map<Integer, VoterSet.VoterNode> voters = new HashMap<>();
     for (int voter = 0; voter < voterCount; voter++) {
       voters.put(voter, VoterSet.VoterNode.of(keyOf(voter), endpointsOf(voter), VERSIONS));
@@ -157,6 +165,18 @@ final class Replica implements NetworkChannel, RaftClient.Listener<String> {
     client.schedulePreparedAppend();
   }
 
+  /** Takes a snapshot at the last committed batch. The library adds the voters to it. */
+  void snapshot() {
+    var end = new OffsetAndEpoch(lastCommitted.lastOffset() + 1, lastCommitted.epoch());
+    try (var writer = client.createSnapshot(end, lastCommitted.appendTimestamp()).orElseThrow()) {
+      writer.freeze();
+    }
+  }
+
+  long logStartOffset() {
+    return log.startOffset();
+  }
+
   CompletableFuture<ApiMessage> handle(ApiMessage request) {
     if (request instanceof ApiVersionsRequestData) {
       // Kafka's server answers this request, which a leader sends before it adds a voter.
@@ -174,7 +194,26 @@ final class Replica implements NetworkChannel, RaftClient.Listener<String> {
     return client
         .handle(new RaftRequest.Inbound(LISTENER, 0, version, request, cluster.milliseconds()))
         .thenApply(RaftMessage::data)
+        .thenApply(this::readSnapshot)
         .toCompletableFuture();
+  }
+
+  /** A FetchSnapshot response refers to the snapshot's file until the network layer has read it. */
+  private ApiMessage readSnapshot(ApiMessage response) {
+    if (response instanceof FetchSnapshotResponseData fetch) {
+      var part = fetch.topics().get(0).partitions().get(0);
+      if (part.unalignedRecords() instanceof UnalignedFileRecords chunk) {
+        var end = new OffsetAndEpoch(part.snapshotId().endOffset(), part.snapshotId().epoch());
+        try {
+          var file = ByteBuffer.wrap(Files.readAllBytes(Snapshots.snapshotPath(folder, end)));
+          var bytes = file.slice((int) part.position(), chunk.sizeInBytes());
+          part.setUnalignedRecords(MemoryRecords.readableRecords(bytes));
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    }
+    return response;
   }
 
   void stop() {
@@ -208,6 +247,7 @@ final class Replica implements NetworkChannel, RaftClient.Listener<String> {
     try (reader) {
       while (reader.hasNext()) {
         Batch<String> batch = reader.next();
+        lastCommitted = batch;
         long offset = batch.baseOffset();
         for (String record : batch.records()) {
           committed.put(offset++, record);

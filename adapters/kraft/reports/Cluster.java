@@ -2,6 +2,7 @@ package org.apache.kafka.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -126,6 +127,18 @@ final class Cluster implements Time, ExpirationService, AutoCloseable {
       }
     }
     return response;
+  }
+
+  static void assertSameRecords(Replica one, Replica other) {
+    for (long offset : one.committed.keySet()) {
+      String first = one.committed.get(offset);
+      String second = other.committed.get(offset);
+      if (!first.equals(second)) {
+        fail(
+            "split brain at offset %d: %s committed '%s', and %s committed '%s'"
+                .formatted(offset, one, first, other, second));
+      }
+    }
   }
 
   void await(BooleanSupplier condition) {
