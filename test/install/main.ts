@@ -97,8 +97,10 @@ const GROUPS: Partial<Record<string, Parts>> = {
 const ONLY_IN_FULL = [
   // `node24` types the same commands.
   ...['git', 'node22'],
-  // `action` has the same steps.
-  'recipe',
+  // `vitest4` has the same tests.
+  'vitest5',
+  // These take minutes together. `npm test` and the step `released` also check the action.
+  ...['action', 'recipe', 'guide'],
   // These templates take longest to build. The step `kits` tests their kits.
   ...['rust', 'java'],
 ];
