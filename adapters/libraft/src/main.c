@@ -36,14 +36,9 @@ void after_library(raft_node *node) {
   report_own_entries(node);
   bool may_give_up = node->has_error;
   node->has_error = false;
-  if (raft_state(&node->raft) != RAFT_UNAVAILABLE || node->is_ending) {
-    // The library never clears this text, so it would pass for the reason of a later shutdown.
-    node->raft.errmsg[0] = '\0';
-    return;
-  }
+  if (raft_state(&node->raft) != RAFT_UNAVAILABLE || node->is_ending) return;
   const char *why = "the library has shut the node down";
-  const char *error = raft_errmsg(&node->raft);
-  if (!may_give_up) ww_panic("%s%s%s", why, *error ? ": " : "", error);
+  if (!may_give_up) ww_panic("%s", why);
   // Unlike a panic, this waits for the write that has failed.
   node->is_ending = true;
   ww_report(&(ww_output){.stopped = why});
