@@ -1,6 +1,7 @@
 // Notes in the ledger how logs change: their chained hashes, and what they lose.
 
-import type { Entry, LogIndex, Snapshot } from '../../../core/index.ts';
+import type { Entry, LogIndex, Snapshot, Term } from '../../../core/index.ts';
+import { entryText } from '../../common/describe-entry.ts';
 import { positionName } from '../../common/endpoint.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
@@ -204,11 +205,12 @@ export function firstDifference({ committed }: Ledger, server: Server, upTo: Log
   return low;
 }
 
-/** What a log has at an index. */
-export function logText({ core }: Server, index: LogIndex): string {
+/** What a log has at an index, where it should have another entry, of the term `expected`. */
+export function logText({ core }: Server, index: LogIndex, expected?: Term): string {
   const entry = core?.log.entryAt(index);
-  if (entry !== undefined) return `its log has ${positionName(index, entry.term)} there`;
-  return `its log ends at index ${core?.log.lastIndex ?? 0}`;
+  if (entry === undefined) return `its log ends at index ${core?.log.lastIndex ?? 0}`;
+  if (entry.term === expected) return `its log has another entry there, ${entryText(entry)}`;
+  return `its log has ${positionName(index, entry.term)} there`;
 }
 
 export function isCommittedSnapshot({ committed }: Ledger, { index, term }: Snapshot): boolean {

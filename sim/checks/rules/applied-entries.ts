@@ -9,6 +9,7 @@ import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';
 import { stores } from '../facts/disks.ts';
 import type { Ledger } from '../facts/ledger.ts';
+import { chainAfter } from '../facts/seen-entries.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
 export const uncommittedEntryApplied = rule({
@@ -109,9 +110,19 @@ function otherEntry({ committed, seen }: Ledger, { name }: Server, entry: Entry)
   const { index } = entry;
   const { by, chain, term } = committed.get(index);
   const other = seen.withChain(index, chain)?.entry;
+  const about = { nodes: [by], index };
+  if (other !== undefined && chainAfter(0, other) === chainAfter(0, entry)) {
+    return {
+      facts: ['same-term'],
+      about,
+      message: `${name} applies entry ${index} of a log that differs from the committed one at an earlier index`,
+      expected: `the entries that ${endpointName(by)} had before ${entryText(entry)}`,
+      observed: 'other entries before it',
+    };
+  }
   return {
     facts: [entry.term === term ? 'same-term' : 'other-term'],
-    about: { nodes: [by], index },
+    about,
     message: `${name} applies a different entry at index ${index} than ${endpointName(by)} committed`,
     expected: `entry ${other === undefined ? positionName(index, term) : entryText(other)}`,
     observed: `entry ${entryText(entry)}`,

@@ -51,7 +51,7 @@ function checkHolds(
   if (server.chain[upTo] === ledger.committed.chain[upTo]) return;
   if (ledger.claim.putOff()) return check.waive('during-write');
   const index = firstDifference(ledger, server, upTo);
-  const { by, inTerm } = ledger.committed.get(index);
+  const { by, inTerm, term: ofEntry } = ledger.committed.get(index);
   const missing = ledger.committedText(index);
   const isHeld = check.world.nodes.some(
     ({ id, chain }) =>
@@ -68,7 +68,7 @@ function checkHolds(
     about: { nodes: [by], index, term },
     message: `${server.name} leads term ${term} without entry ${missing}, which ${endpointName(by)} committed in term ${inTerm}`,
     expected: `entry ${missing} in its log`,
-    observed: logText(server, index),
+    observed: logText(server, index, ofEntry),
   });
 }
 

@@ -31,7 +31,7 @@ export const otherEntryCommitted = rule({
 
 function otherEntry({ ledger, world }: Check, server: Server, upTo: LogIndex): Breach {
   const index = firstDifference(ledger, server, upTo);
-  const { by, tick } = ledger.committed.get(index);
+  const { by, tick, term } = ledger.committed.get(index);
   const leader = world.nodes.find(({ id }) => id === server.core?.leaderId);
   return {
     details: [
@@ -42,6 +42,6 @@ function otherEntry({ ledger, world }: Check, server: Server, upTo: LogIndex): B
     about: { nodes: [by], index },
     message: `${server.name} commits a different entry at index ${index} than ${endpointName(by)} did in tick ${tick}`,
     expected: `entry ${ledger.committedText(index)}`,
-    observed: logText(server, index),
+    observed: logText(server, index, term),
   };
 }
