@@ -62,7 +62,7 @@ export function takeRequest(
 ): void {
   const { before, checks } = world;
   hashAppendRequest(world.hash, world.now, request);
-  // No keeper of facts notes that the built-in Raft gets these two kinds.
+  // No keeper of facts notes that the built-in Raft gets such a request.
   checks.rules.delivered(request);
   before.capture(core, -1);
   CORE.step(core, request, world.out);
@@ -81,6 +81,7 @@ export function takeResponse(
   const { before, checks, out, now } = world;
   const { from, term } = response;
   hashAppendResponse(world.hash, now, response);
+  if (term > core.currentTerm) checks.leasePromises.delivered(response, world.nodes);
   checks.rules.delivered(response);
   server.answeredAt[from] = now;
   before.capture(core, from);

@@ -35,6 +35,7 @@ import { CommitStalls } from './facts/commit-stalls.ts';
 import { Contacts } from './facts/contacts.ts';
 import { Evidence } from './facts/evidence.ts';
 import { Leaderships } from './facts/leaderships.ts';
+import { LeasePromises } from './facts/lease-promises.ts';
 import { Leases } from './facts/leases.ts';
 import { Offers } from './facts/offers.ts';
 import { Reads } from './facts/reads.ts';
@@ -51,6 +52,7 @@ export class Checks implements Partial<Events> {
   evidence: Evidence;
   readonly contacts: Contacts;
   readonly leases: Leases;
+  readonly leasePromises: LeasePromises;
   readonly history: ClientHistory;
   readonly leaderships: Leaderships;
   readonly snapshots: Snapshots;
@@ -72,6 +74,7 @@ export class Checks implements Partial<Events> {
     this.evidence = other?.evidence.copy(world) ?? new Evidence(world);
     this.contacts = other?.contacts.copy(world, rules) ?? new Contacts(world, rules);
     this.leases = other?.leases.copy(world) ?? new Leases(world);
+    this.leasePromises = other?.leasePromises.copy() ?? new LeasePromises();
     this.history = other?.history.copy(world) ?? new ClientHistory(world);
     this.leaderships = other?.leaderships.copy(world, rules) ?? new Leaderships(world, rules);
     this.snapshots = other?.snapshots.copy(world, rules) ?? new Snapshots(world, rules);
@@ -122,6 +125,7 @@ export class Checks implements Partial<Events> {
     this.evidence.faultNoted(endpoint, fault);
     this.contacts.faultNoted(endpoint, fault);
     this.leases.faultNoted(endpoint, fault);
+    if (fault.kind === 'campaign') this.leasePromises.toldToCampaign(this.world.nodes[endpoint]);
     this.checker.faultNoted(endpoint, fault);
     this.receivers.faultNoted(endpoint, fault);
     this.rules.faulted(endpoint, fault);
@@ -184,6 +188,7 @@ export class Checks implements Partial<Events> {
     this.contacts.delivered(packet);
     this.receivers.delivered(packet);
     this.leaderships.delivered(packet);
+    this.leasePromises.delivered(packet, this.world.nodes);
     this.rules.delivered(packet);
   }
 
@@ -208,7 +213,7 @@ export class Checks implements Partial<Events> {
   heardLeader(server: Server, node: NodeView, term: Term): void {
     this.contacts.heardLeader(server, node, term);
     this.receivers.heardLeader(server, node, term);
-    if (server.options.leaseReads) this.staleReads.heardLeader(server, node, term);
+    if (server.options.leaseReads) this.leasePromises.heardLeader(server, node, term);
   }
 
   answered(server: Server, node: NodeView, by: NodeId, term: Term, response: PeerResponse): void {

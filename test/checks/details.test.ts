@@ -7,6 +7,7 @@ import { parseFile, TestRun } from '../../dsl/index.ts';
 import { submit } from '../../sim/clients/simulated-clients.ts';
 import { commandAsk } from '../../sim/common/command.ts';
 import type { NodeView } from '../../sim/common/node-view.ts';
+import type { Packet } from '../../sim/common/packet.ts';
 import { faults, type World } from '../../sim/index.ts';
 import { stallDetails } from '../../sim/liveness/stall-facts.ts';
 import { Traffic } from '../../sim/liveness/traffic.ts';
@@ -24,6 +25,9 @@ function worldAfter(text: string): World {
   while (!run.advance(100));
   return run.scope.world;
 }
+
+/** The world before the final check, which a failed line prevents. */
+const worldAtEnd = (text: string): World => worldAfter(`${text}check 0.term is 99\n`);
 
 test.each([
   ['client a', []],
@@ -47,8 +51,9 @@ test('a failure has a detail while a storage error has left a log at a truncatio
   world.node(1).hasStorageError = true;
   const { causes } = world.checker;
   const detailsAfterTruncating = (id: number, kept: number): string[] => {
-    const core = world.node(id).core!;
-    causes.logChanged(core, core.log.lastIndex + 1 - kept);
+    const server = world.node(id);
+    const { lastIndex } = server.core!.log;
+    causes.logChanged(server, server.core!, lastIndex + 1 - kept, lastIndex + 1);
     return causes.ofRun('convergence', world.nodes);
   };
   expect(detailsAfterTruncating(0, 0)).toEqual([]);
@@ -79,13 +84,57 @@ test('a failure has a detail once an operation has failed on a leader', () => {
   expect(causes.ofRun('convergence', world.nodes)).toEqual(['operation-failed-on-a-leader']);
 });
 
-test('a damaged log has a detail if the last entries for it began in its snapshot', () => {
+const DIVERGED =
+  'cluster of 3\nelect 0\ntick 5\nisolate 0\nallow error superseded: client 1 sends a to 0 without redirects\nallow error superseded: client 2 sends b to 0 without redirects\ntick 1\nelect 1\ntick 5\n';
+
+test.each([
+  ['remove 2 through 1\ntick 2\nheal', true],
+  ['heal\ntick 20\nremove 2 through 1', true],
+  ['heal\ntick 20\ncrash 0\nrestart 0\nremove 2 through 1', false],
+  ['client 3 sends c to 1\ntick 5\nheal\ntick 20\nremove 2 through 1', false],
+])('after a truncation and %j, a change has replaced an entry: %s', (lines, expected) => {
+  const { checker, nodes } = worldAtEnd(`${DIVERGED}${lines}\ntick 30\n`);
+  expect(nodes[0].core?.configurationIndex).toBeGreaterThan(2);
+  const details = checker.causes.ofRun('convergence', nodes);
+  expect(details.includes('change-replaced-an-entry')).toBe(expected);
+});
+
+test.each([
+  ['tick 1', []],
+  ['campaign 1', []],
+  ['campaign 1\ncampaign 2', ['voter-told-to-campaign']],
+  ['campaign 1\ncampaign 2\nheal\ntick 10', []],
+  ['tick 21', ['promises-expired']],
+])('a lease of an isolated leader has after %j the details %j', (lines, details) => {
+  const given = 'cluster of 3 with leaseReads on, electionTimeout 20..40\nelect 0\ntick 5';
+  const { checks, nodes } = worldAtEnd(`${given}\nisolate 0\n${lines}\n`);
+  expect(nodes[0].core).toMatchObject({ currentTerm: 1 });
+  expect(checks.leasePromises.detailsOf(nodes[0].core!, nodes)).toEqual(details);
+});
+
+test.each([
+  ['append-response', 2, undefined, ['later-term-in-a-response']],
+  ['pre-vote-response', 2, false, ['later-term-in-a-response']],
+  ['pre-vote-response', 2, true, []],
+  ['vote-response', 1, false, []],
+  ['vote-request', 2, undefined, []],
+])(
+  'a lease whose voter gets a %s of term %i (granted: %s) has %j',
+  (kind, term, granted, details) => {
+    const { checks, nodes } = worldAfter('cluster of 2 with leaseReads on\nelect 0\ntick 5\n');
+    checks.leasePromises.delivered({ kind, term, granted, to: 1 } as Packet, nodes);
+    expect(checks.leasePromises.detailsOf(nodes[0].core!, nodes)).toEqual(details);
+  },
+);
+
+test('a damaged log or a panic has a detail if the last entries for it began in its snapshot', () => {
   const world = worldAfter(`${LED}snapshot 1\ntick 5\n`);
   const { causes } = world.checker;
   const { index } = world.node(1).core!.snapshot!;
   const detailsAfter = (prevLogIndex: number, entries: readonly object[]): string[] => {
     const request = { kind: 'append-request', to: 1, prevLogIndex, entries, leaderCommit: 0 };
     causes.delivered(request as AppendRequest, world.nodes);
+    expect(causes.ofPanic()).toEqual(causes.ofLog(world.node(1)));
     return causes.ofLog(world.node(1));
   };
   expect(detailsAfter(index - 1, [])).toEqual([]);

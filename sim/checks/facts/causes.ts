@@ -26,6 +26,11 @@ interface ShortRequest {
   readonly end: LogIndex;
 }
 
+interface Truncated {
+  readonly incarnation: number;
+  readonly index: LogIndex;
+}
+
 /** Its lists are replaced, never changed. */
 export class Causes {
   /** Whether a snapshot has reached a node whose log went further, or ended there with another entry. */
@@ -34,6 +39,8 @@ export class Causes {
   /** Whether a node with a storage error has stored entries that its log in memory lacked. */
   private hasDiskAhead = false;
   private hasChange = false;
+  /** Whether a node has appended a configuration at an index that it had truncated since its start. */
+  private hasChangeOverEntry = false;
   private hasTransfer = false;
   private hasFailedOperation = false;
   /** By node: whether the last entries that reached it began at an index that its snapshot covered. */
@@ -42,6 +49,8 @@ export class Causes {
   private snapshotIn: readonly (number | undefined)[] = [];
   /** By node: where its log ended after the last truncation that came without new entries. */
   private truncatedTo: readonly (LogIndex | undefined)[] = [];
+  /** By node: the highest index that it has truncated. */
+  private truncated: readonly (Truncated | undefined)[] = [];
   private granted: readonly (Granted | undefined)[] = [];
   private shortRequests: readonly (ShortRequest | undefined)[] = [];
   /** By node: the last term in which it stayed, although a response had a later one. */
@@ -107,8 +116,22 @@ export class Causes {
     this.rejectedProbes = replaced(this.rejectedProbes, id, changed);
   }
 
-  logChanged({ id, log }: NodeView, from: LogIndex): void {
+  /** A log that ended at `oldEnd` has changed from `from` on. */
+  logChanged(
+    { id, incarnation }: Server,
+    { log }: NodeView,
+    from: LogIndex,
+    oldEnd: LogIndex,
+  ): void {
     if (log.lastIndex < from) this.truncatedTo = replaced(this.truncatedTo, id, log.lastIndex);
+    const earlier = this.truncated.at(id);
+    let highest = earlier?.incarnation === incarnation ? earlier.index : 0;
+    if (from <= oldEnd && oldEnd > highest) {
+      highest = oldEnd;
+      this.truncated = replaced(this.truncated, id, { incarnation, index: highest });
+    }
+    for (let index = from; index <= Math.min(highest, log.lastIndex); index++)
+      this.hasChangeOverEntry ||= log.entryAt(index)?.kind === 'configuration';
   }
 
   stored({ disk, hasStorageError }: Server, { log }: NodeView): void {
@@ -131,6 +154,7 @@ export class Causes {
       ...(nodes.some(hasSnapshot) ? ['after-a-snapshot'] : []),
       ...(this.hasStorageError ? ['after-a-storage-error'] : []),
       ...(this.hasTransfer ? ['after-a-transfer'] : []),
+      ...(this.hasChangeOverEntry ? ['change-replaced-an-entry'] : []),
       ...(this.hasDiskAhead ? ['disk-was-ahead-of-memory'] : []),
       ...(nodes.some(endsAtTruncation) ? ['log-ends-at-a-truncation'] : []),
       ...(this.hasFailedOperation ? ['operation-failed-on-a-leader'] : []),
@@ -143,6 +167,11 @@ export class Causes {
       ...(this.snapshotIn.at(id) === incarnation ? ['node-got-a-snapshot'] : []),
       ...(this.gotCoveredEntries.at(id) === true ? ['request-began-in-its-snapshot'] : []),
     ];
+  }
+
+  /** For a panic, of which the node is not always known. */
+  ofPanic(): string[] {
+    return this.gotCoveredEntries.includes(true) ? ['request-began-in-its-snapshot'] : [];
   }
 
   /** For a follower that commits a wrong entry. */

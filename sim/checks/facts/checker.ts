@@ -349,7 +349,7 @@ export class SafetyChecker extends Ledger implements Listener {
       this.backlog.replacing(server, changedFrom);
     }
     if (changedFrom > 0) {
-      this.causes.logChanged(node, changedFrom);
+      this.causes.logChanged(server, node, changedFrom, before.lastIndex);
       noteLogChange(this, server, node, before, changedFrom);
     }
     if (kind === 'follower') {

@@ -48,8 +48,6 @@ export class StaleReads {
   private arrivals: (Arrival | undefined)[] = [];
   /** By node: the last term in which it told another to campaign. */
   private orderedIn: Term[] = [];
-  /** With leases, by leader and follower: the follower's own clock when it last heard from that leader. */
-  private heardAt: (number | undefined)[][] = [];
 
   constructor(world: World) {
     this.world = world;
@@ -73,10 +71,6 @@ export class StaleReads {
 
   factsOf(name: string): readonly string[] | undefined {
     return this.circumstancesOf(name)?.facts;
-  }
-
-  heardLeader({ id, ownTicks }: Server, { currentTerm, leaderId }: NodeView, term: Term): void {
-    if (term === currentTerm && leaderId !== NOBODY) (this.heardAt[leaderId] ??= [])[id] = ownTicks;
   }
 
   requested({ id }: Server, { currentTerm: term }: NodeView, packet: Request): void {
@@ -110,7 +104,7 @@ export class StaleReads {
 
   /** The facts if `server` now vouches for an index that is too low for a read. */
   private judge(server: Server, read: PendingRead, index: LogIndex): Judgement | undefined {
-    const { history, clients } = this.world;
+    const { history, clients, checks, nodes } = this.world;
     const { client, sequence } = read.packet.request;
     const sending = history.sendings.get(client);
     if (sending === undefined || index >= (sending.committedIndex ?? 0)) return undefined;
@@ -118,9 +112,10 @@ export class StaleReads {
     const isByLease = read.manner === 'lease' && server.options.leaseReads;
     const facts = this.causeOf(server, read, index, isByLease, sending.answers ?? 0).sort();
     const isOfLease = facts.includes('by-lease') && facts.includes('replaced-leader');
-    const details = isOfLease && !this.isPromised(server) ? ['promises-expired'] : [];
+    const { core } = server;
+    const details = isOfLease && core !== null ? checks.leasePromises.detailsOf(core, nodes) : [];
     // A leader's confirmation can wait behind a write until the node has stepped down.
-    if (isByLease && server.core?.role.kind !== 'leader') details.push('with-leases');
+    if (isByLease && core?.role.kind !== 'leader') details.push('with-leases');
     return { facts, details, fitsBrokenLease: this.fitsBrokenLease(server, index, sending.tick) };
   }
 
@@ -133,16 +128,6 @@ export class StaleReads {
     const newest = checker.commitOf(checker.committedIndex)?.inTerm ?? Infinity;
     if (core?.role.kind !== 'leader') return newest > (checker.commitOf(index)?.term ?? 0);
     return newest > core.currentTerm && checks.leases.isBroken(core.currentTerm, sentAt);
-  }
-
-  /** Whether a quorum has heard from a leader so recently that it should still withhold its votes. */
-  private isPromised({ id, core }: Server): boolean {
-    const isBound = (voter: NodeId): boolean => {
-      const { ownTicks, options } = this.world.node(voter);
-      const heardAt = this.heardAt.at(id)?.[voter] ?? -Infinity;
-      return voter === id || ownTicks - heardAt < options.electionTimeoutTicksMin;
-    };
-    return core !== null && hasMajority(core.configuration, isBound);
   }
 
   /** `since`: `Evidence.answers` as the read began. */
@@ -237,7 +222,6 @@ export class StaleReads {
     copy.forwarded = new Map(this.forwarded);
     copy.arrivals = this.arrivals.slice();
     copy.orderedIn = this.orderedIn.slice();
-    copy.heardAt = this.heardAt.map((heard) => heard.slice());
     return copy;
   }
 }

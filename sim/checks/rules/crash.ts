@@ -36,6 +36,7 @@ export const crash = rule({
       const details = [
         ...(isImpossible ? ['no-voters-requested'] : []),
         ...unusualStates(check.world.nodes),
+        ...check.ledger.causes.ofPanic(),
       ];
       check.fail(WORLD, { facts: crashFacts(said), details, ...panicOf(said), ...words });
     },
