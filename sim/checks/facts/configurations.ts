@@ -14,6 +14,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';
 import { blockedCommit, mayBeAcknowledged } from '../design.ts';
+import { committedIn } from './agreement.ts';
 import type { SafetyChecker } from './checker.ts';
 import type { Ledger } from './ledger.ts';
 
@@ -23,7 +24,7 @@ export interface AppendedChange {
   readonly before: ConfigurationAt;
   /** The index of the change before this one; 0 if that is applied. */
   readonly earlierIndex: LogIndex;
-  /** How much is known to be committed. */
+  /** How much of the leader's log is known to be committed. */
   readonly commitIndex: LogIndex;
   /** The same with what the leader may have committed, but shows only after its write. */
   readonly hiddenCommit: LogIndex;
@@ -115,7 +116,11 @@ export function noteConfiguration(
     ? haveSameMembers(before.configuration, configuration)
     : unapplied?.at(-1) !== index;
   // The call that appended the entry may also have committed others, which is checked later.
-  const commitIndex = Math.max(checker.committedIndex, checker.givenIndex, node.commitIndex);
+  const commitIndex = Math.max(
+    committedIn(checker, server, index),
+    checker.givenIndex,
+    node.commitIndex,
+  );
   const hiddenCommit = Math.max(
     commitIndex,
     waitingCommitOf(checker, server, node, index),

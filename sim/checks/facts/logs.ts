@@ -193,18 +193,6 @@ export function forgetUnsent(
   }
 }
 
-/** Where a log first differs from the committed one. All hashes differ from there on. */
-export function firstDifference({ committed }: Ledger, server: Server, upTo: LogIndex): LogIndex {
-  let low = 1;
-  let high = upTo;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (server.chain[middle] === committed.chain[middle]) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
 /** What a log has at an index, where it should have another entry, of the term `expected`. */
 export function logText({ core }: Server, index: LogIndex, expected?: Term): string {
   const entry = core?.log.entryAt(index);
