@@ -1,6 +1,7 @@
 // What the lint refuses: sources of nondeterminism in the pure folders, holes in the types, and
-// leftovers of debugging. Arrows between folders are in .dependency-cruiser.cjs, dead files and
-// exports are found by knip. test/project/lint.test.ts proves that planted faults are caught.
+// leftovers of debugging. The rules that need types are in .oxlintrc.json, and arrows between folders
+// in .dependency-cruiser.cjs. Dead files and exports are found by knip.
+// test/project/lint.test.ts proves that planted faults are caught.
 
 import { builtinModules } from 'node:module';
 import js from '@eslint/js';
@@ -121,32 +122,15 @@ export default defineConfig(
   },
   {
     files: ['**/*.{ts,tsx}'],
-    extends: [js.configs.recommended, tseslint.configs.recommendedTypeChecked],
-    languageOptions: {
-      parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname },
-    },
+    extends: [js.configs.recommended, tseslint.configs.recommended],
     rules: {
       '@typescript-eslint/no-explicit-any': 'error',
       '@typescript-eslint/no-non-null-assertion': 'error',
-      '@typescript-eslint/switch-exhaustiveness-check': [
-        'error',
-        { considerDefaultExhaustiveForUnions: true },
-      ],
-      '@typescript-eslint/no-floating-promises': 'error',
       '@typescript-eslint/consistent-type-imports': 'error',
       '@typescript-eslint/no-import-type-side-effects': 'error',
-      '@typescript-eslint/require-array-sort-compare': 'error',
       '@typescript-eslint/no-unused-vars': [
         'error',
         { argsIgnorePattern: '^_', varsIgnorePattern: '^_', caughtErrors: 'all' },
-      ],
-      // restrict-template-expressions covers it, and knows that `String(unknown)` was meant.
-      '@typescript-eslint/no-base-to-string': 'off',
-      // A function that must answer with a promise need not await anything.
-      '@typescript-eslint/require-await': 'off',
-      '@typescript-eslint/restrict-template-expressions': [
-        'error',
-        { allowNumber: true, allowBoolean: true, allowNullish: false, allowNever: true },
       ],
     },
   },
