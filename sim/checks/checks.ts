@@ -111,6 +111,7 @@ export class Checks implements Partial<Events> {
     this.contacts.crashing(server);
     this.checker.crashing(server);
     this.requests.crashing(server);
+    this.leasePromises.crashing(server);
     this.commitStalls.crashing(server);
     this.rules.crashing(server);
   }

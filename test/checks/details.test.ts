@@ -104,6 +104,7 @@ test.each([
   ['campaign 1', []],
   ['campaign 1\ncampaign 2', ['voter-told-to-campaign']],
   ['campaign 1\ncampaign 2\nheal\ntick 10', []],
+  ['crash 1 2\nrestart 1 2', ['voter-restarted-during-lease']],
   ['tick 21', ['promises-expired']],
 ])('a lease of an isolated leader has after %j the details %j', (lines, details) => {
   const given = 'cluster of 3 with leaseReads on, electionTimeout 20..40\nelect 0\ntick 5';

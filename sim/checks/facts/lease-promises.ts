@@ -6,8 +6,9 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { Server } from '../../server/server.ts';
 
-/** What made a voter leave its leader's term, other than its own timer or a vote request. */
-type Release = 'voter-told-to-campaign' | 'later-term-in-a-response';
+/** What may have made a voter forget its leader, other than its own timer or a vote request. */
+type Release =
+  'voter-told-to-campaign' | 'later-term-in-a-response' | 'voter-restarted-during-lease';
 
 /** A voter that hears from a leader promises to withhold its vote for the shortest election timeout. */
 export class LeasePromises {
@@ -24,6 +25,10 @@ export class LeasePromises {
 
   toldToCampaign({ id, core }: Server): void {
     if (core !== null) this.release(id, core.currentTerm, 'voter-told-to-campaign');
+  }
+
+  crashing({ id, core }: Server): void {
+    if (core !== null) this.release(id, core.currentTerm, 'voter-restarted-during-lease');
   }
 
   delivered(packet: Packet, nodes: readonly Server[]): void {
