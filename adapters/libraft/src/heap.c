@@ -1,5 +1,6 @@
 // A heap for each node, so that a crash frees its memory without running the library. New memory is
-// zeroed, because the library stores and sends some that it has not initialized.
+// zeroed, because the library stores and sends some that it has not initialized. Freed memory is
+// zeroed too, and not reused soon, so that a use after free reads the same in every process.
 #include "node.h"
 
 #include <stdlib.h>
@@ -13,6 +14,9 @@ typedef struct heap_block {
 
 // The library asks for more only after it has read a wrong length, and then gets an error.
 enum { SIZE_LIMIT = 1 << 30 };
+
+// So many later calls of `free` pass before a block returns to the system.
+enum { QUARANTINE = 1 << 16 };
 
 static raft_node *owner;
 
@@ -52,7 +56,17 @@ static void on_free(void *context, void *memory) {
   if (!memory) return;
   heap_block *block = block_of(memory);
   LIST_REMOVE(block, link);
+#ifdef __SANITIZE_ADDRESS__
   free(block);
+#else
+  // With the links gone, a second `free` of this block crashes in `LIST_REMOVE`.
+  memset(block, 0, sizeof *block + block->size);
+  static heap_block *freed[QUARANTINE];
+  static size_t oldest;
+  free(freed[oldest]);
+  freed[oldest] = block;
+  oldest = (oldest + 1) % QUARANTINE;
+#endif
 }
 
 static void *on_realloc(void *context, void *memory, size_t size) {
