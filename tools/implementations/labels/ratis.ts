@@ -111,4 +111,8 @@ export const RATIS: Labels = {
     report: 'rejected-snapshot',
     shownBy: ['rejected-snapshot-splits-the-cluster.raft', 'lost write or divergence'],
   },
+  'A follower closes itself after a snapshot that drops its queued log tasks': {
+    found: 'fuzz',
+    status: 'unreported',
+  },
 };
