@@ -27,7 +27,13 @@ test('the rules that need types find each planted fault, and nothing in correct 
   for (const [name, code] of Object.entries(files))
     writeFileSync(join(cwd, `${name}.ts`), `${code}\nexport {};\n`);
 
-  const words = ['node_modules/oxlint/bin/oxlint', '--format', 'json', '--ignore-pattern', 'node_modules'];
+  const words = [
+    'node_modules/oxlint/bin/oxlint',
+    '--format',
+    'json',
+    '--ignore-pattern',
+    'node_modules',
+  ];
   const { stdout, status } = spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
   const { diagnostics } = JSON.parse(stdout) as { diagnostics: Record<string, string>[] };
   expect(diagnostics.map(({ filename, code }) => `${filename}: ${code}`).sort()).toEqual(
