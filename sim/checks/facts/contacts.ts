@@ -92,8 +92,12 @@ export class Contacts {
     return orders.wasForced(request) || term === transferTerm || (force && transferTerm >= 0);
   }
 
-  voteConsidered(server: Server, node: NodeView, { from }: VoteRequest, before: Before): void {
+  voteConsidered(server: Server, node: NodeView, request: VoteRequest, before: Before): void {
     const { hearing, world } = this;
+    const { from } = request;
+    // A forced campaign has taken the node out of the leader's term, and it may grant a pre-vote in the same tick.
+    if (node.currentTerm > this.term && this.isForced(request))
+      this.contacts[server.id].since = NEVER;
     if (hearing === undefined || server.core === null) return;
     const stored = world.out.write.needed ? world.raft.library?.stored(server.core) : undefined;
     const term = Math.max(node.currentTerm, stored?.currentTerm ?? 0);
