@@ -123,8 +123,8 @@ lint_c() {
 }
 
 lint_javascript() {
-  ../node_modules/.bin/tsc -p .
-  ../node_modules/.bin/tsc -p javascript --noEmit
+  node ../node_modules/typescript/bin/tsc -p .
+  node ../node_modules/typescript/bin/tsc -p javascript --noEmit
 }
 
 (($# > 0)) || set -- shell go rust java python javascript c

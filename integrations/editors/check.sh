@@ -19,6 +19,6 @@ if ! has_neovim; then
 fi
 
 npm run -s vscode
-node_modules/.bin/tsc -p integrations/editors/vscode
+node node_modules/typescript/bin/tsc -p integrations/editors/vscode
 npm run -s build:command
 node_modules/.bin/tsx --test-reporter=spec test/editors/check.ts
