@@ -8,7 +8,7 @@ import { hashAppendRequest, hashAppendResponse } from './common/packet-hash.ts';
 import { CORE } from './common/raft.ts';
 import type { Events } from './listener.ts';
 import { dispatch, send } from './send.ts';
-import { countTruncation } from './server/node-events.ts';
+import { noteTruncation } from './server/node-events.ts';
 import {
   afterCall,
   applyCommitted,
@@ -106,7 +106,7 @@ function finish(world: World, server: Server, core: Node, peer: NodeId): void {
   if (out.install !== null) return afterCall(world, server, core, peer);
 
   const changedFrom = firstChange(before, core, out.write.fromIndex);
-  countTruncation(world, server, changedFrom);
+  noteTruncation(world, server, changedFrom);
   const hasCommitted = core.commitIndex !== before.commitIndex;
   if (hasCommitted) {
     hashState(world, server, core);

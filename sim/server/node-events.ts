@@ -62,7 +62,11 @@ function eventOf(packet: Packet): NodeEventKind | undefined {
 }
 
 /** After a call that changed the log from an index on. `world.before` must have been captured. */
-export function countTruncation(world: World, server: Server, changedFrom: LogIndex): void {
-  if (changedFrom > 0 && changedFrom <= world.before.lastIndex)
-    countEvent(world, server, 'log-truncated');
+export function noteTruncation(world: World, server: Server, changedFrom: LogIndex): void {
+  const { lastIndex } = world.before;
+  if (changedFrom === 0 || changedFrom > lastIndex) return;
+  countEvent(world, server, 'log-truncated');
+  server.proposals = server.proposals.map((one) =>
+    one.index >= changedFrom && one.index <= lastIndex ? { ...one, wasTruncated: true } : one,
+  );
 }

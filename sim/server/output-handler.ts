@@ -21,7 +21,7 @@ import { rememberEvent } from './core-events.ts';
 import type { PendingWrite } from './disk.ts';
 import { failsSlowly, keepWritesFailing } from './failing-disk.ts';
 import { afterOutput, beforeConfirming } from './host-duties.ts';
-import { countEvent, countTruncation } from './node-events.ts';
+import { countEvent, noteTruncation } from './node-events.ts';
 import { takeNotices } from './notices.ts';
 import {
   answerApplied,
@@ -68,7 +68,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
   }
   if (out.install !== null) install(world, server, core, out.install);
   const changedFrom = firstChange(before, core, reportedChange(core, out));
-  countTruncation(world, server, changedFrom);
+  noteTruncation(world, server, changedFrom);
   const hasAdvanced =
     core.currentTerm !== before.term ||
     core.role.kind !== before.role ||

@@ -309,8 +309,9 @@ function answerProposal(
 ): void {
   const { packet } = proposal;
   const { index, term } = entry;
-  // A leader may drop an entry that it could not write, and reuse its index and term. The outcome is then unknown.
-  const mayBeReused = server.hasStorageError && proposal.term === term;
+  // A leader may drop an entry that it could not write, and reuse its index and term. A truncated entry can meet
+  // such a twin too, which `log-matching` reports. The library has promised nothing, so the outcome is unknown.
+  const mayBeReused = (server.hasStorageError || proposal.wasTruncated) && proposal.term === term;
   if (mayBeReused && !isSameRequest(entry.request, packet.request)) {
     if (packet.ask.kind === 'read') redirectRead(world, server, packet);
     return;

@@ -42,6 +42,8 @@ export interface PendingProposal {
   readonly packet: ClientRequest;
   readonly index: LogIndex;
   readonly term: Term;
+  /** Whether the node has removed that entry from its log. */
+  readonly wasTruncated?: boolean;
 }
 
 /** A change of the members that is not done yet. */

@@ -1,0 +1,28 @@
+// The host matches a client's command with its entry by index and term, which a faulty Raft can use twice.
+
+import { expect, test } from 'vitest';
+import { append, LED, onTick, truncateLast } from '../checks/bugs.ts';
+import { type Case, outcomeOf, runCase } from '../checks/case.ts';
+
+const REPLACES_ITS_ENTRY: Case = {
+  given: `${LED}; no convergence; isolate 0; client 1 sends a to 0; tick 1`,
+  lines: 'tick 2; heal; tick until 0.commitIndex is 2; tick 2; check client 1 is waiting',
+  bug: onTick(0, (node, out) => {
+    if (node.log.entryAt(2)?.kind !== 'command') return;
+    truncateLast(node, out);
+    append(node, out, { kind: 'command', command: 'b' });
+  }),
+};
+
+test.each(['fast', 'general'] as const)(
+  'on the %s path, a client does not get the result of its entry’s twin',
+  (path) => {
+    const off = ['leader-append-only', 'log-matching'] as const;
+    expect(outcomeOf(runCase({ ...REPLACES_ITS_ENTRY, off }, path))).toBe('passed');
+  },
+);
+
+test('the reuse itself still fails', () => {
+  const result = runCase({ ...REPLACES_ITS_ENTRY, off: ['leader-append-only'] }, 'fast');
+  expect(outcomeOf(result)).toBe('position-reused');
+});
