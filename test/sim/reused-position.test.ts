@@ -1,14 +1,15 @@
 // The host matches a client's command with its entry by index and term, which a faulty Raft can use twice.
 
 import { expect, test } from 'vitest';
-import { append, LED, onTick, truncateLast } from '../checks/bugs.ts';
+import { afterEachCall, append, LED, truncateLast } from '../checks/bugs.ts';
 import { type Case, outcomeOf, runCase } from '../checks/case.ts';
 
 const REPLACES_ITS_ENTRY: Case = {
   given: `${LED}; no convergence; isolate 0; client 1 sends a to 0; tick 1`,
-  lines: 'tick 2; heal; tick until 0.commitIndex is 2; tick 2; check client 1 is waiting',
-  bug: onTick(0, (node, out) => {
-    if (node.log.entryAt(2)?.kind !== 'command') return;
+  lines:
+    'tick 2; heal; tick until 0.commitIndex is 2; tick 2; check 0.term is 1; check client 1 is waiting',
+  bug: afterEachCall((node, out) => {
+    if (node.id !== 0 || node.log.entryAt(2)?.request.client !== 1) return;
     truncateLast(node, out);
     append(node, out, { kind: 'command', command: 'b' });
   }),
