@@ -15,12 +15,12 @@ export class LeasePromises {
   /** By leader and follower: the follower's own clock when it last heard from that leader. */
   private heardAt: (number | undefined)[][] = [];
   /** By voter and term: the first release since the voter last heard from that term's leader. */
-  private releases: (Release | undefined)[][] = [];
+  private releases: (Map<Term, Release> | undefined)[] = [];
 
   heardLeader({ id, ownTicks }: Server, { currentTerm, leaderId }: NodeView, term: Term): void {
     if (term !== currentTerm || leaderId === NOBODY) return;
     (this.heardAt[leaderId] ??= [])[id] = ownTicks;
-    if (this.releases.at(id)?.[term] !== undefined) this.releases[id][term] = undefined;
+    this.releases.at(id)?.delete(term);
   }
 
   toldToCampaign({ id, core }: Server): void {
@@ -39,7 +39,8 @@ export class LeasePromises {
   }
 
   private release(id: NodeId, term: Term, release: Release): void {
-    (this.releases[id] ??= [])[term] ??= release;
+    const byTerm = (this.releases[id] ??= new Map<Term, Release>());
+    if (!byTerm.has(term)) byTerm.set(term, release);
   }
 
   /** Empty if a quorum should still withhold its votes, so that a voter has broken its promise. */
@@ -51,7 +52,7 @@ export class LeasePromises {
     };
     if (!hasMajority(configuration, hasPromised)) return ['promises-expired'];
     const releaseOf = (voter: NodeId): Release | undefined =>
-      voter !== id && hasPromised(voter) ? this.releases.at(voter)?.[currentTerm] : undefined;
+      voter !== id && hasPromised(voter) ? this.releases.at(voter)?.get(currentTerm) : undefined;
     const isBound = (voter: NodeId): boolean => hasPromised(voter) && !releaseOf(voter);
     if (hasMajority(configuration, isBound)) return [];
     return [...new Set(nodes.flatMap((voter) => releaseOf(voter.id) ?? []))];
@@ -60,7 +61,7 @@ export class LeasePromises {
   copy(): LeasePromises {
     return Object.assign(new LeasePromises(), {
       heardAt: this.heardAt.map((heard) => heard.slice()),
-      releases: this.releases.map((byTerm) => byTerm.slice()),
+      releases: this.releases.map((byTerm) => new Map(byTerm)),
     });
   }
 }
