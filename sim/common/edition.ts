@@ -2,7 +2,7 @@
 // means, what the simulated host does and what `show` prints. A released edition is frozen, so a
 // change to any of these is a new switch here. Code reads the switches, and never compares names.
 
-export type EditionName = '0.1' | '0.5' | '0.6' | '0.7' | '0.8' | '0.9';
+export type EditionName = '0.1' | '0.5' | '0.6' | '0.7' | '0.8' | '0.9' | '1.0';
 
 /** Everything that differs between editions. Programs can pass one in a `Boot`, so the switches after 0.7 are optional. */
 export interface Edition {
@@ -179,28 +179,36 @@ const EDITION_0_8: Edition = {
   overlapsFaults: true,
 };
 
+const EDITION_0_9: Edition = {
+  ...EDITION_0_8,
+  name: '0.9',
+  coversLaterNodes: true,
+  failsStarts: true,
+  compactKeepsEntries: true,
+  failsOnIdleFaults: true,
+  fallsBackToLogReads: true,
+  deposesStickyLeaders: true,
+  aimsFaults: true,
+  sparesRemovedLeaders: true,
+  reportsDiscardedSnapshots: true,
+  awaitsBlockedWrites: true,
+  awaitsUncommittedBacklog: true,
+  keepsEntriesWithState: true,
+};
+
+const EDITION_1_0: Edition = {
+  ...EDITION_0_9,
+  name: '1.0',
+};
+
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
   '0.1': { ...EDITION_0_5, name: '0.1', failsOnRefusal: false, fencesOnContact: true },
   '0.5': EDITION_0_5,
   '0.6': EDITION_0_6,
   '0.7': EDITION_0_7,
   '0.8': EDITION_0_8,
-  '0.9': {
-    ...EDITION_0_8,
-    name: '0.9',
-    coversLaterNodes: true,
-    failsStarts: true,
-    compactKeepsEntries: true,
-    failsOnIdleFaults: true,
-    fallsBackToLogReads: true,
-    deposesStickyLeaders: true,
-    aimsFaults: true,
-    sparesRemovedLeaders: true,
-    reportsDiscardedSnapshots: true,
-    awaitsBlockedWrites: true,
-    awaitsUncommittedBacklog: true,
-    keepsEntriesWithState: true,
-  },
+  '0.9': EDITION_0_9,
+  '1.0': EDITION_1_0,
 };
 
 /** Oldest first. */
@@ -210,7 +218,7 @@ export const EDITION_NAMES = Object.keys(EDITIONS) as readonly EditionName[];
 export const DEFAULT_EDITION: EditionName = '0.5';
 
 /** The edition of new fuzz sessions. */
-export const NEWEST_EDITION: EditionName = '0.9';
+export const NEWEST_EDITION: EditionName = '1.0';
 
 export function isEdition(name: unknown): name is EditionName {
   return EDITION_NAMES.includes(name as EditionName);
