@@ -33,8 +33,8 @@ export function takeEntries(node: Node, request: Message<'append-request'>): voi
   const response = { kind: 'append-response', serial, refused: false, hint: 0, commit } as const;
   if (on.has('log-end')) node.send(from, { kind: 'log-end', serial, last: log.last, commit });
   else if (!fits) refuse(node, request);
-  else if (entries.length > 0) node.send(from, { ...response, index });
-  else node.sendEarly(from, { ...response, index: Math.min(index, node.outbox.durable.index) });
+  else if (entries.length > 0) node.send(from, { index, ...response });
+  else node.sendEarly(from, { index: Math.min(index, node.outbox.durable.index), ...response });
 }
 
 export function refuse(node: Node, request: Message<'append-request' | 'snapshot-request'>): void {

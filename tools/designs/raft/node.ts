@@ -171,14 +171,14 @@ export class Node {
   /** Sends once all that was stored is durable. */
   send(to: number, content: Content, term = this.term): void {
     const list = this.on.has('blocking') ? 'messages' : 'messagesAfterWrite';
-    (this.outbox.open[list] ??= []).push(describe({ ...content, from: this.id, to, term }));
+    (this.outbox.open[list] ??= []).push(describe({ from: this.id, to, term, ...content }));
   }
 
   /** Sends a message that promises nothing but its term. */
   sendEarly(to: number, content: Content): void {
     const { id: from, term, outbox } = this;
     if (outbox.durable.term < term) this.send(to, content);
-    else (outbox.open.messages ??= []).push(describe({ ...content, from, to, term }));
+    else (outbox.open.messages ??= []).push(describe({ from, to, term, ...content }));
   }
 
   private status(): Status {

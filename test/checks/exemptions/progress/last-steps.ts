@@ -40,7 +40,8 @@ const RIVALS = 'cluster of 3 with preVote off; time out 0; time out 1; tick 20';
 function leaderChanges(atRead: string): ExemptionCases {
   const trial = (condition: string) =>
     paper(
-      'cluster of 3 with checkQuorum off; elect 0; tick 10',
+      // The final check repeats a missing read in many copies, which rare heartbeats make cheaper.
+      'cluster of 3 with checkQuorum off, heartbeat 8; elect 0; tick 10',
       onInput(`if (node.now < node.sleepsUntil) return;
       const leads = node.role.kind === 'leader';
       const sleep = () => void (node.sleepsUntil = node.now + 70);

@@ -7,11 +7,13 @@ import type { ExemptionCases, SomeCases } from '../trial.ts';
 import { before, onInput, paper } from './edits.ts';
 
 const STEADY = 'cluster of 3 with checkQuorum off; campaign 0; settle; tick 10';
+/** The final check repeats a missing read in many copies, which rare heartbeats make cheaper. */
+const QUIET = 'cluster of 3 with checkQuorum off, heartbeat 5; campaign 0; settle; tick 10';
 const SLOW = 'set network.latency to 6; tick 20';
 
 /** Sets `node.isSlow` while requests or responses take long, and `node.wasSlow` for good. */
 const MEASURES: readonly Edit[] = [
-  ['node.ts', '...content, from, to, term', '...content, from, to, term, sentAt: this.now'],
+  ['node.ts', '{ from, to, term,', '{ from, to, term, sentAt: this.now,'],
   onInput(`if (input.body?.sentAt) node.isSlow = node.now > input.body.sentAt + 4;
     node.wasSlow ||= node.isSlow;`),
 ];
@@ -29,7 +31,7 @@ function waits(lines: string, edit: (condition: string) => Edit): ExemptionCases
 
 /** Reads need a lease, which is over before a slow message has renewed it. */
 const needsLease = (role: string, answer = ''): ExemptionCases =>
-  waits(`${STEADY}; ${SLOW}`, (isSlow) =>
+  waits(`${QUIET}; ${SLOW}`, (isSlow) =>
     onInput(
       `if (input.call === 'read' && node.role.kind === '${role}' && ${isSlow}) return ${answer};`,
     ),
