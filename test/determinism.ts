@@ -7,14 +7,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RANDOM_PROFILES } from '../dsl/index.ts';
-import { IS_FULL } from './setup/sweep.ts';
+import { sweep } from './setup/sweep.ts';
 
 /** The prefixes of the seeds in the tests' campaigns, by profile. Most use `everything`. */
 const SEEDS_OF_EVERYTHING = ['1', 'other', 'kinds', 'plan'];
 const SEEDS = ['1'];
 
-const RUNS_OF_EVERYTHING = IS_FULL ? 600 : 30;
-const RUNS = IS_FULL ? 60 : 15;
+const RUNS_OF_EVERYTHING = sweep(600, 30, 'full');
+const RUNS = sweep(60, 15, 'full');
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-determinism-'));
 try {

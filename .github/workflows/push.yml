@@ -24,4 +24,4 @@ jobs:
       - uses: actions/setup-node@v6
         with: { node-version: 24 }
       - run: npm ci
-      - run: npm test
+      - run: npm run test:slow

@@ -8,7 +8,7 @@ import { loadBug, plantInCore } from '../../tools/planting/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
-import { partOf, sampleOf, sweep } from '../setup/sweep.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 
 /** By feature that the protocol does not have. */
 const LEFT_OUT = {
@@ -52,7 +52,9 @@ const bugs = bugIds
   );
 const engine = { ...dsl, ...fuzz };
 
-test.each(sampleOf(partOf(bugs, 3), 3))('$id', async (bug) => {
+const toPlant = sampleOf(bugs, sweep(Math.ceil(bugs.length / 3), 3), 'full');
+
+test.each(toPlant)('$id', async (bug) => {
   const text = cleanTwin(scenarioOf(bug.id));
   const { seed } = runText(engine, text);
   const clean = runText(engine, text, { raft: coreAdapter(undefined, seed) });

@@ -10,7 +10,7 @@ import {
   plantBug,
   type PlantedEngine,
 } from '../../tools/planting/index.ts';
-import { shareIn } from '../setup/sweep.ts';
+import { sampleOf } from '../setup/sweep.ts';
 import { BUGS, bugIds, cleanTwin, runText, scenarioOf, without } from './planted.ts';
 
 const clean = await loadCleanEngine();
@@ -26,7 +26,7 @@ function rulesOf(planted: PlantedEngine, text: string): string[] {
   }
 }
 
-it.each(shareIn(bugIds))('%s', async (id) => {
+it.each(sampleOf(bugIds, Math.ceil(bugIds.length / 10), 'full'))('%s', async (id) => {
   const text = scenarioOf(id);
   const planted = await plantBug(loadBug(join(BUGS, id)));
   for (const offset of text.split('\n').keys()) {

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
-import { partOf, sampleOf } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
 import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
 
 /** Their scenarios end before a node does anything unsafe, or they only disturb or delay the cluster. */
@@ -49,7 +49,9 @@ const bugs = bugIds
   .map((id) => loadBug(join(BUGS, id)))
   .filter(({ edits }) => edits.every(({ file }) => file.startsWith('core/')));
 
-test.each(sampleOf(partOf(bugs, 3, 1), 1))('$id', async (bug) => {
+const third = bugs.filter((_, at) => at % 3 === 1);
+
+test.each(sweep(sweep(bugs, third, 'full'), bugs.slice(0, 1)))('$id', async (bug) => {
   const text = cleanTwin(scenarioOf(bug.id));
   const engine = await plantBug(bug);
   const { verdict, warnings = [] } = runText(engine, text, { failOn: 'act', lenient: true });

@@ -2,17 +2,25 @@
 
 import { describe, expect, it } from 'vitest';
 import { EXEMPTIONS } from '../../sim/index.ts';
+import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { outcomeOf } from './case.ts';
 import { EXEMPTION_CASES } from './exemptions/index.ts';
 import { type ExemptionCases, runTrial } from './exemptions/trial.ts';
+
+/** These trials make the final check wait to its end in many copies, or exchange thousands of messages. */
+const DEAR = /\/(slow-messages|short-terms)$|-read\/leader-changed$|^endless-exchange\//;
+const AS_PLAN = sweep([false, true], [false], 'slow');
 
 it('each exemption has its cases', () => {
   expect(Object.keys(EXEMPTION_CASES).sort()).toEqual([...EXEMPTIONS.keys()].sort());
 });
 
 describe.each(Object.entries<ExemptionCases>(EXEMPTION_CASES))('%s', (id, { legal, bug }) => {
+  if (DEAR.test(id)) tier('slow');
+
   it('lets a correct Raft pass, and is counted', async () => {
-    for (const result of await runTrial(legal)) {
+    for (const result of await runTrial(legal, AS_PLAN)) {
       expect(outcomeOf(result)).toBe(legal.endsRun ? 'skipped' : 'passed');
       expect(result.waived).toContain(id);
       if (bug.onlyWarns) expect(result.warnings ?? []).toEqual([]);
@@ -20,7 +28,7 @@ describe.each(Object.entries<ExemptionCases>(EXEMPTION_CASES))('%s', (id, { lega
   });
 
   it(`fails a Raft that ${bug.mistake}`, async () => {
-    for (const result of await runTrial(bug)) {
+    for (const result of await runTrial(bug, AS_PLAN)) {
       const reported = bug.onlyWarns ? result.warnings?.at(0)?.rule : outcomeOf(result);
       expect(reported).toBe(bug.failsBy ?? id.split('/')[0]);
     }

@@ -6,7 +6,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { Adapter, AdapterFailure, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { start } from './built-command.ts';
 import { folderWith } from './surroundings.ts';
 
@@ -34,12 +34,13 @@ describe.runIf(existsSync('/bin/sh'))('an adapter that needs a second to exit', 
     expect(written()).toEqual(guards());
   });
 
-  test.runIf(IS_LONG).each([
+  test.each([
     ['SIGTERM', 'fuzz -j 1', WORKS, 2],
     ['SIGINT', 'fuzz -j 1', WORKS, 2],
     ['SIGTERM', 'suite -j 1', NEVER_ANSWERS, 1],
     ['SIGINT', 'suite -j 1', NEVER_ANSWERS, 1],
   ] as const)('has done so after %s to the group of `%s`', async (signal, line, program, count) => {
+    tier('long');
     const { child, ended, guards, written } = started(line, program);
     await until(() => guards().length >= count);
     child.kill(signal);

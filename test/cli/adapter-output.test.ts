@@ -10,7 +10,7 @@ import { crashWordsIn } from '../../apps/system/adapter/standard-error.ts';
 import { loadModules } from '../../apps/system/engine-loader.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { lastLines, linesWith } from '../excerpts.ts';
 
 const LOG = 'a line of the log\n'.repeat(200_000);
@@ -126,7 +126,8 @@ test.each(['--calls-out', '--stderr-out'])(
   },
 );
 
-test.runIf(IS_LONG)('run gives up on an adapter that loops', async () => {
+test('run gives up on an adapter that loops', async () => {
+  tier('full');
   const { out, err, status } = await project('', 'loop').run(
     '--adapter-timeout',
     '0.05',
@@ -143,16 +144,16 @@ test.runIf(IS_LONG)('run gives up on an adapter that loops', async () => {
   `);
 });
 
-if (IS_LONG)
-  test('so does a campaign', async () => {
-    const { folder, adapter } = project('', 'loop');
-    const setup = { ...localSetup(undefined, true), loadModules };
-    const { out, err, status } = await campaign(
-      hostIn(folder),
-      { adapter, adapterTimeout: 0.05, jobs: 1, nodes: '1' },
-      setup,
-    );
-    expect(status).toBe(1);
-    expect(out).toContain('3 runs on odd 1: 3 failed, 1 bug');
-    expect(err).toMatch(/^found in run 1\.0: [^]*\nstopped early, .* in 3 runs in a row\n$/);
-  });
+test('so does a campaign', async () => {
+  tier('full');
+  const { folder, adapter } = project('', 'loop');
+  const setup = { ...localSetup(undefined, true), loadModules };
+  const { out, err, status } = await campaign(
+    hostIn(folder),
+    { adapter, adapterTimeout: 0.05, jobs: 1, nodes: '1' },
+    setup,
+  );
+  expect(status).toBe(1);
+  expect(out).toContain('3 runs on odd 1: 3 failed, 1 bug');
+  expect(err).toMatch(/^found in run 1\.0: [^]*\nstopped early, .* in 3 runs in a row\n$/);
+});

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { folderWith, whitewater } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const ADAPTER = new URL('../../adapters/javascript/', import.meta.url).href;
 
@@ -63,16 +63,15 @@ test('an adapter that ends is the last conversation, with its last output', asyn
   expect(out).toMatchSnapshot();
 });
 
-test.runIf(IS_LONG)(
-  'a correct adapter passes, and the checks notice the planted fault',
-  async () => {
-    const { status, out } = await whitewater('.', ['check-adapter', adapterWith('')]);
-    expect(status).toBe(0);
-    expect(out).toMatchSnapshot();
-  },
-);
+test('a correct adapter passes, and the checks notice the planted fault', async () => {
+  tier('full');
+  const { status, out } = await whitewater('.', ['check-adapter', adapterWith('')]);
+  expect(status).toBe(0);
+  expect(out).toMatchSnapshot();
+});
 
-test.runIf(IS_LONG)('an adapter that hides a lost log fails the last check', async () => {
+test('an adapter that hides a lost log fails the last check', async () => {
+  tier('full');
   const remember = `
     if (call.call === 'start') (globalThis.ids ??= {})[call.node] = call.id;
     for (const { node = call.node, write } of answer.outputs ?? [answer]) {

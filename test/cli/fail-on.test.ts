@@ -10,7 +10,7 @@ import { carriedRun } from '../../apps/system/page/carry.ts';
 import { runTest } from '../../dsl/index.ts';
 import { RandomRun, readTicket, ticketOf } from '../../fuzz/index.ts';
 import { replayOf } from '../../sim/view/index.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
@@ -130,7 +130,8 @@ test('what fuzz saves and prints fails again without the option', async () => {
     expect((await ww(`${words} --adapter odd --no-cause`)).status, words).toBe(1);
 });
 
-test.runIf(IS_LONG)('shards add up their warnings, and merge refuses a mix', async () => {
+test('shards add up their warnings, and merge refuses a mix', async () => {
+  tier('long');
   useOddLibrary('hides-vote', NEW);
   withoutThreads();
   const { ww } = commandsIn({});
@@ -173,7 +174,8 @@ test('a page computes its run from a text that has the options as lines', async 
   });
 });
 
-test.runIf(IS_LONG)('with outcome, runs and shrinking go on past a broken act rule', async () => {
+test('with outcome, runs and shrinking go on past a broken act rule', async () => {
+  tier('long');
   withoutThreads();
   const { ww } = commandsIn({});
   const bug = `--bug ${resolve('fixtures/bugs/read-quorum-off-by-one')} --no-cause --json`;

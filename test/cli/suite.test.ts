@@ -9,7 +9,8 @@ import { PLAIN } from '../../sim/view/index.ts';
 import { runProcess } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { lastLines, linesWith } from '../excerpts.ts';
-import { IS_LONG, sampleOf } from '../setup/sweep.ts';
+import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const [{ text: DESIGNS }] = buildSync({
   entryPoints: ['tools/designs/adapter.ts'],
@@ -70,12 +71,13 @@ test('it names what would unlock skipped tests, and a state that was not reached
   expect(status).toBe(0);
 });
 
-test.runIf(IS_LONG).each([
+test.each([
   ['reconfiguration/removed-leader-counts-without-itself.raft', 'change', 'remove itself'],
   ['transfer/target-lags.raft', 'transfer', 'a follower that is behind'],
   // Its target has the whole log.
   ['transfer/two-nodes.raft', 'transfer', undefined],
 ])('%s is skipped only if Raft allows the refusal', async (scenario, call, reason) => {
+  tier('long');
   const refusing = DESIGNS.replace(
     /if \(role\w*\.transfer !== null\) return "leadership/,
     `if (request.call === "${call}") return "no"; $&`,
@@ -127,7 +129,8 @@ describe('a defect', () => {
     expect(status).toBe(1);
   });
 
-  test.runIf(IS_LONG)('can be known, wherever the package is', async () => {
+  test('can be known, wherever the package is', async () => {
+    tier('long');
     const { folder, suite } = withBug();
     await suite(...FIGURE_8, '--known', 'known.json', '--update-known');
     expect(readFileSync(join(folder, 'known.json'), 'utf8')).toContain(

@@ -7,7 +7,8 @@ import { runCommandLine } from '../../apps/cli/program.ts';
 import type { Output } from '../../apps/system/host.ts';
 import { campaign } from './fuzz/local-workers.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
-import { IS_LONG, partOf, sampleOf, sweep } from '../setup/sweep.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const NAME = 'a leader that nobody hears steps down before another one commits';
 const FORGED = '\\n✓forged\\n0 errors\\t.';
@@ -77,7 +78,7 @@ const COMMANDS: readonly (readonly string[])[] = [
   ['rnu\n✓forged'],
 ];
 
-const WIDTHS = sweep(partOf([20, 80, 120, Infinity], 3), [20]);
+const WIDTHS = sweep([20, 80, 120, Infinity], [20]);
 
 /** Everything a command prints, on both outputs. */
 type Say = (host: CapturedHost) => Promise<unknown>;
@@ -117,9 +118,12 @@ describe('colour does not change the text, and names cannot add lines', () => {
     (_line, words) => expectSameInColour((host) => runCommandLine(words, host)),
   );
 
-  test.runIf(IS_LONG)('fuzz', () =>
-    expectSameInColour((host) => campaign(host, { runs: 4, ticks: '60', bug: BUG, shrink: false })),
-  );
+  test('fuzz', () => {
+    tier('full');
+    return expectSameInColour((host) =>
+      campaign(host, { runs: 4, ticks: '60', bug: BUG, shrink: false }),
+    );
+  });
 });
 
 test('the whole name of a test is readable on every terminal', async () => {

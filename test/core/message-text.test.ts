@@ -3,7 +3,7 @@ import { globSync } from 'tinyglobby';
 import { describe, expect, it } from 'vitest';
 import { type Message, MESSAGE_KINDS, messageText, readMessage } from '../../core/index.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import { IS_LONG, sweep } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
 
 /** Messages of every kind, as scenarios send them, a few hundred of each at most. */
 const messages = messagesOf(
@@ -13,7 +13,7 @@ const messages = messagesOf(
 function messagesOf(files: readonly string[]): readonly Message[] {
   const byKind = new Map<string, Message[]>();
   for (const file of files) {
-    if (!IS_LONG && byKind.size === MESSAGE_KINDS.length) break;
+    if (byKind.size === sweep(Infinity, MESSAGE_KINDS.length, 'long')) break;
     const [test] = parseFile(file, readFileSync(file, 'utf8')).tests;
     if (test === undefined) continue;
     for (const { message } of runTest(test, { trace: true }).trace ?? []) {

@@ -6,7 +6,7 @@ import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/
 import { createAdapter, type Switch } from '../../tools/designs/raft/index.ts';
 import { runCase } from '../checks/case.ts';
 import { CASES } from '../checks/cases/index.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { edited } from './planted.ts';
 import { runText } from './run-text.ts';
 
@@ -121,13 +121,15 @@ describe('`settle`', () => {
     ]);
   });
 
-  test.runIf(IS_LONG)('does the same if the leader answers the polls', () => {
+  test('does the same if the leader answers the polls', () => {
+    tier('full');
     const lines = 'edition 0.6; no convergence; cluster of 3; elect 0; settle';
     const { verdict, notes } = run(lines, polls(0, 1e9, 'start'), [], { trace: false });
     expect([verdict, notes.join()]).toEqual(['passed', expect.stringContaining('gave up')]);
   });
 
-  test.runIf(IS_LONG)('does not blame nodes for the requests of clients', () => {
+  test('does not blame nodes for the requests of clients', () => {
+    tier('full');
     const lines = `edition 0.6; ${LED}; repeat 2000 times; client 1 sends a; end; settle`;
     const { verdict, failure } = run(lines, usual, [], { trace: false });
     expect([verdict, failure?.property, failure?.statement]).toEqual([

@@ -8,7 +8,7 @@ import type { FaultModel } from '../../sim/common/model.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import type { Switch } from '../../tools/designs/raft/index.ts';
 import { failedConformanceChecks, randomRun } from '../../tools/designs/trial.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
 import {
   changing,
   type Habit,
@@ -215,7 +215,7 @@ describe('a disk thread', () => {
     expect(failedConformanceChecks(() => libraryWith([hasDiskThread]))).toEqual([]);
   });
 
-  test.each(Array.from({ length: IS_LONG ? 40 : 2 }, (_, seed) => `${seed}`))(
+  test.each(Array.from({ length: sweep(40, 2, 'long') }, (_, seed) => `${seed}`))(
     'passes run %s',
     (seed) => {
       const create = () => libraryWith([repeatsMembers, hasDiskThread]);

@@ -6,7 +6,7 @@ import type { HelloAnswer } from '../../sim/protocol/index.ts';
 import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { failureLine, runSuite, suiteTests } from '../../tools/designs/suite.ts';
-import { IS_LONG, partOf } from '../setup/sweep.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 import { edited } from './planted.ts';
 
 /** Each requirement, and the test of it that needs no more than changes of one voter. */
@@ -45,8 +45,9 @@ function offering(create: () => Answerer, can: HelloAnswer['can']): () => Answer
 const ALL = [...Object.values(REQUIRED), DEADLOCK];
 /** `required-calls` cannot change members. */
 const CHANGING = DESIGNS.filter((design) => design !== 'required-calls');
+const MANY = sampleOf(CHANGING, Math.ceil(CHANGING.length / 4), 'full');
 
-test.each(IS_LONG ? partOf(CHANGING, 4) : ['like-microraft'])('they pass on %s', (design) => {
+test.each(sweep(MANY, ['like-microraft'], 'long'))('they pass on %s', (design) => {
   expectToPass(() => createDesign(design), ALL);
 });
 

@@ -3,13 +3,14 @@
 import { expect, test } from 'vitest';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { failureLine, runSuite, suiteTests } from '../../tools/designs/suite.ts';
-import { partOf } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
 
 const DESIGNS = ['no-no-op', 'required-calls', 'like-hashicorp', 'like-openraft', 'like-microraft'];
 const all = suiteTests();
 
 test.each(DESIGNS)('%s', (design) => {
-  const tests = partOf(all, DESIGNS.length, DESIGNS.indexOf(design));
+  const share = all.filter((_, at) => DESIGNS[at % DESIGNS.length] === design);
+  const tests = sweep(all, share, 'full');
   const results = runSuite(() => createDesign(design), tests);
   expect(results.flatMap((result) => failureLine(result) ?? [])).toEqual([]);
   const passed = results.filter(({ verdict }) => verdict === 'passed');

@@ -14,7 +14,7 @@ import { createRandomPort } from '../../fuzz/index.ts';
 import { withoutThreads } from '../cli/fuzz/local-workers.ts';
 import { hostIn } from '../cli/surroundings.ts';
 import { type Block, blocksOf, PAGES } from '../../tools/docs/pages.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { assertShown, commandsOf } from './transcripts.ts';
 
 const WITHIN = 'cluster of 5\nset 0.leaderTimeout to 0\ntick until all.commitIndex is 1\n';
@@ -126,12 +126,9 @@ for (const page of withExamples) {
           });
         }
       });
-    } else if (
-      block.language === 'console' &&
-      !['installed', 'adapters'].includes(block.word) &&
-      (IS_LONG || !hasSweep)
-    ) {
+    } else if (block.language === 'console' && !['installed', 'adapters'].includes(block.word)) {
       test.each(commandsOf(block.text))(`${place}: $command`, async (typed) => {
+        if (hasSweep) tier('long');
         if (isNpmLine(typed.command)) return;
         expect(typed.command).toMatch(/^whitewater /);
         const line = typed.command.replace(/^whitewater /, '');

@@ -1,10 +1,12 @@
 // Ten thousand texts: half of them are random characters, and half are damaged files.
 
 import { expect, it } from 'vitest';
-import { shareOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { exercise, mutation, noise } from './garbage.ts';
 
-const TEXTS = shareOf(5_000);
+tier('full');
+
+const TEXTS = 5_000;
 
 it('noise crashes nothing', () => {
   for (let seed = 0; seed < TEXTS; seed += 1) exercise(noise(seed), `noise ${seed}`);

@@ -5,7 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { parseFile } from '../../dsl/index.ts';
 import { exercise, mutation, noise } from './garbage.ts';
 import { NO_FILES } from './helpers.ts';
-import { IS_LONG, sweep } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 describe('garbage', () => {
   it('made of random characters is refused with a message', () => {
@@ -29,7 +30,8 @@ describe('huge input', () => {
     );
   });
 
-  it.runIf(IS_LONG)('on one line is read or refused without deep recursion', () => {
+  it('on one line is read or refused without deep recursion', () => {
+    tier('full');
     expect(within(`cluster of 3\nclient ${'x-'.repeat(1_000_000)}`)[0]).toMatchInlineSnapshot(
       `"line 2 has 2,000,007 characters; at most 100,000 are read"`,
     );
@@ -43,7 +45,8 @@ describe('huge input', () => {
     expect(within(`cluster of 3\ncheck ${'one leader and '.repeat(6_000)}no leader`)).toEqual([]);
   });
 
-  it.runIf(IS_LONG)('with many errors is not read to the end', () => {
+  it('with many errors is not read to the end', () => {
+    tier('full');
     const messages = within('what is this {\n'.repeat(sweep(600_000, 6_000)));
     expect(messages).toHaveLength(201);
     expect(messages.at(-1)).toMatchInlineSnapshot(

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { fateOfLine, GUESSED_LINES } from './guessed-lines.ts';
 import { fateOf } from './guesses.ts';
-import { IS_LONG, sampleOf } from '../setup/sweep.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const FOLDER = 'fixtures/guesses';
 
@@ -23,7 +23,10 @@ it.each(
 });
 
 it('no guessed line is misread without a warning', async () => {
-  const fates = sampleOf(GUESSED_LINES, 10).map((one) => `${fateOfLine(one)}: ${one.line}\n`);
+  const fates = sampleOf(GUESSED_LINES, 10, 'long').map(
+    (one) => `${fateOfLine(one)}: ${one.line}\n`,
+  );
   expect(fates.filter((fate) => !/^(?:right|warned|refused):/.test(fate))).toEqual([]);
-  if (IS_LONG) await expect(fates.join('')).toMatchFileSnapshot(`../../${FOLDER}/lines/fates.txt`);
+  if (fates.length === GUESSED_LINES.length)
+    await expect(fates.join('')).toMatchFileSnapshot(`../../${FOLDER}/lines/fates.txt`);
 });

@@ -14,7 +14,7 @@ import { BUGS, cleanTwin, runText, scenarioOf } from '../bugs/planted.ts';
 import { oddLibrary } from '../cli/odd-library.ts';
 import { parse } from '../dsl/helpers.ts';
 import { answerer } from '../protocol/core-adapter.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 function failureOf(lines: string, options: RunOptions = {}): Failure {
   const [item] = parse(lines.replaceAll('; ', '\n')).tests;
@@ -147,7 +147,8 @@ test.each([
   expect(signatureOf('p', now)).toBe(`p: ${numbered}`);
 });
 
-describe.runIf(IS_LONG)('with a planted bug', () => {
+describe('with a planted bug', () => {
+  tier('long');
   const planted = async (id: string, text: string, options?: RunOptions): Promise<Failure> =>
     runText(await plantBug(loadBug(join(BUGS, id))), text.replaceAll('; ', '\n'), options).failure!;
 

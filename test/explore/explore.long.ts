@@ -2,11 +2,13 @@
 
 import { describe, expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
-import { shareIn } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { bothWays, BUGS, explored, PLAIN } from './helpers.ts';
 
+tier('full');
+
 describe.each(BUGS.found)('explore $scope', ({ cluster, scope, worlds, bugs }) => {
-  it.each(shareIn(bugs))('finds %s, by a scenario that passes without the bug', async (id) => {
+  it.each(bugs)('finds %s, by a scenario that passes without the bug', async (id) => {
     const engine = await plantBug(loadBug(`fixtures/bugs/${id}`));
     const { search, result, plan } = explored(
       `${cluster}; explore ${scope}`,
@@ -20,13 +22,11 @@ describe.each(BUGS.found)('explore $scope', ({ cluster, scope, worlds, bugs }) =
   });
 });
 
-it.each(
-  shareIn([
-    `${PLAIN}; explore 2 terms, partitions`,
-    `${PLAIN}, batchEntriesMax 1; explore 2 terms, 1 command, 1 crash, 2 changes, 1 snapshot, 1 race, partitions, 4 lines`,
-    'cluster of 4 with jointConsensus off; explore 2 campaigns, 1 change, 1 partition, 4 lines',
-  ]),
-)('the core and whole worlds agree on %s', (text) => {
+it.each([
+  `${PLAIN}; explore 2 terms, partitions`,
+  `${PLAIN}, batchEntriesMax 1; explore 2 terms, 1 command, 1 crash, 2 changes, 1 snapshot, 1 race, partitions, 4 lines`,
+  'cluster of 4 with jointConsensus off; explore 2 campaigns, 1 change, 1 partition, 4 lines',
+])('the core and whole worlds agree on %s', (text) => {
   const [core, worlds] = bothWays(text);
   expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted', abandoned: 0 });
 });

@@ -7,7 +7,8 @@ import { bugIds, loadBug, plantBug } from '../../tools/planting/index.ts';
 import { folderWith, hostIn, until, whitewater } from '../cli/surroundings.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import { bothWays, BUGS, explored, PLAIN } from './helpers.ts';
-import { IS_LONG, sampleOf } from '../setup/sweep.ts';
+import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const TWO_LEADERS = `${PLAIN}; never 0.state is leader and 1.state is leader; explore 2 terms, partitions`;
 
@@ -44,20 +45,21 @@ describe('a search', () => {
     expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted', abandoned: 0 });
   });
 
-  it.runIf(IS_LONG)('counts the same in both ways if partitions cover the node that joins', () => {
+  it('counts the same in both ways if partitions cover the node that joins', () => {
+    tier('long');
     const [core, worlds] = bothWays(
       'edition 0.9; cluster of 2; campaign 0; settle; isolate 1; explore 1 change, 2 partitions',
     );
     expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted' });
   });
 
-  if (IS_LONG)
-    it('counts the same if it has to forget its calls', () => {
-      const text = `${PLAIN}; explore 2 terms, partitions`;
-      expect(explored(text, { explore: { megabytes: 1 } }).search.states).toBe(
-        explored(text).search.states,
-      );
-    });
+  it('counts the same if it has to forget its calls', () => {
+    tier('long');
+    const text = `${PLAIN}; explore 2 terms, partitions`;
+    expect(explored(text, { explore: { megabytes: 1 } }).search.states).toBe(
+      explored(text).search.states,
+    );
+  });
 
   it('leaves the test as it was if nothing breaks', () => {
     const around = (line: string) =>
@@ -69,7 +71,8 @@ describe('a search', () => {
     );
   });
 
-  it.runIf(IS_LONG)('finds the bug of Figure 8 in 6 lines, and not in 5', async () => {
+  it('finds the bug of Figure 8 in 6 lines, and not in 5', async () => {
+    tier('long');
     const engine = await plantBug(loadBug('fixtures/bugs/commit-old-term-by-count'));
     const text = `${PLAIN}, noOp off; explore 4 terms, 2 commands, partitions, 0 interruptions`;
     const { search, result, plan } = explored(text, {}, engine);
@@ -173,20 +176,20 @@ describe('the command', () => {
     expect((await whitewater(folder, ['run', '--strict', 'a.raft'])).status).toBe(0);
   });
 
-  if (IS_LONG)
-    it('says what it has covered at its memory limit', async () => {
-      const { status, out } = await whitewater(folderWith({}), [
-        'explore',
-        '--memory',
-        '1',
-        '--scope',
-        '2 terms, 1 command, partitions',
-      ]);
-      expect([status, out]).toEqual([
-        2,
-        expect.stringMatching(/limit of 1 MB after .* up to 7 lines/),
-      ]);
-    });
+  it('says what it has covered at its memory limit', async () => {
+    tier('long');
+    const { status, out } = await whitewater(folderWith({}), [
+      'explore',
+      '--memory',
+      '1',
+      '--scope',
+      '2 terms, 1 command, partitions',
+    ]);
+    expect([status, out]).toEqual([
+      2,
+      expect.stringMatching(/limit of 1 MB after .* up to 7 lines/),
+    ]);
+  });
 
   it('says what it has covered when it is interrupted', async () => {
     const host = hostIn(folderWith({}));

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parseFile, recordingText, type TestCase, TestRun } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { SITUATIONS } from '../../sim/index.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const TEXT = 'seed 4\ncluster of 3\nrun random until covered\n';
 
@@ -22,25 +22,23 @@ function run(text: string, record = false): TestRun {
   return running;
 }
 
-test.runIf(IS_LONG)(
-  'continues while new situations occur, and becomes a plan with the same hash',
-  () => {
-    const first = run(TEXT, true);
-    const result = first.result();
-    expect(result.verdict).toBe('passed');
-    expect(result.ticks).toBeGreaterThan(2_000);
-    expect(result.ticks).toBeLessThan(21_000);
-    const reached = Object.values(result.coverage?.situations ?? {}).filter((count) => count > 0);
-    expect(reached.length).toBeGreaterThan(20);
-    // The note is written before the cluster converges, which may add one more situation.
-    const ending = ` of ${SITUATIONS.length} coverage points reached`;
-    const [noted = ''] = result.notes.filter((note) => note.endsWith(ending));
-    expect(parseInt(noted, 10)).toBeGreaterThan(20);
-    expect(parseInt(noted, 10)).toBeLessThanOrEqual(reached.length);
-    const plan = recordingText(testIn(TEXT), first.recording);
-    expect(run(plan).result().hash).toBe(result.hash);
-  },
-);
+test('continues while new situations occur, and becomes a plan with the same hash', () => {
+  tier('long');
+  const first = run(TEXT, true);
+  const result = first.result();
+  expect(result.verdict).toBe('passed');
+  expect(result.ticks).toBeGreaterThan(2_000);
+  expect(result.ticks).toBeLessThan(21_000);
+  const reached = Object.values(result.coverage?.situations ?? {}).filter((count) => count > 0);
+  expect(reached.length).toBeGreaterThan(20);
+  // The note is written before the cluster converges, which may add one more situation.
+  const ending = ` of ${SITUATIONS.length} coverage points reached`;
+  const [noted = ''] = result.notes.filter((note) => note.endsWith(ending));
+  expect(parseInt(noted, 10)).toBeGreaterThan(20);
+  expect(parseInt(noted, 10)).toBeLessThanOrEqual(reached.length);
+  const plan = recordingText(testIn(TEXT), first.recording);
+  expect(run(plan).result().hash).toBe(result.hash);
+});
 
 test('works inside a loop and a definition', () => {
   const definition = 'define cover\n  run random until covered\nend\n';

@@ -9,7 +9,8 @@ import { Shrinker, type ShrinkEngine, type ShrinkOptions } from '../../fuzz/inde
 import { simplerTexts } from '../../fuzz/shrink/simpler-texts.ts';
 import { answersTo, findProperty, type PropertyId } from '../../sim/index.ts';
 import { BUGS, scenarioOf } from '../bugs/planted.ts';
-import { IS_LONG, sweep } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { linesWith } from '../excerpts.ts';
 
 const clean = { ...language, ...fuzz };
@@ -120,7 +121,8 @@ describe('a random run', async () => {
     }
   });
 
-  it.runIf(IS_LONG)('has the same result however its runs are divided', () => {
+  it('has the same result however its runs are divided', () => {
+    tier('full');
     const other = new Shrinker(engine, RANDOM_RUN, { ...options, budgetRuns: BUDGET });
     // Looking at the result so far changes nothing either.
     while (!other.advance(37)) expect(other.progress.statements).toBe(other.best.statements);
@@ -141,10 +143,8 @@ describe('a random run', async () => {
   });
 });
 
-if (IS_LONG)
-  describe('randomness', async () => {
-    const { engine, property } = await planted('inflight-quota-leak');
-    const text = `plan
+describe('randomness', () => {
+  const text = `plan
 seed 5
 cluster of 3 with batch 1, window 1
 campaign 0
@@ -159,19 +159,21 @@ client 1 writes x = 3
 tick to 190
 `;
 
-    it('is replaced by the one drop that matters', () => {
-      const { best } = shrunk(engine, text, {
-        property,
-        lenient: true,
-        clean,
-        budgetRuns: sweep(300, 120),
-      });
-      expect(best.text).toMatch(/^drop next append-request/m);
-      expect(best.text).not.toMatch(/%|seed/);
-      expect(brokenBy(engine, best.text)).toBe(property);
-      expect(brokenBy(clean, best.text)).toBeUndefined();
+  it('is replaced by the one drop that matters', async () => {
+    tier('full');
+    const { engine, property } = await planted('inflight-quota-leak');
+    const { best } = shrunk(engine, text, {
+      property,
+      lenient: true,
+      clean,
+      budgetRuns: sweep(300, 120),
     });
+    expect(best.text).toMatch(/^drop next append-request/m);
+    expect(best.text).not.toMatch(/%|seed/);
+    expect(brokenBy(engine, best.text)).toBe(property);
+    expect(brokenBy(clean, best.text)).toBeUndefined();
   });
+});
 
 describe('simpler texts of a line', () => {
   it.each([
@@ -204,20 +206,20 @@ describe('a budget', () => {
   );
 
   // The shrinker is complete only after a sweep over thousands of random changes.
-  if (IS_LONG)
-    it('that is large enough leads to a complete result', () => {
-      const small = 'cluster of 2\ntick 40\ncheck 1.term is 9\n';
-      const shrinker = new Shrinker(language, small, { budgetRuns: 5_000 });
-      while (!shrinker.advance(100)) continue;
-      expect(shrinker.isCut).toBe(false);
-      expect(shrinker.progress.runs).toBeLessThan(5_000);
-    });
+  it('that is large enough leads to a complete result', () => {
+    tier('full');
+    const small = 'cluster of 2\ntick 40\ncheck 1.term is 9\n';
+    const shrinker = new Shrinker(language, small, { budgetRuns: 5_000 });
+    while (!shrinker.advance(100)) continue;
+    expect(shrinker.isCut).toBe(false);
+    expect(shrinker.progress.runs).toBeLessThan(5_000);
+  });
 });
 
 describe('a failed check', () => {
-  if (IS_LONG)
-    it('stays the statement that fails', () => {
-      const text = `cluster of 5
+  it('stays the statement that fails', () => {
+    tier('full');
+    const text = `cluster of 5
 tick 40
 client 1 writes x = 5
 tick 20
@@ -226,15 +228,16 @@ tick 20
 check 2.term is 9
 tick 30
 `;
-      const { best } = shrunk(language, text, { budgetRuns: 700 });
-      // In term 0, no node would have campaigned yet, which is a different reason.
-      expect(statementsOf(best.text)).toEqual(['cluster of 1', 'campaign 0', 'check 0.term is 9']);
-      expect(linesWith(best.text, '# 0.term is 9')).toMatchInlineSnapshot(
-        `"# 0.term is 9 is false: n0.term is 1"`,
-      );
-    });
+    const { best } = shrunk(language, text, { budgetRuns: 700 });
+    // In term 0, no node would have campaigned yet, which is a different reason.
+    expect(statementsOf(best.text)).toEqual(['cluster of 1', 'campaign 0', 'check 0.term is 9']);
+    expect(linesWith(best.text, '# 0.term is 9')).toMatchInlineSnapshot(
+      `"# 0.term is 9 is false: n0.term is 1"`,
+    );
+  });
 
-  it.runIf(IS_LONG)('keeps its reason', () => {
+  it('keeps its reason', () => {
+    tier('full');
     const text = `cluster of 5
 set 0.leaderTimeout to 0
 tick until 0.state is leader
@@ -260,9 +263,9 @@ check one leader
 `);
   });
 
-  if (IS_LONG)
-    it('does not fail because nothing has been written yet', () => {
-      const text = `cluster of 3
+  it('does not fail because nothing has been written yet', () => {
+    tier('full');
+    const text = `cluster of 3
 tick 40
 client 1 writes x = 1
 tick 20
@@ -272,10 +275,10 @@ crash 1
 check 0.stateMachine.x is 3
 check 2.term is 50
 `;
-      const { best } = shrunk(language, text, { budgetRuns: sweep(300, 120) });
-      expect(best.text).toContain('check 0.stateMachine.x is 3\n');
-      expect(best.text).toMatch(/^client \d writes x = /m);
-    });
+    const { best } = shrunk(language, text, { budgetRuns: sweep(300, 120) });
+    expect(best.text).toContain('check 0.stateMachine.x is 3\n');
+    expect(best.text).toMatch(/^client \d writes x = /m);
+  });
 
   it.each(['tick until 0.term is 9 within 30', 'eventually 0.term is 9 within 30'])(
     'keeps its words: %s',

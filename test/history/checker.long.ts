@@ -1,4 +1,4 @@
-import { shareOf } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
 import { testSmallHistories } from './small-histories.ts';
 
-testSmallHistories(shareOf(50_000));
+testSmallHistories(sweep(50_000, 5_000, 'full'));

@@ -4,7 +4,7 @@
 
 import assert from 'node:assert/strict';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
-import { IS_FULL } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
 import { checkAction, checkRecipe, lintWorkflows } from './ci.ts';
 import { checkCommands, checkMainCommands } from './commands.ts';
 import { checkGuide } from './guide.ts';
@@ -93,8 +93,8 @@ const GROUPS: Partial<Record<string, Parts>> = {
   steps: STEPS,
 };
 
-/** Plain `.ci/run` leaves them out. */
-const ONLY_IN_FULL = [
+/** Below the tier `full`, a group leaves these parts out. */
+const DEAREST = [
   // `node24` types the same commands.
   ...['git', 'node22'],
   // `vitest4` has the same tests.
@@ -108,7 +108,7 @@ const ONLY_IN_FULL = [
 const named = process.argv
   .slice(2)
   .flatMap((name) => Object.keys(GROUPS[name] ?? { [name]: null }))
-  .filter((name, _, all) => IS_FULL || all.length === 1 || !ONLY_IN_FULL.includes(name));
+  .filter((name, _, all) => all.length === 1 || !sweep([], DEAREST, 'full').includes(name));
 const names = Object.keys(PARTS);
 for (const name of named) assert(names.includes(name), `the parts are: ${names.join(', ')}`);
 for (const name of named.length > 0 ? named : names) {

@@ -10,7 +10,7 @@ import { RandomRun } from '../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import { Adapter, checkConformance } from '../../sim/protocol/index.ts';
 import { folderWith } from '../cli/surroundings.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 type Edit = readonly [before: string, after: string];
 
@@ -78,7 +78,8 @@ describe('a correct Raft', () => {
     expect([verdict, failure?.message]).toEqual(['passed', undefined]);
   });
 
-  test.runIf(IS_LONG)('passes random runs', () => {
+  test('passes random runs', () => {
+    tier('long');
     const raft = queued();
     for (let at = 1; at <= 20; at++) {
       const spec = { seed: `1.${at}`, overrides: {}, edition: NEWEST_EDITION };

@@ -7,7 +7,8 @@ import type * as Lsp from 'vscode-languageserver';
 import { runProcess } from '../cli/built-command.ts';
 import { at, editorFor, marked } from './editor.ts';
 import { CAN_LINK } from '../platform.ts';
-import { IS_LONG, sampleOf, sweep } from '../setup/sweep.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const { client, folder, open, save } = editorFor();
 
@@ -90,7 +91,8 @@ describe('an endless test', () => {
     expect((await client.hints('endless.raft'))[2]).toMatch(/^→ tick 3 /);
   });
 
-  test.runIf(IS_LONG)('gives way even within a tick that never pauses', async () => {
+  test('gives way even within a tick that never pauses', async () => {
+    tier('long');
     await client.write('wide.raft', `cluster of 1001\n${'campaign all\n'.repeat(99)}settle`);
     await client.ask('documentSymbol', 'wide.raft');
     await client.write('wide.raft', 'cluster of 1\ntick 3');

@@ -5,7 +5,8 @@ import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { type LiveRun, parseFile, runLive, runTest } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import { IS_LONG, sweep } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const read = (path: string) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined);
 
@@ -31,7 +32,8 @@ test('a live run has the result of `run`', () => {
   expect(compared).toBeGreaterThan(files.length / sweep(16, 100));
 });
 
-test.runIf(IS_LONG)('a search spends the budget, although no time passes', () => {
+test('a search spends the budget, although no time passes', () => {
+  tier('long');
   const text = 'cluster of 3\ntick 1\nexplore 9 terms, 3 commands, 2 crashes, 12 lines';
   const run = finished(runLive(parseFile('a.raft', text).tests[0], { budget: 100 }));
   expect([run.isOverBudget, run.line, run.result]).toEqual([true, 3, undefined]);

@@ -6,7 +6,8 @@ import { RandomRun } from '../../fuzz/index.ts';
 import { Adapter, AdapterFailure, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import type { Raft, RaftFactory } from '../../sim/index.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
-import { IS_LONG, sweep } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const HELLO = {
   protocol: 1,
@@ -230,7 +231,8 @@ function withoutLookAhead(factory: RaftFactory): RaftFactory {
   return { about: factory.about, begin, end: () => factory.end() };
 }
 
-test.runIf(IS_LONG)('looking ahead changes nothing', () => {
+test('looking ahead changes nothing', () => {
+  tier('long');
   const hashOf = (seed: string, raft: RaftFactory): string => {
     const spec = { seed, profile: 'everything', overrides: { nodes: 5 } } as const;
     const run = new RandomRun(spec, { raft });

@@ -14,7 +14,7 @@ import {
 } from '../../sim/protocol/index.ts';
 import type { AdapterMessage, Status } from '../../sim/protocol/messages.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
-import { IS_LONG, sampleOf } from '../setup/sweep.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 import { type Answer, answering, type Mistake, starting } from './mistakes.ts';
 
 type Reports = NonNullable<HelloAnswer['reports']>;
@@ -83,7 +83,7 @@ const STEPS: readonly Reports[] = [[], ['status'], ['status', 'messages'], ['sta
 
 describe.each(sampleOf(STEPS, 1).map((reports) => [reports]))('with the reports %j', (reports) => {
   test('a correct adapter passes, and what needs more is skipped', () => {
-    const results = resultsOf('blocking', [reporting(reports)], IS_LONG ? '' : 'a re');
+    const results = resultsOf('blocking', [reporting(reports)], sweep('', 'a re', 'long'));
     expect(failuresIn(results)).toEqual([]);
     expect(results.find(({ name }) => name === 'a restart')?.outcome).toBe('passed');
     const unreported = results.flatMap((result) => result.unreported ?? []);

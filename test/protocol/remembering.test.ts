@@ -11,7 +11,8 @@ import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { answerer } from './core-adapter.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import type { Answer } from './mistakes.ts';
-import { IS_LONG, sweep } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 /** An adapter that passes for a process, in which each answer has so many characters. */
 function distant(create: () => Answer, length = 100) {
@@ -102,14 +103,14 @@ function panicking(panics: (ticks: number) => boolean): () => Answer {
 
 const PANIC = 'cluster of 1\nno convergence\ntick 20\ntick 20\ncampaign 0\n';
 
-if (IS_LONG)
-  test('a shrunk test is the same as without memory', () => {
-    const create = (): (() => Answer) => panicking((ticks) => ticks >= 7);
-    const text = shrunk(distant(create()).adapter, PANIC);
-    expect(text).toContain('tick 7\n');
-    const inProcess = create();
-    expect(text).toBe(shrunk(new Adapter(() => connectionTo(inProcess)), PANIC));
-  });
+test('a shrunk test is the same as without memory', () => {
+  tier('long');
+  const create = (): (() => Answer) => panicking((ticks) => ticks >= 7);
+  const text = shrunk(distant(create()).adapter, PANIC);
+  expect(text).toContain('tick 7\n');
+  const inProcess = create();
+  expect(text).toBe(shrunk(new Adapter(() => connectionTo(inProcess)), PANIC));
+});
 
 test('a shrunk test fails with the adapter itself, not only with an answer that it gave once', () => {
   let isFirst = true;
@@ -150,23 +151,21 @@ createInterface({ input: process.stdin }).on('line', (line) => {
 });
 `;
 
-test.runIf(IS_LONG)(
-  '--check-determinism and check-adapter ask the adapter every time',
-  async () => {
-    const remembering = vi.spyOn(Adapter.prototype, 'remembering');
-    onTestFinished(() => remembering.mockRestore());
-    withoutThreads();
-    const folder = folderWith({
-      'adapter.mjs': FICKLE,
-      'a.raft': 'cluster of 2\nno convergence\ncampaign 0\ntick 2\n',
-    });
-    const adapter = `"${process.execPath}" "${folder}/adapter.mjs"`;
-    const twice = await whitewater(folder, ['run', '--check-determinism', '--adapter', adapter]);
-    expect(twice.status).toBe(3);
-    const sound = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
-    expect(
-      (await whitewater(folder, ['check-adapter', sound, ...sweep([], ['--grep', 'same'])])).status,
-    ).toBe(0);
-    expect(remembering).not.toHaveBeenCalled();
-  },
-);
+test('--check-determinism and check-adapter ask the adapter every time', async () => {
+  tier('long');
+  const remembering = vi.spyOn(Adapter.prototype, 'remembering');
+  onTestFinished(() => remembering.mockRestore());
+  withoutThreads();
+  const folder = folderWith({
+    'adapter.mjs': FICKLE,
+    'a.raft': 'cluster of 2\nno convergence\ncampaign 0\ntick 2\n',
+  });
+  const adapter = `"${process.execPath}" "${folder}/adapter.mjs"`;
+  const twice = await whitewater(folder, ['run', '--check-determinism', '--adapter', adapter]);
+  expect(twice.status).toBe(3);
+  const sound = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
+  expect(
+    (await whitewater(folder, ['check-adapter', sound, ...sweep([], ['--grep', 'same'])])).status,
+  ).toBe(0);
+  expect(remembering).not.toHaveBeenCalled();
+});

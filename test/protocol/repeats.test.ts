@@ -7,7 +7,8 @@ import { type AdapterOutput, connectionTo } from '../../sim/protocol/index.ts';
 import { countCalls, randomScenario } from '../../tools/bench/count-calls.ts';
 import { shippedAdapters } from '../../tools/bench/shipped.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
-import { IS_LONG, partOf, sweep } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import type { Answer } from './mistakes.ts';
 
 /** After its nth message, a node makes `count(n)` writes in a row that change nothing. */
@@ -47,10 +48,11 @@ test('a library with blocking storage, in a random run', () => {
 });
 
 const SHIPPED = shippedAdapters('.').flatMap((name) =>
-  partOf([200, 2000], 2).map((ticks) => ({ name, ticks })),
+  sweep([200, 2000], [200], 'full').map((ticks) => ({ name, ticks })),
 );
 
-test.runIf(IS_LONG).each(SHIPPED)('$name in $ticks ticks', ({ name, ticks }) => {
+test.each(SHIPPED)('$name in $ticks ticks', ({ name, ticks }) => {
+  tier('long');
   const open = () => new AdapterProcess([`adapters/bin/${name}`], 60_000);
   const { calls, repeats } = countCalls(open, randomScenario(ticks));
   expect(calls).toBeGreaterThan(100);

@@ -6,7 +6,7 @@ import { RandomRun } from '../../fuzz/index.ts';
 import { type Connection, connectionTo } from '../../sim/protocol/index.ts';
 import { countingAdapter } from '../../tools/bench/count-calls.ts';
 import { templateAfter } from '../kits/typescript-template.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { partialAnswerer } from './partial-adapter.ts';
 
 function fuzz(open: () => Connection, seeds: readonly string[]) {
@@ -38,7 +38,8 @@ test('the TypeScript template needs at most two a tick, with the hashes of editi
   expect(perTick).toBeLessThanOrEqual(2);
 });
 
-test.runIf(IS_LONG).each([1, 2, 3])('so it does after step %i of its README', (steps) => {
+test.each([1, 2, 3])('so it does after step %i of its README', (steps) => {
+  tier('full');
   expect(fuzzTemplate(steps).perTick).toBeLessThanOrEqual(2);
 });
 

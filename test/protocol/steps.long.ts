@@ -4,10 +4,10 @@
 import { expect, it } from 'vitest';
 import { RandomRun } from '../../fuzz/index.ts';
 import { NEWEST_EDITION, type Report } from '../../sim/index.ts';
-import { IS_FULL } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
 import { partialAdapter } from './partial-adapter.ts';
 
-const RUNS = IS_FULL ? 20 : 7;
+const RUNS = sweep(20, 7, 'full');
 
 it.each<[string, readonly Report[], boolean, number]>([
   ['a black box', [], false, Number(process.env.WHITEWATER_BLACK_BOX_RUNS ?? 2 * RUNS)],

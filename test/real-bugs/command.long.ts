@@ -5,6 +5,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith } from '../cli/surroundings.ts';
+import { tier } from '../setup/tier.ts';
+
+tier('full');
 
 const SCENARIO = readFileSync('tools/real-bugs/scenarios/pysyncobj-forgotten-vote.raft', 'utf8');
 

@@ -2,10 +2,12 @@
 
 import { expect, it } from 'vitest';
 import { Coverage } from '../../sim/index.ts';
-import { shareOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { failureOf, scenarios } from './scenarios.ts';
 
-const SEEDS = shareOf(100);
+tier('full');
+
+const SEEDS = 100;
 const coverage = new Coverage(0);
 
 it.each(scenarios)('$name', ({ tests }) => {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { propose } from '../../core/index.ts';
 import { CORE, World, type WorldSetup } from '../../sim/index.ts';
 import { parseFile, runTest, TestRun } from '../../dsl/index.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 /** Sends every message again in the tick in which it arrives, without end. */
 function circle(world: World): World {
@@ -39,7 +39,8 @@ describe('a tick that does not end', () => {
     expect(violations).toHaveLength(1);
   });
 
-  it.runIf(IS_LONG)('may have a million events by default, and ends soon after', () => {
+  it('may have a million events by default, and ends soon after', () => {
+    tier('long');
     const { violation, eventOrdinal } = untilHalted(circling());
     expect(violation?.message).toMatchInlineSnapshot(
       `"a tick does not end: tick 15 has more than 1,000,000 events"`,
@@ -65,23 +66,21 @@ describe('a tick that does not end', () => {
   });
 });
 
-it.runIf(IS_LONG)(
-  'a run whose messages multiply from tick to tick ends before memory is full',
-  () => {
-    const world = new World({ nodes: 3, seed: '1' });
-    world.onArrival = (message) => {
-      for (let copies = 0; copies < 10; copies += 1) {
-        world.network.wheel.put(message, -1, world.now + 1, world.now);
-      }
-      return true;
-    };
-    const { violation, now } = untilHalted(world);
-    expect(violation?.message).toContain(` ${now}`);
-    expect(violation?.message).toMatchInlineSnapshot(
-      `"messages multiply without end: 2,000,400 are in flight in tick 20"`,
-    );
-  },
-);
+it('a run whose messages multiply from tick to tick ends before memory is full', () => {
+  tier('long');
+  const world = new World({ nodes: 3, seed: '1' });
+  world.onArrival = (message) => {
+    for (let copies = 0; copies < 10; copies += 1) {
+      world.network.wheel.put(message, -1, world.now + 1, world.now);
+    }
+    return true;
+  };
+  const { violation, now } = untilHalted(world);
+  expect(violation?.message).toContain(` ${now}`);
+  expect(violation?.message).toMatchInlineSnapshot(
+    `"messages multiply without end: 2,000,400 are in flight in tick 20"`,
+  );
+});
 
 describe('the limit', () => {
   const files = { read: (): undefined => undefined };
@@ -167,7 +166,8 @@ describe('in edition 0.6', () => {
     expect(untilHalted(world).violation?.rule).toBe('flood');
   });
 
-  it.runIf(IS_LONG)('a log that grows with every acknowledgement is named', () => {
+  it('a log that grows with every acknowledgement is named', () => {
+    tier('long');
     const step: typeof CORE.step = (node, message, out) => {
       CORE.step(node, message, out);
       if (message.kind === 'append-response') propose(node, 'a', { client: 0, sequence: 0 }, out);
@@ -202,7 +202,8 @@ describe('in edition 0.6', () => {
     );
   });
 
-  it.runIf(IS_LONG)('a node may catch up on a long log entry by entry, within one tick', () => {
+  it('a node may catch up on a long log entry by entry, within one tick', () => {
+    tier('long');
     const lines = [
       'set network.latency to 0',
       'set all.batchEntriesMax to 1',

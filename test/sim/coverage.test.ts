@@ -12,7 +12,7 @@ import {
 } from '../../sim/index.ts';
 import { memberTick, memberWorld } from './member-storm.ts';
 import { runStorm, stormTick } from './storm.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 /** The coverage of a world that records it. */
 function coverageOf({ coverage }: { coverage: { coverage: Coverage } | null }): Coverage {
@@ -96,7 +96,8 @@ describe('coverage', () => {
   });
 });
 
-test.runIf(IS_LONG)('random runs reach most situations, but none of them in every run', () => {
+test('random runs reach most situations, but none of them in every run', () => {
+  tier('long');
   const sum = new Coverage(0);
   for (let number = 0; number < 24; number++) {
     const world = memberWorld(`members-${number}`, { coverage: true });

@@ -9,7 +9,7 @@ import { createDesign } from '../../tools/designs/designs.ts';
 import { runText } from '../designs/run-text.ts';
 import { run } from '../dsl/helpers.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
-import { IS_LONG } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const skeleton = () => new Adapter(() => connectionTo(createAdapter));
 const design = (name: string) => new Adapter(() => connectionTo(() => createDesign(name)));
@@ -64,37 +64,34 @@ describe('random runs', () => {
     });
   }
 
-  test.runIf(IS_LONG)(
-    'count only faults that were carried out, and ask a majority to recover alone',
-    () => {
-      const runs = runsOn(skeleton());
-      const faults = runs.flatMap((random) => [...random.faults]);
-      expect(faults).toContain('crashes');
-      expect(faults).not.toContain('reconfigurations');
-      const codes = runs.flatMap((random) => codesOf(random.result()));
-      expect(codes).toContain('skipped statements/needs-changes');
-      expect(runs.filter((random) => !random.planText().includes('recover alone'))).toEqual([]);
-    },
-  );
+  test('count only faults that were carried out, and ask a majority to recover alone', () => {
+    tier('long');
+    const runs = runsOn(skeleton());
+    const faults = runs.flatMap((random) => [...random.faults]);
+    expect(faults).toContain('crashes');
+    expect(faults).not.toContain('reconfigurations');
+    const codes = runs.flatMap((random) => codesOf(random.result()));
+    expect(codes).toContain('skipped statements/needs-changes');
+    expect(runs.filter((random) => !random.planText().includes('recover alone'))).toEqual([]);
+  });
 
-  test.runIf(IS_LONG)(
-    'keep a timeout that fits their latencies, if only the shortest can be chosen',
-    () => {
-      const create = () => {
-        const answer = createAdapter();
-        return (call: Call) =>
-          call.call === 'hello' ? { ...(answer(call) as object), options: [] } : answer(call);
-      };
-      const plans = runsOn(new Adapter(() => connectionTo(create))).map((random) =>
-        random.planText(),
-      );
-      const ranges = [...plans.join('').matchAll(/electionTimeout (\d+)\.\.(\d+)/g)];
-      expect(ranges.length).toBeGreaterThan(3);
-      for (const [, least, most] of ranges) expect(Number(most)).toBe(2 * Number(least));
-    },
-  );
+  test('keep a timeout that fits their latencies, if only the shortest can be chosen', () => {
+    tier('long');
+    const create = () => {
+      const answer = createAdapter();
+      return (call: Call) =>
+        call.call === 'hello' ? { ...(answer(call) as object), options: [] } : answer(call);
+    };
+    const plans = runsOn(new Adapter(() => connectionTo(create))).map((random) =>
+      random.planText(),
+    );
+    const ranges = [...plans.join('').matchAll(/electionTimeout (\d+)\.\.(\d+)/g)];
+    expect(ranges.length).toBeGreaterThan(3);
+    for (const [, least, most] of ranges) expect(Number(most)).toBe(2 * Number(least));
+  });
 
-  test.runIf(IS_LONG)('go on without the start that a design cannot have', () => {
+  test('go on without the start that a design cannot have', () => {
+    tier('long');
     const results = runsOn(design('first-entry')).map((random) => random.result());
     expect(new Set(results.map(({ verdict }) => verdict))).toEqual(new Set(['passed']));
     expect(results.flatMap(codesOf)).toContain('skipped options/needs-given-logs');

@@ -11,7 +11,8 @@ import { decodeLink, encodeLink, packRun, unpackRun } from '../../apps/web/data/
 import { start } from '../cli/built-command.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { fuzz, newProgress, OLD_PROGRESS, released, traceOf, VERSION } from './samples.ts';
-import { IS_LONG, sampleOf, sweep } from '../setup/sweep.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { lastLines } from '../excerpts.ts';
 
 const PLACES = Number(process.env.DAMAGE_PLACES ?? sweep(20, 3));
@@ -115,7 +116,8 @@ test('a damaged page says so', async () => {
   }
 });
 
-test.runIf(IS_LONG)('a damaged code cache is replaced', async () => {
+test('a damaged code cache is replaced', async () => {
+  tier('long');
   const folder = folderWith({ 'a.raft': 'cluster of 1\n' });
   const { child, ended } = start(folder, ['run']);
   await ended;

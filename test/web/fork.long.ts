@@ -2,12 +2,12 @@
 
 import { expect, it } from 'vitest';
 import { scenarios } from '../scenarios/scenarios.ts';
-import { shareIn } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { checkForks } from './forks.ts';
 
-const SHARE = shareIn(scenarios);
+tier('full');
 
-it.each(SHARE)('$name keeps its past in every fork', ({ text }) => {
+it.each(scenarios)('$name keeps its past in every fork', ({ text }) => {
   const limits = [
     // Not every final recovery can be written out.
     /change the final recovery/,

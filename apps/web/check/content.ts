@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { globSync } from 'tinyglobby';
-import { shareIn } from '../../../test/setup/sweep.ts';
+import { sampleOf } from '../../../test/setup/sweep.ts';
 import { GALLERY, STORIES } from '../content/index.ts';
 import { narrate } from '../content/narration.ts';
 import { ROOT, settled } from './browser.ts';
@@ -80,7 +80,8 @@ check('every exhibit fails with its bug, and passes without', async (page) => {
 check(
   'shipped scenarios open from their links, with the hash that Node computes',
   async (page) => {
-    const files = shareIn(globSync('scenarios/**/*.raft', { cwd: ROOT }).sort());
+    const all = globSync('scenarios/**/*.raft', { cwd: ROOT }).sort();
+    const files = sampleOf(all, Math.ceil(all.length / 10), 'full');
     assert.ok(files.length > 0);
     for (const file of files) {
       await visit(page, await linkTo(read(file), { file }));

@@ -49,15 +49,15 @@ async function designOf({ design, edits }: DesignTrial): Promise<() => Answerer>
   return edits === undefined ? () => createDesign(design) : await edited(design, edits);
 }
 
-/** The results as a written test and as a plan. */
-export async function runTrial(trial: Trial): Promise<TestResult[]> {
-  const both = [false, true].map((plan) => ({ edition: NEWEST_EDITION, ...trial.options, plan }));
-  if ('given' in trial) return both.map((options) => runCase(trial, 'fast', options));
+/** The results as a written test and as a plan, or only in the forms of `asPlan`. */
+export async function runTrial(trial: Trial, asPlan = [false, true]): Promise<TestResult[]> {
+  const forms = asPlan.map((plan) => ({ edition: NEWEST_EDITION, ...trial.options, plan }));
+  if ('given' in trial) return forms.map((options) => runCase(trial, 'fast', options));
   const { lines } = trial;
   const create = 'library' in trial ? trial.library : await designOf(trial);
   const { tests, diagnostics } = parseFile('trial.raft', `${lines.replaceAll('; ', '\n')}\n`);
   if (tests.length === 0) throw new Error(`${diagnostics[0].message} in ${lines}`);
-  return both.map((options) =>
+  return forms.map((options) =>
     runTest(tests[0], { raft: new Adapter(() => connectionTo(create)), ...options }),
   );
 }

@@ -8,7 +8,7 @@ import { ticketOf } from '../../../fuzz/index.ts';
 import { runProcess, start } from '../built-command.ts';
 import { folderWith, hostIn, until, whitewater } from '../surroundings.ts';
 import { campaign } from './local-workers.ts';
-import { IS_LONG } from '../../setup/sweep.ts';
+import { tier } from '../../setup/tier.ts';
 import { lastLines } from '../../excerpts.ts';
 
 const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
@@ -39,55 +39,53 @@ describe('a campaign on threads', () => {
     '2',
   ];
 
-  test.runIf(IS_LONG)(
-    'has the same hashes when each run is repeated on other threads in reverse order, with any number of jobs',
-    async () => {
-      const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
-      expect(audited.out).toMatchInlineSnapshot(`
-        "✓ 24 runs on the built-in Raft: 24 passed, each made twice with the same hash  (seed 1, hash 81aa0c778f91c482, <time>)
-        Some checks did not apply. For details, add --verbose.
-        "
-      `);
-      expect(audited.status).toBe(0);
-      const plain = await campaign(hostIn(folderWith({})), {
-        ...{ edition: '0.8', runs: 24, profile: 'network', ticks: '10', nodes: '2' },
-      });
-      expect(hashIn(plain)).toBe(hashIn(audited));
-    },
-  );
-
-  if (IS_LONG)
-    test('has the same hash after being killed and interrupted', async () => {
-      const folder = folderWith({});
-      const out = join(folder, 'whitewater-out');
-      /** The saved progress, whose text changes with every state. */
-      const progress = (): string => {
-        const name = existsSync(out) && readdirSync(out).find((each) => each.endsWith('.json'));
-        return name ? readFileSync(join(out, name), 'utf8') : '';
-      };
-      for (const signal of ['SIGKILL', 'SIGINT'] as const) {
-        const before = progress();
-        const { child, ended } = start(folder, words);
-        const hasMoved = () =>
-          !['', before].includes(progress()) && !progress().includes('"runs":0,');
-        await until(() => hasMoved() || child.exitCode !== null);
-        child.kill(signal);
-        const { status } = await ended;
-        expect([null, 0, 130]).toContain(status);
-      }
-      const last = await runProcess(folder, words);
-      expect(lastLines(last.out).split('  ')[0]).toMatchInlineSnapshot(
-        `"Some checks did not apply. For details, add --verbose."`,
-      );
-      const whole = {
-        edition: '0.8' as const,
-        runs: 24,
-        profile: 'network',
-        ticks: '10',
-        nodes: '2',
-      };
-      expect(hashIn(last)).toBe(hashIn(await campaign(hostIn(folderWith({})), whole)));
+  test('has the same hashes when each run is repeated on other threads in reverse order, with any number of jobs', async () => {
+    tier('long');
+    const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
+    expect(audited.out).toMatchInlineSnapshot(`
+      "✓ 24 runs on the built-in Raft: 24 passed, each made twice with the same hash  (seed 1, hash 81aa0c778f91c482, <time>)
+      Some checks did not apply. For details, add --verbose.
+      "
+    `);
+    expect(audited.status).toBe(0);
+    const plain = await campaign(hostIn(folderWith({})), {
+      ...{ edition: '0.8', runs: 24, profile: 'network', ticks: '10', nodes: '2' },
     });
+    expect(hashIn(plain)).toBe(hashIn(audited));
+  });
+
+  test('has the same hash after being killed and interrupted', async () => {
+    tier('long');
+    const folder = folderWith({});
+    const out = join(folder, 'whitewater-out');
+    /** The saved progress, whose text changes with every state. */
+    const progress = (): string => {
+      const name = existsSync(out) && readdirSync(out).find((each) => each.endsWith('.json'));
+      return name ? readFileSync(join(out, name), 'utf8') : '';
+    };
+    for (const signal of ['SIGKILL', 'SIGINT'] as const) {
+      const before = progress();
+      const { child, ended } = start(folder, words);
+      const hasMoved = () =>
+        !['', before].includes(progress()) && !progress().includes('"runs":0,');
+      await until(() => hasMoved() || child.exitCode !== null);
+      child.kill(signal);
+      const { status } = await ended;
+      expect([null, 0, 130]).toContain(status);
+    }
+    const last = await runProcess(folder, words);
+    expect(lastLines(last.out).split('  ')[0]).toMatchInlineSnapshot(
+      `"Some checks did not apply. For details, add --verbose."`,
+    );
+    const whole = {
+      edition: '0.8' as const,
+      runs: 24,
+      profile: 'network',
+      ticks: '10',
+      nodes: '2',
+    };
+    expect(hashIn(last)).toBe(hashIn(await campaign(hostIn(folderWith({})), whole)));
+  });
 });
 
 describe('a ticket', () => {
@@ -152,7 +150,8 @@ describe('shrink', () => {
     expect(readFileSync(join(folder, 'small.raft'), 'utf8')).toBe(shrunk.text);
   });
 
-  test.runIf(IS_LONG)('keeps the smallest result so far when it is interrupted', async () => {
+  test('keeps the smallest result so far when it is interrupted', async () => {
+    tier('long');
     const storm = 'seed 1\ncluster of 5\nrun random 60 ticks with network\ncheck 0.term is 77\n';
     const folder = folderWith({ 'storm.raft': storm });
     const host = hostIn(folder);

@@ -8,7 +8,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, type Done, localSetup, objectsIn } from './local-workers.ts';
-import { IS_LONG, sampleOf, sweep } from '../../setup/sweep.ts';
+import { sampleOf, sweep } from '../../setup/sweep.ts';
+import { tier } from '../../setup/tier.ts';
 
 /** The number of calls that may change files before the process is killed or the disk is full. */
 const trouble = { after: Infinity, calls: 0, code: 'EKILLED' };
@@ -84,7 +85,8 @@ async function undisturbed(): Promise<unknown> {
 }
 
 describe.each(sampleOf(['EKILLED', 'ENOSPC'], 1))('a campaign that fails with %s', (code) => {
-  test.runIf(IS_LONG)('during any write has the same result when it is run again', async () => {
+  test('during any write has the same result when it is run again', async () => {
+    tier('long');
     const result = await undisturbed();
     let after = 0;
     // Each file takes three calls, so every kind of call fails once.

@@ -11,7 +11,7 @@ import { Coverage, SITUATIONS } from '../../../sim/index.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, type Done, localSetup, objectsIn } from './local-workers.ts';
 import { linesWith } from '../../excerpts.ts';
-import { IS_LONG } from '../../setup/sweep.ts';
+import { tier } from '../../setup/tier.ts';
 
 /** A bug that shows in about every fourth run. */
 const BUG = resolve('fixtures/bugs/quorum-too-small');
@@ -44,7 +44,8 @@ function summaryOf(done: Done): Record<string, unknown> {
 }
 
 describe('a campaign that finds bugs', () => {
-  test.runIf(IS_LONG)('reports and saves the same in any order of its batches', async () => {
+  test('reports and saves the same in any order of its batches', async () => {
+    tier('long');
     const folders = [folderWith({}), folderWith({})] as const;
     const one = await campaign(hostIn(folders[0]), { ...FINDS, jobs: 1, json: true });
     const four = await campaign(hostIn(folders[1]), { ...FINDS, jobs: 4, json: true });
@@ -84,7 +85,8 @@ describe('a campaign that finds bugs', () => {
     expect(healed.status).toBe(0);
   });
 
-  test.runIf(IS_LONG)('keeps its saved files when it is repeated with the same seed', async () => {
+  test('keeps its saved files when it is repeated with the same seed', async () => {
+    tier('long');
     const folder = folderWith({});
     await campaign(hostIn(folder), FINDS);
     const saved = filesIn(join(folder, 'found'));
@@ -240,30 +242,28 @@ test('failures whose messages differ only in nodes, values and numbers have the 
   expect(signatureOf('p', 'c4 read y = nil from n0, and n2 holds "c" at 1@1')).not.toBe(one);
 });
 
-test.runIf(IS_LONG)(
-  'a campaign ends after a given time as well as after a number of runs, and accepts a limit of many years',
-  async () => {
-    const host = hostIn(folderWith({}));
-    let now = 0;
-    const clock = { ...host, now: () => (now += 200) };
-    const timed = await campaign(clock, {
-      seconds: 1,
-      profile: 'clients',
-      nodes: '1',
-      ticks: '10',
-      json: true,
-    });
-    expect(summaryOf(timed)).toMatchObject({ interrupted: false, status: 0 });
-    expect(summaryOf(timed).runs).toBeGreaterThan(0);
-    const options = {
-      runs: 3,
-      minutes: 1000000,
-      profile: 'clients',
-      nodes: '1',
-      ticks: '10',
-      json: true,
-    };
-    const long = await campaign(hostIn(folderWith({})), options);
-    expect(summaryOf(long)).toMatchObject({ runs: 3, status: 0 });
-  },
-);
+test('a campaign ends after a given time as well as after a number of runs, and accepts a limit of many years', async () => {
+  tier('long');
+  const host = hostIn(folderWith({}));
+  let now = 0;
+  const clock = { ...host, now: () => (now += 200) };
+  const timed = await campaign(clock, {
+    seconds: 1,
+    profile: 'clients',
+    nodes: '1',
+    ticks: '10',
+    json: true,
+  });
+  expect(summaryOf(timed)).toMatchObject({ interrupted: false, status: 0 });
+  expect(summaryOf(timed).runs).toBeGreaterThan(0);
+  const options = {
+    runs: 3,
+    minutes: 1000000,
+    profile: 'clients',
+    nodes: '1',
+    ticks: '10',
+    json: true,
+  };
+  const long = await campaign(hostIn(folderWith({})), options);
+  expect(summaryOf(long)).toMatchObject({ runs: 3, status: 0 });
+});

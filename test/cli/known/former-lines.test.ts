@@ -10,7 +10,7 @@ import { FORMAT, type KnownCase, type KnownFile } from '../../../apps/system/kno
 import { formerLines, presentForms } from '../../../apps/system/known/former-lines.ts';
 import { KnownFindings } from '../../../apps/system/known/list.ts';
 import { movedFinding } from '../../../apps/system/known/moved.ts';
-import { IS_LONG } from '../../setup/sweep.ts';
+import { tier } from '../../setup/tier.ts';
 import { breakTimers } from '../../sim/broken-timers.ts';
 import { folderWith } from '../surroundings.ts';
 
@@ -109,7 +109,8 @@ test('each successor is a line of its scenario', () => {
 });
 
 // Lists exist since that release.
-test.runIf(IS_LONG)('each line of 0.6.0 is still there, or has a successor', () => {
+test('each line of 0.6.0 is still there, or has a successor', () => {
+  tier('long');
   const folder = folderWith({});
   execFileSync('tar', ['xzf', 'fixtures/released/0.6.0/scenarios.tar.gz', '-C', folder]);
   const names = globSync('*/*.raft', { cwd: join(folder, 'scenarios') });

@@ -8,7 +8,8 @@ import type { KnownFile } from '../../../apps/system/known/format.ts';
 import { cleanTwin, scenarioOf } from '../../bugs/planted.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
-import { IS_FULL, IS_LONG, sweep } from '../../setup/sweep.ts';
+import { sweep } from '../../setup/sweep.ts';
+import { tier } from '../../setup/tier.ts';
 
 const EARLY_READ = resolve('fixtures/bugs/readindex-before-noop-commit');
 const LOCAL_READ = resolve('fixtures/bugs/leader-local-read-no-quorum');
@@ -50,7 +51,8 @@ function staleReads(): string {
   });
 }
 
-test.runIf(IS_LONG)('a known stale read does not excuse one of another cause', async () => {
+test('a known stale read does not excuse one of another cause', async () => {
+  tier('long');
   const folder = staleReads();
   const run = (file: string, bug: string, ...more: string[]) =>
     whitewater(folder, [
@@ -83,39 +85,37 @@ test.runIf(IS_LONG)('a known stale read does not excuse one of another cause', a
 });
 
 // Hundreds of runs are needed to meet both bugs.
-if (IS_LONG && IS_FULL)
-  test('with one stale read known, another seed passes, and a stale read of another cause fails', async () => {
-    const folder = staleReads();
-    const first = await fuzz(folder, {
-      bug: EARLY_READ,
-      runs: 150,
-      updateKnown: true,
-      shrink: true,
-      shrinkRuns: 30,
-    });
-    expect(first.status).toBe(0);
-    expect(first.bugs[0].signature).toMatch(/^confirmed-reads\/read-before-commit-in-term/);
-
-    // Once the broken rule is a known bug, runs go on to its user-visible failure. At a follower or
-    // a sole voter, that failure is a separate case.
-    const update = ['--bug', EARLY_READ, '--known', 'known.json', '--update-known', '--no-cause'];
-    for (const path of ['early.raft', 'forwarded.raft', 'alone.raft', 'found'])
-      expect((await whitewater(folder, ['run', path, ...update])).status).toBe(0);
-
-    const same = await fuzz(folder, { bug: EARLY_READ, runs: 100, seed: 'fresh' });
-    expect(same.bugs).toEqual([]);
-    expect(same.summary).toMatchObject({ status: 0, savedFailing: 0 });
-    expect(same.summary.accepted).toBeGreaterThan(0);
-
-    const other = await fuzz(folder, { bug: 'both', runs: 100, seed: 'fresh', out: 'other' });
-    expect(other.status).toBe(1);
-    // The first defect is still there and still known.
-    expect(JSON.stringify(other.summary.knownFindings)).toMatch(/"runs":[1-9]/);
-    for (const { signature } of other.bugs)
-      expect(signature).toMatch(
-        /^confirmed-reads\/read-without-quorum|stale-read .*replaced-leader/,
-      );
+test('with one stale read known, another seed passes, and a stale read of another cause fails', async () => {
+  tier('full');
+  const folder = staleReads();
+  const first = await fuzz(folder, {
+    bug: EARLY_READ,
+    runs: 150,
+    updateKnown: true,
+    shrink: true,
+    shrinkRuns: 30,
   });
+  expect(first.status).toBe(0);
+  expect(first.bugs[0].signature).toMatch(/^confirmed-reads\/read-before-commit-in-term/);
+
+  // Once the broken rule is a known bug, runs go on to its user-visible failure. At a follower or
+  // a sole voter, that failure is a separate case.
+  const update = ['--bug', EARLY_READ, '--known', 'known.json', '--update-known', '--no-cause'];
+  for (const path of ['early.raft', 'forwarded.raft', 'alone.raft', 'found'])
+    expect((await whitewater(folder, ['run', path, ...update])).status).toBe(0);
+
+  const same = await fuzz(folder, { bug: EARLY_READ, runs: 100, seed: 'fresh' });
+  expect(same.bugs).toEqual([]);
+  expect(same.summary).toMatchObject({ status: 0, savedFailing: 0 });
+  expect(same.summary.accepted).toBeGreaterThan(0);
+
+  const other = await fuzz(folder, { bug: 'both', runs: 100, seed: 'fresh', out: 'other' });
+  expect(other.status).toBe(1);
+  // The first defect is still there and still known.
+  expect(JSON.stringify(other.summary.knownFindings)).toMatch(/"runs":[1-9]/);
+  for (const { signature } of other.bugs)
+    expect(signature).toMatch(/^confirmed-reads\/read-without-quorum|stale-read .*replaced-leader/);
+});
 
 const LOSES_A_WRITE = `cluster of 3
 campaign 0
@@ -132,80 +132,76 @@ client bar
 tick 20
 `;
 
-test.runIf(IS_LONG)(
-  'harm after known rules is a finding of its own, also when it is shrunk',
-  async () => {
-    const folder = folderWith({ 'a.raft': LOSES_A_WRITE });
-    const type = (...words: string[]) =>
-      whitewater(folder, [...words, '--bug', EARLY_ACK, '--known', 'known.json']);
-    expect((await type('run', 'a.raft', '--update-known')).status).toBe(0);
-    const list = json<KnownFile>(folder, 'known.json');
-    expect(list.findings[0].cases.pop()?.property).toBe('state-machine-safety');
-    writeFileSync(join(folder, 'known.json'), JSON.stringify(list));
+test('harm after known rules is a finding of its own, also when it is shrunk', async () => {
+  tier('long');
+  const folder = folderWith({ 'a.raft': LOSES_A_WRITE });
+  const type = (...words: string[]) =>
+    whitewater(folder, [...words, '--bug', EARLY_ACK, '--known', 'known.json']);
+  expect((await type('run', 'a.raft', '--update-known')).status).toBe(0);
+  const list = json<KnownFile>(folder, 'known.json');
+  expect(list.findings[0].cases.pop()?.property).toBe('state-machine-safety');
+  writeFileSync(join(folder, 'known.json'), JSON.stringify(list));
 
-    await type('shrink', 'a.raft', '--runs', '10', '--out', 'small.raft');
-    const { out, status } = await type('run', 'small.raft', '--no-cause');
-    expect(status).toBe(1);
-    expect(out.split('\n').slice(0, 8).join('\n')).toMatchInlineSnapshot(`
-      "✗ Wrong entry applied
-        n1 applies a different entry at index 2 than n0 committed
-        where     small.raft:17: tick 100
-        violates  state machine safety (paper Figure 3, section 5.4.3)
-        after     a known finding in tick 2: n1 acknowledges entries up to 2, which are not on its disk
-                  a known finding in tick 3: n0 commits 2@1 in term 1, but no quorum has it on disk
-                  a known finding in tick 28: n1 leads term 2 without entry 2@1, which n0 committed in
-                    term 1"
-    `);
-  },
-);
+  await type('shrink', 'a.raft', '--runs', '10', '--out', 'small.raft');
+  const { out, status } = await type('run', 'small.raft', '--no-cause');
+  expect(status).toBe(1);
+  expect(out.split('\n').slice(0, 8).join('\n')).toMatchInlineSnapshot(`
+    "✗ Wrong entry applied
+      n1 applies a different entry at index 2 than n0 committed
+      where     small.raft:17: tick 100
+      violates  state machine safety (paper Figure 3, section 5.4.3)
+      after     a known finding in tick 2: n1 acknowledges entries up to 2, which are not on its disk
+                a known finding in tick 3: n0 commits 2@1 in term 1, but no quorum has it on disk
+                a known finding in tick 28: n1 leads term 2 without entry 2@1, which n0 committed in
+                  term 1"
+  `);
+});
 
-test.runIf(IS_LONG)(
-  'the ticket of a run that went on past a known rule replays with the list',
-  async () => {
-    const folder = folderWith({});
-    await fuzz(folder, { bug: EARLY_ACK, runs: sweep(10, 4), ticks: '60', updateKnown: true });
-    const { bugs } = await fuzz(folder, {
-      bug: EARLY_ACK,
-      runs: sweep(10, 4),
-      ticks: '60',
-      out: 'later',
-    });
-    const { ticket, hash, finding } = bugs[0].smallest as Record<string, string>;
-    expect(finding).toMatchObject({ after: ['durable-promises/entries-not-durable'] });
-    const words = [
-      'replay',
-      ticket,
-      '--bug',
-      EARLY_ACK,
-      '--known',
-      'known.json',
-      '--json',
-      '--no-cause',
-    ];
-    expect(JSON.parse((await whitewater(folder, words)).out)).toMatchObject({
-      hash,
-      accepted: false,
-      failure: { finding },
-    });
-  },
-);
-
-if (IS_LONG)
-  test('a run that went on past a known rule did not hold', async () => {
-    const folder = folderWith({});
-    const options = { bug: EARLY_ACK, runs: 10, ticks: '15' };
-    // Each round lists the next rule that the bug breaks.
-    for (const out of ['first', 'second', 'third'])
-      await fuzz(folder, { ...options, updateKnown: true, out });
-    const { summary } = await fuzz(folder, { ...options, out: 'json' });
-    const { continued, failed, accepted } = summary as Record<string, number>;
-    expect(continued).toBeGreaterThan(0);
-    const words = ` ${continued} went on past known findings`;
-    for (const reporter of ['text', 'markdown'] as const) {
-      const typed = { ...options, ...COMMON, json: false, reporter, out: reporter };
-      const { out } = await campaign(hostIn(folder), typed, SETUP);
-      expect(out).toContain(words);
-      if (reporter === 'text')
-        expect(Number(/(\d+) passed/.exec(out)?.[1] ?? 0)).toBe(10 - failed - accepted - continued);
-    }
+test('the ticket of a run that went on past a known rule replays with the list', async () => {
+  tier('long');
+  const folder = folderWith({});
+  await fuzz(folder, { bug: EARLY_ACK, runs: sweep(10, 4), ticks: '60', updateKnown: true });
+  const { bugs } = await fuzz(folder, {
+    bug: EARLY_ACK,
+    runs: sweep(10, 4),
+    ticks: '60',
+    out: 'later',
   });
+  const { ticket, hash, finding } = bugs[0].smallest as Record<string, string>;
+  expect(finding).toMatchObject({ after: ['durable-promises/entries-not-durable'] });
+  const words = [
+    'replay',
+    ticket,
+    '--bug',
+    EARLY_ACK,
+    '--known',
+    'known.json',
+    '--json',
+    '--no-cause',
+  ];
+  expect(JSON.parse((await whitewater(folder, words)).out)).toMatchObject({
+    hash,
+    accepted: false,
+    failure: { finding },
+  });
+});
+
+test('a run that went on past a known rule did not hold', async () => {
+  tier('long');
+  const folder = folderWith({});
+  const options = { bug: EARLY_ACK, runs: 10, ticks: '15' };
+  // Each round lists the next rule that the bug breaks.
+  for (const out of ['first', 'second', 'third'])
+    await fuzz(folder, { ...options, updateKnown: true, out });
+  const { summary } = await fuzz(folder, { ...options, out: 'json' });
+  const { continued, failed, accepted } = summary as Record<string, number>;
+  expect(continued).toBeGreaterThan(0);
+  const words = ` ${continued} went on past known findings`;
+  for (const reporter of ['text', 'markdown'] as const) {
+    const typed = { ...options, ...COMMON, json: false, reporter, out: reporter };
+    const { out } = await campaign(hostIn(folder), typed, SETUP);
+    expect(out).toContain(words);
+    if (reporter === 'text')
+      expect(Number(/(\d+) passed/.exec(out)?.[1] ?? 0)).toBe(10 - failed - accepted - continued);
+  }
+});

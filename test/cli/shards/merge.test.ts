@@ -8,7 +8,8 @@ import { loadModules } from '../../../apps/system/engine-loader.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { filesIn, merge, resultOf, shards } from './sharded.ts';
-import { IS_LONG, sampleOf, sweep } from '../../setup/sweep.ts';
+import { sampleOf, sweep } from '../../setup/sweep.ts';
+import { tier } from '../../setup/tier.ts';
 
 const bug = resolve('fixtures/bugs/quorum-too-small');
 const FINDS = { runs: sweep(14, 7), ticks: '60', shrinkRuns: sweep(8, 1), bug, cause: false };
@@ -87,52 +88,50 @@ test('without the implementation, a merge lacks only the steps of each bug', asy
   `);
 });
 
-test.runIf(IS_LONG)(
-  'with --bail, a merge ends at the first failed run, and needs no later shard',
-  async () => {
-    const options = { ...FINDS, bail: true, json: true };
-    const alone = await campaign(hostIn(folderWith({})), options);
-    const { runs, failed } = resultOf(alone).at(-1) as { runs: number; failed: number };
-    expect([failed, runs < FINDS.runs - 1]).toEqual([1, true]);
-    const parts = folderWith({});
-    const names = await shards(parts, 7, options);
-    for (const paths of [names, names.slice(0, Math.ceil(runs / 2))])
-      expect(resultOf(await merge(parts, paths, { ...SAME, json: true }))).toEqual(resultOf(alone));
-  },
-);
+test('with --bail, a merge ends at the first failed run, and needs no later shard', async () => {
+  tier('long');
+  const options = { ...FINDS, bail: true, json: true };
+  const alone = await campaign(hostIn(folderWith({})), options);
+  const { runs, failed } = resultOf(alone).at(-1) as { runs: number; failed: number };
+  expect([failed, runs < FINDS.runs - 1]).toEqual([1, true]);
+  const parts = folderWith({});
+  const names = await shards(parts, 7, options);
+  for (const paths of [names, names.slice(0, Math.ceil(runs / 2))])
+    expect(resultOf(await merge(parts, paths, { ...SAME, json: true }))).toEqual(resultOf(alone));
+});
 
-if (IS_LONG)
-  test('known findings are counted over all shards, and the list must be the same', async () => {
-    const setup = { ...localSetup(undefined, true), loadModules };
-    const [one, parts] = [folderWith({}), folderWith({})];
-    const known = { ...SAME, known: 'known.json', json: true };
-    const options = { ...FINDS, ...known, shrink: false };
-    await campaign(hostIn(one), { ...options, updateKnown: true, out: 'first' }, setup);
-    cpSync(one, parts, { recursive: true });
-    const alone = await campaign(hostIn(one), options, setup);
-    expect(resultOf(alone).at(-1)).toMatchObject({
-      knownFindings: {
-        seen: expect.arrayContaining([expect.objectContaining({ entry: 0 })]) as unknown,
-      },
-    });
-    const names = await shards(parts, 2, options, setup);
-    expect(resultOf(await merge(parts, names, known, setup))).toEqual(resultOf(alone));
-    // A merge without `--bug` cannot name the planted bug's folder in the command that records
-    // rates.
-    const out = alone.out.replace(
-      /(?<="ratesCommand":"whitewater fuzz --bug ).*?(?= --edition)/,
-      'FOLDER',
-    );
-    expect(resultOf(await merge(parts, names, { json: true }))).toEqual(
-      withoutTests(resultOf({ ...alone, out })),
-    );
-    expect((await merge(parts, names, SAME)).err).toMatchInlineSnapshot(`
-      "planting quorum-too-small …
-      whitewater: the shards had other known findings than this command
-      hint: give it what the shards had: --bug FOLDER --known FILE
-      "
-    `);
+test('known findings are counted over all shards, and the list must be the same', async () => {
+  tier('long');
+  const setup = { ...localSetup(undefined, true), loadModules };
+  const [one, parts] = [folderWith({}), folderWith({})];
+  const known = { ...SAME, known: 'known.json', json: true };
+  const options = { ...FINDS, ...known, shrink: false };
+  await campaign(hostIn(one), { ...options, updateKnown: true, out: 'first' }, setup);
+  cpSync(one, parts, { recursive: true });
+  const alone = await campaign(hostIn(one), options, setup);
+  expect(resultOf(alone).at(-1)).toMatchObject({
+    knownFindings: {
+      seen: expect.arrayContaining([expect.objectContaining({ entry: 0 })]) as unknown,
+    },
   });
+  const names = await shards(parts, 2, options, setup);
+  expect(resultOf(await merge(parts, names, known, setup))).toEqual(resultOf(alone));
+  // A merge without `--bug` cannot name the planted bug's folder in the command that records
+  // rates.
+  const out = alone.out.replace(
+    /(?<="ratesCommand":"whitewater fuzz --bug ).*?(?= --edition)/,
+    'FOLDER',
+  );
+  expect(resultOf(await merge(parts, names, { json: true }))).toEqual(
+    withoutTests(resultOf({ ...alone, out })),
+  );
+  expect((await merge(parts, names, SAME)).err).toMatchInlineSnapshot(`
+    "planting quorum-too-small …
+    whitewater: the shards had other known findings than this command
+    hint: give it what the shards had: --bug FOLDER --known FILE
+    "
+  `);
+});
 
 test('shards and their merge can share a folder', async () => {
   const few = { ...FINDS, runs: sweep(14, 2) };

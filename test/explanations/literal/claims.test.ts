@@ -7,7 +7,8 @@ import { BUGS, cleanTwin, scenarioOf } from '../../bugs/planted.ts';
 import { withoutThreads } from '../../cli/fuzz/local-workers.ts';
 import { useOddLibrary } from '../../cli/odd-library.ts';
 import { folderWith } from '../../cli/surroundings.ts';
-import { IS_LONG } from '../../setup/sweep.ts';
+import { sweep } from '../../setup/sweep.ts';
+import { tier } from '../../setup/tier.ts';
 import { claimsIn } from './claims.ts';
 import { failingScenarios } from './spoilt.ts';
 import { User } from './user.ts';
@@ -42,12 +43,13 @@ test('a claim is carried out as it stands, and one that is not understood is fal
 test('on the built-in Raft', async () => {
   const waits = 'cluster of 1\ntick 2\ncheck one leader';
   const kinds = await kindsAfter(async (user) =>
-    user.run(IS_LONG ? [waits, ...(await failingScenarios(user, 20, {}))] : [waits]),
+    user.run([waits, ...(await failingScenarios(user, sweep(20, 0), {}))]),
   );
   expect(kinds).toContain('passes with a wait');
 });
 
-test.runIf(IS_LONG)('behind an adapter', async () => {
+test('behind an adapter', async () => {
+  tier('long');
   useOddLibrary('hides-vote', { protocol: 3, failOn: 'convention' });
   const options = ['--adapter', 'odd'];
   const kinds = await kindsAfter(async (user) =>
@@ -56,7 +58,8 @@ test.runIf(IS_LONG)('behind an adapter', async () => {
   expect(kinds).toContain('the built-in Raft passes');
 });
 
-test.runIf(IS_LONG)('with a planted bug, in `run` and in `fuzz`', async () => {
+test('with a planted bug, in `run` and in `fuzz`', async () => {
+  tier('long');
   withoutThreads();
   const id = 'ack-append-before-fsync';
   const options = ['--bug', join(BUGS, id)];
@@ -66,7 +69,8 @@ test.runIf(IS_LONG)('with a planted bug, in `run` and in `fuzz`', async () => {
     expect(kinds).toEqual(expect.arrayContaining(['the built-in Raft passes']));
 });
 
-test.runIf(IS_LONG && existsSync(ETCD))('on etcd’s raft, once it is built', async () => {
+test.runIf(existsSync(ETCD))('on etcd’s raft, once it is built', async () => {
+  tier('long');
   const rejected = 'edition 0.6\ncluster of 1\ntick 20\nremove 0';
   const skipped = 'edition 0.6\ncluster of 2 with setting asyncWrites 1\nset disk.latency to 1';
   const kinds = await kindsAfter((user) => user.run([rejected, skipped], ['--adapter', ETCD]));
