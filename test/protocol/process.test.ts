@@ -90,6 +90,17 @@ test('an endless answer', () => {
   );
 });
 
+test.each([
+  ['{"own": [{"name": "log", "value": "', true],
+  ['{"own":[{"name":"a","value":"1"}],"send":[{"to":1,"body":"', false],
+])('an endless answer after %s is an error in the adapter: %s', (start, isOfAdapter) => {
+  const program = `for (let text = '${start}'; ; text = 'x'.repeat(4096)) require('fs').writeSync(1, text)`;
+  const adapter = new AdapterProcess([process.execPath, '-e', program], 60_000);
+  const hello = (): unknown => adapter.call({ call: 'hello', protocol: 1 });
+  expect(hello).toThrow(expect.objectContaining({ kind: 'unclear', isOfAdapter }) as Error);
+  adapter.end();
+});
+
 test('fields that the protocol does not have, or that are missing', () => {
   const answer = (text: string) =>
     failureOf(`process.stdin.on('data', () => console.log('${text}'))`);

@@ -186,10 +186,9 @@ export class AdapterProcess implements Connection {
       if (this.ending !== null) throw this.failure();
       this.refuseSilence();
       if (this.filled < ANSWER_MAX) continue;
+      const start = this.buffer.toString('latin1', 0, this.filled);
       this.filled = 0;
-      throw unclear(
-        `the adapter’s answer has more than ${ANSWER_MAX / 2 ** 20} MB; if it carries a log, lower the log level`,
-      );
+      throw oversized(start);
     }
   }
 
@@ -333,6 +332,18 @@ function thisThread(): string {
 function stopped(): AdapterFailure {
   const failure = new AdapterFailure('exited', 'the adapter was stopped');
   return Object.assign(failure, { isKilled: true, isStopped: true });
+}
+
+/** For an answer that begins with this text. What a node only says for people is no fault of its library. */
+function oversized(start: string): AdapterFailure {
+  const problem = `the adapter’s answer has more than ${ANSWER_MAX / 2 ** 20} MB`;
+  let field = '';
+  for (const [, key] of start.matchAll(/[{,] ?"(?!name"|value")(\w{1,20})":/g)) field = key;
+  if (!['own', 'view', 'log'].includes(field))
+    return unclear(`${problem}; if it carries a log, lower the log level`);
+  const advice = field === 'log' ? 'lower the log level' : 'report a length or a hash instead';
+  const failure = unclear(`${problem}, and passes that limit in \`${field}\`; ${advice}`);
+  return Object.assign(failure, { isOfAdapter: true });
 }
 
 function unclear(problem: string): AdapterFailure {
