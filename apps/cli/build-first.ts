@@ -1,28 +1,69 @@
-// Builds the project's adapter before a command, and says afterwards if its sources have changed meanwhile.
+// Builds the project's adapter before a command, and tells afterwards if its code has changed meanwhile.
 
 import { resolve } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { printable, type Tested } from '../../sim/view/index.ts';
-import { buildProject, sourcesOf } from '../system/code/build.ts';
-import { changesBetween, changesText } from '../system/code/checksums.ts';
+import {
+  type Change,
+  changesBetween,
+  changesText,
+  checksumsOf,
+  stampsOf,
+} from '../system/code/checksums.ts';
+import { filesAmong, programsIn } from '../system/code/named-files.ts';
 import type { Host } from '../system/host.ts';
 
-/** Returns what to call when the command has ended. Errors: a `UsageError` if the build fails. */
+/** The code with which a command began. */
+export interface BuiltCode {
+  readonly codeChanged: NonNullable<Host['codeChanged']>;
+  /** To be called when the command has ended. */
+  readonly warnIfChanged: () => void;
+}
+
+/** Errors: a `UsageError` if the build fails. */
 export async function buildFirst(
   command: CommandUnknownOpts,
   host: Host,
-): Promise<(() => void) | undefined> {
-  const { project, watch }: Tested & { readonly watch?: boolean } = command.opts();
+): Promise<BuiltCode | undefined> {
+  const options: Tested & { readonly watch?: boolean } = command.opts();
   // `--watch` builds before each run, and outlives a failed build.
-  if (project === undefined || watch === true || (await showsTrace(command, host))) return;
-  const built = await buildProject(project, host);
-  return () => {
-    const change = changesText(changesBetween(built, sourcesOf(project, host.folder)));
+  if (options.watch === true || (await showsTrace(command, host))) return;
+  return builtCode(options, host);
+}
+
+/** Errors: a `UsageError` if the build fails. */
+export async function builtCode(tested: Tested, host: Host): Promise<BuiltCode> {
+  const inSources = await followSources(tested, host);
+  const inPrograms = followPrograms(tested, host);
+  const codeChanged = (): Change[] | undefined => {
+    const changes = [...inSources(), ...inPrograms()];
+    return changes.length > 0 ? changes : undefined;
+  };
+  const warnIfChanged = (): void => {
+    const change = changesText(codeChanged() ?? []);
     if (change === undefined) return;
     host.err.write(
       `warning: ${printable(change)} since this command began; repeat it to test today’s code\n`,
     );
   };
+  return { codeChanged, warnIfChanged };
+}
+
+async function followSources({ project }: Tested, host: Host): Promise<() => Change[]> {
+  if (project === undefined) return () => [];
+  const { buildProject, sourcesOf } = await import('../system/code/build.ts');
+  const built = await buildProject(project, host);
+  return () => changesBetween(built, sourcesOf(project, host.folder));
+}
+
+/** Without `sources`, only the programs that the adapter's command names are known. */
+function followPrograms({ adapter, project }: Tested, { folder }: Host): () => Change[] {
+  if (adapter === undefined || project?.sources !== undefined) return () => [];
+  const programs = filesAmong(programsIn(adapter), folder);
+  // Reading a program takes time, but the build of another command may write the same program again.
+  const describe = project?.build === undefined ? stampsOf : checksumsOf;
+  const before = describe(programs, folder);
+  return () => changesBetween(before, describe(programs, folder));
 }
 
 /** A recorded trace needs no adapter. */

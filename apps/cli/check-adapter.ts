@@ -104,7 +104,14 @@ export async function checkAdapterCommand(
   const suggested = isWhole ? firstFailure && abilities.suggestion(stage) : undefined;
   const suggestedStage = stageAdvice(suggested, tested, checkAdapterLine);
   if (json) {
-    writeJson(out, { type: 'summary', ...counts, status, stage, suggestedStage });
+    writeJson(out, {
+      type: 'summary',
+      ...counts,
+      status,
+      stage,
+      suggestedStage,
+      codeChanged: host.codeChanged?.(),
+    });
   } else {
     const next = nextStep(tested, adapter.about, results, grep === '', style);
     const advice = stageLines(suggestedStage, style, width);

@@ -216,6 +216,7 @@ function report(search: Exploration, since: number, job: Job, more: object = {})
   if (job.typed.json !== true) return;
   writeJson(job.host.out, {
     type: 'exploration',
+    codeChanged: job.host.codeChanged?.(),
     scope,
     over,
     states,

@@ -13,7 +13,8 @@ process.on('unhandledRejection', (error) => void fail(error));
 
 const words = process.argv.slice(2);
 const colours = !words.includes('--no-color');
-const host = { ...createProcessHost({ colours }), script: process.argv[1] };
+const isDebugged = words.includes('--debugger');
+const host = { ...createProcessHost({ colours, isDebugged }), script: process.argv[1] };
 // Also accepted after a command: `whitewater run --no-color`.
 const rest = words.filter((word) => word !== '--no-color');
 void runCommandLine(rest, host).then((status) => {

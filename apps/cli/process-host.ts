@@ -11,17 +11,20 @@ import { inert } from '../system/inert.ts';
 /** Options that count before the command line is parsed. */
 interface ProcessHostOptions {
   readonly colours: boolean;
+  /** Whether a debugger may hold the adapter. */
+  readonly isDebugged?: boolean;
 }
 
 /** Connects a `Host` with this process: signals, closed pipes, terminal. */
 export function createProcessHost(options: ProcessHostOptions): Host {
   const interruption = new AbortController();
-  listenForSignals(interruption);
+  listenForSignals(interruption, options.isDebugged === true);
   for (const stream of [process.stdout, process.stderr]) endWhenUnwritable(stream, interruption);
   return {
     folder: process.cwd(),
     workspace: process.env.GITHUB_ACTIONS === 'true' ? process.env.GITHUB_WORKSPACE : undefined,
     summaryBytes,
+    startedMs: performance.timeOrigin,
     out: outputOf(process.stdout, options.colours, interruption.signal),
     err: outputOf(process.stderr, options.colours, interruption.signal),
     interrupted: interruption.signal,
@@ -39,8 +42,10 @@ function summaryBytes(): number {
 }
 
 /** The first signal asks for an orderly end; the second one does not ask. */
-function listenForSignals(interruption: AbortController): void {
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+function listenForSignals(interruption: AbortController, isDebugged: boolean): void {
+  // No handler runs while the adapter is at a breakpoint. Without one, a signal ends this process at
+  // once, and the guards end the rest. Ctrl-C also reaches the adapter's guard, which ends the wait.
+  for (const signal of isDebugged ? ['SIGINT'] : ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     process.on(signal, () => {
       if (interruption.signal.aborted) process.exit(EXIT.interrupted);
       interruption.abort();

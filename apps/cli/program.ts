@@ -5,6 +5,7 @@ import { loadZoo } from '../system/clone.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
+import type { BuiltCode } from './build-first.ts';
 import { checkEdition, nameAsStarted, newProgram, runProgram } from './commander.ts';
 import { checkStage, checkWaivers } from './shared-options.ts';
 import { addCheckAdapter, addInit } from './commands/adapter.ts';
@@ -93,7 +94,7 @@ Add the line for your shell to its start-up file:
 
 /** `onStatus` is called with the exit status of the command that ran. */
 function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Command {
-  let afterCommand: (() => void) | undefined;
+  let built: BuiltCode | undefined;
   const program = newProgram('whitewater', host)
     .description(
       'Tests Raft implementations in a deterministic simulator: write scenarios as .raft files, fuzz with random faults, and replay any failure from its seed.',
@@ -112,13 +113,14 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
       if (warning !== undefined) host.err.write(`warning: ${warning}\n`);
     })
     .hook('preAction', async (_, command) => {
-      if (command.getOptionValue('project') === undefined) return;
-      afterCommand = await (await import('./build-first.ts')).buildFirst(command, host);
+      if (command.getOptionValue('adapter') === undefined) return;
+      built = await (await import('./build-first.ts')).buildFirst(command, host);
     })
-    .hook('postAction', () => afterCommand?.())
+    .hook('postAction', () => built?.warnIfChanged())
     .showSuggestionAfterError(true)
     .addHelpText('afterAll', EXIT_HELP);
-  for (const add of COMMANDS) add({ program, host, onStatus });
+  const following: Host = { ...host, codeChanged: () => built?.codeChanged() };
+  for (const add of COMMANDS) add({ program, host: following, onStatus });
   program
     .command('complete')
     .description('print the completion script for a shell')

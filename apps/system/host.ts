@@ -1,5 +1,6 @@
 // Everything of the surroundings that commands may touch, as one object, so that tests can bring their own.
 
+import type { Change } from './code/checksums.ts';
 import type { Decode, FileText } from './files/read.ts';
 
 /** One output of the command. */
@@ -46,6 +47,10 @@ export interface Host {
   readonly workspace?: string | undefined;
   /** In such a job, how many bytes the summary of the step has so far. */
   readonly summaryBytes?: () => number;
+  /** When the command was started, as by `Date.now()`. A build that began later has today's code. */
+  readonly startedMs?: number | undefined;
+  /** The files of the code under test that have changed since the command began. Undefined if none has. */
+  readonly codeChanged?: (() => readonly Change[] | undefined) | undefined;
   readonly out: Output;
   readonly err: Output;
   /** Aborted when the user wants the command to end, or when its output can no longer be written. */

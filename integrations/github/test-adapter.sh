@@ -23,7 +23,8 @@ test -z "${WHITEWATER_FAIL_ON:-}" || options+=(--fail-on "$WHITEWATER_FAIL_ON")
 read -rd '' -a rules <<<"${WHITEWATER_WAIVE:-}"
 for rule in ${rules[@]+"${rules[@]}"}; do options+=(--waive "$rule"); done
 scratch=$(mktemp -d)
-trap 'rm -rf "$scratch"' EXIT
+# The record of the build must not go into the cache, which lacks the program.
+trap 'rm -rf "$scratch" whitewater-out/.build' EXIT
 
 # To install a Node here would change that of the job's later steps.
 if ! node -e 'const [a, b] = process.versions.node.split("."); process.exit(a * 1000 + +b < 20019 ? 1 : 0)'; then

@@ -12,6 +12,9 @@ export const RUNTIME = 'virtual:whitewater/runtime';
 /** Marks the import of a used file. The imported module is empty, but tells vitest about the file. */
 export const USED = '?whitewater-used';
 
+/** The key under which the plugin provides the time at which a run of vitest began. */
+export const STARTED = 'whitewater:started';
+
 /** A module and its source map. */
 export interface TestModule {
   readonly code: string;
@@ -38,9 +41,12 @@ interface Line {
 export function testModule({ path, parsed, refusals, setup }: ModuleParts): TestModule {
   const file: FileSetup = { ...setup, path: parsed.path, sources: [...parsed.sources] };
   const lines: Line[] = [
-    { code: `import { test } from 'vitest';`, line: null },
+    { code: `import { inject, test } from 'vitest';`, line: null },
     { code: `import { raftFile } from ${literal(RUNTIME)};`, line: null },
-    { code: `const file = raftFile(${literal(file)});`, line: null },
+    {
+      code: `const file = raftFile(${literal(file)}, () => inject(${literal(STARTED)}));`,
+      line: null,
+    },
     ...importsOf(parsed, setup.folder),
     ...parsed.diagnostics.map((diagnostic) => diagnosticLine(diagnostic, parsed.path, refusals)),
     ...parsed.tests.map(({ name, line, index }) => ({

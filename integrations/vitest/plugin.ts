@@ -14,7 +14,7 @@ import { hasProjectFile, PROJECT_FILE } from '../../apps/system/project-file.ts'
 import { editionFor } from '../../apps/system/project-search.ts';
 import { commandIn } from '../../apps/system/started.ts';
 import { packageRoot } from '../../apps/system/version.ts';
-import { RUNTIME, type TestModule, testModule, unreadableModule, USED } from './module.ts';
+import { RUNTIME, STARTED, type TestModule, testModule, unreadableModule, USED } from './module.ts';
 import { type CheckedOptions, checkOptions, type WhitewaterOptions } from './options.ts';
 import { type ProjectUse, projectUse } from './project.ts';
 import { UseGraph } from './use-graph.ts';
@@ -44,6 +44,9 @@ export function whitewater(options: WhitewaterOptions = {}): Vite.Plugin {
       // Saved failures belong to `fuzz`, and may be those of another library. The list may be vitest's shared default.
       if (!include.some((glob) => glob.includes(OUT_FOLDER)))
         project.config.exclude = [...exclude, `**/${OUT_FOLDER}/**/*.raft`];
+      // All test files of a run share one build. The key is no part of the user's types.
+      const onTestRunStart = (): void => project.provide(STARTED as never, Date.now() as never);
+      vitest.config.reporters.push({ onTestRunStart });
       // Vitest would run only the changed file again, and not the tests that use it.
       (vitest.config.watchTriggerPatterns ??= []).push({
         pattern: SCENARIO,

@@ -1,7 +1,7 @@
 // What the project file means for the tests of a file. The plugin uses it only if it has an edition, because it was once ignored.
 
 import { resolve } from 'node:path';
-import { sourceFiles } from '../../apps/system/code/sources.ts';
+import { sourcePathsOf } from '../../apps/system/code/code.ts';
 import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
 import { nearProject, outsideProject } from '../../apps/system/project-search.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
@@ -32,9 +32,9 @@ hint: add "edition": "${NEWEST_EDITION}" there (see docs/reference/upgrading.md)
     return { ...ignoring, warning };
   }
   const project = readProjectFile(folder, true);
-  const { adapter, known, sources = [] } = project;
+  const { adapter, known } = project;
   return {
     tested: { adapter, known, project, projectEdition },
-    sources: sourceFiles(sources, folder).map((file) => resolve(folder, file)),
+    sources: sourcePathsOf(project, folder).map((file) => resolve(folder, file)),
   };
 }

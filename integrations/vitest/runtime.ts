@@ -105,14 +105,14 @@ export interface RaftFile {
   warn(mistake: Mistake): void;
 }
 
-/** A file, which is parsed when its first test runs. */
-export function raftFile(setup: FileSetup): RaftFile {
+/** A file, which is parsed when its first test runs. `startedMs` tells when vitest began this run. */
+export function raftFile(setup: FileSetup, startedMs?: () => number | undefined): RaftFile {
   let parsed: readonly TestCase[] | undefined;
   const tests = (): readonly TestCase[] => (parsed ??= testsOf(setup));
   let built: Promise<void> | undefined;
   return {
     async run(index, task, signal, skip) {
-      await (built ??= build(setup));
+      await (built ??= build(setup, startedMs, signal));
       const modules = await modulesFor(setup);
       try {
         await play(tests(), index, { setup, modules, task, signal, skip });
@@ -139,14 +139,26 @@ export function mistake({ file, span, message, hint, refusals }: Mistake, folder
 }
 
 /** Files run side by side, but only one of them builds at a time. */
-async function build({ project, folder }: FileSetup): Promise<void> {
+async function build(
+  { project, folder }: FileSetup,
+  started?: () => number | undefined,
+  signal?: AbortSignal,
+): Promise<void> {
   if (project === undefined) return;
   let output = '';
   const err = { write: (text: string) => void (output += text) };
+  // A worker can outlive vitest.
+  const orphaned = new AbortController();
+  const abort = (): void => orphaned.abort();
+  process.once('disconnect', abort);
+  const interrupted = AbortSignal.any([orphaned.signal, ...(signal ? [signal] : [])]);
+  const onWarning = (line: string): void => console.warn(`whitewater: ${line}`);
   try {
-    await buildProject(project, { folder, err, interrupted: new AbortController().signal });
+    await buildProject(project, { folder, err, interrupted, onWarning, startedMs: started?.() });
   } catch (error) {
     throw explained(error, folder, output);
+  } finally {
+    process.off('disconnect', abort);
   }
 }
 

@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { ADAPTERS } from '../../apps/system/engine-loader.ts';
-import { PROJECT_FILE } from '../../apps/system/project-file.ts';
-import { buildsIn, builtProject, edit, PROJECT } from './built-project.ts';
+import { buildsIn, builtProject, edit } from './built-project.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from './odd-library.ts';
 import { hostIn, until, whitewater } from './surroundings.ts';
 
@@ -16,39 +15,62 @@ const run = (folder: string) => whitewater(folder, RUN);
 beforeEach(() => useOddLibrary('no-entry'));
 
 describe('a command builds', () => {
-  const configure = (over: object) => (folder: string) =>
-    edit(folder, PROJECT_FILE, JSON.stringify({ ...PROJECT, ...over }));
-  const remove = (file: string) => (folder: string) => rmSync(join(folder, file));
-
-  test('once for each change', async () => {
-    const folder = builtProject();
-    const changes = {
-      'the first time': () => undefined,
-      'an edit': () => edit(folder, 'src/raft.txt', 'new'),
-      'a new file': () => edit(folder, 'src/more/log.txt', ''),
-      'a deleted file': remove('src/more/log.txt'),
-      'another command': configure({ build: 'node build.mjs --release' }),
-      'a missing program': remove('out/main.js'),
-      'a module that was built by hand': () => edit(folder, 'out/lib/raft.js', 'other'),
-      'a damaged record': () => edit(folder, 'whitewater-out/.build/last.json', 'null'),
-    };
-    for (const [at, [name, change]] of Object.entries(changes).entries()) {
-      change(folder);
-      expect([(await run(folder)).status, buildsIn(folder)], name).toEqual([0, at + 1]);
-      expect([(await run(folder)).err, buildsIn(folder)], name).toEqual(['', at + 1]);
-    }
-  });
-
-  test('not for a file that is saved unchanged, or is no source', async () => {
+  test('once, and says so only if a source has changed', async () => {
     const folder = builtProject({ sources: ['src', '!src/*.md'] });
     await run(folder);
-    edit(folder, 'src/raft.txt', 'good');
-    edit(folder, 'src/notes.md', '');
-    edit(folder, 'src/node_modules/a.txt', '');
-    edit(folder, 'src/.raft.txt.swp', '');
-    await run(folder);
-    expect(buildsIn(folder)).toBe(1);
+    for (const file of ['notes.md', 'node_modules/a.txt', '.raft.txt.swp'])
+      edit(folder, `src/${file}`, '');
+    expect([(await run(folder)).err, buildsIn(folder)]).toEqual(['', 2]);
+    edit(folder, 'src/raft.txt', 'new');
+    expect([(await run(folder)).err, buildsIn(folder)]).toEqual(['building: node build.mjs\n', 3]);
   });
+
+  test('after it has touched the sources whose dates could hide a change', async () => {
+    const folder = builtProject();
+    const source = join(folder, 'src/raft.txt');
+    const isTouched = async (): Promise<boolean> => {
+      const before = statSync(source).mtimeMs;
+      await run(folder);
+      return statSync(source).mtimeMs > before;
+    };
+    utimesSync(source, 1, 1);
+    expect(await isTouched(), 'without a record').toBe(true);
+    edit(folder, 'src/log.txt', '');
+    expect(await isTouched(), 'another source is new').toBe(false);
+    rmSync(join(folder, 'src/log.txt'));
+    expect(await isTouched(), 'another source is removed').toBe(true);
+    utimesSync(source, 1, 1);
+    expect(await isTouched(), 'restored after a build by hand').toBe(true);
+    edit(folder, 'whitewater-out/.build/record.json', 'null');
+    expect(await isTouched(), 'a damaged record').toBe(true);
+  });
+
+  test('and warns while the product of a removed source is left', async () => {
+    const folder = builtProject({ sources: ['src'] });
+    for (const file of ['src/index.ts', 'src/log/index.ts', 'out/index.js', 'out/log/index.js'])
+      edit(folder, file, '');
+    const leftovers = async (): Promise<unknown> => (await run(folder)).err.match(/out\/\S+/g);
+    await run(folder);
+    rmSync(join(folder, 'src/index.ts'));
+    expect([await leftovers(), await leftovers()]).toEqual([['out/index.js'], ['out/index.js']]);
+    rmSync(join(folder, 'out/index.js'));
+    expect(await leftovers()).toBeNull();
+  });
+
+  test.each(['stashed', 'generated'])(
+    'twice, and then once, if a source is %s meanwhile',
+    async (text) => {
+      const folder = builtProject();
+      edit(folder, 'src/raft.txt', text);
+      const { status, err } = await run(folder);
+      expect([status, buildsIn(folder), err.includes('warning')]).toEqual([
+        0,
+        2,
+        text === 'generated',
+      ]);
+      expect([(await run(folder)).err, buildsIn(folder)]).toEqual(['', 3]);
+    },
+  );
 
   test('every time without `sources`', async () => {
     const folder = builtProject({ sources: undefined });
@@ -72,10 +94,13 @@ describe('a command builds', () => {
     expect(buildsIn(folder)).toBe(0);
   });
 
-  test('while another command waits for it', async () => {
+  test('for other commands too, if they were started before the build', async () => {
     const folder = builtProject();
-    const both = await Promise.all([run(folder), run(folder)]);
-    expect([...both.map(({ status }) => status), buildsIn(folder)]).toEqual([0, 0, 1]);
+    const startedMs = Date.now() - 1;
+    const start = () => runCommandLine(RUN, { ...hostIn(folder), startedMs });
+    expect([...(await Promise.all([start(), start()])), buildsIn(folder)]).toEqual([0, 0, 1]);
+    edit(folder, 'src/raft.txt', 'wrong');
+    expect(await start()).toBe(2);
   });
 
   test('in spite of the lock of a killed command', async () => {
@@ -122,6 +147,22 @@ test('an edit during a command gets a warning', async () => {
     "warning: src/raft.txt has changed since this command began; repeat it to test today’s code
     "
   `);
+});
+
+test.each([
+  ['run a.raft', 'src/raft.txt'],
+  ['run a.raft --adapter ./build.mjs', 'build.mjs'],
+  ['replay 1.0 --ticks 5 --no-cause', 'src/raft.txt'],
+])('the JSON of `%s` says that %s has changed meanwhile', async (line, file) => {
+  const folder = builtProject({ build: undefined });
+  vi.spyOn(ADAPTERS, 'open').mockImplementation(async () => {
+    edit(folder, file, 'new');
+    return oddLibrary('no-entry');
+  });
+  const ended = await whitewater(folder, [...line.split(' '), '--json']);
+  expect(objectsOf(ended).at(-1), ended.err).toMatchObject({
+    codeChanged: [{ file, how: 'has changed' }],
+  });
 });
 
 describe('a failed build', () => {

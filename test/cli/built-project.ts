@@ -23,6 +23,8 @@ if (source === 'wrong') {
   process.exitCode = 1;
 }
 if (source === 'endless') setInterval(() => {}, 1000);
+if (source === 'generated' || (source === 'stashed' && fs.statSync('builds.log').size === 1))
+  fs.writeFileSync('src/raft.txt', source);
 if (source === 'edited meanwhile') {
   fs.writeFileSync('src/raft.txt', 'new');
   fs.utimesSync('src/raft.txt', 1, 1);

@@ -1,14 +1,16 @@
 // `--watch` in a project: what it follows, in which order tests and causes come, and what an edit cancels.
 
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { renameSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { FSWatcher } from 'chokidar';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { ADAPTERS } from '../../apps/system/engine-loader.ts';
+import { withSlashes } from '../../apps/system/files/port.ts';
 import { PROJECT_FILE } from '../../apps/system/project-file.ts';
 import { buildsIn, builtProject, edit, PROJECT } from './built-project.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';
-import { hostIn, until } from './surroundings.ts';
+import { folderWith, hostIn, until, whitewater } from './surroundings.ts';
 
 const passing = (name: string): string => `test "${name}"\ncluster of 1\ntick 1\n`;
 const failing = (name: string): string => `test "${name}"\ncluster of 1\ncheck 0.term is 9\n`;
@@ -48,7 +50,46 @@ test('it builds and starts the adapter again for an edited, a new and a deleted 
   expect(await next()).toContain('src/more/log.txt changed');
   edit(folder, 'a.raft', passing('a'));
   expect(await next()).toContain('a.raft changed');
-  expect([buildsIn(folder), adapters().length]).toEqual([4, 5]);
+  expect([buildsIn(folder), adapters().length]).toEqual([5, 5]);
+});
+
+test('it follows a library outside the folder, and names one that it cannot follow', async () => {
+  const folder = builtProject({ build: undefined });
+  const library = folderWith({ 'raft.c': '' });
+  const path = withSlashes(relative(folder, library));
+  edit(folder, 'CMakeLists.txt', `add_subdirectory("${path}" raft)\nadd_subdirectory(\${LOG} log)`);
+  const { next } = watching(folder, 'run');
+  expect(await next()).toContain('cannot notice a change in ${LOG} in CMakeLists.txt');
+  edit(library, 'raft.c', 'new');
+  expect(await next()).toContain(`${path}/raft.c changed`);
+});
+
+test('it follows a folder of tests that is deleted and comes back', async () => {
+  const folder = folderWith({ 'tests/a.raft': passing('a'), 'other/a.raft': passing('a') });
+  const { next } = watching(folder, 'run', 'tests', '--no-cause');
+  await next();
+  rmSync(join(folder, 'tests'), { recursive: true });
+  expect(await next()).toContain('whitewater: ');
+  renameSync(join(folder, 'other'), join(folder, 'tests'));
+  expect(await next()).toContain('1 passed');
+  edit(folder, 'tests/a.raft', failing('a'));
+  expect(await next()).toContain('1 failed');
+});
+
+test('it ends with the reason if the system has no watchers left', async () => {
+  const add = vi.spyOn(FSWatcher.prototype, 'add').mockImplementation(function (this: FSWatcher) {
+    setImmediate(() => {
+      this.emit('error', Object.assign(new Error('limit'), { code: 'ENOSPC' }));
+      this.emit('ready');
+    });
+    return this;
+  });
+  onTestFinished(() => add.mockRestore());
+  const { status, err } = await whitewater(folderWith({ 'a.raft': failing('a') }), [
+    'run',
+    '--watch',
+  ]);
+  expect([status, err]).toEqual([2, expect.stringContaining('max_user_watches')]);
 });
 
 test('it waits after a failed build, also the first', async () => {

@@ -10,7 +10,7 @@ import { checkOptions, type WhitewaterOptions } from '../../integrations/vitest/
 import { projectUse } from '../../integrations/vitest/project.ts';
 import { raftFile } from '../../integrations/vitest/runtime.ts';
 import { useOddLibrary } from '../cli/odd-library.ts';
-import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { folderWith, until, whitewater } from '../cli/surroundings.ts';
 
 /** Only the library fails it. */
 const VOTE = 'cluster of 3\nelect 0\n';
@@ -25,11 +25,16 @@ function use(folder: string, options: WhitewaterOptions = {}) {
   return projectUse(join(folder, 'tests/a.raft'), folder, checkOptions(options));
 }
 
-async function run(folder: string): Promise<TaskMeta['whitewater']> {
+async function run(
+  folder: string,
+  startedMs?: number,
+  signal?: AbortSignal,
+): Promise<TaskMeta['whitewater']> {
   const task = { meta: {} as TaskMeta };
   const path = 'tests/a.raft';
   const file = { path, sources: [[path, readFileSync(join(folder, path), 'utf8')] as const] };
-  await raftFile({ ...use(folder).tested, ...file, folder, seed: '1', limits: {} }).run(0, task);
+  const setup = { ...use(folder).tested, ...file, folder, seed: '1', limits: {} };
+  await raftFile(setup, () => startedMs).run(0, task, signal);
   return task.meta.whitewater;
 }
 
@@ -45,6 +50,26 @@ test('a failed build fails the test with its output, and starts no adapter', asy
   const build = `node -e "console.log(6 * 7), process.exit(1)"`;
   await expect(run(project({ edition: '0.9', build }))).rejects.toThrow(/build failed[^]*\n42$/);
   expect(vi.mocked(ADAPTERS).open.mock.calls).toEqual([]);
+});
+
+test('the files of a run share one build', async () => {
+  const build = `node -e "fs.appendFileSync('builds', '.')"`;
+  const folder = project({ edition: '0.9', build }, 'cluster of 1\ntick 1\n');
+  useOddLibrary('no-entry');
+  const startedMs = Date.now() - 1;
+  await run(folder, startedMs);
+  await run(folder, startedMs);
+  await run(folder, Date.now());
+  expect(readFileSync(join(folder, 'builds'), 'utf8')).toBe('..');
+});
+
+test('a cancelled test ends its build', async () => {
+  const build = `node -e "fs.writeFileSync('begun', ''), setInterval(Date, 1000)"`;
+  const [folder, cancel] = [project({ edition: '0.9', build }), new AbortController()];
+  const running = run(folder, undefined, cancel.signal);
+  await until(() => existsSync(join(folder, 'begun')));
+  cancel.abort();
+  await expect(running).rejects.toThrow('the build was interrupted');
 });
 
 test('a known bug of the project does not fail', async () => {

@@ -32,6 +32,7 @@ export function buildLibrary(outdir: string): void {
       vitest: 'integrations/vitest/index.ts',
       'vitest-runtime': 'integrations/vitest/runtime.ts',
       guard: 'apps/system/adapter/guard.js',
+      'build-guard': 'apps/system/code/build-guard.js',
       relay: 'apps/system/adapter/relay.js',
       'pool-process': 'apps/system/workers/pool-process.ts',
     },

@@ -71,8 +71,9 @@ export function addCheckAdapter({ program, host, onStatus }: Setting): void {
       const tested = command === undefined ? projectAdapter(host.folder) : { adapter: command };
       const project = 'project' in tested ? tested.project : undefined;
       const stage = typed.stage ?? project?.stage?.value;
-      if (project !== undefined)
-        await (await import('../../system/code/build.ts')).buildProject(project, host);
-      onStatus(await checkAdapterCommand({ ...tested, stage }, typed, host));
+      const { builtCode } = await import('../build-first.ts');
+      const { codeChanged, warnIfChanged } = await builtCode(tested, host);
+      onStatus(await checkAdapterCommand({ ...tested, stage }, typed, { ...host, codeChanged }));
+      warnIfChanged();
     });
 }

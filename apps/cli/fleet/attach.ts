@@ -7,7 +7,13 @@ import { commandName, counted, printable } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import { searchOf } from '../fuzz/options.ts';
 import type { Tools } from '../fuzz/run-session.ts';
-import { identityOf, identityText, portable, type Subject } from '../fuzz/subject.ts';
+import {
+  codeChecksumOf,
+  identityOf,
+  identityText,
+  portable,
+  type Subject,
+} from '../fuzz/subject.ts';
 import { FleetRunner } from './fleet-runner.ts';
 import { portablePatterns, queueOf, VERSION } from './jobs.ts';
 import { patienceOf } from '../fuzz/queue-options.ts';
@@ -61,7 +67,7 @@ export async function attach(
   const head = {
     version: VERSION,
     identity,
-    sources: subject.sources,
+    sources: codeChecksumOf(subject),
     ...searchOf(portable(session), options),
     patterns,
   } as const;

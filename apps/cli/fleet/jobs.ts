@@ -38,7 +38,7 @@ const version = Type.Literal(VERSION);
 const HeadSchema = closed({
   version,
   identity: IdentitySchema,
-  /** A checksum of the project's `sources`, if it has them. */
+  /** A checksum of the project's `sources` and libraries, if it has them. */
   sources: optional(Text),
   ...SearchSchema.properties,
   /** The known findings, without the files that show them. */

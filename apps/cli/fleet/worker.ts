@@ -8,7 +8,7 @@ import { Address } from '../../system/queue/address.ts';
 import { consume, type Done } from '../../system/queue/consumer.ts';
 import { ProcessPool } from '../../system/workers/index.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
-import { identityOf, identityText, loadSubject } from '../fuzz/subject.ts';
+import { codeChecksumOf, identityOf, identityText, loadSubject } from '../fuzz/subject.ts';
 import type { VariantSource } from '../fuzz/summary.ts';
 import { ThreadRunner } from '../fuzz/thread-runner.ts';
 import { type Asked, threadsFor, workersOn } from '../fuzz/workers.ts';
@@ -57,7 +57,7 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
     return summary && { version: VERSION, summary };
   };
   const work = async (data: unknown): Promise<Done> => {
-    const refused = problemInJob(data, identity, subject.sources);
+    const refused = problemInJob(data, identity, codeChecksumOf(subject));
     if (refused !== undefined) {
       note(`refused a job: ${refused}`);
       return { refused };
@@ -86,7 +86,7 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
     for (const pool of pools) await pool.close();
   }
   const made = `made ${counted(done.runs, 'run')} and shrank ${counted(done.shrunk, 'failure')}`;
-  say(made, { type: 'summary', ...done });
+  say(made, { type: 'summary', ...done, codeChanged: host.codeChanged?.() });
   return EXIT.interrupted;
 }
 

@@ -125,6 +125,7 @@ export async function replayCommand(
     own = await explainTest(engine, test, result, interrupted, progress);
   const outcome: TestOutcome = {
     warnings,
+    codeChanged: host.codeChanged?.(),
     known,
     result: saved?.result ?? own,
     sources: (saved?.test ?? test).sources,

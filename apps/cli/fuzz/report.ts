@@ -99,7 +99,7 @@ export interface FuzzReporter {
 }
 
 /** JSON lines for programs. */
-export function jsonReporter(engine: Engine, { out }: Host): FuzzReporter {
+export function jsonReporter(engine: Engine, { out, codeChanged }: Host): FuzzReporter {
   const line = (value: object): void => writeJson(out, value);
   const tests = reporterOn(out, 'json', engine);
   return {
@@ -165,6 +165,7 @@ export function jsonReporter(engine: Engine, { out }: Host): FuzzReporter {
       const { runs, ticks, failed, skipped, accepted, continued } = totals;
       line({
         type: 'summary',
+        codeChanged: codeChanged?.(),
         runs,
         ticks,
         failed,

@@ -2,7 +2,7 @@
 // runs also shows those in a dependency, or in a file that nobody has named.
 
 import { counted, printable } from '../../../sim/view/index.ts';
-import { type Code, differenceOf } from '../../system/code/code.ts';
+import { type Code, differenceOf, unnoticedNote } from '../../system/code/code.ts';
 import type { Host } from '../../system/host.ts';
 import { createProgress } from '../../system/progress.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
@@ -61,6 +61,11 @@ export async function whyStale(resumption: Resumption): Promise<string | undefin
     const hint = `to compare all of the code, list it as "sources" in ${PROJECT_FILE}`;
     host.err.write(`note: ${printable(compared)} showed no change; ${hint}\n`);
   }
+  const note =
+    code.libraries !== undefined && progress.code?.libraries === undefined
+      ? 'note: the finished runs have no checksum of the libraries outside this folder, so a continued session cannot notice every change there; to start again, add --fresh'
+      : options.project && unnoticedNote('a continued session', options, host.folder);
+  if (note !== undefined) host.err.write(`${printable(note)}\n`);
   return undefined;
 }
 

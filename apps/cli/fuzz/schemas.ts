@@ -336,7 +336,11 @@ export const ProgressSchema = Type.Object({
   instance: Type.Optional(Text),
   /** What the runs were made with. Absent before 0.9.0, as are the samples. */
   code: optional(
-    closed({ commands: Text, files: Type.Record(Text, Text) } satisfies FieldsOf<Code>),
+    closed({
+      commands: Text,
+      files: Type.Record(Text, Text),
+      libraries: optional(Type.Record(Text, Text)),
+    } satisfies FieldsOf<Code>),
   ),
   samples: optional(Type.Array(SampleSchema)),
   /** The checksum of the tests that it repeats. */

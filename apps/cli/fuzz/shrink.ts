@@ -150,7 +150,7 @@ function report(
   const interrupted = host.interrupted.aborted;
   if (typed.json === true) {
     const object = { type: 'shrunk', file, out, before, after, runs, interrupted, isCut, text };
-    return writeJson(host.out, { ...object, raft });
+    return writeJson(host.out, { ...object, raft, codeChanged: host.codeChanged?.() });
   }
   const options = { seed: seedOf(typed), ...testedIn(typed) };
   const commands = ['view', 'run'].map(

@@ -4,7 +4,7 @@ import { basename, resolve } from 'node:path';
 import { type Implementation, nameOf, REPORTS } from '../../../sim/index.ts';
 import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
 import { loadPlanting } from '../../system/clone.ts';
-import { sourcesOf } from '../../system/code/build.ts';
+import { checksumOfLibraries, codeOf } from '../../system/code/code.ts';
 import type { EngineOptions, Modules } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
@@ -21,6 +21,13 @@ export interface Subject {
   readonly names: Pick<FuzzSession, 'bug' | 'implementation' | 'known'>;
   /** A checksum of the project's `sources`, for shards and workers. */
   readonly sources?: string | undefined;
+  /** The same for the libraries outside its folder. */
+  readonly libraries?: string | undefined;
+}
+
+/** One checksum for the sources and the libraries. */
+export function codeChecksumOf({ sources, libraries }: Subject): string | undefined {
+  return libraries === undefined ? sources : checksumOf([sources, libraries]);
 }
 
 /** What threads test, without the known findings. It begins the file for standard error. */
@@ -38,7 +45,9 @@ export async function loadSubject(
   given = givenIn(options, host),
 ): Promise<Subject> {
   const { bug = null, project } = given;
-  const sources = project?.sources && checksumOf(sourcesOf(project, host.folder));
+  const code = project && codeOf(given, host.folder);
+  const sources = project?.sources && checksumOf(code?.files);
+  const libraries = code?.libraries && checksumOfLibraries(code.libraries);
   if (bug !== null) host.err.write(`planting ${printable(basename(bug))} …\n`);
   const modules = await setup.loadModules(
     { ...given, updateKnown: options.updateKnown, verifiesLater: true },
@@ -61,7 +70,7 @@ export async function loadSubject(
     ...(raft && { implementation: nameOf(raft.about) }),
     ...(listed !== undefined && { known: listed }),
   };
-  return { modules, tested: { ...given, patterns }, names, sources };
+  return { modules, tested: { ...given, patterns }, names, sources, libraries };
 }
 
 export async function identityOf({ modules, names }: Subject): Promise<Identity> {

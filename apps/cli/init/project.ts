@@ -149,7 +149,7 @@ function guide(language: Language, hasConfig: boolean, layout: Layout): string {
   const readme = posix.join(layout.below, layout.readme);
   const [named, accept] = hasConfig
     ? [
-        `[${PROJECT_FILE}](${PROJECT_FILE}) names the first adapter below, so commands in this\nfolder need no \`--adapter\`. They run its \`build\`, if it has one, when a file of \`sources\` has changed.\nIts \`edition\` keeps the meaning of your tests and the runs of \`fuzz\` when you upgrade Whitewater.\nTo use another adapter, put its commands there.\n\n`,
+        `[${PROJECT_FILE}](${PROJECT_FILE}) names the first adapter below, so commands in this\nfolder need no \`--adapter\`. They first run its \`build\`, if it has one, and \`--watch\` follows its \`sources\`.\nIts \`edition\` keeps the meaning of your tests and the runs of \`fuzz\` when you upgrade Whitewater.\nTo use another adapter, put its commands there.\n\n`,
         `add \`"known": "known.json"\` to \`${PROJECT_FILE}\`.\nThen add \`--update-known\``,
       ]
     : ['', 'add `--known known.json --update-known`'];

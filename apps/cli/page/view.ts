@@ -65,6 +65,7 @@ export async function viewCommand(
   if (options.json)
     writeJson(host.out, {
       type: 'page',
+      codeChanged: host.codeChanged?.(),
       page,
       file,
       test,

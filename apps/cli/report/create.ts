@@ -33,7 +33,7 @@ export function openReporter(
   const { output, json, reporter = json ? 'json' : 'text' } = options;
   const onOutput = (out: Output, name: ReporterName): Reporter => {
     if (name === 'markdown') return createMarkdownReporter(out, host);
-    const made = reporterOn(out, name, engine, options);
+    const made = reporterOn(out, name, engine, { ...options, codeChanged: host.codeChanged });
     return made instanceof TextReporter ? new ByCauseReporter(made) : made;
   };
   if (output === undefined) {
@@ -54,13 +54,15 @@ export function reporterOn(
     traceForm,
     coverage,
     verbose,
-  }: Pick<TextReporterOptions, 'traceForm' | 'coverage' | 'verbose'> = {},
+    codeChanged,
+  }: Pick<TextReporterOptions, 'traceForm' | 'coverage' | 'verbose'> &
+    Pick<Host, 'codeChanged'> = {},
 ): Reporter {
   switch (name) {
     case 'text':
       return new TextReporter({ out, style: paintFor(out), engine, traceForm, coverage, verbose });
     case 'json':
-      return createJsonReporter(out);
+      return createJsonReporter(out, codeChanged);
     case 'junit':
       return new JunitReporter(out);
     case 'tap':

@@ -10,7 +10,7 @@ import {
   uncheckedProperties,
   withStageName,
 } from '../../../sim/index.ts';
-import { type Output, writeJson } from '../../system/host.ts';
+import { type Host, type Output, writeJson } from '../../system/host.ts';
 import {
   eventObject,
   raftName,
@@ -26,7 +26,7 @@ import { type Diagnosed, isAccepted, type Reporter, type TestOutcome } from './r
  * JSON lines. Their `type` is one of `implementation`, `test`, `diagnostic`, `unreadable`, `summary`, and with a trace, before its
  * test, `trace` and `event`.
  */
-export function createJsonReporter(out: Output): Reporter {
+export function createJsonReporter(out: Output, codeChanged?: Host['codeChanged']): Reporter {
   let traced: TraceStart | undefined;
   let raft = '';
   const line = (value: object): void => writeJson(out, value);
@@ -47,7 +47,13 @@ export function createJsonReporter(out: Output): Reporter {
     },
     tested: (outcome) => line(testObject(outcome)),
     end: ({ verdicts, ...rest }) =>
-      line({ type: 'summary', ...verdicts, ...rest, raft: withStageName(raft, rest.stage) }),
+      line({
+        type: 'summary',
+        ...verdicts,
+        ...rest,
+        raft: withStageName(raft, rest.stage),
+        codeChanged: codeChanged?.(),
+      }),
   };
 }
 
@@ -88,6 +94,7 @@ function testObject(outcome: TestOutcome): object {
     hash,
     ticket: replay.ticket ?? replayLine(replay),
     ...(warnings.length === 0 ? {} : { warnings }),
+    codeChanged: outcome.codeChanged,
     ...(replay.page === undefined ? {} : { page: replay.page }),
     ...(failure?.cause === undefined ? {} : { cause: failure.cause }),
     ...(failure === undefined ? {} : { failure: failureObject(failure) }),

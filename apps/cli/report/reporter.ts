@@ -3,6 +3,7 @@
 
 import type { ParsedFile, TestResult, Verdict } from '../../../dsl/index.ts';
 import type { Implementation, Level, RequestPath, Stage, TraceEvent } from '../../../sim/index.ts';
+import type { Change } from '../../system/code/checksums.ts';
 import type { ExitStatus } from '../../system/exit.ts';
 import type { KnownMatch } from '../../system/known/list.ts';
 import { LEVELS, type Replay, type TraceStart } from '../../../sim/view/index.ts';
@@ -38,6 +39,8 @@ export interface TestOutcome {
   readonly replay: Replay;
   /** Why it may not be the run that its replay id names. */
   readonly warnings?: readonly string[];
+  /** For `replay`, which has no summary: the code that changed during the command. */
+  readonly codeChanged?: readonly Change[] | undefined;
   /** The text of the test's file and of all it uses, by path. */
   readonly sources: ReadonlyMap<string, string>;
   readonly difference?: Difference | undefined;

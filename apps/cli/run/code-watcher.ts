@@ -2,14 +2,15 @@
 // something has changed, so what a build writes starts no run.
 
 import { dirname, resolve, sep } from 'node:path';
-import type { FSWatcher } from 'chokidar';
 import { isDynamicPattern } from 'tinyglobby';
 import type { Tested } from '../../../sim/view/index.ts';
 import { changesBetween, type Checksums, stampsOf, statsOf } from '../../system/code/checksums.ts';
+import { librariesIn, sourcePathsOf } from '../../system/code/code.ts';
 import { filesAmong, programsIn } from '../../system/code/named-files.ts';
-import { exclusionsIn, inclusionsIn, NO_SOURCES, sourceFiles } from '../../system/code/sources.ts';
+import { exclusionsIn, inclusionsIn, NO_SOURCES } from '../../system/code/sources.ts';
+import { isWithin } from '../../system/code/tree.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
-import { nearestExisting, watchPlaces } from './scenario-watcher.ts';
+import { nearestExisting, PlaceWatcher, type WatchListener } from './place-watcher.ts';
 
 /** Where the files of a pattern can be. */
 interface Place {
@@ -30,17 +31,16 @@ export class CodeWatcher {
   private tested: Tested = {};
   /** Without a build of ours, the user makes them. */
   private programs: readonly string[] = [];
-  private watcher: FSWatcher | undefined;
-  private watched = '';
+  private readonly watcher: PlaceWatcher;
   /** Undefined while a run is being prepared. */
   private stamps: Checksums | undefined;
   private projectStamp: Checksums = {};
-  private look: NodeJS.Immediate | undefined;
 
-  constructor(folder: string, readsProjectFile: boolean, onChange: (file: string) => void) {
+  constructor(folder: string, readsProjectFile: boolean, { onChange, onFailure }: WatchListener) {
     this.folder = folder;
     this.projectFile = readsProjectFile ? [PROJECT_FILE] : [];
     this.onChange = onChange;
+    this.watcher = new PlaceWatcher(() => this.compare(), onFailure);
   }
 
   /** Before the project file is read. */
@@ -60,22 +60,22 @@ export class CodeWatcher {
     const skipped = exclusionsIn(project?.sources ?? []).flatMap(
       (pattern) => /^\*\*\/([\w.-]+)(?:\/\*\*)?$/.exec(pattern)?.[1] ?? [],
     );
+    const libraryFolders = [
+      ...new Set(
+        librariesIn(tested, this.folder).files.map((file) => dirname(resolve(this.folder, file))),
+      ),
+    ];
     const places = [
       ...patterns.map((pattern) => ({ ...placeOf(pattern, this.folder), skipped })),
+      ...libraryFolders.map((root) => ({ root, depth: 1, entersAll: false })),
       ...files.map((file) => ({ root: resolve(this.folder, file), depth: 0, entersAll: true })),
     ];
     // From the folder above, so that what is deleted and made again stays watched.
     const tops = places.map(({ root }) =>
       isWithin(this.folder, root) ? this.folder : nearestExisting(dirname(root)),
     );
-    const watched = JSON.stringify([places, tops]);
-    if (watched === this.watched) return;
-    this.watched = watched;
-    await this.watcher?.close();
     const ignored = (path: string): boolean => !places.some((one) => mayHold(one, resolve(path)));
-    this.watcher = await watchPlaces([...new Set(tops)], ignored, () => {
-      this.look ??= setImmediate(() => this.compare());
-    });
+    await this.watcher.watch(tops, ignored, places);
   }
 
   /** After the build. The project file may have changed since it was read. */
@@ -88,13 +88,11 @@ export class CodeWatcher {
     return filesAmong(this.programs, this.folder);
   }
 
-  async close(): Promise<void> {
-    clearImmediate(this.look);
-    await this.watcher?.close();
+  close(): Promise<void> {
+    return this.watcher.close();
   }
 
   private compare(): void {
-    this.look = undefined;
     if (this.stamps === undefined) return;
     const before = this.stamps;
     this.stamps = { ...this.codeStamps(), ...stampsOf(this.projectFile, this.folder) };
@@ -102,7 +100,8 @@ export class CodeWatcher {
   }
 
   private codeStamps(): Checksums {
-    const sources = sourceFiles(this.tested.project?.sources ?? [], this.folder);
+    const { project } = this.tested;
+    const sources = project === undefined ? [] : sourcePathsOf(project, this.folder);
     return stampsOf([...sources, ...this.programFiles()], this.folder);
   }
 }
@@ -127,8 +126,4 @@ function mayHold({ root, depth, entersAll, skipped = [] }: Place, path: string):
     return false;
   if (below.some((name) => skipped.includes(name))) return false;
   return entersAll || !below.some((name) => name.startsWith('.') || NO_SOURCES.includes(name));
-}
-
-function isWithin(folder: string, path: string): boolean {
-  return path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 }

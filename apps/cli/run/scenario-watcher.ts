@@ -1,64 +1,71 @@
 // `--watch`: follows the scenarios, and the files that they use.
 
-import { basename, dirname, relative, resolve } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
-import { type FSWatcher, watch } from 'chokidar';
-import { statsOf } from '../../system/code/checksums.ts';
+import { relative, resolve } from 'node:path';
+import { globSync, isDynamicPattern } from 'tinyglobby';
+import { changesBetween, type Checksums, stampsOf, statsOf } from '../../system/code/checksums.ts';
+import { UsageError } from '../../system/exit.ts';
 import { pickedLine } from '../../system/files/collect.ts';
 import { shownPath } from '../../system/files/port.ts';
+import { identityOf, nearestExisting, PlaceWatcher, type WatchListener } from './place-watcher.ts';
 
 const SCENARIO = /\.raft$/i;
 
-/** Hundredths of a second to wait for the system to begin watching a file. */
-const WATCH_WAITS = 50;
+export class ScenarioWatcher {
+  private readonly folder: string;
+  private readonly folderIdentity: number | undefined;
+  private readonly onChange: WatchListener['onChange'];
+  private readonly watcher: PlaceWatcher;
+  /** Absolute paths of files and folders, which may be gone for a while. */
+  private readonly roots: readonly string[];
+  private readonly used = new Set<string>();
+  private stamps: Checksums;
 
-/** Resolves when the paths are watched. `onChange` gets a path as messages show it. */
-export async function watchScenarios(
-  paths: readonly string[],
-  folder: string,
-  onChange: (file: string) => void,
-): Promise<FSWatcher> {
-  const places = paths.map((path) =>
-    nearestExisting(resolve(folder, pickedLine(path, folder)?.path ?? path)),
-  );
-  const ignored = (path: string): boolean => isIgnored(path, [folder, ...places]);
-  // Only changes of scenario files count, because a build may delete folders and other files.
-  return watchPlaces(places, ignored, (path) => {
-    if (SCENARIO.test(path)) onChange(shownPath(resolve(folder, path), folder));
-  });
-}
-
-/** Resolves when the places are watched. */
-export async function watchPlaces(
-  places: string[],
-  ignored: (path: string) => boolean,
-  onChange: (path: string) => void,
-): Promise<FSWatcher> {
-  const watcher = watch(places, { ignoreInitial: true, ignored });
-  // Someone else's folder may be closed to us; what can be seen is watched all the same.
-  watcher.on('error', () => undefined);
-  watcher.on('all', (event, path) => event !== 'addDir' && onChange(path));
-  if (places.length > 0) await new Promise<void>((ready) => watcher.once('ready', ready));
-  return watcher;
-}
-
-/** Watches further files. Resolves when they are watched, so that no change after that is missed. */
-export async function watchAlso(watcher: FSWatcher, paths: readonly string[]): Promise<void> {
-  const isWatched = (path: string): boolean =>
-    watcher.getWatched()[dirname(path)]?.includes(basename(path)) === true;
-  const fresh = paths.filter((path) => !isWatched(path));
-  if (fresh.length === 0) return;
-  watcher.add(fresh);
-  for (let wait = 0; wait < WATCH_WAITS && !fresh.every(isWatched); wait += 1) {
-    await setTimeout(10);
+  constructor(paths: readonly string[], folder: string, { onChange, onFailure }: WatchListener) {
+    this.folder = folder;
+    this.folderIdentity = identityOf(folder);
+    this.onChange = onChange;
+    this.roots = paths.map((typed) => {
+      const path = resolve(folder, pickedLine(typed, folder)?.path ?? typed);
+      return isDynamicPattern(typed) ? nearestExisting(path) : path;
+    });
+    this.stamps = stampsOf(this.files(), folder);
+    this.watcher = new PlaceWatcher(() => this.compare(), onFailure);
   }
-}
 
-/** The path itself, or for a glob the nearest folder that exists. */
-export function nearestExisting(path: string): string {
-  let place = path;
-  while (statsOf(place) === undefined && dirname(place) !== place) place = dirname(place);
-  return place;
+  /** Resolves when the scenarios are watched, and also these absolute paths. */
+  async follow(used: readonly string[] = []): Promise<void> {
+    const fresh = used.filter((path) => !this.used.has(path));
+    for (const path of fresh) this.used.add(path);
+    this.stamps = { ...stampsOf(fresh, this.folder), ...this.stamps };
+    const places = [...this.roots, ...this.used].filter((path) => statsOf(path) !== undefined);
+    await this.watcher.watch(places, (path) => isIgnored(path, [this.folder, ...this.roots]));
+  }
+
+  /** Errors: a `UsageError` if the current folder is gone. */
+  compare(): void {
+    const { folder, stamps: before } = this;
+    if (identityOf(folder) !== this.folderIdentity) {
+      const problem = `cannot watch for changes: ${folder} was deleted or replaced`;
+      throw new UsageError(problem, 'enter the folder again, and repeat the command');
+    }
+    this.stamps = stampsOf(this.files(), folder);
+    for (const { file } of changesBetween(before, this.stamps))
+      this.onChange(shownPath(file, folder));
+  }
+
+  close(): Promise<void> {
+    return this.watcher.close();
+  }
+
+  private files(): string[] {
+    const options = { ignore: '**/node_modules', caseSensitiveMatch: false };
+    const found = this.roots.flatMap((cwd) =>
+      statsOf(cwd)?.isDirectory() === true
+        ? globSync('**/*.raft', { ...options, cwd }).map((file) => resolve(cwd, file))
+        : cwd,
+    );
+    return [...found, ...this.used];
+  }
 }
 
 /** The places themselves may lie in a hidden folder. */

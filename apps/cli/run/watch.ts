@@ -3,16 +3,16 @@
 import { EventEmitter, once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { printable } from '../../../sim/view/index.ts';
-import { buildProject, sourcesOf } from '../../system/code/build.ts';
-import { changesBetween } from '../../system/code/checksums.ts';
+import { unnoticedNote } from '../../system/code/code.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host, Output } from '../../system/host.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
+import { builtCode } from '../build-first.ts';
 import { explain } from '../mistakes.ts';
 import { CodeWatcher } from './code-watcher.ts';
 import type { RunOptions } from './options.ts';
 import type { Reread } from './reread-project.ts';
-import { watchAlso, watchScenarios } from './scenario-watcher.ts';
+import { ScenarioWatcher } from './scenario-watcher.ts';
 
 /** Milliseconds of quiet after a change before the next run: editors write in several steps. */
 const QUIET_MS = 60;
@@ -38,15 +38,22 @@ class Watch {
   private readonly code: CodeWatcher;
   private readonly changed = new Set<string>();
   private readonly events = new EventEmitter();
+  /** Aborted with the reason why watching cannot go on. */
+  private readonly failed = new AbortController();
   private outdated = new AbortController();
-  private note = '';
+  private note: string | undefined;
   private isFirst = true;
 
   constructor(watched: Watched, host: Host) {
     this.watched = watched;
-    this.host = host;
+    const interrupted = AbortSignal.any([host.interrupted, this.failed.signal]);
+    // Each run builds, however long ago the command began.
+    this.host = { ...host, interrupted, startedMs: undefined };
     const readsProjectFile = watched.reread !== undefined;
-    this.code = new CodeWatcher(host.folder, readsProjectFile, (file) => this.hear(file));
+    this.code = new CodeWatcher(host.folder, readsProjectFile, {
+      onChange: (file) => this.hear(file),
+      onFailure: (error) => this.failed.abort(error),
+    });
   }
 
   async go(): Promise<ExitStatus> {
@@ -55,12 +62,16 @@ class Watch {
     const { interrupted: signal } = host;
     // `--update` writes scenarios itself.
     const onChange = (file: string): void => this.hear(file, options.update !== true);
-    const scenarios = await watchScenarios(paths, host.folder, onChange);
+    const onFailure = (error: unknown): void => this.failed.abort(error);
+    const scenarios = new ScenarioWatcher(paths, host.folder, { onChange, onFailure });
     try {
+      await scenarios.follow();
       while (!signal.aborted) {
+        // This run covers every change so far.
+        scenarios.compare();
         changed.clear();
         this.outdated = new AbortController();
-        await watchAlso(scenarios, await this.runForgiving());
+        await scenarios.follow(await this.runForgiving());
         if (signal.aborted) break;
         if (changed.size === 0) {
           host.err.write('waiting for changes; Ctrl-C ends\n');
@@ -73,6 +84,7 @@ class Watch {
     } finally {
       await Promise.all([scenarios.close(), this.code.close()]);
     }
+    this.failed.signal.throwIfAborted();
     return EXIT.interrupted;
   }
 
@@ -86,9 +98,10 @@ class Watch {
   private async runForgiving(): Promise<readonly string[]> {
     const { host } = this;
     try {
-      const options = await this.prepare();
-      if (this.outdated.signal.aborted) return [];
-      return (await this.watched.run(options, hostUntil(this.outdated.signal, options, host))).used;
+      const { options, codeChanged } = await this.prepare();
+      if (this.outdated.signal.aborted || host.interrupted.aborted) return [];
+      const ownHost = hostUntil(this.outdated.signal, options, { ...host, codeChanged });
+      return (await this.watched.run(options, ownHost)).used;
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       if (!host.interrupted.aborted) await explain(error, (text) => host.err.write(text));
@@ -97,7 +110,7 @@ class Watch {
   }
 
   /** An edit does not cancel a build, which would have to begin again from nothing. */
-  private async prepare(): Promise<RunOptions> {
+  private async prepare(): Promise<{ options: RunOptions; codeChanged: Host['codeChanged'] }> {
     const { code, host, watched } = this;
     code.pause();
     let options, built;
@@ -106,23 +119,27 @@ class Watch {
       this.isFirst = false;
       await code.follow(options);
       this.noteUnwatched(options);
-      built = options.project && (await buildProject(options.project, host));
+      built = await builtCode(options, host);
     } finally {
       code.resume();
     }
-    if (options.project === undefined || built === undefined) return options;
-    for (const { file } of changesBetween(built, sourcesOf(options.project, host.folder)))
-      this.hear(file);
-    return options;
+    const { codeChanged } = built;
+    for (const { file } of codeChanged() ?? []) this.hear(file);
+    return { options, codeChanged };
   }
 
-  private noteUnwatched({ adapter, project }: RunOptions): void {
-    if (adapter === undefined || project?.sources !== undefined) return;
+  private noteUnwatched(options: RunOptions): void {
+    const note = this.unwatchedNote(options);
+    if (note !== undefined && note !== this.note) this.host.err.write(`${printable(note)}\n`);
+    this.note = note;
+  }
+
+  private unwatchedNote(options: RunOptions): string | undefined {
+    if (options.adapter === undefined || options.project?.sources !== undefined)
+      return unnoticedNote('--watch', options, this.host.folder);
     const files = this.code.programFiles().join(', ');
     const watched = files === '' ? 'none' : `only ${files}`;
-    const note = `note: of the adapter’s code, ${watched} is watched; list it as "sources" in ${PROJECT_FILE}`;
-    if (note !== this.note) this.host.err.write(`${printable(note)}\n`);
-    this.note = note;
+    return `note: of the adapter’s code, ${watched} is watched; list it as "sources" in ${PROJECT_FILE}`;
   }
 }
 

@@ -58,6 +58,8 @@ const ShardFileSchema = closed({
   index: ShardNumber,
   /** A checksum of the project's `sources`, if it has them. */
   sources: optional(Text),
+  /** The same for the libraries outside its folder. Absent before 1.0.0. */
+  libraries: optional(Text),
   ...EndingSchema.properties,
   reach: closed({
     situations: Type.Array(oneOf(SITUATIONS.map(({ id }) => id))),

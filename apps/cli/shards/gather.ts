@@ -50,7 +50,8 @@ export async function gatherShards(
     if (same === undefined) byIndex.set(shard.index, shard);
     else warnings.push(repetition(same, shard));
   }
-  refuseOtherSources(all);
+  refuseOtherCode(all, 'sources');
+  refuseOtherCode(all, 'libraries');
   const shards: ShardFile[] = [];
   const missing: number[] = [];
   for (let index = 1; index <= whole.shards; index += 1) {
@@ -102,12 +103,18 @@ function refuseOtherSession(first: Read, other: Read): void {
   );
 }
 
-function refuseOtherSources(all: readonly Read[]): void {
-  const [first, ...others] = all.filter(({ sources }) => sources !== undefined);
-  const other = others.find(({ sources }) => sources !== first.sources);
+/** What a shard has a checksum of, in words. */
+export const OTHER_CODE = {
+  sources: 'other sources',
+  libraries: 'other sources of a library outside the folder',
+};
+
+function refuseOtherCode(all: readonly Read[], part: keyof typeof OTHER_CODE): void {
+  const [first, ...others] = all.filter((shard) => shard[part] !== undefined);
+  const other = others.find((shard) => shard[part] !== first[part]);
   if (other === undefined) return;
   throw new UsageError(
-    `${other.shown} was made from other sources than ${first.shown}`,
+    `${other.shown} was made from ${OTHER_CODE[part]} than ${first.shown}`,
     'repeat the older shard with today’s code',
   );
 }

@@ -1,6 +1,7 @@
 // `whitewater merge`: runs a fuzz session whose runs and shrinking the shards have done already.
 
 import { joinedStrictness } from '../../../dsl/index.ts';
+import { unnoticedNote } from '../../system/code/code.ts';
 import { engineOf, type EngineOptions } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import { joinedInexact } from '../../system/known/inexact.ts';
@@ -18,7 +19,7 @@ import type { Runner } from '../fuzz/runs.ts';
 import { identityOf, identityText, loadSubject, type Subject } from '../fuzz/subject.ts';
 import { type Setup, spareWorker, THREADS } from '../fuzz/workers.ts';
 import type { ShardFile, Whole } from './format.ts';
-import { type Gathered, gatherShards, optionsOf, placeholdersOf } from './gather.ts';
+import { type Gathered, gatherShards, OTHER_CODE, optionsOf, placeholdersOf } from './gather.ts';
 import { rangeOf } from '../fuzz/shard.ts';
 
 export type TypedMergeOptions = EngineOptions &
@@ -36,7 +37,13 @@ export async function mergeCommand(
   const { whole, shards, all, warnings } = gathered;
   refuseOtherStrictness(whole, typed);
   const subject = await loadSubject({ ...typed, stage: whole.campaign.stage }, host, setup);
-  refuseOtherSources(all, subject);
+  refuseOtherCode(all, subject, 'sources');
+  refuseOtherCode(all, subject, 'libraries');
+  const note =
+    subject.libraries !== undefined && all.some(({ libraries }) => libraries === undefined)
+      ? 'note: some shards have no checksum of the libraries outside this folder, so `merge` cannot notice a change there'
+      : typed.project && unnoticedNote('`merge`', typed, host.folder);
+  if (note !== undefined) host.err.write(`${printable(note)}\n`);
   const lacking = await lackingFor(whole, subject, typed);
   const { edition, ...options } = readFuzzOptions({
     ...typed,
@@ -108,10 +115,15 @@ async function lackingFor(
   throw new UsageError('the shards had other known findings than this command', hint);
 }
 
-function refuseOtherSources(shards: readonly ShardFile[], { sources: own }: Subject): void {
-  if (own === undefined || shards.every(({ sources = own }) => sources === own)) return;
+function refuseOtherCode(
+  shards: readonly ShardFile[],
+  subject: Subject,
+  part: keyof typeof OTHER_CODE,
+): void {
+  const own = subject[part];
+  if (own === undefined || shards.every((shard) => (shard[part] ?? own) === own)) return;
   throw new UsageError(
-    'the shards were made from other sources than this project has now',
+    `the shards were made from ${OTHER_CODE[part]} than this project has now`,
     'repeat them, or add --built-in to see what they recorded',
   );
 }

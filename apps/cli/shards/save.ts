@@ -1,6 +1,8 @@
 // The end of `fuzz --shard`: one file for `merge`.
 
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
+import { printable } from '../../../sim/view/index.ts';
+import { unnoticedNote } from '../../system/code/code.ts';
 import { SHARD_ENDING } from '../../system/shards/find.ts';
 import type { Tools } from '../fuzz/run-session.ts';
 import type { Ending } from '../fuzz/schemas.ts';
@@ -12,7 +14,7 @@ import type { Shard } from '../fuzz/shard.ts';
 export async function shardSaver(
   { index, count }: Shard,
   subject: Subject,
-  { session, options, folder, examiner }: Omit<Tools, 'journal' | 'runner'>,
+  { session, options, folder, examiner, host }: Omit<Tools, 'journal' | 'runner'>,
 ): Promise<(ending: Ending) => string> {
   const { bail = false, runs, shrink, shrinkRuns = BUDGET_RUNS } = options;
   const whole = {
@@ -21,6 +23,8 @@ export async function shardSaver(
   };
   const name = `${folder.stem}${SHARD_ENDING}`;
   folder.remove(name);
+  const note = unnoticedNote('`merge`', options, host.folder);
+  if (note !== undefined) host.err.write(`${printable(note)}\n`);
   return (ending) => {
     const shown = examiner.knownSummary(ending.summary.totals);
     const [unfixed, undecided] = [shown?.unfixed, shown?.undecided].map((entries) =>
@@ -32,10 +36,10 @@ export async function shardSaver(
       ...(undecided && { undecided }),
     };
     const elapsedMs = Math.round(ending.elapsedMs);
-    const [{ reach }, { sources }] = [examiner, subject];
+    const [{ reach }, { sources, libraries }] = [examiner, subject];
     folder.write(
       name,
-      shardFileText({ whole, index, sources, ...ending, elapsedMs, reach, known }),
+      shardFileText({ whole, index, sources, libraries, ...ending, elapsedMs, reach, known }),
     );
     return folder.shownFile(name);
   };

@@ -8,6 +8,7 @@ import { Adapter, AdapterFailure } from '../../../sim/protocol/index.ts';
 import type { Project } from '../../../sim/view/index.ts';
 import { UsageError } from '../exit.ts';
 import { mistakeAt } from '../project-file.ts';
+import { dropStaleBytecodeOf } from './bytecode.ts';
 import { debuggable } from './debugger.ts';
 import { AdapterProcess, type Taps } from './process.ts';
 
@@ -48,6 +49,7 @@ function start(
   const { isDebugged = false } = taps;
   const command = isDebugged ? debuggable(words) : words;
   const silenceMs = isDebugged ? Infinity : adapterTimeout * 1000;
+  dropStaleBytecodeOf(words);
   try {
     const opened = new Adapter(
       () =>

@@ -1,21 +1,46 @@
 // Runs the program of `build`, without a shell, and ends all of its processes if it is interrupted.
 
 import { type ChildProcess, spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { isAbsolute } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { printable } from '../../../sim/view/index.ts';
 import { GRACE_MS } from '../adapter/grace.ts';
 import type { Host } from '../host.ts';
 
-/** The output of a build is held back, unless it fails, takes more milliseconds, or has more characters than this. */
-const HELD = { ms: 10_000, characters: 2 ** 20 };
+/** Milliseconds after which a terminal shows that a build runs, and then its output. */
+const SLOW_MS = { named: 1_000, shown: 10_000 };
+/** The most characters of output that are held back. */
+const HELD_MAX = 2 ** 24;
 /** Milliseconds to wait for the last output. A daemon that the build has started may keep the pipes open. */
 const LAST_OUTPUT_MS = 200;
 
 const isWindows = process.platform === 'win32';
 
-export interface BuildHost extends Pick<Host, 'folder' | 'interrupted'> {
-  readonly err: Pick<Host['err'], 'write'>;
+export interface BuildHost extends Pick<Host, 'folder' | 'interrupted' | 'startedMs'> {
+  readonly err: Pick<Host['err'], 'write'> & { readonly terminal?: boolean };
+  /** Called with each warning, which otherwise goes to `err`. */
+  readonly onWarning?: (line: string) => void;
+}
+
+export interface BuildOrder {
+  readonly words: readonly string[];
+  /** The command as the user wrote it. */
+  readonly shown: string;
+  /** As in a footprint. */
+  readonly listFlags: readonly string[];
+  /** Whether a source is known to have changed. Otherwise a build that succeeds prints nothing. */
+  readonly hasWork: boolean;
+  /** The path of the lock that this command holds. */
+  readonly lock: string;
+}
+
+export interface BuildEnd {
+  readonly failure?: BuildFailure;
+  /** The paths that the tool printed for `listFlags`. */
+  readonly listed: readonly string[];
 }
 
 export interface BuildFailure {
@@ -26,19 +51,32 @@ export interface BuildFailure {
   readonly showOutput: () => void;
 }
 
-/** Undefined if it succeeded. */
 export async function runBuild(
-  [program, ...words]: readonly string[],
+  order: BuildOrder,
   { folder, err, interrupted }: BuildHost,
-): Promise<BuildFailure | undefined> {
+): Promise<BuildEnd> {
+  const [program, ...words] = [...order.words, ...order.listFlags];
+  const output = new HeldOutput(order, err);
+  if (order.hasWork) output.announce();
+  const guard = startGuard(order.lock);
   // Windows has no groups of processes.
   const options = { cwd: folder, detached: !isWindows };
   const child = spawner()(program, words, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
-  const output = new HeldOutput(err);
+  if (child.pid !== undefined) guard.stdin?.write(String(isWindows ? child.pid : -child.pid));
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (text: string) => output.add(text));
-  const timers = [setTimeout(() => output.release(), HELD.ms)];
-  const kill = (): void => signalAll(child, 'SIGKILL');
+  let listing = '';
+  if (order.listFlags.length > 0) child.stdout.on('data', (text: string) => (listing += text));
+  const timers = err.terminal
+    ? [
+        setTimeout(() => output.announce(), SLOW_MS.named),
+        setTimeout(() => output.release(), SLOW_MS.shown),
+      ]
+    : [];
+  const kill = (): void => {
+    signalAll(child, 'SIGKILL');
+    guard.kill('SIGKILL');
+  };
   // A build tool deletes a file that it has half written, if it gets the chance.
   const stop = (): void => {
     signalAll(child, 'SIGTERM');
@@ -51,14 +89,32 @@ export async function runBuild(
     child.once('exit', () => timers.push(setTimeout(() => resolve(undefined), LAST_OUTPUT_MS)));
   });
   if (interrupted.aborted) kill();
+  guard.kill('SIGKILL');
   timers.forEach(clearTimeout);
   interrupted.removeEventListener('abort', stop);
   process.off('exit', kill);
   for (const stream of [child.stdout, child.stderr]) stream.destroy();
   output.add('\n');
-  if (error === undefined && child.exitCode === 0) return undefined;
+  const listed = listing.split(/\r?\n/).filter((line) => isAbsolute(line));
+  if (error === undefined && child.exitCode === 0) return { listed };
   const how = howItEnded(program, child, error);
-  return { how, hasStarted: error === undefined, showOutput: () => output.release() };
+  const failure = { how, hasStarted: error === undefined, showOutput: () => output.release() };
+  return { failure, listed };
+}
+
+/** In a session of its own, so that Ctrl-C does not reach it. */
+function startGuard(lock: string): ChildProcess {
+  const file = fileURLToPath(new URL('./build-guard.js', import.meta.url));
+  const guard = spawn(process.execPath, [file, String(GRACE_MS), lock], {
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+    windowsHide: true,
+    // Both would only slow down its start.
+    env: { ...process.env, NODE_EXTRA_CA_CERTS: '', NODE_OPTIONS: '' },
+  });
+  // The build also works without its guard.
+  guard.on('error', () => undefined).stdin.on('error', () => undefined);
+  return guard;
 }
 
 function howItEnded(program: string, child: ChildProcess, error?: NodeJS.ErrnoException): string {
@@ -83,27 +139,40 @@ function spawner(): typeof spawn {
 
 /** Passes on whole lines, as text. */
 class HeldOutput {
+  private readonly order: BuildOrder;
   private readonly err: BuildHost['err'];
   private text = '';
+  private isAnnounced = false;
   private isReleased = false;
 
-  constructor(err: BuildHost['err']) {
+  constructor(order: BuildOrder, err: BuildHost['err']) {
+    this.order = order;
     this.err = err;
+  }
+
+  announce(): void {
+    if (!this.isAnnounced) this.err.write(`building: ${printable(this.order.shown)}\n`);
+    this.isAnnounced = true;
   }
 
   add(text: string): void {
     this.text += text;
-    if (this.isReleased || this.text.length > HELD.characters) this.release();
+    if (this.isReleased || this.text.length > HELD_MAX) this.release();
   }
 
   release(): void {
+    this.announce();
     this.isReleased = true;
-    const isEndless = this.text.length > HELD.characters;
+    const isEndless = this.text.length > HELD_MAX;
     const end = this.text.lastIndexOf('\n') + 1 || (isEndless ? this.text.length : 0);
     const lines = stripVTControlCharacters(this.text.slice(0, end)).trimEnd();
     this.text = this.text.slice(end);
     if (lines === '') return;
-    const shown = lines.split(/\r*\n|\r/).map((line) => line.split('\t').map(printable).join('\t'));
-    this.err.write(`${shown.join('\n')}\n`);
+    const isListing = this.order.listFlags.length > 0;
+    const shown = lines
+      .split(/\r*\n|\r/)
+      .filter((line) => !(isListing && isAbsolute(line) && existsSync(line)))
+      .map((line) => line.split('\t').map(printable).join('\t'));
+    if (shown.length > 0) this.err.write(`${shown.join('\n')}\n`);
   }
 }

@@ -1,13 +1,15 @@
 // What the last build was made from, and the lock that lets one command build at a time. Neither
 // file stores a command to run.
 
-import { closeSync, openSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { systemReason, UsageError } from '../exit.ts';
 import { makeFolder } from '../files/make-folder.ts';
 import { replaceFile } from '../files/replace.ts';
-import { type Checksums, statsOf } from './checksums.ts';
+import { checksumOfData, statsOf } from './checksums.ts';
+import { type Built, touch } from './dates.ts';
+import type { Leftover } from './leftovers.ts';
 
 const FOLDER = 'whitewater-out/.build';
 const HINT = 'Whitewater notes there what it has built; make that folder writable';
@@ -15,34 +17,47 @@ const HINT = 'Whitewater notes there what it has built; make that folder writabl
 /** Milliseconds: the holder of the lock renews it, so one that has aged was left by a killed process. */
 const LOCK_MS = { look: 50, renew: 1_000, abandoned: 10_000 };
 
-export interface LastBuild {
-  /** The sources when it began. */
-  readonly files: Checksums;
-  /** A checksum of its commands, sources and products. Absent unless it succeeded. */
-  readonly built?: string | undefined;
+export interface LastBuild extends Built {
+  readonly beganMs: number;
+  /** A checksum of its command. Absent unless it succeeded, with sources that stayed the same. */
+  readonly succeeded?: string;
+  /** Sources that the build itself writes again, with the same content. */
+  readonly generated: readonly string[];
+  /** Sources that are gone, while what was built from them may not be. */
+  readonly removed: readonly string[];
+  readonly leftovers: readonly Leftover[];
+  /** For a build with a footprint: the files that its tool listed, and the state of its inputs and outputs. */
+  readonly listed: readonly string[];
+  readonly inputs?: string | undefined;
+  readonly outputs?: string | undefined;
 }
 
 export class BuildRecord {
+  readonly lock: string;
   private readonly folder: string;
   private readonly file: string;
 
   constructor(project: string) {
     this.folder = join(project, FOLDER);
-    this.file = join(this.folder, 'last.json');
+    this.file = join(this.folder, 'record.json');
+    this.lock = join(this.folder, 'lock');
   }
 
-  /** With the time at which it ended. Undefined if there is none, or it is damaged, which only costs a build. */
-  read(): (LastBuild & { readonly endedMs: number }) | undefined {
+  /** Undefined if there is none, or it is damaged, which only costs a full build. */
+  read(): LastBuild | undefined {
     try {
-      const { files, built } = JSON.parse(readFileSync(this.file, 'utf8')) as LastBuild;
-      return { files: { ...files }, built, endedMs: statsOf(this.file)?.mtimeMs ?? 0 };
+      const [checksum, last] = JSON.parse(readFileSync(this.file, 'utf8')) as [string, LastBuild];
+      return checksum === checksumOfData(last) ? last : undefined;
     } catch {
       return undefined;
     }
   }
 
-  write(last: LastBuild): void {
-    replaceFile(this.file, JSON.stringify(last), `${FOLDER}/last.json`, HINT);
+  /** Returns the time by the file system's clock. */
+  write(last: LastBuild): number {
+    const text = JSON.stringify([checksumOfData(last), last]);
+    replaceFile(this.file, text, `${FOLDER}/record.json`, HINT);
+    return statsOf(this.file)?.ctimeMs ?? Date.now();
   }
 
   /** Does some work when no other command builds. Errors: a `UsageError` if the signal comes first. */
@@ -51,14 +66,14 @@ export class BuildRecord {
     signal: AbortSignal,
     onWait: () => void,
   ): Promise<Result> {
-    const lock = join(this.folder, 'lock');
+    const { lock } = this;
     for (let looks = 0; !this.take(lock); looks += 1) {
       if (looks === 0) onWait();
       await setTimeout(LOCK_MS.look);
       if (signal.aborted) throw new UsageError('the build was interrupted');
     }
     const release = (): void => rmSync(lock, { force: true });
-    const renewal = setInterval(() => touch(lock), LOCK_MS.renew);
+    const renewal = setInterval(() => touch([lock]), LOCK_MS.renew);
     process.once('exit', release);
     try {
       return await work();
@@ -83,15 +98,5 @@ export class BuildRecord {
       const why = code === 'EEXIST' ? 'a file is in its way' : systemReason(error, 'write');
       throw new UsageError(`cannot write to ${FOLDER}: ${why}`, HINT);
     }
-  }
-}
-
-/** Gives a file the current time, if that is allowed. */
-export function touch(path: string): void {
-  try {
-    const now = new Date();
-    utimesSync(path, now, now);
-  } catch {
-    // It is gone, or somebody else's.
   }
 }

@@ -1,14 +1,16 @@
-// `build` in the project file: brings the adapter up to date before a command starts it.
+// `build` in the project file: runs before a command starts the adapter. The build tool decides what is out of date.
 
-import { posix, resolve } from 'node:path';
-import { escapePath, globSync } from 'tinyglobby';
+import { dirname, resolve } from 'node:path';
 import { printable, type Project } from '../../../sim/view/index.ts';
+import { dropStaleBytecode } from '../adapter/bytecode.ts';
 import { wordsOf } from '../adapter/command.ts';
 import { UsageError } from '../exit.ts';
+import { shownPath } from '../files/port.ts';
 import { mistakeAt } from '../project-file.ts';
 import { type BuildFailure, type BuildHost, runBuild } from './build-process.ts';
-import { BuildRecord, touch } from './build-record.ts';
+import { BuildRecord, type LastBuild } from './build-record.ts';
 import {
+  type Change,
   changesBetween,
   checksumOfData,
   type Checksums,
@@ -16,28 +18,55 @@ import {
   stampsOf,
   statsOf,
 } from './checksums.ts';
-import { filesAmong, programsIn } from './named-files.ts';
+import { sourcePathsOf } from './code.ts';
+import { misdated, touch } from './dates.ts';
+import { type Footprint, stateOfInputs, stateOfOutputs } from './footprint.ts';
+import { leftoversOf } from './leftovers.ts';
+import { mavenFootprint } from './maven-footprint.ts';
 import { checkSources, sourceFiles } from './sources.ts';
+import { tscFootprint } from './tsc-footprint.ts';
 
 /** Builds in a row during which the sources may change. */
 const BUILDS_MAX = 3;
 const SCRIPT_HINT = 'put the commands into a script or a Makefile, and name that';
 
 /**
- * Builds, unless the last build succeeded with the same commands and sources, and its program is still as it left it.
- * Without `sources`, that is left to the build tool. Returns the sources that the adapter now has. Errors: a `UsageError`,
- * after which the adapter must not be started.
+ * Brings the adapter up to date. Returns the sources that it now has, with those of its libraries.
+ * Errors: a `UsageError`, after which the adapter must not be started.
  */
 export async function buildProject(project: Project, host: BuildHost): Promise<Checksums> {
   const { build, sources } = project;
+  const { folder } = host;
   atLine(project.line, () => wordsOf(project.adapter));
-  if (sources !== undefined) checkSources(sources, host.folder);
-  if (build === undefined) return sourcesOf(project, host.folder);
-  return new Builder(project, build, host).update();
+  if (sources !== undefined) checkSources(sources, folder);
+  const built = await (build && new Builder(project, build, host).update());
+  const files = built ?? sourcesOf(project, folder);
+  const modules = Object.keys(files).filter((file) => file.endsWith('.py'));
+  for (const one of new Set(modules.map(dirname))) dropStaleBytecode(resolve(folder, one));
+  return files;
 }
 
-export function sourcesOf({ sources }: Project, folder: string): Checksums {
-  return sources === undefined ? {} : checksumsOf(sourceFiles(sources, folder), folder);
+export function sourcesOf(project: Project, folder: string): Checksums {
+  return checksumsOf(sourcePathsOf(project, folder), folder);
+}
+
+/** The sources at one moment. */
+interface Sources {
+  readonly files: Checksums;
+  readonly stamps: Checksums;
+}
+
+/** One run of the build tool. */
+interface Attempt {
+  readonly failure: BuildFailure | undefined;
+  readonly record: LastBuild;
+  readonly after: Sources;
+  /** The state of the footprint's inputs. */
+  readonly inputs: string | undefined;
+  /** The inputs that changed meanwhile. */
+  readonly changes: readonly Change[];
+  /** The sources that were written meanwhile, and have their old content. */
+  readonly rewritten: readonly string[];
 }
 
 class Builder {
@@ -46,6 +75,7 @@ class Builder {
   private readonly words: readonly string[];
   private readonly host: BuildHost;
   private readonly record: BuildRecord;
+  private readonly startedMs: number;
 
   constructor(project: Project, build: NonNullable<Project['build']>, host: BuildHost) {
     this.project = project;
@@ -55,73 +85,161 @@ class Builder {
       throw mistakeAt(build.line, '"build" names no program', 'correct or delete that line');
     this.host = host;
     this.record = new BuildRecord(host.folder);
+    this.startedMs = host.startedMs ?? Date.now();
   }
 
   async update(): Promise<Checksums> {
     const { folder, err, interrupted } = this.host;
-    const files = sourcesOf(this.project, folder);
-    if (this.isBuilt(files)) return files;
     const onWait = (): void => err.write('waiting for the build of another command\n');
-    return this.record.locked(() => this.buildUntilStable(), interrupted, onWait);
+    const work = async (): Promise<Checksums> => this.ifBuilt() ?? this.buildUntilStable();
+    const files = this.ifBuilt() ?? (await this.record.locked(work, interrupted, onWait));
+    for (const { source, product } of this.record.read()?.leftovers ?? []) {
+      if (statsOf(resolve(folder, product)) !== undefined)
+        this.warn(
+          `${source} was removed, but ${product} is still there; delete it if it was built from that source`,
+        );
+    }
+    return files;
+  }
+
+  /** The sources, if the last build is certain to be as good as a new one. */
+  private ifBuilt(): Checksums | undefined {
+    const last = this.record.read();
+    if (last?.succeeded !== checksumOfData(this.words)) return undefined;
+    // Shards and the test files of vitest start together, and share a build that began after they did.
+    const isShared = this.startedMs < last.beganMs && last.beganMs <= Date.now();
+    if (!isShared && !this.hasFootprintOf(last)) return undefined;
+    const { files, stamps } = this.sources();
+    return changesBetween(last.stamps, stamps).length === 0 ? files : undefined;
+  }
+
+  private hasFootprintOf({ inputs, outputs, listed }: LastBuild): boolean {
+    if (inputs === undefined) return false;
+    const footprint = this.footprint();
+    return (
+      inputs === stateOfInputs(footprint?.inputs(listed)) && outputs === stateOfOutputs(footprint)
+    );
   }
 
   private async buildUntilStable(): Promise<Checksums> {
-    const { folder } = this.host;
-    let files = sourcesOf(this.project, folder);
-    if (this.isBuilt(files)) return files;
+    // A source that was changed and changed back looks like one that the build generates, but only once.
+    let generated = this.record.read()?.generated ?? [];
     for (let count = 1; ; count += 1) {
-      const failure = await this.buildOnce(files);
-      const before = files;
-      files = sourcesOf(this.project, folder);
-      const change = changesBetween(before, files).at(0);
-      if (change === undefined) {
-        if (failure !== undefined) throw this.explain(failure);
-        this.record.write({ files, built: this.stateOf(files) });
-        return files;
+      const attempt = await this.buildOnce();
+      const { changes, rewritten, failure } = attempt;
+      const saved = rewritten.filter((file) => !generated.includes(file));
+      const change = [...changes, ...saved.map((file) => ({ file, how: 'was written' }))].at(0);
+      if (change !== undefined && count < BUILDS_MAX) {
+        this.host.err.write(`${printable(change.file)} ${change.how} during the build\n`);
+        generated = [...rewritten, ...changes.map(({ file }) => file)];
+        continue;
       }
-      if (count === BUILDS_MAX) throw this.unstable(change.file);
-      this.host.err.write(`${printable(change.file)} ${change.how} during the build\n`);
+      this.refuseUnstable(changes);
+      if (failure !== undefined) throw this.explain(failure);
+      if (change === undefined) this.keep(attempt);
+      else
+        this.warn(
+          `${change.file} ${change.how} during the last of ${BUILDS_MAX} builds, so the adapter may have older code`,
+        );
+      return attempt.after.files;
     }
   }
 
-  private async buildOnce(files: Checksums): Promise<BuildFailure | undefined> {
-    const { err, interrupted } = this.host;
-    if (interrupted.aborted) throw new UsageError('the build was interrupted');
-    this.touchChanged(files);
+  private async buildOnce(): Promise<Attempt> {
+    const { host } = this;
+    this.refuseInterrupted();
+    const [last, footprint] = [this.record.read(), this.footprint()];
+    const edits = this.revealEdits(last, footprint);
+    const before = this.sources();
+    const gone = edits.flatMap(({ file, how }) => (how === 'was removed' ? file : []));
+    const begun = {
+      ...{ stamps: before.stamps, beganMs: Date.now(), listed: [], leftovers: [] },
+      generated: last?.generated ?? [],
+      removed: [...new Set([...(last?.removed ?? []), ...gone])],
+    };
     // From here on, the old program does not count, however this process ends.
-    this.record.write({ files });
-    err.write(`building: ${printable(this.build.value)}\n`);
-    const failure = await runBuild(this.words, this.host);
-    this.record.write({ files });
-    if (this.host.interrupted.aborted) throw new UsageError('the build was interrupted');
-    return failure;
+    const writtenMs = this.record.write(begun);
+    const { failure, listed } = await runBuild(
+      {
+        ...{ words: this.words, shown: this.build.value, lock: this.record.lock },
+        listFlags: footprint?.listFlags ?? [],
+        hasWork: last === undefined || edits.length > 0,
+      },
+      host,
+    );
+    const leftovers = leftoversOf(begun.removed, Object.keys(before.files), host.folder, writtenMs);
+    const record = {
+      ...begun,
+      listed,
+      leftovers,
+      endedMs: Date.now(),
+      outputs: stateOfOutputs(footprint),
+    };
+    this.record.write(record);
+    this.refuseInterrupted();
+    const [after, read] = [this.sources(), footprint?.inputs(listed)];
+    const inputs = stateOfInputs(read);
+    const others = (read?.files ?? [])
+      .filter((path) => (statsOf(path)?.ctimeMs ?? 0) > writtenMs)
+      .map((path) => ({ file: shownPath(path, host.folder), how: 'has changed' as const }));
+    const rewritten = changesBetween(before.stamps, after.stamps).flatMap(({ file }) =>
+      before.files[file] === after.files[file] ? file : [],
+    );
+    const changes = [...changesBetween(before.files, after.files), ...others];
+    return { failure, record, after, inputs, changes, rewritten };
   }
 
-  /** Make and Cargo go by dates. They would overlook a file that was saved during the last build, or moved here since. */
-  private touchChanged(files: Checksums): void {
-    const last = this.record.read();
-    if (last === undefined) return;
-    for (const { file } of changesBetween(last.files, files)) {
-      const path = resolve(this.host.folder, file);
-      if ((statsOf(path)?.mtimeMs ?? Infinity) <= last.endedMs) touch(path);
-    }
-  }
-
-  private isBuilt(files: Checksums): boolean {
-    const { adapter, sources } = this.project;
-    const exists = (word: string): boolean => filesAmong([word], this.host.folder).length > 0;
-    if (sources === undefined || !programsIn(adapter).every(exists)) return false;
-    return this.record.read()?.built === this.stateOf(files);
-  }
-
-  /** The products count, because a build by hand may have made them from other sources. */
-  private stateOf(files: Checksums): string {
+  /** Makes sure that the build tool can see each change since the last build, and returns those of the sources. */
+  private revealEdits(last: LastBuild | undefined, footprint: Footprint | undefined): Change[] {
     const { folder } = this.host;
-    const { adapter } = this.project;
-    const products = filesAmong(programsIn(adapter), folder)
-      .flatMap((file) => [file, ...modulesBeside(file, folder)])
-      .filter((file) => !Object.hasOwn(files, file));
-    return checksumOfData([this.words, adapter, files, stampsOf(products, folder)]);
+    const stamps = stampsOf(sourcePathsOf(this.project, folder), folder);
+    const edits = changesBetween(last?.stamps ?? stamps, stamps);
+    if (last?.outputs !== stateOfOutputs(footprint)) footprint?.distrustOutputs?.();
+    // Go compares contents.
+    if (this.words[0] === 'go' && this.words[1] === 'build') return edits;
+    const refused = touch(misdated(stamps, last, folder), folder);
+    const hidden = edits.find(({ file }) => refused.includes(file));
+    if (hidden !== undefined)
+      this.warn(
+        `${hidden.file} has changed, but its old date cannot be corrected; if the build goes by dates, delete its output`,
+      );
+    return edits;
+  }
+
+  private keep({ record, after, inputs, rewritten }: Attempt): void {
+    const fresh = rewritten.find((file) => !record.generated.includes(file));
+    if (fresh !== undefined)
+      this.warn(
+        `${fresh} was written during two builds in a row, so it counts as generated; if you edited it, save it again`,
+      );
+    this.record.write({
+      ...record,
+      stamps: after.stamps,
+      generated: rewritten,
+      removed: record.leftovers.map(({ source }) => source),
+      succeeded: checksumOfData(this.words),
+      inputs,
+    });
+  }
+
+  private sources(): Sources {
+    const { folder } = this.host;
+    const paths = sourcePathsOf(this.project, folder);
+    return { files: checksumsOf(paths, folder), stamps: stampsOf(paths, folder) };
+  }
+
+  private footprint(): Footprint | undefined {
+    const { words, host } = this;
+    return tscFootprint(words, host.folder) ?? mavenFootprint(words, host.folder);
+  }
+
+  private warn(text: string): void {
+    const { err, onWarning = (line) => err.write(`${line}\n`) } = this.host;
+    onWarning(`warning: ${printable(text)}`);
+  }
+
+  private refuseInterrupted(): void {
+    if (this.host.interrupted.aborted) throw new UsageError('the build was interrupted');
   }
 
   private explain({ how, hasStarted, showOutput }: BuildFailure): UsageError {
@@ -132,20 +250,19 @@ class Builder {
     return mistakeAt(this.build.line, `the build failed, so nothing was tested: ${how}`, hint);
   }
 
-  private unstable(file: string): UsageError {
-    return mistakeAt(
-      this.project.sources?.[0].line ?? this.build.line,
+  /** Only a file that the user has listed stops the command. A build may well write into a library. */
+  private refuseUnstable(changes: readonly Change[]): void {
+    const { sources } = this.project;
+    if (sources === undefined || changes.length === 0) return;
+    const listed = sourceFiles(sources, this.host.folder);
+    const file = changes.find((change) => listed.includes(change.file))?.file;
+    if (file === undefined) return;
+    throw mistakeAt(
+      sources[0].line,
       `the sources changed during each of ${BUILDS_MAX} builds, so nothing was tested`,
       `if the build writes ${file}, add ${JSON.stringify(`!${file}`)} to "sources"; otherwise try again`,
     );
   }
-}
-
-/** A compiled script in a folder such as `dist` imports others there. */
-function modulesBeside(file: string, cwd: string): string[] {
-  const { dir, ext } = posix.parse(file);
-  if (dir === '' || posix.isAbsolute(dir) || !/^\.[cm]?js$/.test(ext)) return [];
-  return globSync(`${escapePath(dir)}/**/*${ext}`, { cwd, ignore: '**/node_modules' });
 }
 
 function atLine<Result>(line: number, read: () => Result, hint?: string): Result {

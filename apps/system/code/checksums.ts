@@ -12,14 +12,27 @@ export interface Change {
   readonly how: 'has changed' | 'was added' | 'was removed';
 }
 
+/** Two writes within so many milliseconds can get the same time from a file system. */
+const CLOCK_STEP_MS = 2_000;
+
+/** By path. A command asks several times, and a library can have thousands of files. */
+const contents = new Map<string, { readonly stamp: string; readonly checksum: string }>();
+
 /** Leaves out what is no ordinary file, or is gone. */
 export function checksumsOf(files: readonly string[], folder: string): Checksums {
-  return eachFile(files, folder, contentOf);
+  return eachFile(files, folder, (path, stats) => {
+    const [stamp, known] = [fullStampOf(stats), contents.get(path)];
+    if (known?.stamp === stamp) return known.checksum;
+    const isSettled = Date.now() - stats.ctimeMs > CLOCK_STEP_MS;
+    const checksum = contentOf(path, stats);
+    if (isSettled) contents.set(path, { stamp, checksum });
+    return checksum;
+  });
 }
 
-/** As `checksumsOf`, without reading: a file also differs if it was saved with the same content. */
+/** As `checksumsOf`, without reading: a file also differs if it was saved with the same content, whatever date it got. */
 export function stampsOf(files: readonly string[], folder: string): Checksums {
-  return eachFile(files, folder, (_path, stats) => stampOf(stats));
+  return eachFile(files, folder, (_path, stats) => fullStampOf(stats));
 }
 
 /** In the order of the paths. */
@@ -47,7 +60,7 @@ export function checksumOfData(data: unknown): string {
 /** Undefined if nothing can be found there, for whatever reason. */
 export function statsOf(path: string): Stats | undefined {
   try {
-    return statSync(path);
+    return statSync(path, { throwIfNoEntry: false });
   } catch {
     return undefined;
   }
@@ -69,6 +82,11 @@ function eachFile(
 
 function stampOf({ size, mtimeMs, ino }: Stats): string {
   return `${size} ${mtimeMs} ${ino}`;
+}
+
+/** No program can set the ctime of a file. */
+function fullStampOf(stats: Stats): string {
+  return `${stampOf(stats)} ${stats.ctimeMs}`;
 }
 
 function contentOf(path: string, stats: Stats): string {

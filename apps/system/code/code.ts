@@ -1,8 +1,9 @@
 // What is known of the code under test, so that no result for other code is taken for one of today's.
 
-import { join } from 'node:path';
-import type { Tested } from '../../../sim/view/index.ts';
+import { join, posix } from 'node:path';
+import type { Project, Tested } from '../../../sim/view/index.ts';
 import { wordsOf } from '../adapter/command.ts';
+import { PROJECT_FILE } from '../project-file.ts';
 import {
   changesBetween,
   changesText,
@@ -10,6 +11,7 @@ import {
   type Checksums,
   checksumsOf,
 } from './checksums.ts';
+import { type Libraries, librariesOf } from './libraries.ts';
 import { namedFiles } from './named-files.ts';
 import { sourceFiles } from './sources.ts';
 
@@ -21,6 +23,19 @@ export interface Code {
   /** A checksum of the commands that build and start the adapter. */
   readonly commands: string;
   readonly files: Checksums;
+  /** The files of libraries outside the project's folder. Absent if there are none, and before 1.0.0. */
+  readonly libraries?: Checksums | undefined;
+}
+
+/** The project's `sources`, and the files of its libraries, by their paths from its folder. */
+export function sourcePathsOf(project: Project, folder: string): string[] {
+  const sources = sourceFiles(project.sources ?? [], folder);
+  return [...new Set([...sources, ...librariesOf(project, sources, folder).files])];
+}
+
+export function librariesIn({ project }: Tested, folder: string): Libraries {
+  if (project === undefined) return { roots: [], files: [], unplaced: [] };
+  return librariesOf(project, sourceFiles(project.sources ?? [], folder), folder);
 }
 
 /** The project's sources, or else the files that the command names. The built-in Raft has none. */
@@ -32,9 +47,11 @@ function codeFiles({ adapter, project, bug }: Tested, folder: string): string[] 
 
 export function codeOf(tested: Tested, folder: string): Code {
   const { adapter, project } = tested;
+  const { files } = librariesIn(tested, folder);
   return {
     commands: checksumOfData([adapter && wordsOf(adapter), project?.build?.value]),
     files: checksumsOf(codeFiles(tested, folder), folder),
+    ...(files.length > 0 && { libraries: checksumsOf(files, folder) }),
   };
 }
 
@@ -42,5 +59,26 @@ export function codeOf(tested: Tested, folder: string): Code {
 export function differenceOf(before: Code, after: Code): string | undefined {
   if (before.commands !== after.commands)
     return 'the command that builds or starts the adapter has changed';
-  return changesText(changesBetween(before.files, after.files));
+  const libraries = before.libraries && after.libraries;
+  return changesText(
+    changesBetween({ ...before.files, ...before.libraries }, { ...after.files, ...libraries }),
+  );
+}
+
+/** Without folders, because a library may be elsewhere on another machine. */
+export function checksumOfLibraries(libraries: Checksums): string {
+  const named = Object.entries(libraries).map(([file, sum]) => `${posix.basename(file)} ${sum}`);
+  return checksumOfData(named.sort());
+}
+
+/** A note that `subject` misses changes in some library of the adapter. Undefined if none is known. */
+export function unnoticedNote(subject: string, tested: Tested, folder: string): string | undefined {
+  const { adapter, project } = tested;
+  if (adapter === undefined) return undefined;
+  const sources = sourceFiles(project?.sources ?? [], folder);
+  const { roots, unplaced } = librariesOf(project, sources, folder);
+  const [first, ...others] = [...(project === undefined ? roots.slice(0, 1) : []), ...unplaced];
+  if (first === undefined) return undefined;
+  const more = others.length > 0 ? ` (and ${others.length} more)` : '';
+  return `note: ${subject} cannot notice a change in ${first}${more}, unless "sources" in ${PROJECT_FILE} lists its files`;
 }

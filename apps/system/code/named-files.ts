@@ -12,10 +12,16 @@ export function namedFiles(adapter: string, folder: string): string[] {
   const words = wordsOf(adapter);
   const parts = words.flatMap((word) => [word, ...word.replace(/^-[^=]*=/, '').split(delimiter)]);
   const named = filesAmong(parts, folder);
-  if (named.length > 0) return named;
+  return named.length > 0 ? named : filesAmong(programOnPath(words[0], folder), folder);
+}
+
+/** Its absolute path, or nothing. */
+export function programOnPath(name: string, folder = process.cwd()): string[] {
   const places = (process.env.PATH ?? '').split(delimiter);
-  const programs = places.map((place) => resolve(folder, place, words[0]));
-  return filesAmong(programs, folder).slice(0, 1);
+  const programs = places.map((place) => resolve(folder, place, name));
+  return filesAmong(programs, folder)
+    .slice(0, 1)
+    .map((file) => resolve(folder, file));
 }
 
 /** The words that name a program or a script in a folder, whether that exists or not. */

@@ -10,7 +10,7 @@ import { ADAPTERS } from '../../../apps/system/engine-loader.ts';
 import { PROJECT_FILE } from '../../../apps/system/project-file.ts';
 import { builtProject, edit } from '../built-project.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from '../odd-library.ts';
-import { hostIn, whitewater } from '../surroundings.ts';
+import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { withoutThreads } from './local-workers.ts';
 
 const FUZZ = 'fuzz -j 1 -n 4 --ticks 5 -p clients --out out --no-shrink --no-cause --json'.split(
@@ -24,8 +24,9 @@ beforeEach(() => {
 });
 
 /** A project whose fuzz session was interrupted after two runs. */
-async function interrupted(over: object = {}): Promise<string> {
+async function interrupted(over: object = {}, library?: string): Promise<string> {
   const folder = builtProject({ build: undefined, ...over });
+  if (library !== undefined) dependOn(library, folder);
   edit(folder, 'out/main.js', 'good');
   const host = hostIn(folder);
   const now = (): number => {
@@ -35,6 +36,10 @@ async function interrupted(over: object = {}): Promise<string> {
   expect(await runCommandLine(FUZZ, { ...host, now })).toBe(130);
   edit(folder, 'out/saved.raft', SAVED);
   return folder;
+}
+
+function dependOn(library: string, folder: string): void {
+  edit(folder, 'go.mod', `replace example.com/raft => "${library}"\n`);
 }
 
 function storedIn(folder: string) {
@@ -79,6 +84,21 @@ describe('an interrupted fuzz session', () => {
     expect(warnings).toMatchSnapshot();
   });
 
+  test('starts again after an edit of a library outside the folder', async () => {
+    const library = folderWith({ 'raft.go': '' });
+    const folder = await interrupted({}, library);
+    edit(library, 'raft.go', 'new');
+    const { resumed, warnings } = await continued(folder);
+    expect([resumed, warnings]).toEqual([0, expect.stringContaining('raft.go has changed')]);
+  });
+
+  test('continues with a note if it has no checksum of that library, as in 0.9.0', async () => {
+    const folder = await interrupted();
+    dependOn(folderWith({ 'raft.go': '' }), folder);
+    const { resumed, err } = await continued(folder);
+    expect([resumed, err]).toEqual([2, expect.stringContaining('no checksum of the libraries')]);
+  });
+
   describe.each(['this release', 'an earlier release'])('of %s, without `sources`', (release) => {
     const stored = async (): Promise<string> => {
       const folder = await interrupted({ sources: undefined });
@@ -104,8 +124,11 @@ describe('an interrupted fuzz session', () => {
   });
 });
 
-test('shards of other sources are not merged', async () => {
+test.each(['sources', 'libraries'])('shards of other %s are not merged', async (part) => {
   const folder = builtProject({ build: undefined });
+  const library = folderWith({ 'raft.go': '' });
+  dependOn(library, folder);
+  const [place, file] = part === 'sources' ? [folder, 'src/raft.txt'] : [library, 'raft.go'];
   const shard = (index: number) =>
     whitewater(folder, [...FUZZ, '--shard', `${index}/2`, '--out', `s${index}`]);
   const merge = () => whitewater(folder, ['merge', 's1', 's2', '--no-cause']);
@@ -115,11 +138,11 @@ test('shards of other sources are not merged', async () => {
     expect(status).toBe(2);
   };
   await shard(1);
-  edit(folder, 'src/raft.txt', 'new');
+  edit(place, file, 'new');
   await shard(2);
   await refused();
   await shard(1);
   expect((await merge()).out).toContain('4 runs');
-  edit(folder, 'src/raft.txt', 'newer');
+  edit(place, file, 'newer');
   await refused();
 });

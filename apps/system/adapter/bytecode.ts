@@ -1,0 +1,52 @@
+// Python trusts its cached bytecode if a source has the same size, and the same date in whole
+// seconds. So a quick edit, or one that keeps the date, would run as the old code.
+
+import { readdirSync, rmSync, statSync } from 'node:fs';
+import { basename, delimiter, dirname, join, parse, resolve } from 'node:path';
+
+/** Levels of folders without bytecode that are searched for some, as `src` in `src/raft`. */
+const LEVELS = 2;
+
+/** For a command that runs Python: looks below its script, and below the folders of PYTHONPATH. */
+export function dropStaleBytecodeOf(command: readonly string[]): void {
+  const scripts = command.filter((word) => word.endsWith('.py'));
+  if (scripts.length === 0 && !command.some((word) => /^py(thon|py)/.test(basename(word)))) return;
+  const paths = (process.env.PYTHONPATH ?? '').split(delimiter);
+  const roots = ['.', ...scripts.map(dirname), ...paths].map((path) => resolve(path));
+  for (const root of new Set(roots)) search(root, LEVELS);
+}
+
+/**
+ * Deletes the bytecode of each module in a folder that was written or moved after it was compiled.
+ * Returns whether the folder has a cache.
+ */
+export function dropStaleBytecode(folder: string): boolean {
+  const { PYTHONPYCACHEPREFIX: prefix } = process.env;
+  const cache = prefix
+    ? join(prefix, folder.slice(parse(folder).root.length))
+    : join(folder, '__pycache__');
+  const names = attempt(() => readdirSync(cache))?.filter((name) => name.endsWith('.pyc'));
+  for (const name of names ?? []) {
+    const [source, compiled] = [join(folder, `${name.split('.')[0]}.py`), join(cache, name)];
+    attempt(() => statSync(source).ctimeMs >= statSync(compiled).mtimeMs && rmSync(compiled));
+  }
+  return names !== undefined;
+}
+
+function search(folder: string, levels: number): void {
+  const left = dropStaleBytecode(folder) ? LEVELS : levels;
+  if (left === 0) return;
+  for (const entry of attempt(() => readdirSync(folder, { withFileTypes: true })) ?? []) {
+    if (entry.isDirectory() && !/^(\.|node_modules$|site-packages$|__pycache__$)/.test(entry.name))
+      search(join(folder, entry.name), left - 1);
+  }
+}
+
+/** A folder may be missing, or somebody else's. */
+function attempt<Result>(action: () => Result): Result | undefined {
+  try {
+    return action();
+  } catch {
+    return undefined;
+  }
+}

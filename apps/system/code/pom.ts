@@ -1,0 +1,81 @@
+// What a pom.xml names: paths, and artifacts in Maven's local repository.
+
+import { realpathSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { programOnPath } from './named-files.ts';
+import { capturesOf, textOf } from './tree.ts';
+
+/** The elements that name a folder of sources or resources. */
+export const SOURCE_ROOTS = 'root|compileSourceRoot|sourceDirectory|directory';
+
+export interface Artifact {
+  /** `GROUP:ARTIFACT`. */
+  readonly name: string;
+  /** Its folder in the local repository, which holds all of its versions. */
+  readonly folder: string;
+  /** Whether `mvn install` has put a version there. */
+  readonly isInstalled: boolean;
+}
+
+/** Without comments and prose, and with the values of its own properties. */
+export function pomAt(path: string): string {
+  const pom = withoutElements(xmlAt(path), 'name|description|url|scm|licenses|developers');
+  const properties = elementsOf(pom, 'properties').join('');
+  return pom.replace(/\$\{([\w.-]+)\}/g, (whole, name: string) => {
+    if (/^(project\.)?basedir$/.test(name)) return '.';
+    return elementsOf(properties, name).at(0) ?? whole;
+  });
+}
+
+/** The content of each element of that name. */
+export function elementsOf(xml: string, names: string): string[] {
+  const element = new RegExp(`<(?:${names})(?:\\s[^>]*)?>([^]*?)</(?:${names})>`, 'g');
+  return capturesOf(xml, element).map((text) => text.trim());
+}
+
+/** Every word that could be a path from the pom's folder. */
+export function pathsIn(pom: string): string[] {
+  const texts = capturesOf(withoutElements(pom, 'groupId|artifactId|finalName'), />([^<]+)</g);
+  const words = texts.flatMap((text) => [text.trim(), ...text.split(/[\s=:;,@]+/)]);
+  return [...new Set(words)].filter((word) => /\w|\.\./.test(word));
+}
+
+/** The dependencies that can end up in a program, and the poms that choose their versions. */
+export function artifactsIn(pom: string, repository: string, ownGroup = ''): Artifact[] {
+  const used = withoutElements(pom, 'dependencyManagement|build|reporting');
+  const imported = elementsOf(pom, 'dependency').filter((one) => one.includes('>import<'));
+  return [...elementsOf(used, 'dependency|parent'), ...imported]
+    .filter((one) => !one.includes('<scope>test<'))
+    .map((one) => {
+      const own = withoutElements(one, 'exclusions');
+      const [typed, id] = ['groupId', 'artifactId'].map((key) => elementsOf(own, key).join(''));
+      const group = typed === '${project.groupId}' ? ownGroup : typed;
+      const folder = join(repository, ...group.split('.'), id);
+      const isInstalled = textOf(join(folder, 'maven-metadata-local.xml')) !== '';
+      return { name: `${group}:${id}`, folder, isInstalled };
+    });
+}
+
+/** The user's settings, and those of the installation. */
+export function settingsFiles(): string[] {
+  const installed = programOnPath('mvn').map((mvn) => resolve(realpathSync(mvn), '../../conf'));
+  return [join(homedir(), '.m2'), ...installed].map((folder) => join(folder, 'settings.xml'));
+}
+
+export function localRepository(): string {
+  const { MAVEN_ARGS = '', MAVEN_OPTS = '' } = process.env;
+  const [named = '${user.home}/.m2/repository'] = [
+    ...capturesOf(`${MAVEN_ARGS} ${MAVEN_OPTS}`, /-Dmaven\.repo\.local=(\S+)/g),
+    ...settingsFiles().flatMap((file) => elementsOf(xmlAt(file), 'localRepository')),
+  ];
+  return named.replace('${user.home}', homedir());
+}
+
+function xmlAt(path: string): string {
+  return textOf(path).replace(/<!--[^]*?-->/g, '');
+}
+
+function withoutElements(xml: string, names: string): string {
+  return xml.replace(new RegExp(`<(${names})>[^]*?</\\1>`, 'g'), '');
+}

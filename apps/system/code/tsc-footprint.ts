@@ -1,0 +1,105 @@
+// The footprint of `npm run SCRIPT`, if that script is only tsc, which then lists its own inputs.
+
+import { rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join, relative, resolve } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { withSlashes } from '../files/port.ts';
+import type { Footprint } from './footprint.ts';
+import { filesAt, foldersUp, textOf } from './tree.ts';
+
+const SCRIPT = /(\.d)?\.[cm]?[jt]sx?$/;
+/** In any folder above a module, these decide what an import finds, or which tsc runs. */
+const RESOLVERS = ['package.json', '.npmrc', 'node_modules/.package-lock.json'];
+
+interface Config {
+  /** The tsconfig.json, and those that it extends. All paths are absolute. */
+  readonly files: readonly string[];
+  readonly include: readonly string[] | undefined;
+  readonly outDir: string | undefined;
+}
+
+interface ConfigFile {
+  readonly extends?: string | string[];
+  readonly include?: string[];
+  readonly compilerOptions?: { readonly outDir?: string };
+}
+
+/** Undefined for any other build. */
+export function tscFootprint(words: readonly string[], folder: string): Footprint | undefined {
+  const [, prefix = '.', name] = /^npm (?:--prefix (\S+) )?run (\S+)$/.exec(words.join(' ')) ?? [];
+  if (name === undefined) return undefined;
+  const root = resolve(folder, prefix);
+  const config = configOfScript(name, root);
+  const outDir = config?.outDir;
+  if (config === undefined || outDir === undefined) return undefined;
+  return {
+    listFlags: ['--', '--listFiles'],
+    inputs(listed) {
+      if (listed.length === 0) return undefined;
+      const folders = new Set([root, ...new Set(listed.map(dirname))].flatMap(foldersUp));
+      const files = [
+        ...config.files,
+        ...includedBy(config, outDir),
+        ...listed.flatMap(withRivals),
+        ...[...folders].flatMap((one) => RESOLVERS.map((file) => join(one, file))),
+      ];
+      return { files, variables: [] };
+    },
+    outputs: () => filesAt(outDir),
+    distrustOutputs() {
+      for (const file of filesAt(outDir))
+        if (file.endsWith('.tsbuildinfo')) rmSync(file, { force: true });
+    },
+  };
+}
+
+function configOfScript(name: string, root: string): Config | undefined {
+  try {
+    const { scripts } = jsonAt(join(root, 'package.json')) as { scripts: Record<string, string> };
+    const call = /^tsc(?: (?:-p|--project) ([\w./-]+))?$/.exec(scripts[name]);
+    if (call === null || `pre${name}` in scripts || `post${name}` in scripts) return undefined;
+    const [, project = '.'] = call;
+    return configAt(resolve(root, project, project.endsWith('.json') ? '' : 'tsconfig.json'));
+  } catch {
+    // The build runs, and npm or tsc says what is wrong.
+    return undefined;
+  }
+}
+
+function configAt(path: string): Config {
+  const { extends: names = [], include, compilerOptions } = jsonAt(path) as ConfigFile;
+  const bases = [names].flat().map((name) => configAt(createRequire(path).resolve(name)));
+  const placed = (one: string): string => {
+    if (one.includes('${')) throw new Error('only tsc can resolve this path');
+    return resolve(dirname(path), one);
+  };
+  const outDir = compilerOptions?.outDir;
+  return {
+    files: [path, ...bases.flatMap(({ files }) => files)],
+    include: include?.map(placed) ?? bases.findLast((base) => base.include)?.include,
+    outDir: outDir === undefined ? bases.findLast((base) => base.outDir)?.outDir : placed(outDir),
+  };
+}
+
+/** tsconfig.json may have comments, and commas at the end of a list. */
+function jsonAt(path: string): unknown {
+  const bare = textOf(path).replace(/("(?:\\.|[^"\\])*")|\/\/.*|\/\*[^]*?\*\//g, '$1');
+  return JSON.parse(bare.replace(/,(?=\s*[\]}])/g, ''));
+}
+
+/** Also finds a new file, which the last build could not list. */
+function includedBy({ files, include }: Config, outDir: string): string[] {
+  const cwd = dirname(files[0]);
+  const patternOf = (path: string): string => withSlashes(relative(cwd, path)) || '**';
+  const options = { cwd, absolute: true, ignore: ['**/node_modules', patternOf(outDir)] };
+  return globSync((include ?? [cwd]).map(patternOf), options).filter((file) => SCRIPT.test(file));
+}
+
+/** A module, and the files that its import would find first. */
+function withRivals(file: string): string[] {
+  if (file.includes('node_modules')) return [file];
+  const stem = file.replace(SCRIPT, '');
+  const rivals = ['ts', 'tsx', 'mts', 'cts', 'd.ts'].map((ending) => `${stem}.${ending}`);
+  return [file, ...rivals, `${dirname(file)}.ts`];
+}
