@@ -2,13 +2,13 @@
 
 import {
   isReported,
-  newestConfiguration,
   type Server,
   whereIsCommand,
   whyLeading,
+  whyMembers,
   whyNode,
 } from '../../sim/index.ts';
-import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
+import { committedMembers, nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import {
@@ -53,6 +53,8 @@ const reported: Pick<PredicateKind<Counted>, 'observe' | 'explain'> = {
         facts: whereIsCommand(world, textOf(predicate.which.command, scope)),
         cause: 'replication',
       };
+    if (predicate.which === null && ['voter', 'learner'].includes(singular(predicate.role.text)))
+      return { facts: whyMembers(world), cause: 'replication' };
     const leader = world.leader();
     const servers =
       singular(predicate.role.text) === 'node'
@@ -194,8 +196,7 @@ function counted(predicate: Counted, scope: Scope): readonly Server[] {
 /** The nodes that the noun names. `nodes` are those that are up, unless the condition asks what they have or are. */
 function named({ role, which }: Counted, { world }: Scope): readonly Server[] {
   const noun = singular(role.text);
-  if (noun === 'voter' || noun === 'learner')
-    return newestConfiguration(world)[`${noun}s`].map((id) => world.node(id));
+  if (noun === 'voter' || noun === 'learner') return committedMembers(world)[`${noun}s`];
   if (noun !== 'node') return world.nodes.filter(({ core }) => core?.role.kind === noun);
   const isAny = which !== null && which.kind !== 'in';
   return world.nodes.filter(({ core, condition }) =>

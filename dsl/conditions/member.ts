@@ -1,8 +1,8 @@
 // `leader in {3 4 5}`, `3 is not in leader.config`, `0.state in {follower candidate}`
 
-import { whyNode } from '../../sim/index.ts';
+import { whyMembers, whyNode } from '../../sim/index.ts';
 import { nodesOf } from '../run/scope.ts';
-import { operandText } from '../syntax/operands.ts';
+import { operandText, resolved } from '../syntax/operands.ts';
 import { flag } from '../syntax/parts.ts';
 import { compared, pathText, properties, selector, valueOf } from '../syntax/values.ts';
 import { nodeIndex } from '../syntax/vocabulary.ts';
@@ -19,6 +19,8 @@ import {
 } from './paths.ts';
 import { compares, itemsOf, kindOf, type Reading, readPath, rightValues } from './readings.ts';
 import { predicate } from './predicate-kind.ts';
+
+const MEMBERS = /\b(?:voter|learner)s\b/i;
 
 const not = (verb: string): string => (verb.endsWith('not') ? 'not' : '');
 
@@ -82,6 +84,8 @@ export const member = predicate({
       : [`the left side is ${namesOf(nodesOf(selector, scope))}`];
   },
   explain({ selector, group }, scope) {
+    if (group.kind !== 'path' && MEMBERS.test(operandText(resolved(group, scope.variables))))
+      return { facts: whyMembers(scope.world), cause: 'replication' };
     const ids = nodesOf(selector, scope).slice(0, NODES_EXPLAINED);
     const design =
       group.kind === 'path'

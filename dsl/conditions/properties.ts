@@ -98,7 +98,7 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
     name: 'leader',
     report: 'status',
     reads: 'node',
-    help: 'the leader of this term, as far as the node knows, or `nobody`',
+    help: 'the leader it names, or `nobody`; a library may name an earlier one',
     topic: 'leader',
     read: ({ core }) => core?.leaderId,
   },
@@ -215,12 +215,15 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
     reads: 'node',
     help: 'the node that a read-only peer copies from, or `nobody`',
     needs: 'read-only-peers',
-    read: ({ core }) => (core?.role.kind === 'read-only' ? core.role.source : NOBODY),
+    read: ({ core }) => {
+      if (core === null) return undefined;
+      return core.role.kind === 'read-only' ? core.role.source : NOBODY;
+    },
   },
   {
     name: 'staleness',
     reads: 'number',
-    help: 'ticks since a leader confirmed that its data was up to date',
+    help: 'ticks since a leader confirmed that its data was up to date; 0 on a leader',
     needs: 'inner-state',
     read: ({ core }) => (core === null ? undefined : staleTicks(core)),
   },

@@ -5,7 +5,7 @@ import {
   clientEndpoint,
   type Endpoint,
   faults,
-  newestConfiguration,
+  mayVote,
   NODES_MAX,
   requireReport,
   rpcTicksOf,
@@ -62,17 +62,30 @@ function nodesCalled(word: string, world: World): readonly Server[] {
     case 'candidates':
       return world.nodes.filter(({ core }) => core?.role.kind === 'candidate');
     case 'voters':
-      return newestConfiguration(world).voters.map((id) => world.node(id));
     case 'learners':
-      return newestConfiguration(world).learners.map((id) => world.node(id));
+      return committedMembers(world)[word];
     default:
       return someOf(word, world);
   }
 }
 
+/**
+ * The members of the newest committed configuration. Both halves of a joint one vote, so a voter
+ * that is being demoted is no learner yet.
+ */
+export function committedMembers(world: World): Record<'voters' | 'learners', readonly Server[]> {
+  const { configuration } = world.checker.committedConfiguration;
+  return {
+    voters: world.nodes.filter(({ id }) => mayVote(configuration, id)),
+    learners: world.nodes.filter(
+      ({ id }) => configuration.learners.includes(id) && !mayVote(configuration, id),
+    ),
+  };
+}
+
 /** The node that was elected last, apart from the one that leads now. */
 function oldLeader(world: World): readonly Server[] {
-  const id = [...world.checker.leaders.values()].findLast((id) => id !== world.leader()?.id);
+  const id = world.checker.lastElected.find((id) => id !== world.leader()?.id);
   return id === undefined ? [] : [world.node(id)];
 }
 

@@ -337,7 +337,10 @@ export class SafetyChecker extends Ledger implements Listener {
     changedFrom: LogIndex,
     peer: NodeId,
   ): void {
-    if (!this.isChecked(server)) return;
+    if (!this.isChecked(server)) {
+      if (node.role.kind === 'leader' && before.role !== 'leader') this.noteLastElected(server.id);
+      return;
+    }
     const { rules } = this;
     const { currentTerm: term, votedFor, commitIndex, leaderId, configurationIndex } = node;
     const { kind } = node.role;

@@ -96,6 +96,7 @@ function noteVictory(checker: SafetyChecker, server: Server, node: NodeView, ter
 /** Returns the first leader of the term. */
 function addLeader(checker: SafetyChecker, id: NodeId, term: Term): NodeId {
   const first = checker.leaders.get(term) ?? id;
+  if (!checker.leaders.has(term)) checker.noteLastElected(id);
   if (first === id) checker.leaders.set(term, id);
   else checker.rivals = [...checker.rivals, { id, term }];
   return first;

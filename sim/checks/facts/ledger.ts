@@ -122,6 +122,8 @@ export class Ledger {
   /** Only nodes of this generation are checked, because a recovery leaves out the others. */
   generation = 0;
   leaders = new Map<Term, NodeId>();
+  /** @internal The last two nodes that were elected, in any generation, newest first. Replaced, never changed. */
+  lastElected: readonly NodeId[] = [];
   /** Further leaders of a term, in a run that has gone on after that. Replaced, never changed. */
   rivals: readonly { readonly id: NodeId; readonly term: Term }[] = [];
   /** @internal */
@@ -260,6 +262,11 @@ export class Ledger {
     return known === undefined ? `at index ${index}` : positionName(index, known.term);
   }
 
+  /** @internal */
+  noteLastElected(id: NodeId): void {
+    if (this.lastElected[0] !== id) this.lastElected = [id, ...this.lastElected.slice(0, 1)];
+  }
+
   /** The chained hashes of the committed log up to `index`. */
   chainsUpTo(index: LogIndex): number[] {
     return this.committed.chain.slice(0, index + 1);
@@ -346,6 +353,7 @@ export class Ledger {
   takeOver(other: Ledger): void {
     this.generation = other.generation;
     this.leaders = new Map(other.leaders);
+    this.lastElected = other.lastElected;
     this.rivals = other.rivals;
     this.firstToAct = new Map(other.firstToAct);
     this.actedInTerm = other.actedInTerm.slice();

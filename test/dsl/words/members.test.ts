@@ -1,0 +1,44 @@
+// `voters` and `learners` are those of the newest committed configuration.
+
+import { describe, expect, it } from 'vitest';
+import { run } from '../helpers.ts';
+
+describe.each(['0.1', '0.9', '1.0'])('in edition %s', (edition) => {
+  const failureOf = (nodes: number, lines: string) =>
+    run(
+      `edition ${edition}; cluster of ${nodes}; elect 0; tick until all follow 0; ${lines}`.replaceAll(
+        '; ',
+        '\n',
+      ),
+    ).failure;
+
+  it.each([
+    ['add 3', '3 in voters'],
+    ['add 3', '4 voters'],
+    ['add 3 as learner', 'one learner'],
+    ['demote 2', '2 in learners'],
+    ['remove 2', '2 is removed'],
+  ])('after `%s`, `%s` needs a majority', (change, condition) => {
+    const lines = `${change}; eventually ${condition} within 30`;
+    expect(failureOf(3, lines)).toBeUndefined();
+    expect(failureOf(3, `crash 1 2; ${lines}`)?.statement).toBe(
+      `eventually ${condition} within 30`,
+    );
+  });
+
+  it('a node that is removed can be switched off', () => {
+    const lines = 'remove 1; wait until 1 is removed; crash 1; client 1 writes x = 1';
+    expect(failureOf(2, `${lines}; eventually client 1 got ok within 100`)).toBeUndefined();
+  });
+
+  it('both halves of a joint configuration are voters, and none of them is a learner', () => {
+    const joint = 'reconfigure to {0 3} with learners {1} staying joint; tick until 3 in voters';
+    const left = 'leave joint; eventually 2 voters and 1 in learners';
+    expect(failureOf(3, `${joint}; check 4 voters and no learner; ${left}`)).toBeUndefined();
+  });
+
+  it('a change stays committed when the nodes that know of it are down', () => {
+    const lines = 'isolate 2; remove 2; tick until 2 voters; crash 0 1; check 2 voters';
+    expect(failureOf(3, lines)).toBeUndefined();
+  });
+});
