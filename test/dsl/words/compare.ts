@@ -1,0 +1,187 @@
+// Reads every word after every tick of a test, and compares the values with the second definitions.
+
+import { holds } from '../../../dsl/conditions/evaluate.ts';
+import { eventCounts } from '../../../dsl/conditions/event.ts';
+import { nodeProperty } from '../../../dsl/conditions/properties.ts';
+import { readPath } from '../../../dsl/conditions/readings.ts';
+import { type RunOptions, type TestCase, TestRun } from '../../../dsl/index.ts';
+import { nodesOf, type Scope } from '../../../dsl/run/scope.ts';
+import type { Condition, Path } from '../../../dsl/syntax/ast.ts';
+import { createRandomPort } from '../../../fuzz/generate/generator.ts';
+import { RandomRun } from '../../../fuzz/index.ts';
+import { Adapter, connectionTo } from '../../../sim/protocol/index.ts';
+import { createDesign } from '../../../tools/designs/designs.ts';
+import { tree } from '../helpers.ts';
+import { clusterValue, COUNTS, EVENTS, GROUPS, PROPERTIES } from './definitions.ts';
+import { TracedCluster, UNTOLD } from './traced-cluster.ts';
+
+export interface Comparison {
+  /** By word, the first moment at which the two definitions differ. */
+  readonly differences: Map<string, string>;
+  /** By word, the values on which they agreed. */
+  readonly values: Map<string, Set<string>>;
+}
+
+interface Answer {
+  readonly word: string;
+  readonly asked: string;
+  readonly value: string;
+  /** `since`: the number of the tick's first event. */
+  readonly expected: (cluster: TracedCluster, since: number) => unknown;
+}
+
+/** What follows the second dot. */
+const NAMES: Readonly<Record<string, readonly string[] | undefined>> = {
+  matchIndex: ['0', '1'],
+  stateMachine: ['x'],
+};
+
+/** Compares random runs of a design, or of the built-in Raft. A frozen edition keeps what the seeds reach. */
+export function compareRandomRuns(
+  design: string | undefined,
+  seeds: readonly number[],
+): Comparison {
+  const comparison: Comparison = { differences: new Map(), values: new Map() };
+  const on = (): RunOptions =>
+    design === undefined
+      ? {}
+      : { raft: new Adapter(() => connectionTo(() => createDesign(design))) };
+  const spec = { profile: 'everything', overrides: { ticks: 200 }, edition: '0.9' } as const;
+  for (const seed of seeds) {
+    const { test } = new RandomRun({ ...spec, seed: String(seed) }, on());
+    compareWords(test, { ...on(), random: createRandomPort({}), skipsLacks: true }, comparison);
+  }
+  return comparison;
+}
+
+/** Adds what one test shows to a comparison. */
+export function compareWords(
+  test: TestCase,
+  options: RunOptions,
+  { differences, values }: Comparison,
+): void {
+  const run = new TestRun(test, { ...options, trace: true });
+  const { scope } = run;
+  const { world } = scope;
+  const settings = { ...world.node(0).options };
+  const counts = new Map(Object.keys(EVENTS).map((name) => [name, eventCounts(name, world)]));
+  const first = world.trace?.count ?? 0;
+  const ticks: { tick: number; count: number; answers: Answer[] }[] = [];
+  world.listen({
+    copy: () => null,
+    tickEnded() {
+      const answers = [...groups(scope), ...properties(scope), ...events(scope, counts)];
+      ticks.push({ tick: world.now, count: world.trace?.count ?? 0, answers });
+    },
+  });
+  while (!run.advance(1000));
+  const { verdict, failure } = run.result();
+  if (verdict !== 'passed')
+    differences.set('verdict', `seed ${run.seed}: ${verdict}, ${failure?.message}`);
+
+  const cluster = new TracedCluster(
+    world.trace?.events ?? [],
+    world.initialConfiguration,
+    world.nodes.map(() => settings),
+    options.raft === undefined,
+  );
+  cluster.replayTo(first);
+  for (const { tick, count, answers } of ticks) {
+    const since = cluster.count;
+    cluster.replayTo(count);
+    for (const { word, asked, value, expected } of answers) {
+      const second = expected(cluster, since);
+      if (!values.has(word)) values.set(word, new Set());
+      if (second === UNTOLD) continue;
+      if (textOf(second) === value) values.get(word)?.add(value);
+      else if (!differences.has(word))
+        differences.set(
+          word,
+          `seed ${run.seed}, tick ${tick}: \`${asked}\` is ${value}, but ${textOf(second)} by the trace`,
+        );
+    }
+  }
+}
+
+function* groups(scope: Scope): Iterable<Answer> {
+  for (const [word, define] of Object.entries(GROUPS)) {
+    if (typeof define === 'string') continue;
+    const value = textOf(nodesOf(pathOf(`${word}.term`).selector, scope));
+    yield { word, asked: word, value, expected: (cluster) => define(cluster).map(({ id }) => id) };
+  }
+  const amounts = [...scope.world.nodes.keys(), scope.world.nodes.length];
+  for (const [noun, define] of Object.entries(COUNTS)) {
+    if (typeof define === 'string') continue;
+    const word = `N ${noun}`;
+    const value = textOf(amounts.find((amount) => holds(conditionOf(`${amount} ${noun}`), scope)));
+    yield { word, asked: word, value, expected: (cluster) => define(cluster).length };
+  }
+}
+
+function* properties(scope: Scope): Iterable<Answer> {
+  const asked = 'stateMachine.x';
+  const [{ value }] = readPath(pathOf(asked), scope);
+  yield {
+    word: asked,
+    asked,
+    value: textOf(value),
+    expected: (cluster) => clusterValue(cluster, 'x'),
+  };
+  for (const [property, define] of Object.entries(PROPERTIES)) {
+    const needs = nodeProperty(property)?.needs;
+    if (typeof define === 'string' || (needs && !scope.world.raft.about.can.has(needs))) continue;
+    const word = `NODE.${property}`;
+    for (const name of NAMES[property] ?? ['']) {
+      const path = name === '' ? property : `${property}.${name}`;
+      for (const { server, value } of readPath(pathOf(`all.${path}`), scope)) {
+        const { id } = server!;
+        yield {
+          word,
+          asked: `${id}.${path}`,
+          value: textOf(value),
+          expected: (cluster) => define(cluster.nodes[id], cluster, name),
+        };
+      }
+    }
+  }
+}
+
+/** `counts`: how often each event had happened before this tick. It is brought up to date. */
+function* events({ world }: Scope, counts: Map<string, readonly number[]>): Iterable<Answer> {
+  for (const [name, define] of Object.entries(EVENTS)) {
+    if (typeof define === 'string' || world.raft.about.unreported.has(name)) continue;
+    const word = `event ${name}`;
+    const now = eventCounts(name, world);
+    for (const [id, count] of now.entries()) {
+      yield {
+        word,
+        asked: `${word} on ${id}`,
+        value: textOf(count > (counts.get(name)?.at(id) ?? 0)),
+        expected: (cluster, since) => {
+          const steps = cluster.steps[id];
+          return define(
+            steps.slice(steps.findLastIndex(({ event }) => event.i < since) + 1),
+            cluster,
+          );
+        },
+      };
+    }
+    counts.set(name, now);
+  }
+}
+
+const conditions = new Map<string, Condition>();
+
+function conditionOf(text: string): Condition {
+  if (!conditions.has(text))
+    conditions.set(text, (tree(`check ${text}`)[0].action as { condition: Condition }).condition);
+  return conditions.get(text)!;
+}
+
+function pathOf(text: string): Path {
+  return conditionOf(`${text} is 0`) as Path;
+}
+
+function textOf(value: unknown): string {
+  return value === undefined ? 'unknown' : JSON.stringify(value);
+}
