@@ -8,7 +8,8 @@ export const CONDITION_HELP: Readonly<Record<string, string>> = {
   '0 has foo':
     'a log has a command; also `has not`, `has committed`, `has applied`, `has acknowledged`',
   'quorum of all has foo': 'a majority of these nodes has it',
-  'all follow 0': 'the nodes are in the leader’s term, and have stored and committed its log',
+  'all follow 0':
+    'the nodes are in the leader’s term, and have committed its log; writes may be pending',
   'one leader': 'there is one leader in the highest term; also `no leader`',
   '2 followers': 'exactly that many nodes have the role; also `voters`, `learners`',
   'at least 3 nodes': 'that many nodes are up; also `at most`, `more than`, `fewer than`',
