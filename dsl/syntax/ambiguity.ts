@@ -1,6 +1,6 @@
 // Lines that have several meanings. They are errors from edition 0.7 on. In older editions they run with the meaning that
 // they always had, and get a warning. So does a usual form in a recorded run, which has lost the variables and later lines
-// that made it clear.
+// that made it clear. Misreadings are errors only from edition 1.0 on.
 
 import { DEFAULT_EDITION, type EditionName, EDITIONS } from '../../sim/index.ts';
 import type { Definition } from './ast.ts';
@@ -27,6 +27,8 @@ export interface Ambiguity {
   readonly readAs?: string;
   /** Whether it is in other words than the usual form, which Whitewater never writes. */
   readonly isReworded?: boolean;
+  /** Whether editions before 1.0 only warn of it, even in a strict run. */
+  readonly isMisread?: boolean;
 }
 
 /** Whether a diagnostic is about a line with several meanings that older editions run. */
@@ -77,7 +79,10 @@ export class AmbiguousLines {
     const found = [...owners.flatMap((owner) => this.byOwner.get(owner) ?? []), ...checked]
       // Those above were reported when they were typed.
       .filter(({ file, span }) => file !== path || span.line > linesAbove)
-      .map((ambiguity) => this.report(ambiguity, test.edition, test.plan));
+      .flatMap((ambiguity) => {
+        const diagnostic = this.report(ambiguity, test.edition, test.plan);
+        return ambiguity.isMisread === true ? [] : diagnostic;
+      });
     if (found.length > 0) this.warnings.set(test.clusterSpan.line, found);
   }
 
@@ -86,7 +91,7 @@ export class AmbiguousLines {
     for (const ambiguity of this.unreached) this.report(ambiguity, this.grouper.edition);
   }
 
-  /** A test with its warnings. */
+  /** A test with the warnings that fail a strict run. */
   addTo(test: TestCase): TestCase {
     const ambiguities = this.warnings.get(test.clusterSpan.line);
     return ambiguities === undefined ? test : { ...test, ambiguities };
@@ -99,7 +104,9 @@ export class AmbiguousLines {
   ): Diagnostic {
     const { file, code, span, message, hint, readAs, isReworded = false } = ambiguity;
     const isRecorded = isPlan && !isReworded;
-    const severity = EDITIONS[edition].rejectsAmbiguity && !isRecorded ? 'error' : 'warning';
+    const { rejectsAmbiguity, rejectsMisreadings = false } = EDITIONS[edition];
+    const isRejected = ambiguity.isMisread === true ? rejectsMisreadings : rejectsAmbiguity;
+    const severity = isRejected && !isRecorded ? 'error' : 'warning';
     const read = readAs === undefined || severity === 'error' ? '' : `; ${readingOf(readAs)}`;
     const diagnostic = makeDiagnostic(severity, file, code, span, `${message}${read}`, hint);
     this.sink.add(diagnostic);

@@ -43,6 +43,8 @@ export interface LineRead {
   readonly parts: readonly Understood[];
   /** The comment that the line is meant as. */
   readonly comment?: string | undefined;
+  /** The likeliest reading of a line in other words. */
+  readonly reading?: LineReading;
   /** Present if it has another meaning, too. */
   readonly ambiguity?: Omit<Ambiguity, 'file'> | undefined;
 }
@@ -159,7 +161,7 @@ export class LineReader {
     if (readings.length > 0) {
       const message = first.doubt?.question.because ?? 'this line can mean several things';
       accept('unclear', span, message, hintOf(readings));
-      return this.placed(first.text, tokens);
+      return { ...this.placed(first.text, tokens), reading: first };
     }
     // The checks of the test report the rest, and know more about it.
     if (parsed !== undefined) return asWritten;
@@ -175,7 +177,7 @@ export class LineReader {
 
   private reviewed(reading: LineReading, tokens: readonly IToken[]): LineRead {
     const read = this.placed(reading.text, tokens);
-    return { ...read, ambiguity: this.ambiguityIn(read, tokens, reading) };
+    return { ...read, reading, ambiguity: this.ambiguityIn(read, tokens, reading) };
   }
 
   /** `reading` is absent for a line in its usual form. */
@@ -196,10 +198,10 @@ export class LineReader {
       },
     );
     if (found === undefined) return undefined;
-    const { because: message, choices, readAs } = found;
+    const { because: message, choices, readAs, isMisread } = found;
     const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
     const isReworded = reading !== undefined;
-    return { code: AMBIGUOUS, span, message, hint: hintOf(choices), readAs, isReworded };
+    return { code: AMBIGUOUS, span, message, hint: hintOf(choices), readAs, isReworded, isMisread };
   }
 
   private readings(text: string): readonly LineReading[] {

@@ -54,6 +54,8 @@ export interface Edition {
   readonly catchesUpFirst: boolean;
   /** A line with several meanings is an error. Otherwise it gets a warning, and runs with one of them. */
   readonly rejectsAmbiguity: boolean;
+  /** A wording whose usual form differs from its natural meaning is an error instead of a warning. */
+  readonly rejectsMisreadings?: boolean;
   /** A fuzz session groups its failures by `bugKeyOf`. Otherwise it groups them by their signature. */
   readonly groupsByRule?: boolean;
   /** Random runs seldom make requests that a library must reject, such as removing the last voter. */
@@ -199,6 +201,7 @@ const EDITION_0_9: Edition = {
 const EDITION_1_0: Edition = {
   ...EDITION_0_9,
   name: '1.0',
+  rejectsMisreadings: true,
 };
 
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {

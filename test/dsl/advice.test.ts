@@ -1,6 +1,7 @@
 // Lines that look right and are not get advice that fits.
 
 import { expect, test } from 'vitest';
+import { runTest } from '../../dsl/index.ts';
 import { parse, run } from './helpers.ts';
 
 const lines = (text: string): string => text.replaceAll('; ', '\n');
@@ -31,7 +32,8 @@ test('a rejected `add` of a wiped node says why it has asked for a removal', () 
 test('a failure after a wait for a second new leader says how that was read', () => {
   const above = 'cluster of 3; elect 0; elect 1; tick 5';
   const [fault, check] = ['transfer leadership to 2', 'check 2.state is leader'];
-  const { verdict, notes } = run(lines(`${above}; ${fault}; wait for a new leader; ${check}`));
+  const { tests } = parse(lines(`${above}; ${fault}; wait for a new leader; ${check}`));
+  const { verdict, notes } = runTest(tests[0]);
   const [, before, wait] = /write `(.*?)` .* `(.*?)`/.exec(notes.join()) ?? [];
   expect(verdict).toBe('failed');
   expect(run(lines(`${above}; ${before}; ${fault}; ${wait}; ${check}`)).verdict).toBe('passed');

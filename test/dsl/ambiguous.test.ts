@@ -96,14 +96,20 @@ describe('a line with one meaning has it', () => {
   it.each([
     ['failed', `${TWO_LEADERS}; check only one leader`],
     ['failed', 'cluster of 3; elect 0; transfer leadership from 2 to 1; tick 20'],
-    ['passed', 'cluster of 3; elect 0; tick 50; check leader does not change'],
-    ['passed', 'cluster of 3; elect 0; crash 0 1; tick 100; check no new leader is elected'],
-    ['failed', 'cluster of 3; elect 0; crash 0; tick 100; check no new leader is elected'],
     [
       'passed',
       'cluster of 3; check not leader in {0}; tick until not leader in {0} or 0 is leader; check one leader',
     ],
   ])('%s: %s', (verdict, text) => expect(run(lines(text)).verdict).toBe(verdict));
+
+  it.each([
+    ['passed', 'cluster of 3; elect 0; tick 50; check leader does not change'],
+    ['passed', 'cluster of 3; elect 0; crash 0 1; tick 100; check no new leader is elected'],
+    ['failed', 'cluster of 3; elect 0; crash 0; tick 100; check no new leader is elected'],
+  ])('%s, with a warning: %s', (verdict, text) => {
+    expect(severities(lines(text))).toEqual(['warning']);
+    expect(runScenario(lines(text)).tests[0].verdict).toBe(verdict);
+  });
 });
 
 it('a check of a key that no client uses cannot fail', () => {

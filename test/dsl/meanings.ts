@@ -122,6 +122,11 @@ const ROWS: readonly (readonly [wrong: string | readonly string[], ...meanings: 
     holds('tick', 'at tick 3: crash 0 for 1'),
     holds('tick', 'at tick 3: crash 0 for 1'),
   ],
+  [
+    'check one leader for 20',
+    holds('tick', 'at tick 20: crash 0'),
+    holds('tick', 'at tick 20: crash 0'),
+  ],
   [['tick 5 ticks', 'tik 5'], waits(5)],
   ['tick 1.5', waits(2)],
   ['tick 5; tick 6', waits(11)],

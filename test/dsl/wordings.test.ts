@@ -112,7 +112,7 @@ describe('words for nodes', () => {
     'isolate a follower; isolate a follower; check 0 -> {1 2} is cut and 0 -> 3 is not cut',
     'pause a follower; crash two followers; check {2 3}.state is down; check running in {0 4}',
     'crash 3 4; restart crashed; check 5 nodes',
-    'isolate leader; check no new leader; wait for a new leader; check old-leader in {0} and leader is not 0',
+    'isolate leader; check not old-leader in all; wait for a new leader; check old-leader in {0} and leader is not 0',
     'crash leader; wait for a new leader; isolate leader; check leader hears no quorum; wait for a new leader',
     'check stateMachine.x is nothing; client 1 writes x = 1; eventually all.stateMachine.x is not nothing; check all.stateMachine.x is 1',
   ])('%s', (text) => passes(`${LED}; ${text}`));

@@ -1,6 +1,6 @@
 // Words that a wording takes and leaves out of its meaning, although they can matter.
 
-import type { Suspect, Suspicion } from './suspicion.ts';
+import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
 
 /** Whether a statement takes its node out, so that the next one picks another. */
 const takesOut = ({ step }: Suspect): boolean =>
@@ -10,6 +10,21 @@ const takesOut = ({ step }: Suspect): boolean =>
 const OF_SOME =
   /(?:.*(?:->|\b(?:from|between|with|without)\b|\bto \S+ by\b|-re(?:quest|sponse)|timeout-now)| (?!messages|packets|traffic|network|down)\S+ by\b)/
     .source;
+
+/** Members that are read as voters, in a file with learners. */
+export function withLearners(suspect: Suspect): Meanings | false {
+  return (
+    suspect.usual.endsWith('voters') &&
+    suspect.surroundings.mentions(/learner|non-?voter|demote|promote/) && {
+      because: 'it is open whether learners count',
+      read: 'if they do not',
+      others: {
+        [suspect.instead(suspect.usual.replace(/in voters$/, 'in {voters learners}'))]:
+          'if they do',
+      },
+    }
+  );
+}
 
 export const DROPPED: readonly Suspicion[] = [
   [
@@ -98,16 +113,7 @@ export const DROPPED: readonly Suspicion[] = [
   [
     'TERM',
     /\bmembers?$|\bin cluster$|^cluster (?:has \S+ (?:nodes|members)|(?:\. )?size)/,
-    (suspect) =>
-      suspect.usual.endsWith('voters') &&
-      suspect.surroundings.mentions(/learner|non-?voter|demote|promote/) && {
-        because: 'it is open whether learners count',
-        read: 'if they do not',
-        others: {
-          [suspect.instead(suspect.usual.replace(/in voters$/, 'in {voters learners}'))]:
-            'if they do',
-        },
-      },
+    withLearners,
   ],
   [
     'TERM',

@@ -3,6 +3,7 @@
 
 import type { IToken } from 'chevrotain';
 import { predicatesOf } from '../../conditions/condition.ts';
+import { firstWords } from '../../statements/kinds.ts';
 import type { Statement } from '../ast.ts';
 import { reachable } from '../each-statement.ts';
 import { operandText } from '../operands.ts';
@@ -12,13 +13,18 @@ import { type Context, type Reading, textOfWords, wordsOf } from '../wordings/ma
 import type { LineReading } from '../wordings/readings.ts';
 import { unclear } from '../wordings/wording.ts';
 import { COUNTS } from './counts.ts';
+import { UNKNOWN } from './course.ts';
 import { DROPPED } from './dropped.ts';
+import { MISREADINGS } from './misreadings.ts';
 import { REQUESTS } from './requests.ts';
-import type { Surroundings } from './surroundings.ts';
+import { ABOVE_MAX, type Surroundings } from './surroundings.ts';
 import type { Meanings, Passage, Suspect } from './suspicion.ts';
 import { TENSES } from './tenses.ts';
 
-const SUSPICIONS = [...COUNTS, ...REQUESTS, ...TENSES, ...DROPPED];
+/** Misreadings come last, because the others are errors in more editions. */
+const SUSPICIONS = [...COUNTS, ...REQUESTS, ...TENSES, ...DROPPED, ...MISREADINGS];
+
+const OPENERS: ReadonlySet<string> = new Set([...firstWords, 'end']);
 
 /** Longer lines are not reviewed, as they are not read again. */
 const TOKENS_MAX = 200;
@@ -39,7 +45,12 @@ export interface Review {
   readonly because: string;
   readonly readAs: string;
   readonly choices: readonly Reading[];
+  /** Whether it is one of the `MISREADINGS`. */
+  readonly isMisread: boolean;
 }
+
+/** The usual form of some lines; undefined unless they have exactly one. */
+type UsualOf = (text: string) => string | undefined;
 
 interface Found extends Passage {
   readonly phrase: string;
@@ -47,10 +58,7 @@ interface Found extends Passage {
 }
 
 /** Undefined for a line with one meaning. `reread` returns the usual form of a line in other words. */
-export function review(
-  reviewed: Reviewed,
-  reread: (text: string) => string | undefined,
-): Review | undefined {
+export function review(reviewed: Reviewed, reread: UsualOf): Review | undefined {
   const { tokens, statements, reading, context } = reviewed;
   if (tokens.length > TOKENS_MAX) return undefined;
   if (reading === undefined && !statements.some(isReviewedAsWritten)) return undefined;
@@ -63,11 +71,14 @@ export function review(
     ...(reading === undefined ? [{ ...line, phrase: 'USUAL', step: line }] : parts),
     ...(reading === undefined ? [] : [{ ...line, phrase: 'WHOLE', step: line }]),
   ];
-  for (const [phrase, words, meaningsOf] of SUSPICIONS) {
+  const usualOf: UsualOf = (text) => context.usual(text) ?? reread(text);
+  for (const suspicion of SUSPICIONS) {
+    const [phrase, words, meaningsOf] = suspicion;
     for (const one of found) {
       const match = one.phrase === phrase && words.exec(one.words);
-      const meanings = match && meaningsOf(suspectOf(one, line, reviewed), ...match.slice(1));
-      if (meanings) return reviewOf(meanings, usual, (text) => context.usual(text) ?? reread(text));
+      const meanings =
+        match && meaningsOf(suspectOf(one, line, reviewed, usualOf), ...match.slice(1));
+      if (meanings) return reviewOf(meanings, usual, usualOf, MISREADINGS.includes(suspicion));
     }
   }
   return undefined;
@@ -114,7 +125,7 @@ const ASKERS = [
   ['never', /(?:^|: )never (.*)/],
 ] as const;
 
-function suspectOf(found: Found, line: Passage, reviewed: Reviewed): Suspect {
+function suspectOf(found: Found, line: Passage, reviewed: Reviewed, usualOf: UsualOf): Suspect {
   const { step, usual } = found;
   const { reading, tokens } = reviewed;
   const [asker, form] = ASKERS.find(([, form]) => form.test(step.usual)) ?? [];
@@ -128,25 +139,46 @@ function suspectOf(found: Found, line: Passage, reviewed: Reviewed): Suspect {
     moved: reading?.moved,
     isAsWritten: reading === undefined,
     lineNumber: tokens[0].startLine ?? 1,
+    above: () => [
+      ...statementsAbove(reviewed, usualOf),
+      ...line.usual.slice(0, line.usual.lastIndexOf(step.usual)).split('\n').slice(0, -1),
+    ],
     instead: (text) => insteadOfStep(step.usual.replace(usual, () => text)),
     insteadOfStep,
   };
 }
 
+/** The lines above are read again from their text, because a session keeps few of their statements. */
+function statementsAbove({ surroundings, tokens }: Reviewed, usualOf: UsualOf): string[] {
+  const lines = surroundings.above(tokens[0].startLine ?? 1);
+  const statements = lines
+    .map((line) => line.trim())
+    .filter((line) => !/^(?:$|>|\/\/)/.test(line))
+    .flatMap((line) => (usualOf(line) ?? line).split('\n'))
+    .filter((usual) => !usual.startsWith('#'))
+    .map((usual) => (OPENERS.has(usual.split(' ')[0]) ? usual : UNKNOWN));
+  return lines.length === ABOVE_MAX ? [UNKNOWN, ...statements] : statements;
+}
+
 function reviewOf(
   { because, read, same, others }: Meanings,
   readAs: string,
-  usualOf: (text: string) => string | undefined,
+  usualOf: UsualOf,
+  isMisread: boolean,
 ): Review {
   const choices = new Map([[same ?? readAs, read]]);
   for (const [text, remark] of Object.entries(others)) {
     const usual = usualOf(text);
     if (usual !== undefined && usual !== readAs && !choices.has(usual)) choices.set(usual, remark);
   }
+  // The likeliest meaning comes first.
+  const [old, ...rest] = choices;
+  const sorted = isMisread ? [...rest, old] : [old, ...rest];
   const question = unclear(because, {});
   return {
     because,
     readAs,
-    choices: [...choices].map(([text, remark]) => ({ end: 0, text, doubt: { question, remark } })),
+    isMisread,
+    choices: sorted.map(([text, remark]) => ({ end: 0, text, doubt: { question, remark } })),
   };
 }

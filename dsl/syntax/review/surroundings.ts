@@ -10,7 +10,7 @@ const CHOOSES_LEADER =
   /\b(?:elect|transfer|campaign|nominate)|\b(?:make|given|until|till|wait|await|eventually)\b.*\blead/;
 const CRASHES = /\b(?:crash|kill|stop|fail|die|shut|terminate|halt|down|off)/;
 /** Lines above these are not looked at. */
-const ABOVE_MAX = 200;
+export const ABOVE_MAX = 200;
 
 export class Surroundings {
   private readonly text: () => string;
@@ -55,7 +55,8 @@ export class Surroundings {
     );
   }
 
-  private above(line: number): readonly string[] {
+  /** The lines of its test above a line, `ABOVE_MAX` at most. */
+  above(line: number): readonly string[] {
     const above = this.lines.slice(Math.max(0, line - 1 - ABOVE_MAX), line - 1);
     const begin = above.findLastIndex((text) => /\bcluster of\b|^\s*(?:test|cluster)\b/.test(text));
     return above.slice(begin + 1);

@@ -26,6 +26,8 @@ export interface Suspect extends Passage {
   readonly lineNumber: number;
   readonly context: Context;
   readonly surroundings: Surroundings;
+  /** The usual forms of the statements of its test before its own. See `UNKNOWN`. */
+  above(): readonly string[];
   /** The line with a text in the place of this phrase. */
   instead(text: string): string;
   /** The line with a text in the place of this statement. */

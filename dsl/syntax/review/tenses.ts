@@ -21,7 +21,7 @@ function later(suspect: Suspect, word: string, lasts: boolean): Meanings | false
 }
 
 /** What is true now, or else at some time or at all times so far. */
-function earlier(suspect: Suspect, word: string): Meanings {
+export function earlier(suspect: Suspect, word: string): Meanings {
   return {
     because: `\`${word}\` is about the past, but \`check\` looks only at this moment`,
     read: 'for now',
@@ -65,8 +65,7 @@ export const TENSES: readonly Suspicion[] = [
         because: 'this does not say since when, and more than one leader is chosen above it',
         read: 'if only the first may lead a majority',
         others: {
-          'let $before = leader\nalways leader in {$before}':
-            'above the lines that it should watch',
+          'never no leader or event elected': 'above the lines that it should watch',
         },
       },
   ],

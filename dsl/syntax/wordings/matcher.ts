@@ -21,6 +21,8 @@ export interface Reading {
   readonly text: string;
   /** Why the author must confirm it, and how the hint describes this choice. */
   readonly doubt?: { readonly question: Question; readonly remark: string } | undefined;
+  /** The pattern of the wording that has found it. */
+  readonly notation?: string | undefined;
   /** The last of the phrases that it is made of. */
   readonly parts?: ReadPart | undefined;
 }
@@ -56,6 +58,8 @@ export interface Line extends Context {
 export interface Rule {
   readonly pattern: Pattern;
   readonly meaning?: Meaning;
+  /** The pattern as it was declared. */
+  readonly notation?: string;
 }
 
 /** A part of a line that has a name in patterns. */
@@ -71,7 +75,11 @@ export interface Phrase {
 export type PhraseBook = Readonly<Record<string, Wordings | (() => Phrase)>>;
 
 export function rulesOf(wordings: Wordings = {}): readonly Rule[] {
-  return Object.entries(wordings).map(([key, meaning]) => ({ pattern: patternOf(key), meaning }));
+  return Object.entries(wordings).map(([notation, meaning]) => ({
+    pattern: patternOf(notation),
+    meaning,
+    notation,
+  }));
 }
 
 /** The phrases of a book, ready to be looked for. */
@@ -168,7 +176,7 @@ export class Matcher {
       )
       .flatMap((reading) => {
         const text = check === undefined ? reading.text : check(reading.text, this.line);
-        return text === undefined ? [] : { ...reading, text };
+        return text === undefined ? [] : { ...reading, text, notation: rule.notation };
       });
   }
 

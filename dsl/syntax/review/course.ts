@@ -1,0 +1,59 @@
+// What may have happened in a test before a statement, judged by the usual forms of the statements above it. A statement
+// that is not known to be harmless counts as a fault.
+
+/** The usual form of `a new leader`. It stays true after the first change of leader. */
+export const NEW_LEADER = 'old-leader not in leader and leader hears a quorum';
+
+const PASSES_TIME = /^(?:tick|eventually|aim|settle|deliver|elect|expect|shut)\b| expecting /;
+const HARMLESS =
+  /^(?:#|(?:check|always|never|let|mark|show|client|keep|snapshot|compact|repeat|end|settle|deliver|tick(?! .* times$)|eventually|aim|seed|cluster|edition|test)\b|(?:expect|allow) [^:]*: client )/;
+/** Before time has passed, these only prepare the first election. */
+const PREPARES = /^(?:set|setting|elect|campaign|nominate|time out)\b/;
+/** One such line can stand for any number of faults and elections. */
+const OPAQUE = /^(?:\?|(?:run random|explore|chaos|every|whenever)\b)/;
+
+/** Stands for a call of a definition, and for lines that are not known. */
+export const UNKNOWN = '?';
+
+export interface Course {
+  /** The last fault since time began to pass; empty without one, or if a wait for a new leader has dealt with it. */
+  readonly fault: string;
+  /** Whether no time has passed since that fault. */
+  readonly isFresh: boolean;
+  /** Whether the leader may have changed for another reason than the latest faults. */
+  readonly mayHaveChanged: boolean;
+}
+
+export function courseOf(above: readonly string[]): Course {
+  let fault = '';
+  let [hasBegun, isFresh, hasActed] = [false, false, false];
+  let mayHaveChanged = isInBlock(above);
+  for (const line of above) {
+    if (!HARMLESS.test(line) && (hasBegun || !PREPARES.test(line))) {
+      mayHaveChanged ||= hasActed || OPAQUE.test(line) || line.startsWith('elect');
+      if (hasBegun || mayHaveChanged) fault = line;
+      isFresh = true;
+    }
+    if (!PASSES_TIME.test(line)) continue;
+    hasActed ||= isFresh;
+    [hasBegun, isFresh] = [true, false];
+    if (line.includes(NEW_LEADER)) [fault, mayHaveChanged] = ['', true];
+  }
+  return { fault, isFresh, mayHaveChanged };
+}
+
+/** Whether a node may have stopped after a client sent a command. */
+export function mayStopAfter(command: string, above: readonly string[]): boolean {
+  const sent = above.findIndex((line) => line.startsWith('client') && line.includes(command));
+  return above.some((line, at) => {
+    const stops = /\b(?:crash|wipe|shut down|recover|fails)\b/.test(line);
+    const isDelayed = /: | before | fails /.test(line);
+    return OPAQUE.test(line) || (stops && (at > sent || isDelayed));
+  });
+}
+
+/** In a loop or a definition, more can have happened than the lines above tell. */
+function isInBlock(above: readonly string[]): boolean {
+  const opened = above.filter((line) => /^(?:repeat|define) /.test(line));
+  return opened.length > above.filter((line) => line === 'end').length;
+}

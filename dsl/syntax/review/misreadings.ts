@@ -1,0 +1,277 @@
+// Wordings whose usual form differs from what a Raft engineer means by them. Edition 1.0 rejects them, and older editions
+// warn. fixtures/wordings/meanings has the states that tell the two meanings apart.
+
+import { nodeProperty } from '../../conditions/properties.ts';
+import { courseOf, mayStopAfter, NEW_LEADER } from './course.ts';
+import { withLearners } from './dropped.ts';
+import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
+import { earlier } from './tenses.ts';
+
+/** After this fault, only a successor hears a quorum. */
+const TAKES_LEADER_OUT = /^(?:crash|isolate|pause|wipe|shut down) leader$/;
+
+/** `never leader changes`, `check no new leader` */
+function sameLeader(suspect: Suspect): Meanings {
+  const { asker, words, usual } = suspect;
+  const isOfChange = words.includes('change');
+  const change = isOfChange ? 'no leader or event elected' : 'event elected';
+  const wait = asker === 'during' ? `\ntick ${usual.split(' ')[1]}` : '';
+  const meant = isOfChange ? 'if the leader must not even step down' : 'to forbid any election';
+  return {
+    because: 'this misses a leader that is deposed and elected again, or that has no successor',
+    read: 'if only a successor with a quorum counts',
+    others:
+      asker === 'always' || asker === 'never'
+        ? { [suspect.instead(usual.replace(NEW_LEADER, `(${change})`))]: meant }
+        : { [suspect.instead(`never ${change}${wait}`)]: `above the faults ${meant}` },
+  };
+}
+
+/** `wait for a new leader` */
+function newLeader(suspect: Suspect): Meanings | false {
+  const { asker, words, usual } = suspect;
+  const { fault, mayHaveChanged } = courseOf(suspect.above());
+  const repeats = usual.startsWith('whenever');
+  if (TAKES_LEADER_OUT.test(fault) && !repeats) return false;
+  const asking = (term: string): string => suspect.instead(usual.replace(NEW_LEADER, term));
+  const read = 'for any change of leader since the test began';
+  if (/\bamong (?:others|rest)\b/.test(words))
+    return {
+      because: 'this does not say which nodes, and asks whether the leader has changed',
+      read,
+      others: { [asking('leader hears a quorum')]: 'for a leader of the majority' },
+    };
+  return (
+    (mayHaveChanged || repeats) && {
+      because: 'the leader may have changed earlier in this test, which would count as well',
+      read,
+      others:
+        asker === 'wait' || asker === 'when'
+          ? { [asking('event elected')]: 'for the next election' }
+          : { [suspect.instead('eventually event elected')]: 'right after the fault' },
+    }
+  );
+}
+
+/** The client of each request above, also of one after a colon, which the matcher does not count. */
+function clientsAbove(suspect: Suspect): string[] {
+  return suspect.above().flatMap((line) => {
+    const [request, client = '0'] = /(?:^|: )client (?:(\d+) (?=[a-z]))?/.exec(line) ?? [];
+    return request === undefined ? [] : client;
+  });
+}
+
+/** `all clients are done` */
+function everyClient(suspect: Suspect): Meanings | false {
+  const { usual, step, context } = suspect;
+  const [term, outcome] = /client \d+ ((?:is not|is|got) [\w-]+)/.exec(usual) ?? [];
+  if (term === undefined) return false;
+  const skipped = [...new Set(clientsAbove(suspect))].filter((one) => !context.clients.has(one));
+  const terms = [term, ...skipped.map((client) => `client ${client} ${outcome}`)];
+  return (
+    skipped.length > 0 && {
+      because: `this would skip the request of client ${skipped[0]}`,
+      read: 'to skip it',
+      others: {
+        [suspect.insteadOfStep(step.usual.replace(term, `(${terms.join(' and ')})`))]:
+          'for all clients',
+      },
+    }
+  );
+}
+
+export const MISREADINGS: readonly Suspicion[] = [
+  [
+    'STEP',
+    /\b(?:new|different|another) leader|\bleader .*(?:change|among)/,
+    (suspect) => {
+      const { asker, condition } = suspect;
+      if (!condition.includes(NEW_LEADER)) return false;
+      const isDenied = asker === 'never' || /not \([^)]*old-leader not in/.test(condition);
+      return isDenied ? sameLeader(suspect) : newLeader(suspect);
+    },
+  ],
+  [
+    'TERM',
+    /\bnew leader\b/,
+    (suspect) =>
+      !suspect.condition.includes(NEW_LEADER) &&
+      !suspect.usual.includes('.state is not') && {
+        because: '`new` would be ignored, so a node that has led all along would count',
+        read: 'for any leader',
+        others: {
+          [suspect.instead(`(${suspect.usual} and old-leader not in leader)`)]:
+            'if another node must have led before',
+        },
+      },
+  ],
+  [
+    'STEP',
+    /\b(?:elect|elected|election(?! timeout)|emerges)\b/,
+    (suspect) => {
+      const { asker, condition, usual } = suspect;
+      if (asker !== 'wait' || !/^(?:exactly )?one leader$/.test(condition)) return false;
+      const { fault } = courseOf(suspect.above());
+      return (
+        !/^(?:$|crash|wipe|shut down|step down|restart|heal|calm)/.test(fault) && {
+          because: 'a leader from before the fault would end this wait without an election',
+          read: 'for any leader',
+          others: {
+            [suspect.instead(usual.replace(condition, 'event elected'))]: 'for the next election',
+          },
+        }
+      );
+    },
+  ],
+  [
+    'ROLE',
+    /^(?:old|previous|former|deposed) leader/,
+    (suspect) => {
+      const { fault, isFresh } = courseOf(suspect.above());
+      // A wait or a watch looks again once there is a successor.
+      const isNow = suspect.asker === 'check' || !(suspect.asker ?? /: /.test(suspect.step.usual));
+      return (
+        isNow &&
+        isFresh &&
+        /^(?:isolate|partition|cut|pause|transfer|remove) /.test(fault) && {
+          because: 'no time has passed since the last fault, so the same node still leads',
+          read: 'for the leader before that node',
+          others: { [suspect.instead('leader')]: 'for that node' },
+        }
+      );
+    },
+  ],
+  [
+    'TERM',
+    /\bstep(?:s|ped)? down$/,
+    (suspect) => {
+      const [node] = suspect.usual.split('.');
+      const line = suspect.instead(`${node}.state in {follower pre-candidate candidate}`);
+      const leadsNow = node !== 'old-leader' && suspect.step.usual === suspect.line.usual;
+      return {
+        because: 'this is also true of a node that has crashed, or that has never led',
+        read: 'for any node that does not lead',
+        others: leadsNow
+          ? { [`check ${node}.state is leader\n${line}`]: 'for a leader that stays up' }
+          : { [line]: 'for a node that stays up' },
+      };
+    },
+  ],
+  [
+    'TERM',
+    /(?<!\. )\b(?:states?|data)\b|\. (?:state|data) (?:match|agree|converge)\w*$/,
+    (suspect) => {
+      const [, left, property, verb, right] =
+        /^([^.]+)\.(state|data) (is|is not) ([^.]+)\.\2$/.exec(suspect.usual) ?? [];
+      const compared = property === 'state' ? 'roles' : 'last applied values';
+      return (
+        left !== undefined && {
+          because: `this compares the ${compared} of the nodes, and not their state machines`,
+          read: `for the ${compared}`,
+          others: {
+            [suspect.instead(`${left}.lastApplied ${verb} ${right}.lastApplied`)]:
+              'for the state machines',
+          },
+        }
+      );
+    },
+  ],
+  [
+    'TERM',
+    /\b(committed|applied)$/,
+    (suspect, stage) => {
+      const [, command] = /^(?:at least 1|no) node ha\w+ \w+ "?([^"]+)/.exec(suspect.usual) ?? [];
+      return (
+        command !== undefined &&
+        suspect.asker === 'check' &&
+        mayStopAfter(command, suspect.above()) && {
+          because: `a node that stops forgets what it has ${stage}`,
+          read: 'for what the nodes know now',
+          others: earlier(suspect, stage).others,
+        }
+      );
+    },
+  ],
+  [
+    'TERM',
+    /\bnot (?:acknowledged|acked)$/,
+    (suspect) => {
+      const [, client] = /^(client \d+) is not answered$/.exec(suspect.usual) ?? [];
+      return (
+        client !== undefined && {
+          because: 'an error would count as an acknowledgement',
+          read: 'for no answer at all',
+          others: { [suspect.instead(`not ${client} got ok`)]: 'for anything but success' },
+        }
+      );
+    },
+  ],
+  [
+    'FACTOR',
+    /^(?:all|both) (?:writes|reads|requests)\b/,
+    (suspect) => {
+      const { usual, context } = suspect;
+      if (!/got ok|is answered/.test(usual)) return false;
+      const requests = suspect.above().filter((line) => /(?:^|: )client |^repeat |^\?/.test(line));
+      const lost = [...context.clients.keys()].map((client) => `client ${client} got timed-out`);
+      return (
+        requests.length > context.clients.size &&
+        !/\b(?:done|finish|complete)/.test(suspect.words) && {
+          because: 'this asks only about the last request of each client',
+          read: 'for the last ones',
+          others: {
+            [suspect.insteadOfStep(`never ${lost.join(' or ')}`)]:
+              'above the requests if none may time out',
+          },
+        }
+      );
+    },
+  ],
+  [
+    'LATEST',
+    /^/,
+    (suspect) => {
+      const { usual, step } = suspect;
+      const last = clientsAbove(suspect).at(-1) ?? usual;
+      const other = step.usual.replace(`client ${usual} `, `client ${last} `);
+      return (
+        last !== usual && {
+          because: `this would skip the later request of client ${last}`,
+          read: 'for the earlier request',
+          others: { [suspect.insteadOfStep(other)]: 'for the later one' },
+        }
+      );
+    },
+  ],
+  ['FACTOR', /^(?:all|both|every|each) (?:client|write|read|request)/, everyClient],
+  ['STEP', /^(?:wait for|await) (?:all|both|every|each) \S+$/, everyClient],
+  ['TERM', /\bin config(?:uration)?$/, withLearners],
+  [
+    'TERM',
+    /\b(?:(true|yes|enabled)|false|no|disabled)$/,
+    (suspect, on) => {
+      const [, name = '', word] = /^[^.]+\.(\w+) is (?:not )?(\w+)$/.exec(suspect.usual) ?? [];
+      return (
+        nodeProperty(name)?.sets === 'switch' && {
+          because: `\`${name}\` is \`on\` or \`off\`, and never the text \`${word}\``,
+          read: '',
+          same: suspect.instead(suspect.usual.replace(/\w+$/, on === undefined ? 'off' : 'on')),
+          others: {},
+        }
+      );
+    },
+  ],
+  [
+    'STEP',
+    /\b(?:for|during)\b/,
+    (suspect) =>
+      suspect.asker === 'during' && {
+        because: 'this looks only at the end of each tick, and misses what happens in between',
+        read: 'for the ends of the ticks',
+        others: {
+          [suspect.instead(`always ${suspect.condition}\ntick ${suspect.usual.split(' ')[1]}`)]:
+            'for every event until the test ends',
+        },
+      },
+  ],
+];
