@@ -68,10 +68,13 @@ function waiversOf(rule: Rule, { waived, gaps }: RuleCounts): NonNullable<RuleCo
   // What keeps a cluster from recovering at the end says nothing about the rules that watched it until then.
   const isAbout = rule.property !== 'convergence' || 'stalled' in rule.on;
   const subjects = [...(isAbout ? [rule.property] : []), ...(rule.parts ?? [])];
+  const ownGaps = gaps.filter(({ code }) => subjects.some((subject) => code.startsWith(subject)));
+  const isWaived = Object.keys(waived).some((name) => name.startsWith(rule.code));
+  if (!isWaived && ownGaps.length === 0) return [];
   const reasons: Record<string, string> = { ...WAIVERS };
   for (const [name, { when }] of Object.entries<Exemption>(rule.exemptions)) reasons[name] = when;
   const all = Object.entries(reasons).map(([waiver, reason]) => {
-    const inGaps = gaps.filter(({ code }) =>
+    const inGaps = ownGaps.filter(({ code }) =>
       subjects.some((subject) => code === `${subject}/${waiver}`),
     );
     // One run may be in several of these counts.
