@@ -5,6 +5,7 @@ import type { RandomFault } from '../../dsl/index.ts';
 import { newestConfiguration, presumedLeader, type Server, type World } from '../../sim/index.ts';
 import type { Dice } from './dice.ts';
 import type { Profile } from './profile.ts';
+import { tuningOf } from './tuning.ts';
 
 /** Everything a fault may look at. Faults change nothing themselves: they answer with steps. */
 export interface Context {
@@ -53,7 +54,7 @@ export function leaderAndOthers(context: Context) {
   // Removed nodes keep running, and a fault of theirs changes little.
   const members = membersOf(leader.core.configuration);
   const inside = others.filter((id) => members.includes(id));
-  const prefersMembers = context.world.edition.aimsFaults === true && inside.length > 0;
+  const prefersMembers = tuningOf(context.world).prefersMembers && inside.length > 0;
   return { leader, others: prefersMembers ? inside : others };
 }
 

@@ -38,9 +38,9 @@ export class Dice {
     return drawBetween(this.salt, this.decision, this.ordinal, min, max);
   }
 
-  /** True `percent` times in a hundred. */
-  chance(percent: number): boolean {
-    return this.between(0, 99) < percent;
+  /** True `percent` times in a hundred. Null gives false, and makes no draw. */
+  chance(percent: number | null): boolean {
+    return percent !== null && this.between(0, 99) < percent;
   }
 
   /** One item of a list that is not empty. */

@@ -1,5 +1,5 @@
 // The function that chooses the steps of each kind of fault and operation. All else about a kind is in its record, in
-// dsl/run/random-faults.ts.
+// dsl/run/fault-records/.
 
 import {
   FAULT_RECORDS,
@@ -14,6 +14,7 @@ import {
   type Implementation,
   lackOf,
   isBeyond,
+  isNewer,
   leavesOut,
   stageLack,
   topicOfCapability,
@@ -41,12 +42,12 @@ import { ownOperations } from './own-operations.ts';
 export interface FaultKind {
   readonly name: RandomFault;
   readonly family: FaultFamily;
-  /** How many runs use it, in percent. */
+  /** How many runs use this kind, in percent. */
   readonly likelihood: number;
-  /** How often it occurs in these runs, compared with other kinds. */
+  /** How often this kind occurs in these runs, compared with other kinds. */
   readonly weight: number;
   readonly choose: Fault;
-  /** Whether it is several faults in a row. */
+  /** Whether this kind is several faults in a row. */
   readonly isSequence?: boolean;
 }
 
@@ -147,8 +148,8 @@ const CHOOSERS: Readonly<Record<RandomFault, Fault>> = {
 
 /** Whether the runs of an edition draw a kind. */
 export function isDrawnIn(edition: World['edition'], fault: RandomFault): boolean {
-  const { drawnIf } = FAULT_RECORDS[fault];
-  return drawnIf === undefined || edition[drawnIf] === true;
+  const { since } = FAULT_RECORDS[fault];
+  return since === undefined || !isNewer(since, edition.name);
 }
 
 /** Whether a kind is drawn for an implementation, or for an unknown one. */

@@ -38,15 +38,16 @@ import { drawProfile, type Profile, type ProfileOverrides } from './profile.ts';
 import { statementOf, tickTo } from './statements.ts';
 import { isLeftOut, keepingOrder, profileWithin } from './within-model.ts';
 import { aimed, isUnreported, load, opening, withinReports } from './unreported.ts';
+import { tuningOf } from './tuning.ts';
 
 /** How many kinds of faults to try when one is not possible now, before time passes instead. */
 const TRIES = 4;
 /** `run random until covered` ends after this many ticks in any case. */
 const COVERED_TICKS_MAX = 20_000;
-/** It also ends after this many ticks without a new situation, because more will hardly follow. */
+/** Such a run also ends after this many ticks without a new situation, because more will hardly follow. */
 const NOTHING_NEW_TICKS = 2_000;
 
-/** Not `tick 1`, of which a wait for a condition consists. */
+/** The waits in which another fault may begin. `tick 1` is left out: it polls a condition. */
 const WAIT = /^(settle|tick (?!1$)\d+)$/;
 
 /** Ticks between two looks for the successor of a leader that is cut off. */
@@ -96,7 +97,7 @@ export class Generator implements RandomStream {
   private readonly aim: Dice;
   private readonly extra: Dice;
   private readonly aims: boolean;
-  /** Events that it has heard of so far. */
+  /** Events passed to `aimAt` so far. */
   private events = 0;
   /** Decisions so far. */
   private decisions = 0;
@@ -106,7 +107,7 @@ export class Generator implements RandomStream {
   private statements = 0;
   /** Values that clients were given to write so far. */
   private values = 0;
-  /** A number is a tick to wait for. */
+  /** The steps to come. A number is a tick to wait for. */
   private queue: (Step | number)[] = [];
   private hasEnded = false;
   /** The last term whose leader has met a deposed one. */
@@ -274,7 +275,7 @@ export class Generator implements RandomStream {
         world.noteGap(checkGap('recover-alone', 'no-intact-majority'));
         countExcuse(world, 'no-intact-majority');
       } else this.queue.push(`check {${majority.join(' ')}} recover alone`);
-      if (world.edition.aimsFaults === true) this.queue.push(coldStart);
+      if (tuningOf(world).hasColdStarts) this.queue.push(coldStart);
     }
   }
 
@@ -353,13 +354,13 @@ export class Generator implements RandomStream {
       const { name, choose, isSequence } = choice.weighted(profile.faults);
       // Without leases, this kind would only elect a leader.
       if (name === 'strained-leases' && !world.nodes[0].options.leaseReads) continue;
-      const { aimsFaults = false } = world.edition;
-      const isFresh = aimsFaults && isSequence === true && !this.hasOverlapped;
+      const hasFreshStarts = profile.freshStartPercent !== undefined;
+      const isFresh = hasFreshStarts && isSequence === true && !this.hasOverlapped;
       const steps = isFresh ? afterFreshStart(context, choose) : choose(context);
       if (steps === null || steps === false) continue;
       if (isCarriedOut(world, name, steps)) this.onFault(name);
       // The last try stays, so that the report says what was skipped.
-      else if (aimsFaults && tries < TRIES - 1) continue;
+      else if (tuningOf(world).redrawsImpossibleFaults && tries < TRIES - 1) continue;
       return steps;
     }
     return null;

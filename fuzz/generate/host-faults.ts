@@ -33,6 +33,7 @@ import {
   writeThenRead,
 } from './fault-sequences/parts.ts';
 import { drawSettingValue } from './own-settings.ts';
+import { tuningOf } from './tuning.ts';
 
 export function laggingApply(context: Context): Step {
   const { dice, world } = context;
@@ -113,7 +114,7 @@ export function storageErrors(context: Context): Step {
   const id = victim(context);
   if (id === null || accesses.length === 0) return false;
   const access = dice.pick(accesses);
-  if (world.edition.hasHarshHosts !== true) return `disk ${id} fails next ${access}`;
+  if (!tuningOf(world).variesDiskErrors) return `disk ${id} fails next ${access}`;
   return diskError(context, id, access);
 }
 
@@ -149,8 +150,9 @@ export function snapshotErrors(context: Context): Step {
   const progress = [requestsToLeader(context), wait(context, [-1, 5, 8])];
   if (id === presumedLeader(world)?.id || dice.chance(30))
     return [`disk ${id} fails next snapshot save`, dice.chance(80) && [progress, compaction([id])]];
-  const absence =
-    world.edition.aimsFaults === true ? outrun(id) : [progress, progress, compaction(others)];
+  const absence = tuningOf(world).outrunsKeptEntries
+    ? outrun(id)
+    : [progress, progress, compaction(others)];
   return [
     `disk ${id} fails next snapshot load`,
     dice.chance(80) && [`isolate ${id}`, absence, `heal ${id}`],

@@ -7,18 +7,16 @@ import type { NodeId } from '../../core/index.ts';
 import type { Statement } from '../../dsl/index.ts';
 import { isReported, mayVote, newestConfiguration, type World } from '../../sim/index.ts';
 import { streamsOf } from './dice.ts';
+import { tuningOf } from './tuning.ts';
 
-/** How many runs keep their invalid requests, in percent. Twice as many do since edition 0.9. */
-const KEEPING_PERCENT = 10;
-
-/** Whether the run with this seed leaves them out. `words` are those of its `run random` line. */
+/** Whether the run with this seed leaves out invalid requests. `words` are those of its `run random` line. */
 export function avoidsInvalidRequests(
   seed: string,
   words: readonly string[],
   world: World,
 ): boolean {
   if (!world.edition.avoidsRefusedRequests || words.includes('bad-requests')) return false;
-  const percent = world.edition.aimsFaults === true ? 2 * KEEPING_PERCENT : KEEPING_PERCENT;
+  const percent = tuningOf(world).invalidRequestsPercent;
   return !streamsOf(seed, 'profile')('invalid requests').chance(percent);
 }
 

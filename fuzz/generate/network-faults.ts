@@ -13,6 +13,7 @@ import {
   victim,
 } from './context.ts';
 import { isReported } from '../../sim/index.ts';
+import { tuningOf } from './tuning.ts';
 
 /** Shares of the messages, in percent; small ones are more common. */
 const PERCENTS = [1, 1, 1, 5, 5, 5, 5, 10, 10, 10, 10, 25, 25, 25, 50, 50, 100];
@@ -39,10 +40,11 @@ const WEIGHTED_MESSAGES = Object.entries(MESSAGE_WEIGHTS);
 
 /** Since edition 0.9, without the kinds of messages that this cluster cannot send. */
 export function inUse(
-  { world: { edition, raft, nodes } }: Context,
+  { world }: Context,
   kinds: readonly (readonly [string, number])[],
 ): readonly (readonly [string, number])[] {
-  if (edition.aimsFaults !== true) return kinds;
+  if (!tuningOf(world).avoidsUnusedMessages) return kinds;
+  const { raft, nodes } = world;
   const { can } = raft.about;
   const unused = [
     !can.has('read-only-peers') && 'fetch',
@@ -174,10 +176,9 @@ export function holds(context: Context): Step {
 }
 
 export function deliveries(context: Context): Step {
-  const { edition, network } = context.world;
-  // Since edition 0.9, a run repairs its cluster so often that messages are seldom held, so hold
-  // some first.
-  const needsHold = edition.aimsFaults === true && network.held.length === 0;
+  const { world } = context;
+  // A run with fresh starts repairs its cluster so often that messages are seldom held.
+  const needsHold = tuningOf(world).holdsBeforeDelivery && world.network.held.length === 0;
   return needsHold ? [holds(context), 'tick 3', delivery] : delivery(context);
 }
 

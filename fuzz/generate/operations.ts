@@ -4,6 +4,7 @@
 import { membersOf, type NodeId } from '../../core/index.ts';
 import { newestConfiguration } from '../../sim/index.ts';
 import { type Context, ids, present, running, type Step } from './context.ts';
+import { tuningOf } from './tuning.ts';
 
 const IDS_MAX = 9;
 
@@ -43,7 +44,7 @@ export function outsidersOf({ world, profile }: Context): readonly NodeId[] {
   const members = membersOf(newestConfiguration(world));
   const all = Array.from({ length: profile.nodesMax }, (_, id) => id);
   const outsiders = all.filter((id) => !members.includes(id));
-  if (world.edition.aimsFaults !== true || world.raft.about.can.has('reused-ids')) return outsiders;
+  if (!tuningOf(world).avoidsRemovedIds || world.raft.about.can.has('reused-ids')) return outsiders;
   // A removed node cannot come back, so a long run needs more ids.
   const unused = outsiders.filter((id) => (world.nodes.at(id)?.condition ?? 'absent') === 'absent');
   return unused.length > 0 || world.nodes.length >= IDS_MAX ? unused : [world.nodes.length];
@@ -79,12 +80,11 @@ export function readOnlyPeers(context: Context): Step {
   const attach = `attach ${node} to ${context.dice.pick(sources)}`;
   // Separately drawn operations would hardly ever chain two read-only peers, or add a peer to the
   // configuration. So one draw may do both steps.
-  const { edition, raft } = context.world;
-  const mayJoin = edition.aimsFaults === true && raft.about.can.has('read-only-peers');
-  if (mayJoin && context.dice.chance(35)) return [attach, 'tick 8', `add ${node}`, 'tick 8'];
+  if (!context.world.raft.about.can.has('read-only-peers')) return attach;
+  const { peerJoinsPercent, peerChainPercent } = tuningOf(context.world);
+  if (context.dice.chance(peerJoinsPercent)) return [attach, 'tick 8', `add ${node}`, 'tick 8'];
   const next = outsiders.find((id) => id !== node);
-  const mayChain = edition.favoursSequences && raft.about.can.has('read-only-peers');
-  return mayChain && next !== undefined && context.dice.chance(50)
+  return next !== undefined && context.dice.chance(peerChainPercent)
     ? [attach, `attach ${next} to ${node}`]
     : attach;
 }

@@ -7,6 +7,7 @@ import { currentName, RANDOM_PROFILES, type RandomFault } from '../../dsl/index.
 import { DEFAULT_EDITION, EDITIONS, type Implementation, type World } from '../../sim/index.ts';
 import { type Streams, streamsOf } from './dice.ts';
 import { FAULT_KINDS, type FaultKind, isDrawnFor, PROFILES } from './fault-kinds.ts';
+import { TUNINGS } from './tuning.ts';
 
 /**
  * How time passes between two faults. `steady`: time goes on, and faults strike every few ticks.
@@ -85,6 +86,7 @@ export function drawProfile(
   about?: Implementation,
 ): Profile {
   const dice = streamsOf(seed, 'profile');
+  const { extraFaultPercents, freshStartPercents } = TUNINGS[edition.name];
   const isQuiet = dice('quiet').chance(30);
   const pace = currentName(overrides.pace) ?? drawPace(seed);
   // A backlog makes the log long, which would slow down every later snapshot and copy of a long
@@ -104,10 +106,8 @@ export function drawProfile(
     // place.
     repairPercent: hasFaults ? dice('repair').pick([5, 10, 20, 30]) : 0,
     ...(edition.overlapsFaults === true && { overlapPercent: dice('overlap').pick([0, 0, 5, 15]) }),
-    ...(edition.aimsFaults === true && {
-      extraFaultPercent: dice('extra faults').pick([0, 0, 20, 50, 100]),
-      freshStartPercent: dice('fresh start').pick([0, 40, 80, 80, 100]),
-    }),
+    extraFaultPercent: dice('extra faults').pick(extraFaultPercents),
+    ...(freshStartPercents && { freshStartPercent: dice('fresh start').pick(freshStartPercents) }),
     clients: overrides.clients ?? dice('clients').between(1, 4),
     keys: overrides.keys ?? dice('keys').between(1, 3),
     noRedirectPercent: dice('no redirect').pick([0, 20, 60]),
@@ -116,17 +116,6 @@ export function drawProfile(
     unrestricted: overrides.unrestricted ?? false,
   };
 }
-
-/** These are in twice as many runs since edition 0.9, because no newer kind does their work. */
-const RAISED: readonly RandomFault[] = [
-  'sole-voters',
-  'snapshot-errors',
-  'errors-under-load',
-  'lost-acknowledgements',
-  'disturbed-transfers',
-  'rings',
-  'lost-entries',
-];
 
 /** A kind that is named always occurs. Of the other kinds in a profile, the seed selects some. */
 function drawFaults(
@@ -145,8 +134,8 @@ function drawFaults(
   // The hardest bugs need a sequence of faults, and single faults mostly disturb it.
   const emphasis = edition.favoursSequences ? dice('emphasis').pick([1, 4, 8, 16, 32]) : 1;
   return FAULT_KINDS.flatMap((kind, place) => {
-    const isRaised = edition.aimsFaults === true && RAISED.includes(kind.name);
-    const likelihood = Math.min(95, Math.trunc((kind.likelihood * width) / (isRaised ? 50 : 100)));
+    const isDoubled = TUNINGS[edition.name].doubledFaults.includes(kind.name);
+    const likelihood = Math.min(95, Math.trunc((kind.likelihood * width) / (isDoubled ? 50 : 100)));
     const isDrawn =
       kinds.at(place).chance(likelihood) &&
       families.has(kind.family) &&

@@ -23,10 +23,11 @@ import {
   leavesOut,
   type Strictness,
 } from '../../sim/index.ts';
-import { type Streams, streamsOf } from '../generate/dice.ts';
+import { type Dice, type Streams, streamsOf } from '../generate/dice.ts';
 import { drawInitialLogs } from '../generate/initial-logs.ts';
 import { drawSettingValue } from '../generate/own-settings.ts';
 import { drawPace, type ProfileOverrides } from '../generate/profile.ts';
+import { type Distribution, type Tuning, TUNINGS } from '../generate/tuning.ts';
 
 /** What options may decide instead of the seed. Each of them changes no other draw. */
 export interface Overrides extends ProfileOverrides {
@@ -72,72 +73,15 @@ export function isProfile(word: string): word is RandomProfile {
   return (RANDOM_PROFILES as readonly string[]).includes(word);
 }
 
-/** Values with their weights. */
-type Weights = readonly (readonly [number, number])[];
-
-const SIZES: Weights = [
-  [3, 50],
-  [5, 22],
-  [4, 10],
-  [2, 8],
-  [1, 3],
-  [7, 4],
-  [6, 3],
-];
-const STEPWISE_TICKS: Weights = [
-  [8, 4],
-  [15, 5],
-  [25, 5],
-  [40, 4],
-  [70, 3],
-  [120, 1],
-];
-const STEADY_TICKS: Weights = [
-  [150, 3],
-  [400, 4],
-  [1000, 3],
-  [2000, 2],
-];
-
-/**
- * Since edition 0.9, fewer ticks are lost on clusters that cannot work, and a stepwise run has
- * several sequences of faults. A tick of a working cluster costs more, so the share of long runs is
- * lower than in edition 0.8.
- */
-const AIMED = {
-  sizes: [
-    [3, 46],
-    [5, 20],
-    [4, 11],
-    [2, 13],
-    [1, 4],
-    [7, 3],
-    [6, 3],
-  ],
-  stepwise: [
-    [15, 4],
-    [40, 6],
-    [70, 5],
-  ],
-  steady: [
-    [150, 21],
-    [400, 1],
-    [1000, 6],
-    [2000, 2],
-  ],
-} as const;
-
 /** The scenario of a run. Each setting has its own stream, so overriding one changes no other. */
 export function specText(spec: GivenSpec, about?: Implementation): string {
   const { seed, profile, overrides, edition } = currentSpec(spec);
   const dice = streamsOf(seed, 'cluster');
   const pace = overrides.pace ?? drawPace(seed);
   const switches = EDITIONS[edition ?? DEFAULT_EDITION];
-  const { fitsClusters, variesHosts, aimsFaults = false } = switches;
-  const sizes = sizesFor(about, aimsFaults ? AIMED.sizes : SIZES);
-  const size = overrides.nodes ?? dice('nodes').weighted(sizes);
-  const formerTicks = pace === 'stepwise' ? STEPWISE_TICKS : STEADY_TICKS;
-  const ticks: Weights = aimsFaults ? AIMED[pace] : formerTicks;
+  const { fitsClusters, variesHosts } = switches;
+  const tuning = TUNINGS[switches.name];
+  const size = overrides.nodes ?? drawFrom(dice('nodes'), sizesFor(about, tuning.voters));
   const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
   const staged = atStage(about ?? CORE.about, spec.stage);
   const excludes = (fault: ExcludableFault): boolean => leavesOut(staged, fault);
@@ -149,10 +93,10 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     ...learnersOption(
       dice,
       overrides.learners ?? (isBeyond(spec, 'changes') ? 0 : undefined),
-      aimsFaults ? 20 : 12,
+      tuning.learnersPercent,
     ),
     ...paperOptions(dice),
-    ...sizeOptions(dice, aimsFaults),
+    ...sizeOptions(dice, tuning),
     ...(excludes('crashes') || excludes('clients') ? [] : logsOption(dice, profile, size)),
     ...timing.options,
     ...(variesHosts ? hostOptions(dice, asOfEdition(staged, switches)) : []),
@@ -168,7 +112,8 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     ...clientSettings(dice),
     ...randomLines(
       profile,
-      overrides.ticks ?? dice('ticks').weighted(ticks),
+      overrides.ticks ??
+        drawFrom(dice('ticks'), tuning.ticks[pace === 'stepwise' ? pace : 'steady']),
       overrides.branches ?? [],
     ),
   ];
@@ -176,9 +121,13 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
 }
 
 /** A size that only the library's model lists is as rare as the rarest of ours. */
-function sizesFor(about: Implementation | undefined, sizes: Weights): Weights {
-  const weights = new Map(sizes);
-  return about?.model?.clusterSizes?.map((size) => [size, weights.get(size) ?? 3]) ?? sizes;
+function sizesFor(about: Implementation | undefined, sizes: Distribution): Distribution {
+  const values = about?.model?.clusterSizes ?? sizes.values;
+  return { values, weights: values.map((size) => sizes.weights[sizes.values.indexOf(size)] ?? 3) };
+}
+
+function drawFrom(dice: Dice, { values, weights }: Distribution): number {
+  return dice.weighted(values.map((value, at) => [value, weights[at]]));
 }
 
 function randomLines(profile: RandomProfile, ticks: number, branches: readonly Branch[]): string[] {
@@ -221,10 +170,10 @@ function isBasicRaft(dice: Streams): boolean {
 }
 
 /** Small batches and windows make states in between last longer; short terms end leaders early. */
-function sizeOptions(dice: Streams, aimsFaults: boolean): string[] {
-  const hasSmallBatches = dice('batch').chance(aimsFaults ? 35 : 25);
+function sizeOptions(dice: Streams, tuning: Tuning): string[] {
+  const hasSmallBatches = dice('batch').chance(tuning.smallBatchesPercent);
   return [
-    hasSmallBatches && `batch ${dice('batch size').pick(aimsFaults ? [1, 1, 1, 2, 3] : [1, 2, 3])}`,
+    hasSmallBatches && `batch ${dice('batch size').pick(tuning.smallBatchSizes)}`,
     dice('bytes').chance(8) && `batchSize ${dice('batch bytes').pick([3, 5, 10, 20])}`,
     dice('window').chance(hasSmallBatches ? 50 : 12) &&
       `window ${dice('window size').pick([1, 1, 2, 3])}`,

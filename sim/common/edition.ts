@@ -1,10 +1,11 @@
 // Editions. Each is named after the release that began it, and fixes what a seed draws, what a line
 // means, what the simulated host does and what `show` prints. A released edition is frozen, so a
-// change to any of these is a new switch here. Code reads the switches, and never compares names.
+// change to any of these is a new switch here, with one meaning. What only the generator reads goes
+// into fuzz/generate/tuning.ts.
 
 export type EditionName = '0.1' | '0.5' | '0.6' | '0.7' | '0.8' | '0.9' | '1.0';
 
-/** Everything that differs between editions. Programs can pass one in a `Boot`, so the switches after 0.7 are optional. */
+/** The switches of an edition. Programs can pass one in a `Boot`, so the switches after 0.7 are optional. */
 export interface Edition {
   readonly name: EditionName;
   /** A test fails if an operation is refused, or if a line about the network names no link. */
@@ -33,10 +34,7 @@ export interface Edition {
   readonly electsWithoutCampaigns: boolean;
   /** A `settle` that gives up is a violation. Otherwise, random runs and plans go on after it. */
   readonly stopsEndlessExchanges: boolean;
-  /**
-   * Random runs have harsher hosts: state machines that lag or are durable, partial writes, storage
-   * errors, a library's own settings, and requests that must be refused.
-   */
+  /** A random cluster can have host options: a durable state machine, and a library's own settings. */
   readonly variesHosts: boolean;
   /** Most random runs choose sequences of faults far more often than single ones. */
   readonly favoursSequences: boolean;
@@ -70,11 +68,11 @@ export interface Edition {
   readonly namesNewSoleVoters?: boolean;
   /** An adapter with `wantsClock` learns at each start what the node's clock shows. Otherwise a restart resets that clock. */
   readonly keepsClocks?: boolean;
-  /** A write that returns an error takes the disk's time. Random runs also have shutdowns, snapshot errors and steady load. */
+  /** A write that returns an error takes the disk's time. */
   readonly hasHarshHosts?: boolean;
   /** Plain `shut down` is the library's own shutdown. Otherwise it is a crash. */
   readonly shutsDownCleanly?: boolean;
-  /** In random runs, faults overlap and outlast leaders. */
+  /** In random runs, another fault can begin while a sequence of faults waits. */
   readonly overlapsFaults?: boolean;
   /** `isolate`, `partition` and lasting faults on `all` also cover nodes that join later. */
   readonly coversLaterNodes?: boolean;
@@ -94,7 +92,7 @@ export interface Edition {
    * without `within` does so, once its time is up.
    */
   readonly deposesStickyLeaders?: boolean;
-  /** Random runs aim faults at events, cross operations, and spend little time on a cluster that cannot work. */
+  /** Random runs aim faults and requests at a leader that is cut off or deposed. */
   readonly aimsFaults?: boolean;
   /**
    * A host stops a leader whose removal is applied. If that has happened three times for one

@@ -44,26 +44,22 @@ test('one run in ten keeps them, and so do older editions and runs that ask for 
   expect([keeping('0.7', 'everything'), keeping('0.8', 'bad-requests')]).toEqual([1_000, 1_000]);
 });
 
-test('a run is as in edition 0.7 up to the first request that is left out', () => {
-  const linesOf = (edition: EditionName, seed: string): string[] => {
+test('a run is unchanged up to the first request that is left out', () => {
+  const linesOf = (avoidsRefusedRequests: boolean, seed: string): string[] => {
+    Object.assign(EDITIONS['0.8'], { avoidsRefusedRequests });
     const run = new RandomRun({
       seed,
       profile: 'reconfiguration',
       overrides: { ticks: 60 },
-      edition,
+      edition: '0.8',
     });
     while (!run.advance(1_000));
-    return run
-      .planText()
-      .split('\n')
-      .filter((line) => !line.startsWith('edition'));
+    return run.planText().split('\n');
   };
-  // Without what else edition 0.8 draws.
   const whole = { ...EDITIONS['0.8'] };
-  Object.assign(EDITIONS['0.8'], { hasHarshHosts: false, overlapsFaults: false });
   onTestFinished(() => void Object.assign(EDITIONS['0.8'], whole));
   const firstDifferences = Array.from({ length: 30 }, (_, seed) => {
-    const [before, now] = [linesOf('0.7', `${seed}`), linesOf('0.8', `${seed}`)];
+    const [before, now] = [linesOf(false, `${seed}`), linesOf(true, `${seed}`)];
     return before.find((line, at) => line !== now[at])?.split(' ', 1)[0];
   });
   expect(firstDifferences).toContain(undefined);

@@ -20,7 +20,7 @@ export const HOST_FAULTS = {
     likelihood: 30,
     weight: 4,
     needs: ['writes'],
-    drawnIf: 'variesHosts',
+    since: '0.6',
   },
   'unapplied-changes': {
     help: 'Nodes campaign, lead and restart before they apply a membership change.',
@@ -29,7 +29,7 @@ export const HOST_FAULTS = {
     weight: 4,
     isSequence: true,
     needs: ['changes'],
-    drawnIf: 'variesHosts',
+    since: '0.6',
   },
   'partial-writes': {
     help: 'A crash leaves a partial write that `writeOrder` allows.',
@@ -37,7 +37,7 @@ export const HOST_FAULTS = {
     likelihood: 20,
     weight: 4,
     needs: ['writes'],
-    drawnIf: 'variesHosts',
+    since: '0.6',
   },
   'storage-errors': {
     help: 'A write or read returns an error.',
@@ -45,7 +45,7 @@ export const HOST_FAULTS = {
     likelihood: 15,
     weight: 3,
     needs: ({ can }: Implementation): boolean => can.has('write-errors') || can.has('read-errors'),
-    drawnIf: 'variesHosts',
+    since: '0.6',
   },
   'unreachable-peers': {
     help: 'A peer is reported unreachable, rightly or not.',
@@ -53,7 +53,7 @@ export const HOST_FAULTS = {
     likelihood: 15,
     weight: 3,
     needs: ['unreachable-peers'],
-    drawnIf: 'variesHosts',
+    since: '0.6',
   },
   'other-options': {
     help: 'A node restarts with other options or settings.',
@@ -64,7 +64,7 @@ export const HOST_FAULTS = {
     needs: ({ options, settings = [] }: Implementation): boolean =>
       settings.some(({ shared }) => shared !== true) ||
       VARIED_OPTIONS.some((name) => options?.has(name) ?? true),
-    drawnIf: 'variesHosts',
+    since: '0.6',
   },
   'joint-stays': {
     help: 'A cluster stays in a joint configuration until it is told to leave.',
@@ -73,7 +73,7 @@ export const HOST_FAULTS = {
     weight: 4,
     isSequence: true,
     needs: ['changes', 'explicit-joint'],
-    drawnIf: 'variesHosts',
+    since: '0.6',
   },
   'bad-requests': {
     help: 'Operators and clients send requests that must be rejected.',
@@ -81,7 +81,7 @@ export const HOST_FAULTS = {
     likelihood: 15,
     weight: 3,
     needs: ['writes'],
-    drawnIf: 'variesHosts',
+    since: '0.6',
   },
   'overtaken-writes': {
     help: 'A log or snapshot write completes after the term has changed.',
@@ -89,7 +89,7 @@ export const HOST_FAULTS = {
     likelihood: 20,
     weight: 4,
     isSequence: true,
-    drawnIf: 'variesHosts',
+    since: '0.6',
   },
   'second-terms': {
     help: 'A leader steps down with pending requests, and soon leads again.',
@@ -98,7 +98,7 @@ export const HOST_FAULTS = {
     weight: 5,
     isSequence: true,
     needs: ['status'],
-    drawnIf: 'variesHosts',
+    since: '0.6',
   },
   shutdowns: {
     help: 'A node shuts down cleanly, often with requests or writes pending.',
@@ -108,7 +108,7 @@ export const HOST_FAULTS = {
     weight: 2,
     isSequence: true,
     needs: ['shutdown'],
-    drawnIf: 'hasHarshHosts',
+    since: '0.8',
   },
   'snapshot-errors': {
     help: 'A state machine cannot save or load a snapshot.',
@@ -117,14 +117,14 @@ export const HOST_FAULTS = {
     weight: 2,
     isSequence: true,
     needs: ['snapshot-errors'],
-    drawnIf: 'hasHarshHosts',
+    since: '0.8',
   },
   'steady-load': {
     help: 'Clients keep writing and reading through the faults.',
     family: 'clients',
     likelihood: 20,
     weight: 1,
-    drawnIf: 'hasHarshHosts',
+    since: '0.8',
   },
   'errors-under-load': {
     help: 'A write returns an error while clients keep the leader busy.',
@@ -133,6 +133,6 @@ export const HOST_FAULTS = {
     weight: 4,
     isSequence: true,
     needs: ['status', 'write-errors'],
-    drawnIf: 'hasHarshHosts',
+    since: '0.8',
   },
 } as const satisfies Record<string, FaultRecord>;

@@ -11,7 +11,7 @@ export const OVERLAPPING_FAULTS = {
     weight: 6,
     isSequence: true,
     needs: ['status'],
-    drawnIf: 'overlapsFaults',
+    since: '0.8',
   },
   'interrupted-changes': {
     help: 'Reads, restarts and snapshots meet a membership change that a partition has stopped.',
@@ -20,7 +20,7 @@ export const OVERLAPPING_FAULTS = {
     weight: 6,
     isSequence: true,
     needs: ['changes'],
-    drawnIf: 'overlapsFaults',
+    since: '0.8',
   },
   'aimed-faults': {
     help: 'A fault or a request strikes at an event of any other fault, such as between two writes of log repair.',
@@ -28,7 +28,7 @@ export const OVERLAPPING_FAULTS = {
     likelihood: 70,
     weight: 9,
     isSequence: true,
-    drawnIf: 'aimsFaults',
+    since: '0.9',
   },
   'crossed-operations': {
     help: 'Reads, membership changes and transfers overlap, and meet a fault.',
@@ -37,7 +37,7 @@ export const OVERLAPPING_FAULTS = {
     weight: 11,
     isSequence: true,
     needs: ['status'],
-    drawnIf: 'aimsFaults',
+    since: '0.9',
   },
   'missed-changes': {
     help: 'A node misses several membership changes, and then a majority needs it.',
@@ -46,7 +46,7 @@ export const OVERLAPPING_FAULTS = {
     weight: 7,
     isSequence: true,
     needs: ['status', 'changes'],
-    drawnIf: 'aimsFaults',
+    since: '0.9',
   },
   'overdue-messages': {
     help: 'One message arrives after its timeout, and after later ones.',
@@ -55,7 +55,7 @@ export const OVERLAPPING_FAULTS = {
     likelihood: 45,
     weight: 5,
     isSequence: true,
-    drawnIf: 'aimsFaults',
+    since: '0.9',
   },
   'long-backlogs': {
     help: 'A node misses several hundred entries, and returns to a quiet cluster.',
@@ -63,7 +63,7 @@ export const OVERLAPPING_FAULTS = {
     likelihood: 6,
     weight: 5,
     isSequence: true,
-    drawnIf: 'aimsFaults',
+    since: '0.9',
   },
   'strained-leases': {
     help: 'A leader with a lease is cut off, while its last voters restart, campaign or get TimeoutNow.',
@@ -72,7 +72,7 @@ export const OVERLAPPING_FAULTS = {
     weight: 14,
     isSequence: true,
     needs: ['status', 'lease-reads'],
-    drawnIf: 'aimsFaults',
+    since: '0.9',
   },
   'own-operations': {
     help: 'Nodes get calls of their adapter’s operations, also during writes, shutdowns and each other.',
@@ -82,7 +82,7 @@ export const OVERLAPPING_FAULTS = {
     isSequence: true,
     needs: ({ operations = [] }: Implementation): boolean =>
       operations.some(({ scripted }) => scripted !== true),
-    drawnIf: 'aimsFaults',
+    since: '0.9',
     isDrawnOnlyIfPossible: true,
   },
   'interrupted-elections': {
@@ -92,7 +92,7 @@ export const OVERLAPPING_FAULTS = {
     weight: 9,
     isSequence: true,
     needs: ['status'],
-    drawnIf: 'aimsFaults',
+    since: '0.9',
   },
   'silent-followers': {
     help: 'Followers stop answering, for long or one after the other, and then the leader needs them.',
@@ -101,6 +101,6 @@ export const OVERLAPPING_FAULTS = {
     weight: 6,
     isSequence: true,
     needs: ['status'],
-    drawnIf: 'aimsFaults',
+    since: '0.9',
   },
 } as const satisfies Record<string, FaultRecord>;

@@ -15,6 +15,7 @@ import {
   waitUntil,
   writeThenRead,
 } from './parts.ts';
+import { tuningOf } from '../tuning.ts';
 
 /** Ticks to wait for the transfer, often until it is aborted; -1 waits for a settled cluster. */
 const TRANSFER_WAITS: readonly number[] = [-1, 3, 12, 25, 25, 45];
@@ -25,7 +26,7 @@ export function disturbedTransfers(context: Context): Step {
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const target = dice.pick(others);
-  if (context.world.edition.aimsFaults === true && dice.chance(50))
+  if (dice.chance(tuningOf(context.world).transferBackPercent))
     return roundTrip(context, leader.id, target);
   const message = dice.pick([
     'timeout-now',

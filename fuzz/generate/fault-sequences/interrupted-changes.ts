@@ -19,6 +19,7 @@ import {
   waitUntil,
   writeThenRead,
 } from './parts.ts';
+import { tuningOf } from '../tuning.ts';
 
 export function interruptedChanges(context: Context): Step {
   const { dice, world } = context;
@@ -26,7 +27,7 @@ export function interruptedChanges(context: Context): Step {
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const { id, options } = leader;
-  const isAimed = world.edition.aimsFaults === true;
+  const { outrunsKeptEntries, oldLeaderPercents } = tuningOf(world);
   const far = dice.take(others, dice.between((others.length >> 1) + 1, others.length));
   const near = ids(world.nodes).filter((one) => !far.includes(one));
   // Newcomers are in neither group, so they reach both sides.
@@ -45,7 +46,7 @@ export function interruptedChanges(context: Context): Step {
       [compaction(near), 1],
     ]);
   // A library may keep some entries, and would then repair the old leader's log without a snapshot.
-  const rest = isAimed && outrun(id);
+  const rest = outrunsKeptEntries && outrun(id);
   const onNewSide = (): Step =>
     dice.weighted<Step>([
       [(later) => writeThenRead(later, id), 2],
@@ -66,14 +67,13 @@ export function interruptedChanges(context: Context): Step {
     wait(context),
     'heal',
     // What a node has kept of a change that was lost shows only when it leads.
-    dice.chance(isAimed ? 90 : 75) && [
+    dice.chance(oldLeaderPercents.catchesUp) && [
       waitUntil((later) => follows([id], later.world.leader()?.id ?? id)(later), 3 * timeout),
       wait(context, [-1, 5, 12]),
-      dice.chance(isAimed ? 95 : 80) && [election([id], 85), requestsToLeader, 'tick 5'],
+      dice.chance(oldLeaderPercents.leadsAgain) && [election([id], 85), requestsToLeader, 'tick 5'],
       dice.chance(70) && recoveryWith(id),
-      // Its next change shows which configuration it starts from.
-      isAimed &&
-        dice.chance(70) &&
+      // The old leader's next change shows which configuration it starts from.
+      dice.chance(oldLeaderPercents.changesAgain) &&
         ((later) =>
           later.world.leader()?.id === id && [`${change(later, far)} through ${id}`, 'tick 3']),
     ],

@@ -5,6 +5,7 @@ import { canLoseDisk, type Context, group, ids, isOn, present, type Step } from 
 import { outsidersOf, reconfigurations } from '../operations.ts';
 import { resumption } from '../node-faults.ts';
 import { compaction, election, outrun, requests, slowDisk, wait } from './parts.ts';
+import { tuningOf } from '../tuning.ts';
 
 /** Some nodes are cut off, down or paused. The others continue and often compact their logs. */
 export function laggingFollowers(context: Context): Step {
@@ -20,7 +21,7 @@ export function laggingFollowers(context: Context): Step {
     [[`pause ${nodes}`, resumption(context, nodes)], 2],
   ]);
   const others = all.filter((id) => !lagging.includes(id));
-  const isAimed = context.world.edition.aimsFaults === true;
+  const { outrunFollowerPercent } = tuningOf(context.world);
   return [
     leave,
     dice.chance(30) && election(others),
@@ -29,7 +30,8 @@ export function laggingFollowers(context: Context): Step {
     requests(context),
     dice.chance(35) && reconfiguration(context, lagging),
     wait(context),
-    dice.chance(70) && (isAimed && dice.chance(60) ? outrun(lagging[0]) : compaction(others)),
+    dice.chance(70) &&
+      (dice.chance(outrunFollowerPercent) ? outrun(lagging[0]) : compaction(others)),
     wait(context),
     dice.chance(30) && slowDisk(context, group(lagging)),
     mayDamage(context) && damagedSource,
@@ -39,13 +41,11 @@ export function laggingFollowers(context: Context): Step {
 }
 
 function mayDamage(context: Context): boolean {
-  const { edition, raft } = context.world;
-  return (
-    edition.favoursSequences && raft.about.can.has('damaged-memory') && isOn(context, 'corruptions')
-  );
+  const canDamage = context.world.raft.about.can.has('damaged-memory');
+  return tuningOf(context.world).damagesMissedEntries && canDamage && isOn(context, 'corruptions');
 }
 
-/** The leader's copy of what they have missed is damaged. */
+/** The leader's copy of what the followers have missed is damaged. */
 function damagedSource(context: Context): Step {
   const leader = context.world.leader();
   if (leader === undefined || !canLoseDisk(context, leader.id)) return null;

@@ -17,22 +17,22 @@ import {
   wait,
   waitUntil,
 } from './parts.ts';
+import { tuningOf } from '../tuning.ts';
 
 export function longAbsences(context: Context): Step {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null || cluster.others.length < 2) return null;
   const { leader, others } = cluster;
-  const isAimed = world.edition.aimsFaults === true;
-  // So many can be away while a majority replaces a leader without its vote.
+  const { idleAbsencePercents, countsSpareVoters, missedLeadersMin } = tuningOf(world);
+  // So many voters can be away while a majority replaces a leader without its vote.
   const spare = (leader.core.configuration.voters.length - 3) >> 1;
-  // Logs can diverge only where there is a spare voter, so smaller clusters mostly get the other sequence.
-  const idlePercent = spare > 0 ? 10 : 75;
-  if (dice.chance(isAimed ? idlePercent : 35)) return idleAbsence(context, leader.id, others);
-  const limit = isAimed ? Math.max(1, spare) : others.length >> 1;
+  const idlePercent = spare > 0 ? idleAbsencePercents.withSpareVoter : idleAbsencePercents.without;
+  if (dice.chance(idlePercent)) return idleAbsence(context, leader.id, others);
+  const limit = countsSpareVoters ? Math.max(1, spare) : others.length >> 1;
   const absent = dice.take(others, dice.chance(70) ? 1 : dice.between(1, limit));
   // In a smaller cluster, each leader has to vote for the next one, so only the last can be ahead of the others.
-  const needsVote = isAimed && spare < 1;
+  const needsVote = countsSpareVoters && spare < 1;
   const rest = [leader.id, ...others.filter((id) => !absent.includes(id))];
   const nodes = absent.join(' ');
   const [leave, comeBack] = dice.weighted([
@@ -41,7 +41,7 @@ export function longAbsences(context: Context): Step {
     [[`pause ${nodes}`, resumption(context, nodes)], 1],
   ]);
   const leaders = [leader.id];
-  for (let count = dice.between(isAimed ? 2 : 1, 3); count > 0; count--) {
+  for (let count = dice.between(missedLeadersMin, 3); count > 0; count--) {
     const former = leaders.at(-2);
     const rivals = rest.filter((id) => id !== leaders.at(-1));
     leaders.push(former !== undefined && dice.chance(70) ? former : dice.pick(rivals));
@@ -91,7 +91,7 @@ function idleAbsence(context: Context, leader: NodeId, others: readonly NodeId[]
     `heal ${absent}`,
     wait(context),
     // The run's next request would hide that the leader does nothing by itself.
-    world.edition.aimsFaults === true && recoveryWithLeader(absent),
+    tuningOf(world).checksIdleRecovery && recoveryWithLeader(absent),
   ];
 }
 

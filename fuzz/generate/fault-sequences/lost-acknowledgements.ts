@@ -10,6 +10,7 @@ import {
   requestsToLeader,
   wait,
 } from './parts.ts';
+import { tuningOf } from '../tuning.ts';
 
 export function lostAcknowledgements(context: Context): Step {
   const { dice, world } = context;
@@ -36,7 +37,8 @@ export function lostAcknowledgements(context: Context): Step {
     `heal ${follower}`,
     wait(context),
   ];
-  if (world.edition.overlapsFaults !== true || dice.chance(50)) return [unheard, compacted, healed];
+  if (!tuningOf(world).variesCompactionOrder || dice.chance(50))
+    return [unheard, compacted, healed];
   // In the other order, the leader resumes right where the follower's log starts. Some libraries keep
   // a tail of what they have compacted until they restart.
   return [

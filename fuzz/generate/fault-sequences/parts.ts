@@ -16,6 +16,7 @@ import {
 } from '../../../sim/index.ts';
 import { commands, key, writes } from '../client-requests.ts';
 import { type Context, type Fault, group, ids, running, type Step } from '../context.ts';
+import { tuningOf } from '../tuning.ts';
 
 /** Ticks to wait; -1 waits until the cluster settles. */
 const WAITS: readonly number[] = [0, -1, -1, -1, 1, 2, 5, 12, 30];
@@ -176,11 +177,11 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
   return ({ dice, world }) => {
     const able = among.filter((id) => world.node(id).isLive && world.node(id).state !== 'leader');
     if (able.length === 0) return null;
-    const prefersWinners = world.edition.aimsFaults === true && dice.chance(80);
+    const prefersWinners = dice.chance(tuningOf(world).likelyWinnerPercent);
     const id = dice.pick(prefersWinners ? likelyWinners(world, able) : able);
     if (!isReported(world.raft.about, 'status')) return unseenElection(world.node(id));
     if (world.edition.electsWithoutCampaigns && !world.raft.about.can.has('campaign')) {
-      if (world.edition.aimsFaults === true) return steeredElection(id, forcedPercent);
+      if (tuningOf(world).steersElections) return steeredElection(id, forcedPercent);
       return `elect ${id} within ${faults.electionRound(world)}`;
     }
     const isForced = dice.chance(forcedPercent);
@@ -188,7 +189,7 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
       return [`campaign ${id}${isForced ? ' by force' : ''}`, 'settle'];
     }
     // Without force, voters refuse until they have not heard from a leader for some time.
-    const leader = world.edition.aimsFaults === true ? world.leader() : undefined;
+    const leader = tuningOf(world).steersElections ? world.leader() : undefined;
     if (leader?.isLive === true && !world.network.isCut(leader.id, id))
       return takeover(leader.id, world.node(id));
     return [`tick ${world.node(id).options.electionTimeoutTicksMin}`, `campaign ${id}`, 'settle'];
@@ -353,7 +354,7 @@ export function writeThenRead(context: Context, node: NodeId): Step {
 export function recoveryWith(leader: NodeId): Step {
   return (context) => {
     const { dice, world } = context;
-    if (world.edition.aimsFaults === true && !affordsCopy(context)) return null;
+    if (tuningOf(world).limitsCopies && !affordsCopy(context)) return null;
     const salt = saltOf(String(dice.between(0, 999)), 'isolated quorum');
     const majority = drawIsolatedQuorum(world, salt, 0);
     return majority?.includes(leader) === true && `check {${majority.join(' ')}} recover alone`;

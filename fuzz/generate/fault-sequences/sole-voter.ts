@@ -14,6 +14,7 @@ import {
   wait,
   waitUntil,
 } from './parts.ts';
+import { tuningOf } from '../tuning.ts';
 
 export function soleVoters(context: Context): Step {
   const { dice, world } = context;
@@ -23,17 +24,17 @@ export function soleVoters(context: Context): Step {
   const others = newestConfiguration(world).voters.filter((voter) => voter !== id);
   const verb = dice.pick(['demote', 'remove']);
   const crash = dice.pick([`crash ${id}`, `crash ${id}`, `crash ${id} with torn tail`]);
-  const isAimed = world.edition.aimsFaults === true;
+  const { hastyDeparturePercent, lastVoterLeavesPercent, readsFromSoleVoters } = tuningOf(world);
   const leads = (later: Context): boolean => later.world.leader()?.id === id;
   return [
     others.map((voter) =>
-      isAimed && dice.chance(50)
+      dice.chance(hastyDeparturePercent)
         ? hastyDeparture(`${verb} ${voter}`, id, voter)
         : [`${verb} ${voter}`, 'tick 12'],
     ),
     // The leader must reject this change, which would leave no voter.
-    isAimed && dice.chance(60) && [`${verb} ${id} through ${id}`, 'settle'],
-    isAimed && [burst(1), 'settle'],
+    dice.chance(lastVoterLeavesPercent) && [`${verb} ${id} through ${id}`, 'settle'],
+    readsFromSoleVoters && [burst(1), 'settle'],
     dice.chance(80) && slowDisk(context, String(id)),
     requestsToLeader(context),
     wait(context, [1, 2, 3, 5, 12]),
@@ -41,7 +42,11 @@ export function soleVoters(context: Context): Step {
     wait(context),
     `restart ${id}`,
     // A sole voter needs no answer to confirm a read, but it does not know yet what is committed.
-    isAimed && [waitUntil(leads, 8 * timeoutOf(context)), (later) => readFrom(later, id), 'tick 2'],
+    readsFromSoleVoters && [
+      waitUntil(leads, 8 * timeoutOf(context)),
+      (later) => readFrom(later, id),
+      'tick 2',
+    ],
     wait(context),
     dice.chance(50) && others.map((voter) => [`add ${voter}`, 'tick 12']),
   ];
