@@ -2,7 +2,7 @@
 // ticks, so lines that differ only in their numbers or values are parsed once. Their spans mean nothing.
 
 import { parseStatement, type Statement } from '../../dsl/index.ts';
-import { NOWHERE } from '../language.ts';
+import { NOWHERE } from '../scenario/language.ts';
 
 const NUMBERS = /\d+/g;
 const WRITE = /^(client \d+ (?:writes \w =|sends) )(v[\w-]+)(.*)$/;

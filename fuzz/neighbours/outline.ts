@@ -2,7 +2,7 @@
 
 import { type Operand, parseFile, printStatements, traitsOf } from '../../dsl/index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
-import { Language } from '../language.ts';
+import { Language } from '../scenario/language.ts';
 import type { Script } from '../variants/survey.ts';
 
 export interface Outline {

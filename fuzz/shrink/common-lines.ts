@@ -1,7 +1,7 @@
 // Lines that a person would write in a scenario. The shrinker tries them in the place of others.
 
-import type { Language, Line } from '../language.ts';
-import { nodesIn } from './cluster.ts';
+import type { Language, Line } from '../scenario/language.ts';
+import { nodesIn } from '../scenario/cluster.ts';
 import type { Draft } from './draft.ts';
 
 /** N and M are different nodes. */

@@ -2,7 +2,7 @@
 // so that lines can be edited as text without parsing the others again.
 
 import { traitsOf } from '../../dsl/index.ts';
-import type { ClusterLine, Line } from '../language.ts';
+import type { ClusterLine, Line } from '../scenario/language.ts';
 
 /** The seed of a file without a `seed` line. */
 export const DEFAULT_SEED = '1';

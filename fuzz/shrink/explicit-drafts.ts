@@ -1,7 +1,7 @@
 // Drafts that say in a line what has happened by chance in a run.
 
 import type { TraceEvent } from '../../sim/index.ts';
-import type { Language, Line } from '../language.ts';
+import type { Language, Line } from '../scenario/language.ts';
 import { type Draft, spliced, ticksOf, withLines } from './draft.ts';
 import type { Finished } from './reproducer.ts';
 import { waitOf } from './waits.ts';

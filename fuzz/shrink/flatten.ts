@@ -2,7 +2,7 @@
 // statements of the definition.
 
 import type { Operand, Statement, TestCase } from '../../dsl/index.ts';
-import type { Language } from '../language.ts';
+import type { Language } from '../scenario/language.ts';
 import type { Draft } from './draft.ts';
 
 type Variables = TestCase['variables'];

@@ -1,7 +1,7 @@
 // Drafts that try again and again what shows a bug only sometimes. They are for luck that no line can replace, such as the
 // order in which messages arrive.
 
-import type { Language } from '../language.ts';
+import type { Language } from '../scenario/language.ts';
 import { type Draft, spliced, ticksOf } from './draft.ts';
 
 /** Enough for a bug that shows in one round of eight. */

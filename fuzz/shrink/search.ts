@@ -1,7 +1,7 @@
 // The state of the search for a smaller test: the draft that is being changed, and the best one so far.
 
 import { designOf } from '../../sim/index.ts';
-import type { Language } from '../language.ts';
+import type { Language } from '../scenario/language.ts';
 import { type Draft, draftText, isSmaller, sizeOf, STATEMENT } from './draft.ts';
 import type { ShrinkOptions } from './options.ts';
 import type { Reproducer } from './reproducer.ts';

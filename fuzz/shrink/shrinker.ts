@@ -9,7 +9,7 @@ import {
   type TestCase,
 } from '../../dsl/index.ts';
 import { DEFAULT_EDITION } from '../../sim/index.ts';
-import { Language } from '../language.ts';
+import { Language } from '../scenario/language.ts';
 import { DEFAULT_SEED, type Draft, sizeOf } from './draft.ts';
 import { flatten } from './flatten.ts';
 import type { Engine, ShrinkOptions } from './options.ts';

@@ -1,6 +1,6 @@
 // The lines that only let time pass or messages arrive.
 
-import type { Language, Line } from '../language.ts';
+import type { Language, Line } from '../scenario/language.ts';
 import { type Draft, ticksOf, withLines } from './draft.ts';
 
 export function isWait({ statement }: Line): boolean {

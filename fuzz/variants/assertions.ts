@@ -1,7 +1,7 @@
 // A test's own assertions describe the run without the added fault, so they are taken out. Its waits stay, but cannot fail.
 
 import { printStatements, type Statement } from '../../dsl/index.ts';
-import { NOWHERE } from '../language.ts';
+import { NOWHERE } from '../scenario/language.ts';
 
 /** What a report says about a wait that timed out. */
 export const NOT_REACHED = 'not reached';

@@ -6,7 +6,7 @@ import { CANARY } from '../../tools/zoo/canary.ts';
 import { makeElectionsExplicit } from '../../fuzz/shrink/passes/make-elections-explicit.ts';
 import { flatten } from '../../fuzz/shrink/flatten.ts';
 import { Reproducer } from '../../fuzz/shrink/reproducer.ts';
-import { Language } from '../../fuzz/language.ts';
+import { Language } from '../../fuzz/scenario/language.ts';
 import { Search, type Steps } from '../../fuzz/shrink/search.ts';
 
 const engine = await plantBug(CANARY);

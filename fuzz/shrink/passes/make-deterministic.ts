@@ -5,7 +5,7 @@
 
 import { traitsOf } from '../../../dsl/index.ts';
 import { endpointName, type TraceEvent } from '../../../sim/index.ts';
-import type { Language, Line } from '../../language.ts';
+import type { Language, Line } from '../../scenario/language.ts';
 import { type Draft, isSmaller, ticksOf, withLines } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
 import { removeChunks } from './remove-lines.ts';

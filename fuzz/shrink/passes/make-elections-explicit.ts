@@ -3,8 +3,8 @@
 // stay large because of their timers; in 8 that became small, it made no difference.
 
 import type { TraceEvent } from '../../../sim/index.ts';
-import type { Language, Line } from '../../language.ts';
-import { withNamedOptions } from '../cluster.ts';
+import type { Language, Line } from '../../scenario/language.ts';
+import { withNamedOptions } from '../../scenario/cluster.ts';
 import { type Draft, ticksOf, withLines } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
 

@@ -9,7 +9,7 @@ import { commonLines } from '../common-lines.ts';
 import { type Draft, sizeOf, spliced, withLines } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
 import { removeChunks } from './remove-lines.ts';
-import { nodesIn, withNamedOptions } from '../cluster.ts';
+import { nodesIn, withNamedOptions } from '../../scenario/cluster.ts';
 
 /** Options that make preparations in a scenario unnecessary, or messages small. */
 const OPTIONS = ['prevote off', 'checkquorum off', 'noop off', 'joint off', 'batch 1', 'window 1'];

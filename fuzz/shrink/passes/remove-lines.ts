@@ -1,6 +1,6 @@
 // Removes lines: those after the failure, then all of a kind, then large chunks, then single lines.
 
-import type { Line } from '../../language.ts';
+import type { Line } from '../../scenario/language.ts';
 import { spliced, withLines } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
 import { isWait, withJoinedWaits } from '../waits.ts';

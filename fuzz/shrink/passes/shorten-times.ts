@@ -1,7 +1,7 @@
 // Makes waits shorter. Absolute times become durations first, so that a wait disappears with the
 // lines around it.
 
-import type { Language, Line } from '../../language.ts';
+import type { Language, Line } from '../../scenario/language.ts';
 import { spliced, ticksOf, withLines } from '../draft.ts';
 import type { Finished } from '../reproducer.ts';
 import type { Pass, Search } from '../search.ts';

@@ -1,10 +1,10 @@
 // Makes the cluster simpler: no header lines, fewer options, shorter initial logs, fewer nodes.
 
-import type { Language } from '../../language.ts';
+import type { Language } from '../../scenario/language.ts';
 import { type Draft, spliced } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
-import { nameOf, nodesIn, type Option, withOptions } from '../cluster.ts';
-import { removeNode } from '../renumber.ts';
+import { nameOf, nodesIn, type Option, withOptions } from '../../scenario/cluster.ts';
+import { removeNode } from '../../scenario/renumber.ts';
 
 /** Waits that may replace an option, such as one that speeds up an election. */
 const LONG_WAITS = ['tick 20', 'tick 40', 'tick 60', 'tick 100'];

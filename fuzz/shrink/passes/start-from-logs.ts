@@ -2,8 +2,8 @@
 
 import { type ClusterAction, traitsOf } from '../../../dsl/index.ts';
 import type { Server, World } from '../../../sim/index.ts';
-import type { Line } from '../../language.ts';
-import { withOptions } from '../cluster.ts';
+import type { Line } from '../../scenario/language.ts';
+import { withOptions } from '../../scenario/cluster.ts';
 import { type Draft, withLines } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
 

@@ -1,9 +1,9 @@
 // Replaces the beginning of a long run by a new cluster in the same state. Most bugs need only the last few lines of a
 // run. But those name the leader, the members and the indexes of that moment, so removing earlier lines breaks them.
 
-import type { Language, Line } from '../../language.ts';
+import type { Language, Line } from '../../scenario/language.ts';
 import { type Draft, withLines } from '../draft.ts';
-import { renumbered, withSizes } from '../renumber.ts';
+import { renumbered, withSizes } from '../../scenario/renumber.ts';
 import type { Pass, Search } from '../search.ts';
 import { type ClusterState, clusterStateOf } from '../cluster-state.ts';
 import { isWait } from '../waits.ts';

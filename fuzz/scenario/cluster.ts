@@ -1,8 +1,8 @@
 // The size and the options of a draft's cluster.
 
 import type { ClusterAction, Operand } from '../../dsl/index.ts';
-import type { Language } from '../language.ts';
-import type { Draft } from './draft.ts';
+import type { Language } from './language.ts';
+import type { Draft } from '../shrink/draft.ts';
 
 export type Option = ClusterAction['options'][number];
 

@@ -1,9 +1,9 @@
 // Lines of text and the statements they mean. Each text is parsed once, by the parser of the engine
 // in use.
 
-import type * as Dsl from '../dsl/index.ts';
-import type { ClusterAction, Statement } from '../dsl/index.ts';
-import { DEFAULT_EDITION, type EditionName } from '../sim/index.ts';
+import type * as Dsl from '../../dsl/index.ts';
+import type { ClusterAction, Statement } from '../../dsl/index.ts';
+import { DEFAULT_EDITION, type EditionName } from '../../sim/index.ts';
 
 /** A statement and its text; a block has several lines of text. */
 export interface Line {

@@ -1,9 +1,9 @@
 // Removes nodes from a test, and renumbers the others wherever statements name them.
 
 import { type ClusterAction, type Operand, type Statement, traitsOf } from '../../dsl/index.ts';
-import type { Language, Line } from '../language.ts';
+import type { Language, Line } from './language.ts';
 import { sizesOf } from './cluster.ts';
-import { type Draft, withLines } from './draft.ts';
+import { type Draft, withLines } from '../shrink/draft.ts';
 
 /** The new number of a node; null when it is removed. */
 type NewNumber = (node: number) => number | null;
