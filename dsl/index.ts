@@ -63,6 +63,7 @@ export { isInconclusive, unreachedText, isOnlyOfSuite } from './run/suite-lines.
 export type { FilePort } from './syntax/source.ts';
 export type { TestCase } from './syntax/test-case.ts';
 export { traitsOf } from './syntax/traits.ts';
+export { clientIndex, nodeIndex } from './syntax/vocabulary.ts';
 
 export type { Invariant, RunOptions } from './run/run-options.ts';
 export { chunksOf, describesTest } from './session/pieces.ts';

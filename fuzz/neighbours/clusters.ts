@@ -2,8 +2,11 @@
 // their roles in another way.
 
 import type { Implementation } from '../../sim/index.ts';
-import { afterElection, type Edit, type Outline, quote, spliced } from './outline.ts';
-import { upTo, withNodes } from './outline.ts';
+import { nameOf, type Option, resized, type Sizes, sizesOf } from '../scenario/cluster.ts';
+import { actionText, uncheckedCluster, uncheckedLine } from '../scenario/language.ts';
+import { withNodes } from '../scenario/renumber.ts';
+import { actionOf, type Scenario, spliced, verbOf } from '../scenario/scenario.ts';
+import { afterElection, type Edit, quote, upTo } from './edit.ts';
 
 const OPTIONS = [
   'preVote off',
@@ -23,45 +26,62 @@ const FIRST_LINES = [
   'keep 2 clients busy',
 ];
 
-/** The statements that a node shares with its twin. */
-const SHARED =
-  /^(crash|restart|isolate|heal|partition|cut|hold|drop|deliver|delay|pause|resume|disk|check) /;
+/** The verbs of the statements that a node shares with its twin. */
+const SHARED = [
+  ...['crash', 'restart', 'pause', 'resume', 'disk', 'check'],
+  ...['isolate', 'heal', 'partition', 'cut', 'hold', 'drop', 'deliver', 'delay'],
+];
 
 /** One list for each kind of edit. */
-export function clusterEdits(outline: Outline, about: Implementation): Edit[][] {
-  return [settings(outline, about), roles(outline), sizes(outline)];
+export function clusterEdits(scenario: Scenario, about: Implementation): Edit[][] {
+  return [settings(scenario, about), roles(scenario), sizes(scenario)];
 }
 
-/** `setting NAME`, or the first word. */
-export function nameOf(option: string): string {
-  return /^(setting )?\S+/.exec(option)?.[0] ?? option;
+export function isSameOption(one: Option, other: Option): boolean {
+  return one.kind === other.kind && nameOf(one) === nameOf(other);
 }
 
-function settings(outline: Outline, about: Implementation): Edit[] {
-  const { options } = outline;
+export function withSizes(scenario: Scenario, sizes: Partial<Sizes>): Scenario {
+  return { ...scenario, cluster: uncheckedCluster(resized(scenario.cluster.action, sizes)) };
+}
+
+function settings(scenario: Scenario, about: Implementation): Edit[] {
+  const { action } = scenario.cluster;
   const own = (about.settings ?? []).flatMap(({ name, min, max, usual, scripted }) =>
     [min, max].flatMap((value) => (value === usual || scripted ? [] : `setting ${name} ${value}`)),
   );
-  const shared = OPTIONS.filter((option) => about.options?.has(nameOf(option)) ?? true);
-  const others = (option: string) => options.filter((one) => nameOf(one) !== nameOf(option));
+  const all = uncheckedLine(
+    `cluster of 1 with ${[...OPTIONS, ...own].join(', ')}, durable state machine`,
+  );
+  const added = (actionOf(all, 'cluster')?.options ?? []).filter(
+    (option) => option.kind !== 'setting' || (about.options?.has(option.name.text) ?? true),
+  );
+  const changed = (option: Option, isAdded: boolean): Edit => {
+    const others = action.options.filter((one) => !isSameOption(one, option));
+    const cluster = uncheckedCluster({
+      ...action,
+      options: isAdded ? [...others, option] : others,
+    });
+    const [, text] = actionText({ ...action, options: [option] }).split(' with ');
+    return { scenario: { ...scenario, cluster }, what: `${isAdded ? '' : 'no '}${quote([text])}` };
+  };
   return [
-    ...[...shared, ...own, 'durable state machine'].map((option) => ({
-      outline: { ...outline, options: [...others(option), option] },
-      what: quote([option]),
+    ...added.map((option) => changed(option, true)),
+    ...action.options.flatMap((option) =>
+      option.kind === 'learners' ? [] : changed(option, false),
+    ),
+    ...FIRST_LINES.map((line) => ({
+      scenario: spliced(scenario, 0, 0, line),
+      what: quote([line]),
     })),
-    ...options.map((option) => ({
-      outline: { ...outline, options: others(option) },
-      what: `no ${quote([option])}`,
-    })),
-    ...FIRST_LINES.map((line) => ({ outline: spliced(outline, 0, 0, line), what: quote([line]) })),
   ];
 }
 
 /** The same members, of which one has got its role from a membership change. */
-function roles(outline: Outline): Edit[] {
-  const { voters, learners } = outline;
-  const changed = (sizes: Partial<Outline>, line: string): Edit => ({
-    outline: { ...spliced(outline, afterElection(outline), 0, line, 'tick 10'), ...sizes },
+function roles(scenario: Scenario): Edit[] {
+  const { voters, learners } = sizesOf(scenario.cluster.action);
+  const changed = (sizes: Partial<Sizes>, line: string): Edit => ({
+    scenario: withSizes(spliced(scenario, afterElection(scenario), 0, line, 'tick 10'), sizes),
     what: `a role that comes from ${quote([line])}`,
   });
   const last = voters + learners - 1;
@@ -78,28 +98,27 @@ function roles(outline: Outline): Edit[] {
   ];
 }
 
-/** Each new node is the twin of an old one, and shares its faults. Otherwise it would mostly undo what they achieve. */
-function sizes(outline: Outline): Edit[] {
-  const ids = upTo(outline.voters);
+/** Each new node is the twin of an old one, and shares its faults. Otherwise the new node would mostly undo what the faults achieve. */
+function sizes(scenario: Scenario): Edit[] {
+  const ids = upTo(sizesOf(scenario.cluster.action).voters);
   const pairs = ids.flatMap((one) => ids.slice(one + 1).map((other) => [one, other]));
   return [
-    ...[...ids.map((id) => [id]), ...pairs].map((twins) => grown(outline, 'voters', twins)),
-    ...ids.map((id) => grown(outline, 'learners', [id])),
+    ...[...ids.map((id) => [id]), ...pairs].map((twins) => grown(scenario, 'voters', twins)),
+    ...ids.map((id) => grown(scenario, 'learners', [id])),
   ];
 }
 
-function grown(outline: Outline, role: 'voters' | 'learners', twins: readonly number[]): Edit {
-  const { voters } = outline;
-  const lines = outline.lines.map((line) =>
-    withNodes(line, ({ id, isInSet }) => {
+function grown(scenario: Scenario, role: 'voters' | 'learners', twins: readonly number[]): Edit {
+  const { voters, [role]: count } = sizesOf(scenario.cluster.action);
+  const lines = scenario.lines.map((line) =>
+    withNodes(line, (id) => {
       if (id >= voters) return id + twins.length;
-      if (!twins.includes(id) || !SHARED.test(line)) return id;
-      const both = `${id} ${voters + twins.indexOf(id)}`;
-      return isInSet ? both : `{${both}}`;
+      const isShared = twins.includes(id) && SHARED.includes(verbOf(line));
+      return isShared ? [id, voters + twins.indexOf(id)] : id;
     }),
   );
   return {
-    outline: { ...outline, [role]: outline[role] + twins.length, lines },
+    scenario: withSizes(spliced(scenario, 0, Infinity, ...lines), { [role]: count + twins.length }),
     what: `more ${role}, with the faults of ${twins.map((id) => `n${id}`).join(' and ')}`,
   };
 }

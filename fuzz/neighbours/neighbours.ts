@@ -1,23 +1,33 @@
 // The neighbours of some scenarios: edited copies, and random runs with related faults. Both sequences depend only on the
 // scenarios and on what the implementation can do.
 
-import { departureOf, lackForStatement, parseFile, type TestCase } from '../../dsl/index.ts';
-import { printStatements, reachable, withoutLacks } from '../../dsl/index.ts';
+import {
+  departureOf,
+  lackForStatement,
+  parseFile,
+  printStatements,
+  reachable,
+  type TestCase,
+  withoutLacks,
+} from '../../dsl/index.ts';
 import { CORE, EDITIONS, type Implementation, NEWEST_EDITION } from '../../sim/index.ts';
 import { type Dice, streamsOf } from '../generate/dice.ts';
 import { drawPace } from '../generate/profile.ts';
 import { specText } from '../run/spec.ts';
-import type { Script } from '../variants/survey.ts';
-import { clusterEdits, nameOf } from './clusters.ts';
-import { clusterIn, type Edit, type Outline, outlineOf, spliced, textOf } from './outline.ts';
+import { nameOf, type Option } from '../scenario/cluster.ts';
+import { uncheckedCluster, uncheckedLine } from '../scenario/language.ts';
+import { actionOf, type Scenario, spliced } from '../scenario/scenario.ts';
+import { fileOf, scenarioOf, type Script } from '../scenario/script.ts';
+import { clusterEdits, isSameOption, withSizes } from './clusters.ts';
+import type { Edit } from './edit.ts';
 import { placeIn, randomEdit } from './random-edits.ts';
 import { relatedFaults } from './related-faults.ts';
 import { siblingEdits } from './siblings.ts';
 
 export interface Neighbour {
-  /** The scenario that it is made from. */
+  /** The scenario that the neighbour is made from. */
   readonly script: Script;
-  /** How it differs, in words that can follow "with". */
+  /** How the neighbour differs, in words that can follow "with". */
   readonly what: string;
   /** A file with one test. */
   readonly text: string;
@@ -36,38 +46,43 @@ export function editedScenarios(
   about = CORE.about,
 ): Iterable<Neighbour> {
   const dice = streamsOf('1', 'neighbours')('edits');
-  const outlines = scripts.map(outlineOf);
-  const queues = outlines.map((outline) => inTurns(listedEdits(outline, about), dice));
+  const scenarios = scripts.map(editableOf);
+  const queues = scenarios.map((scenario) => inTurns(listedEdits(scenario, about), dice));
   return distinct(scripts, about, (at, round) => {
     dice.at(round * scripts.length + at + 1);
     const listed = round % 2 === 0 ? queues[at].shift() : undefined;
-    const { outline, what } = listed ?? stackedEdits(outlines[at], about, dice);
+    const { scenario, what } = listed ?? stackedEdits(scenarios[at], about, dice);
     const isReseeded = listed === undefined && dice.chance(25);
-    return { what, text: fileOf(scripts[at], outline, isReseeded ? `${round}` : undefined) };
+    return {
+      what,
+      text: fileOf(scripts[at], scenario, ...(isReseeded ? [`seed "${round}"`] : [])),
+    };
   });
 }
 
-/** Half of them go on from some line of a scenario, and half begin with a random cluster. All are of the newest edition. */
+/** Half of the runs go on from some line of a scenario, and half begin with a random cluster. All are of the newest edition. */
 export function relatedRuns(scripts: readonly Script[], about = CORE.about): Iterable<Neighbour> {
   const dice = streamsOf('1', 'neighbours')('random runs');
   return distinct(scripts, about, (at, round) => {
     dice.at(round * scripts.length + at + 1);
     const [script, seed] = [scripts[at], `near.${at}.${round}`];
-    const own = outlineOf(script);
-    const faults = relatedFaults(textOf(own), about, dice);
+    const own = editableOf(script);
+    const faults = relatedFaults(own, about, dice);
     const ticks = drawPace(seed) === 'steady' ? 150 : dice.pick([15, 40, 70]);
     const words = dice.chance(20) || faults.length === 0 ? ['everything', ...faults] : faults;
     const random = `run random ${ticks} ticks with ${words.join(', ')}`;
-    const newest = {
-      ...script,
-      head: script.head.replace(/^edition .*/, `edition ${NEWEST_EDITION}`),
-    };
+    const edition = `edition ${NEWEST_EDITION}`;
     if (round % 2 === 1) {
-      const text = fileOf(newest, randomCluster(own, seed, about, random), seed);
+      const text = fileOf(
+        script,
+        randomCluster(own, seed, about, random),
+        edition,
+        `seed "${seed}"`,
+      );
       return { what: 'random faults in place of its statements', text };
     }
-    const outline = spliced(own, placeIn(own, dice), Infinity, `reseed "${seed}"`, random);
-    return { what: 'random faults in place of its end', text: fileOf(newest, outline) };
+    const scenario = spliced(own, placeIn(own, dice), Infinity, `reseed "${seed}"`, random);
+    return { what: 'random faults in place of its end', text: fileOf(script, scenario, edition) };
   });
 }
 
@@ -76,8 +91,8 @@ function* distinct(
   about: Implementation,
   draw: (at: number, round: number) => Omit<Neighbour, 'script'>,
 ): Generator<Neighbour> {
-  const seen = new Set(scripts.map((script) => fileOf(script, outlineOf(script))));
-  const lacks = scripts.map((script) => lacksIn(fileOf(script, outlineOf(script)), about));
+  const seen = new Set(scripts.map((script) => fileOf(script, editableOf(script))));
+  const lacks = scripts.map((script) => lacksIn(fileOf(script, editableOf(script)), about));
   for (let [turn, misses] = [0, 0]; scripts.length > 0 && misses < MISSES_MAX; turn += 1) {
     const at = turn % scripts.length;
     const { what, text } = draw(at, Math.trunc(turn / scripts.length));
@@ -106,14 +121,19 @@ function testIn(text: string): TestCase | undefined {
   return diagnostics.some(({ severity }) => severity === 'error') ? undefined : tests.at(0);
 }
 
-function fileOf({ head }: Script, outline: Outline, seed?: string): string {
-  const above = head.slice(0, head.lastIndexOf('cluster of '));
-  const seeded = seed === undefined ? above : above.replace(/^seed .*/m, `seed "${seed}"`);
-  return `${seeded}${textOf(outline)}\n`;
+/** Waits for a certain tick become waits of a certain length, so that an earlier edit does not use them up. */
+function editableOf(script: Script): Scenario {
+  const { statements } = script;
+  const scenario = scenarioOf(script, (lines, at) => {
+    if (actionOf(lines.at(0), 'tickTo') === undefined) return lines;
+    return [uncheckedLine(`tick ${Math.max(1, statements[at + 1].tick - statements[at].tick)}`)];
+  });
+  // Equal clusters must have equal texts, so the learners come first from the start.
+  return withSizes(scenario, {});
 }
 
-function listedEdits(outline: Outline, about: Implementation): Edit[][] {
-  const lists = [...siblingEdits(outline, about), ...clusterEdits(outline, about)];
+function listedEdits(scenario: Scenario, about: Implementation): Edit[][] {
+  const lists = [...siblingEdits(scenario, about), ...clusterEdits(scenario, about)];
   return lists.filter((edits) => edits.length > 0);
 }
 
@@ -130,36 +150,42 @@ function inTurns(lists: readonly (readonly Edit[])[], dice: Dice): Edit[] {
     .map(({ edit }) => edit);
 }
 
-function stackedEdits(start: Outline, about: Implementation, dice: Dice): Edit {
-  let outline = start;
+function stackedEdits(start: Scenario, about: Implementation, dice: Dice): Edit {
+  let scenario = start;
   const whats: string[] = [];
   for (let left = dice.pick([1, 1, 2, 2, 2, 3]); left > 0; left -= 1) {
-    const isListed = outline.lines.length === 0 || dice.chance(40);
+    const isListed = scenario.lines.length === 0 || dice.chance(40);
     const edit = isListed
-      ? dice.pick(dice.pick(listedEdits(outline, about)))
-      : randomEdit(outline, dice);
-    outline = edit.outline;
+      ? dice.pick(dice.pick(listedEdits(scenario, about)))
+      : randomEdit(scenario, dice);
+    scenario = edit.scenario;
     whats.push(edit.what);
   }
-  return { outline, what: whats.join(', and ') };
+  return { scenario, what: whats.join(', and ') };
 }
 
 /** The cluster of a random run, with the scenario's own settings and leases, because its bug may need them. */
-function randomCluster(own: Outline, seed: string, about: Implementation, random: string): Outline {
+function randomCluster(
+  own: Scenario,
+  seed: string,
+  about: Implementation,
+  random: string,
+): Scenario {
   const spec = { seed, profile: 'everything', overrides: {}, edition: NEWEST_EDITION } as const;
   const [test] = parseFile('neighbour', specText(spec, about)).tests;
-  const drawn = linesOf(withoutLacks(test, about));
-  const cluster = clusterIn(drawn[0]);
-  const kept = own.options.filter((option) => /^(setting|lease)/.test(option));
-  const hasLeases = kept.some((option) => option.startsWith('lease'));
-  const options = cluster.options.filter(
-    (option) =>
-      !kept.some((one) => nameOf(one) === nameOf(option)) &&
-      !(hasLeases && /^(lease|checkquorum)/i.test(option)),
+  const { cluster, statements } = withoutLacks(test, about);
+  const isOfLeases = (option: Option): boolean =>
+    option.kind === 'setting' && nameOf(option).startsWith('lease');
+  const kept = own.cluster.action.options.filter(
+    (option) => option.kind === 'own' || isOfLeases(option),
   );
-  return { ...cluster, options: [...options, ...kept], lines: [...drawn.slice(1, -1), random] };
-}
-
-function linesOf({ cluster, clusterSpan, statements }: TestCase): string[] {
-  return printStatements([{ action: cluster, span: clusterSpan }, ...statements]);
+  const drawn = cluster.options.filter(
+    (option) =>
+      !kept.some((one) => isSameOption(one, option)) &&
+      !(kept.some(isOfLeases) && (isOfLeases(option) || nameOf(option) === 'checkquorum')),
+  );
+  return {
+    cluster: uncheckedCluster({ ...cluster, options: [...drawn, ...kept] }),
+    lines: printStatements(statements).with(-1, random).map(uncheckedLine),
+  };
 }

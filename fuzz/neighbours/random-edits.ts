@@ -2,11 +2,13 @@
 // lines that are repeated, moved, dropped or given to another node.
 
 import type { Dice } from '../generate/dice.ts';
-import { afterElection, type Edit, idsIn, leaderAt, mentionsIn, type Outline } from './outline.ts';
-import { quote, spliced, withNodes } from './outline.ts';
+import type { Line } from '../scenario/language.ts';
+import { nodesNamedBy, withNodes } from '../scenario/renumber.ts';
+import { actionOf, type Scenario, spliced } from '../scenario/scenario.ts';
+import { afterElection, type Edit, idsIn, leaderAt, quote } from './edit.ts';
 import { ABSENCES } from './siblings.ts';
 
-type RandomEdit = (outline: Outline, dice: Dice) => Edit;
+type RandomEdit = (scenario: Scenario, dice: Dice) => Edit;
 
 const EDITS: readonly (readonly [RandomEdit, number])[] = [
   [operation, 7],
@@ -19,37 +21,38 @@ const EDITS: readonly (readonly [RandomEdit, number])[] = [
 
 const WAITS = [[], ['settle'], ['tick 1'], ['tick 3'], ['tick 10'], ['tick 2 timeouts']];
 
-/** The outline must have a line. */
-export function randomEdit(outline: Outline, dice: Dice): Edit {
-  return dice.weighted(EDITS)(outline, dice);
+/** The scenario must have a line. */
+export function randomEdit(scenario: Scenario, dice: Dice): Edit {
+  return dice.weighted(EDITS)(scenario, dice);
 }
 
 /** A place between two lines. Little can happen before the first election. */
-export function placeIn(outline: Outline, dice: Dice): number {
-  return dice.between(dice.chance(10) ? 0 : afterElection(outline), outline.lines.length);
+export function placeIn(scenario: Scenario, dice: Dice): number {
+  return dice.between(dice.chance(10) ? 0 : afterElection(scenario), scenario.lines.length);
 }
 
-/** The more lines name a node, the more likely it is. */
-function nodeIn(outline: Outline, dice: Dice): number {
-  const named = outline.lines.flatMap(mentionsIn);
+/** The more lines name a node, the more often that node is drawn. */
+function nodeIn(scenario: Scenario, dice: Dice): number {
+  const named = scenario.lines.flatMap((line) => nodesNamedBy(line).reverse());
   return named.length > 0 && dice.chance(60)
-    ? dice.pick(named).id
-    : dice.between(0, idsIn(outline) - 1);
+    ? dice.pick(named)
+    : dice.between(0, idsIn(scenario) - 1);
 }
 
-function operation(outline: Outline, dice: Dice): Edit {
-  const at = placeIn(outline, dice);
-  const lines = operationAt(outline, at, dice);
+function operation(scenario: Scenario, dice: Dice): Edit {
+  const at = placeIn(scenario, dice);
+  const lines = operationAt(scenario, at, dice);
   const what = `one more ${quote(lines)}`;
-  const ticks = Number(/^tick (\d+)$/.exec(outline.lines.at(at) ?? '')?.[1] ?? 0);
+  const wait = actionOf(scenario.lines.at(at), 'tick')?.count;
+  const ticks = wait?.kind === 'number' && wait.unit === undefined ? wait.value : 0;
   if (ticks < 2 || lines.length > 1 || dice.chance(30))
-    return { outline: spliced(outline, at, 0, ...lines, ...dice.pick(WAITS)), what };
+    return { scenario: spliced(scenario, at, 0, ...lines, ...dice.pick(WAITS)), what };
   const during = `after ${dice.between(1, ticks - 1)} ticks: ${lines[0]}`;
-  return { outline: spliced(outline, at, 0, during), what };
+  return { scenario: spliced(scenario, at, 0, during), what };
 }
 
-function operationAt(outline: Outline, at: number, dice: Dice): string[] {
-  const [id, leader, spare] = [nodeIn(outline, dice), leaderAt(outline, at), idsIn(outline)];
+function operationAt(scenario: Scenario, at: number, dice: Dice): string[] {
+  const [id, leader, spare] = [nodeIn(scenario, dice), leaderAt(scenario, at), idsIn(scenario)];
   const value = `w${dice.between(1, 9999)}`;
   return dice.pick([
     [`client 8 writes x = ${value} to ${id} without redirects`],
@@ -71,10 +74,10 @@ function operationAt(outline: Outline, at: number, dice: Dice): string[] {
 }
 
 /** A node is away for some lines, or for none. It may miss writes, and then need a snapshot. */
-function absence(outline: Outline, dice: Dice): Edit {
-  const from = dice.chance(20) ? 0 : placeIn(outline, dice);
-  const to = Math.min(outline.lines.length, from + dice.pick([0, 1, 1, 2, 4]));
-  const id = String(nodeIn(outline, dice));
+function absence(scenario: Scenario, dice: Dice): Edit {
+  const from = dice.chance(20) ? 0 : placeIn(scenario, dice);
+  const to = Math.min(scenario.lines.length, from + dice.pick([0, 1, 1, 2, 4]));
+  const id = String(nodeIn(scenario, dice));
   const way = dice.pick(dice.chance(60) ? ABSENCES.slice(0, 2) : ABSENCES);
   const [begin, end] = way.map((line) => line.replace('#', id));
   const value = `m${dice.between(1, 9999)}`;
@@ -85,63 +88,59 @@ function absence(outline: Outline, dice: Dice): Edit {
     [...writes, 'compact leader'],
     [...writes, 'compact leader'],
   ]);
-  const ended = spliced(outline, to, 0, ...missed, end, ...dice.pick(WAITS));
+  const ended = spliced(scenario, to, 0, ...missed, end, ...dice.pick(WAITS));
   return {
-    outline: spliced(ended, from, 0, begin),
+    scenario: spliced(ended, from, 0, begin),
     what: `${quote([begin])} and later ${quote([...missed, end])}`,
   };
 }
 
 /** Half of the repetitions have two nodes trade places, so that another node does the same while the first is still affected. */
-function repetition(outline: Outline, dice: Dice): Edit {
-  const { lines } = outline;
+function repetition(scenario: Scenario, dice: Dice): Edit {
+  const { lines } = scenario;
   const from = dice.between(0, lines.length - 1);
   const to = dice.chance(40) ? lines.length : dice.between(from + 1, lines.length);
   const pause = to === lines.length && dice.chance(60) ? ['calm', 'tick 2 timeouts'] : [];
-  const what = `a repetition from ${quote([lines[from]])} on`;
+  const what = `a repetition from ${quote([lines[from].text])} on`;
   const again = lines.slice(from, to);
-  if (dice.chance(50)) return { outline: spliced(outline, to, 0, ...pause, ...again), what };
-  const trade = traded(outline, again, dice);
+  if (dice.chance(50)) return { scenario: spliced(scenario, to, 0, ...pause, ...again), what };
+  const trade = traded(scenario, again, dice);
   return {
-    outline: spliced(outline, to, 0, ...pause, ...trade.lines),
+    scenario: spliced(scenario, to, 0, ...pause, ...trade.lines),
     what: `${what}, with ${trade.what}`,
   };
 }
 
 /** Two nodes trade places, in one line or in all from there on. */
-function otherNode(outline: Outline, dice: Dice): Edit {
-  const from = dice.between(0, outline.lines.length - 1);
-  const to = dice.chance(50) ? from + 1 : outline.lines.length;
-  const { lines, what } = traded(outline, outline.lines.slice(from, to), dice);
-  return { outline: spliced(outline, from, to - from, ...lines), what };
+function otherNode(scenario: Scenario, dice: Dice): Edit {
+  const from = dice.between(0, scenario.lines.length - 1);
+  const to = dice.chance(50) ? from + 1 : scenario.lines.length;
+  const { lines, what } = traded(scenario, scenario.lines.slice(from, to), dice);
+  return { scenario: spliced(scenario, from, to - from, ...lines), what };
 }
 
-/** Some lines, in which a node of the first has traded places with another. */
-function traded(outline: Outline, some: readonly string[], dice: Dice) {
-  const one =
-    some
-      .map(mentionsIn)
-      .find((named) => named.length > 0)
-      ?.at(-1)?.id ?? 0;
-  const ids = Math.max(2, idsIn(outline));
+/** Some lines, in which the first node that they name has traded places with another. */
+function traded(scenario: Scenario, some: readonly Line[], dice: Dice) {
+  const [one = 0] = some.flatMap(nodesNamedBy);
+  const ids = Math.max(2, idsIn(scenario));
   const other = (one + dice.between(1, ids - 1)) % ids;
   const lines = some.map((line) =>
-    withNodes(line, ({ id }) => (id === one ? other : id === other ? one : id)),
+    withNodes(line, (id) => (id === one ? other : id === other ? one : id)),
   );
   return { lines, what: `n${other} for n${one}` };
 }
 
-function move(outline: Outline, dice: Dice): Edit {
-  const from = dice.between(0, outline.lines.length - 1);
+function move(scenario: Scenario, dice: Dice): Edit {
+  const from = dice.between(0, scenario.lines.length - 1);
   const to = Math.max(0, from + dice.pick([-4, -2, -1, -1, 1, 1, 2, 4]));
-  const line = outline.lines[from];
+  const line = scenario.lines[from];
   return {
-    outline: spliced(spliced(outline, from, 1), to, 0, line),
-    what: `${to < from ? 'an earlier' : 'a later'} ${quote([line])}`,
+    scenario: spliced(spliced(scenario, from, 1), to, 0, line),
+    what: `${to < from ? 'an earlier' : 'a later'} ${quote([line.text])}`,
   };
 }
 
-function omission(outline: Outline, dice: Dice): Edit {
-  const at = dice.between(0, outline.lines.length - 1);
-  return { outline: spliced(outline, at, 1), what: `no ${quote([outline.lines[at]])}` };
+function omission(scenario: Scenario, dice: Dice): Edit {
+  const at = dice.between(0, scenario.lines.length - 1);
+  return { scenario: spliced(scenario, at, 1), what: `no ${quote([scenario.lines[at].text])}` };
 }

@@ -4,11 +4,12 @@ import { RANDOM_FAULTS, type RandomFault } from '../../dsl/index.ts';
 import { EDITIONS, type Implementation, NEWEST_EDITION } from '../../sim/index.ts';
 import type { Dice } from '../generate/dice.ts';
 import { canDoFault, isInModel } from '../generate/fault-kinds.ts';
+import type { Scenario } from '../scenario/scenario.ts';
 
-/** What a scenario may contain, and the kinds that do the like. */
-const TOPICS: readonly (readonly [RegExp, readonly RandomFault[]])[] = [
+/** The terms that show a topic in a scenario (see `termsIn`), and the kinds of faults for that topic. */
+const TOPICS: readonly (readonly [readonly string[], readonly RandomFault[]])[] = [
   [
-    /\b(add|remove|promote|demote|replace|reconfigure|learners)\b/,
+    ['add', 'remove', 'promote', 'demote', 'replace', 'reconfigure', 'learners'],
     [
       'reconfigurations',
       'returning-members',
@@ -22,9 +23,9 @@ const TOPICS: readonly (readonly [RegExp, readonly RandomFault[]])[] = [
       'bad-requests',
     ],
   ],
-  [/\btransfer\b/, ['transfers', 'disturbed-transfers', 'crossed-operations', 'second-terms']],
+  [['transfer'], ['transfers', 'disturbed-transfers', 'crossed-operations', 'second-terms']],
   [
-    /\b(snapshot|compact)\b/,
+    ['snapshot', 'compact', 'diskErrsOnSnapshot'],
     [
       'snapshots',
       'compactions',
@@ -34,16 +35,25 @@ const TOPICS: readonly (readonly [RegExp, readonly RandomFault[]])[] = [
       'long-absences',
     ],
   ],
-  [/\breads\b/, ['reads', 'steady-load']],
-  [/\breads\b/, ['stale-leaders', 'paused-leaders', 'crossed-operations', 'retried-reads']],
-  [/\bby lease\b/, ['lease-reads', 'strained-leases']],
-  [/\bfails next\b/, ['storage-errors', 'errors-under-load', 'snapshot-errors']],
   [
-    /\bdisk( \S+ (slow|full)|\.latency)/,
+    ['clientReads', 'retryReads'],
+    ['reads', 'steady-load'],
+  ],
+  [
+    ['clientReads', 'retryReads'],
+    ['stale-leaders', 'paused-leaders', 'crossed-operations', 'retried-reads'],
+  ],
+  [['lease'], ['lease-reads', 'strained-leases']],
+  [
+    ['diskFails', 'diskErrs', 'diskErrsOnSnapshot'],
+    ['storage-errors', 'errors-under-load', 'snapshot-errors'],
+  ],
+  [
+    ['diskSlow', 'diskFull', 'disk'],
     ['slow-disks', 'full-disks', 'overtaken-writes', 'degraded-leaders'],
   ],
   [
-    /\b(crash|shut down)\b/,
+    ['crash', 'shutDown'],
     [
       'crashes',
       'unsynced-crashes',
@@ -54,37 +64,54 @@ const TOPICS: readonly (readonly [RegExp, readonly RandomFault[]])[] = [
     ],
   ],
   [
-    /\b(hold|delay|clog|duplicate)\b/,
+    ['hold', 'delay', 'delayKind', 'delayNext', 'clog', 'duplicate', 'duplicateNext'],
     ['late-messages', 'overdue-messages', 'near-timeouts', 'slow-links', 'duplicates'],
   ],
   [
-    /\b(isolate|cut|partition|drop)\b/,
+    ['isolate', 'cut', 'partition', 'drop', 'dropIt', 'dropPending'],
     ['isolations', 'one-way-cuts', 'drops', 'stale-leaders', 'silent-followers', 'long-absences'],
   ],
   [
-    /\b(campaign|time out)\b|\belect\b[^]*\belect\b/,
+    ['campaign', 'timeOut', 'reelection'],
     ['campaigns', 'early-timers', 'interrupted-elections', 'second-terms'],
   ],
-  [/\b(clock|pause \d)/, ['pauses', 'paused-leaders', 'stopped-clocks', 'skewed-clocks']],
-  [/\bapply\b/, ['lagging-apply', 'unapplied-changes']],
   [
-    /\b(corrupt|wipe|loses|torn)\b/,
+    ['clockRuns', 'clockStops', 'pause'],
+    ['pauses', 'paused-leaders', 'stopped-clocks', 'skewed-clocks'],
+  ],
+  [
+    ['apply', 'applyLags', 'applyNext', 'pauseApply', 'resumeApply'],
+    ['lagging-apply', 'unapplied-changes'],
+  ],
+  [
+    ['corruptEntry', 'corruptRecord', 'wipe', 'diskLoses', 'torn'],
     ['corruptions', 'damaged-records', 'wipes', 'lost-entries', 'torn-crashes'],
   ],
-  [/\bcall\b/, ['own-operations']],
-  [/\battach\b/, ['read-only-peers']],
+  [['callOperation'], ['own-operations']],
+  [['attach'], ['read-only-peers']],
 ];
 
 /**
  * Chooses kinds of faults for most topics of a scenario, and for some topics that it may lack. The
  * path that an incomplete fix leaves open can need either.
  */
-export function relatedFaults(scenario: string, about: Implementation, dice: Dice): RandomFault[] {
+export function relatedFaults(
+  scenario: Scenario,
+  about: Implementation,
+  dice: Dice,
+): RandomFault[] {
   const possible = (kinds: readonly RandomFault[]): RandomFault[] =>
     kinds.filter(
       (kind) => canDoFault(about, kind, EDITIONS[NEWEST_EDITION]) && isInModel(about, kind),
     );
-  const own = TOPICS.filter(([words]) => words.test(scenario) && dice.chance(80));
+  const terms = termsIn([
+    scenario.cluster.action,
+    scenario.lines.map(({ statement }) => statement),
+  ]);
+  if (terms.filter((term) => term === 'elect').length > 1) terms.push('reelection');
+  const own = TOPICS.filter(
+    ([signs]) => signs.some((sign) => terms.includes(sign)) && dice.chance(80),
+  );
   const topics = [...own, ...dice.take(TOPICS, dice.between(0, 2))];
   const chosen = [
     ...topics.flatMap(([, kinds]) => dice.take(possible(kinds), dice.between(1, 2))),
@@ -92,4 +119,10 @@ export function relatedFaults(scenario: string, about: Implementation, dice: Dic
     ...(dice.chance(60) ? possible(['aimed-faults']) : []),
   ];
   return [...new Set(chosen)];
+}
+
+/** The kinds of all statements and options in a tree, and each word of their names and values. */
+function termsIn(tree: unknown): string[] {
+  if (typeof tree === 'string') return tree.replaceAll('-', ' ').split(' ');
+  return typeof tree === 'object' && tree !== null ? Object.values(tree).flatMap(termsIn) : [];
 }

@@ -1,15 +1,20 @@
 // Edits that replace one statement by another with a similar effect. A library often has a separate path for each.
 
+import type { Action, Operand } from '../../dsl/index.ts';
 import type { Implementation } from '../../sim/index.ts';
-import { afterElection, type Edit, idsIn, leaderAt, type Outline } from './outline.ts';
-import { quote, spliced, upTo } from './outline.ts';
+import { sizesOf } from '../scenario/cluster.ts';
+import { actionText, type Line, uncheckedLine } from '../scenario/language.ts';
+import { numberIn, textWith, withNumbers } from '../scenario/parts.ts';
+import { idsOf, nodesNamedBy } from '../scenario/renumber.ts';
+import { actionOf, actionsIn, type Scenario, spliced } from '../scenario/scenario.ts';
+import { afterElection, type Edit, idsIn, leaderAt, quote, upTo } from './edit.ts';
 
 /** A line, and what its siblings may need to know. */
 interface Place {
-  readonly outline: Outline;
+  readonly scenario: Scenario;
   readonly about: Implementation;
   readonly at: number;
-  readonly line: string;
+  readonly line: Line;
 }
 
 /** Ways to keep a node from its work, each with the line that ends it. `#` stands for the node. */
@@ -48,61 +53,76 @@ const MESSAGES: readonly (readonly string[])[] = [
 const SIBLINGS = [departures, arrivals, absences, requests, relatives, messages, lengths];
 
 /** One list for each family of statements. */
-export function siblingEdits(outline: Outline, about: Implementation): Edit[][] {
+export function siblingEdits(scenario: Scenario, about: Implementation): Edit[][] {
   return SIBLINGS.map((editsAt) =>
-    outline.lines.flatMap((line, at) => editsAt({ outline, about, at, line })),
+    scenario.lines.flatMap((line, at) => editsAt({ scenario, about, at, line })),
   );
 }
 
-function replaced({ outline, at, line }: Place, by: readonly string[]): Edit {
-  return { outline: spliced(outline, at, 1, ...by), what: `${quote(by)} for ${quote([line])}` };
+function replaced({ scenario, at, line }: Place, by: readonly string[]): Edit {
+  return {
+    scenario: spliced(scenario, at, 1, ...by),
+    what: `${quote(by)} for ${quote([line.text])}`,
+  };
 }
 
 function replacedByEach(place: Place, lines: readonly string[]): Edit[] {
-  return lines.filter((line) => line !== place.line).map((line) => replaced(place, [line]));
+  return lines.filter((line) => line !== place.line.text).map((line) => replaced(place, [line]));
 }
 
 /** Replaces a line, and also inserts the line `first` where the scenario first has a leader. */
 function prepared(place: Place, first: string, line: string): Edit {
-  const { outline } = replaced(place, [line]);
-  const start = Math.min(afterElection(outline), place.at);
+  const { scenario } = replaced(place, [line]);
+  const start = Math.min(afterElection(scenario), place.at);
   return {
-    outline: spliced(outline, start, 0, first, 'tick 10'),
-    what: `${quote([first])} and later ${quote([line])} for ${quote([place.line])}`,
+    scenario: spliced(scenario, start, 0, first, 'tick 10'),
+    what: `${quote([first])} and later ${quote([line])} for ${quote([place.line.text])}`,
   };
 }
 
 /** The voters before a line, if all earlier changes succeed. */
-function votersAt({ outline, at }: Place): number[] {
-  let voters = upTo(outline.voters);
-  for (const line of outline.lines.slice(0, at)) {
-    const [verb] = line.split(' ');
-    const ids = (line.replace(/ (through|with learners) .*/, '').match(/\d+/g) ?? []).map(Number);
-    if (verb === 'reconfigure') voters = ids;
-    if (/^(remove|demote|replace)$/.test(verb)) voters = voters.filter((id) => id !== ids[0]);
-    if (/^(add|promote|replace)$/.test(verb) && !line.includes('as learner'))
-      voters = [...new Set([...voters, ...ids.slice(-1)])];
+function votersAt({ scenario, at }: Place): number[] {
+  let voters = upTo(sizesOf(scenario.cluster.action).voters);
+  for (const line of scenario.lines.slice(0, at)) {
+    const members = actionOf(line, 'reconfigure')?.members;
+    const added = actionOf(line, 'add')?.learner ? undefined : arrivingIn(line);
+    const kept = members ? idsOf(members) : voters.filter((id) => id !== departingIn(line));
+    voters = added === undefined || kept.includes(added) ? kept : [...kept, added];
   }
   return voters;
 }
 
-function throughIn(line: string): string {
-  return / through \S+$/.exec(line)?.[0] ?? '';
+function departingIn(line: Line): number | undefined {
+  return numberIn(actionOf(line, 'remove', 'demote', 'replace')?.node);
+}
+
+function arrivingIn(line: Line): number | undefined {
+  return numberIn(actionOf(line, 'add', 'promote')?.node ?? actionOf(line, 'replace')?.by);
+}
+
+/** The node that an operator asks, also in a statement after a colon. */
+function askedIn(line: Line): Operand | null {
+  return actionsIn(line).find((action) => 'through' in action)?.through ?? null;
+}
+
+function throughIn(line: Line): string {
+  const asked = askedIn(line);
+  return asked !== null && 'text' in asked ? ` through ${asked.text}` : '';
 }
 
 /** Other ways in which a node stops being a voter. */
 function departures(place: Place): Edit[] {
-  const { outline, line } = place;
+  const { scenario, line } = place;
   const voters = votersAt(place);
-  const kept = /^reconfigure to \{([\d ]+)\}/.exec(line)?.[1].split(' ').map(Number);
-  const named = /^(?:remove|demote|replace) (\d+)/.exec(line)?.[1];
-  const id = kept ? voters.find((one) => !kept.includes(one)) : named && Number(named);
-  if (typeof id !== 'number') return [];
+  const members = actionOf(line, 'reconfigure')?.members;
+  const kept = members && idsOf(members);
+  const id = kept?.length ? voters.find((one) => !kept.includes(one)) : departingIn(line);
+  if (id === undefined) return [];
   const rest = `reconfigure to {${(kept ?? voters.filter((one) => one !== id)).join(' ')}}`;
   const lines = [
     `remove ${id}`,
     `demote ${id}`,
-    `replace ${id} with ${idsIn(outline)}`,
+    `replace ${id} with ${idsIn(scenario)}`,
     rest,
     `${rest} with learners {${id}}`,
     `${rest} staying joint`,
@@ -113,9 +133,8 @@ function departures(place: Place): Edit[] {
 /** Other ways in which a node joins. */
 function arrivals(place: Place): Edit[] {
   const { line } = place;
-  const named = /^(?:add|promote|replace \d+ with) (\d+)/.exec(line)?.[1];
-  if (named === undefined) return [];
-  const [id, through] = [Number(named), throughIn(line)];
+  const [id, through] = [arrivingIn(line), throughIn(line)];
+  if (id === undefined) return [];
   const voters = votersAt(place).filter((one) => one !== id);
   const all = `reconfigure to {${[...voters, id].join(' ')}}`;
   const lines = [
@@ -130,37 +149,46 @@ function arrivals(place: Place): Edit[] {
   return [...replacedByEach(place, lines), promotion];
 }
 
+/** The rows of a table, with the first node of a line for `#`. */
+function rowsFor(line: Line, rows: readonly (readonly string[])[]): string[][] {
+  const [id] = nodesNamedBy(line);
+  return rows.map((row) => row.map((text) => text.replace('#', String(id))));
+}
+
 /** The new absence ends where the old one did. */
 function absences(place: Place): Edit[] {
-  const { outline, at, line } = place;
-  const id = /\d+/.exec(line)?.[0] ?? '';
-  const ways = ABSENCES.map((way) => way.map((text) => text.replace('#', id)));
-  const lasting = / for .*/.exec(line)?.[0] ?? '';
-  const own = ways.find(([begin]) => `${begin}${lasting}` === line);
+  const { scenario, at, line } = place;
+  const action = actionOf(line, 'crash', 'isolate', 'shutDown', 'pause', 'hold', 'diskFull');
+  if (action === undefined) return [];
+  const ways = rowsFor(line, ABSENCES);
+  const endless = actionText({ ...action, duration: null });
+  const lasting = line.text.slice(endless.length);
+  const own = ways.find(([begin]) => begin === endless);
   if (own === undefined) return [];
   const [verb] = own[1].split(' ');
-  const last = outline.lines.findIndex(
-    (other, later) => later > at && [own[1], verb, `${verb} all`].includes(other),
+  const last = scenario.lines.findIndex(
+    (other, later) => later > at && [own[1], verb, `${verb} all`].includes(other.text),
   );
   return ways
     .filter((way) => way !== own)
     .map(([begin, end]) => {
-      const ended = last < 0 || lasting !== '' ? outline : spliced(outline, last + 1, 0, end);
-      return replaced({ ...place, outline: ended }, [`${begin}${lasting}`]);
+      const ended = last < 0 || lasting !== '' ? scenario : spliced(scenario, last + 1, 0, end);
+      return replaced({ ...place, scenario: ended }, [`${begin}${lasting}`]);
     });
 }
 
 /** Any other request to the same node. */
 function requests(place: Place): Edit[] {
-  const { outline, about, at, line } = place;
-  if (!/^client |^transfer | through \d+$/.test(line)) return [];
-  const named = /^client .* (?:to|from) (\d+)| through (\d+)$/.exec(line);
+  const { scenario, about, at, line } = place;
+  const { action } = line.statement;
+  const named = numberIn('redirects' in action ? action.to : askedIn(line));
   // Commands for any node mostly just fill the log.
-  if (named === null && /^client (?!\d+ reads)/.test(line)) return [];
-  const id = named === null ? leaderAt(outline, at) : Number(named[1] ?? named[2]);
+  if (named === undefined && action.kind !== 'clientReads' && action.kind !== 'transfer') return [];
+  const id = named ?? leaderAt(scenario, at);
   const other = votersAt(place).findLast((one) => one !== id) ?? id;
-  const client = /^client \d+/.exec(line)?.[0] ?? 'client 9';
-  const key = /(?:reads|writes) (\w+)/.exec(line)?.[1] ?? 'x';
+  const client = `client ${'client' in action ? action.client.text : 9}`;
+  const used = actionOf(line, 'clientReads', 'clientWrites')?.key;
+  const key = used?.kind === 'word' ? used.text : 'x';
   const calls = (about.operations ?? []).filter(({ scripted }) => scripted !== true);
   return replacedByEach(place, [
     `${client} writes ${key} = other${at} to ${id} without redirects`,
@@ -168,7 +196,7 @@ function requests(place: Place): Edit[] {
     `${client} reads ${key} from ${other} without redirects`,
     `${client} reads ${key} by lease from ${id} without redirects`,
     `remove ${other} through ${id}`,
-    `add ${idsIn(outline)} as learner through ${id}`,
+    `add ${idsIn(scenario)} as learner through ${id}`,
     `transfer leadership to ${other} through ${id}`,
     ...calls.map(
       ({ name, min = 0, max }) => `call ${name} ${max === undefined ? '' : `${min} `}on ${id}`,
@@ -178,13 +206,11 @@ function requests(place: Place): Edit[] {
 
 function relatives(place: Place): Edit[] {
   const { line } = place;
-  const id = /\d+/.exec(line)?.[0] ?? '';
-  const plain = line.replace(/ (within|through) \d+$|(?<=^compact \d+) to \d+$/, '');
-  const family = FAMILIES.map((row) => row.map((text) => text.replace('#', id))).find((row) =>
-    row.includes(plain),
-  );
+  const [id] = nodesNamedBy(line);
+  const plain = plainTextOf(line);
+  const family = rowsFor(line, FAMILIES).find((row) => row.includes(plain));
   // Only `elect` waits for its result.
-  const wait = plain.startsWith('elect')
+  const wait = actionOf(line, 'elect')
     ? [`aim for ${id}.state is leader within 3 timeouts else "not elected"`]
     : [];
   return (family ?? [])
@@ -192,17 +218,30 @@ function relatives(place: Place): Edit[] {
     .map((one) => replaced(place, [one, ...wait]));
 }
 
+/** A line without its bound in ticks, the node that it asks, or the index that it compacts to. */
+function plainTextOf({ text, statement: { action } }: Line): string {
+  if (action.kind === 'elect' && action.bound && !('unit' in action.bound))
+    return actionText({ ...action, bound: null });
+  if (action.kind === 'transfer' && action.through?.kind === 'number')
+    return actionText({ ...action, through: null });
+  return action.kind === 'compact' && action.node.kind === 'number'
+    ? `compact ${action.node.text}`
+    : text;
+}
+
 /** Another kind of message, in all lines that name this kind, or another fault for the same messages. */
 function messages(place: Place): Edit[] {
-  const { outline, line } = place;
-  const filter = /^(?:hold|drop all) (.*?)(?: for .*)?$/.exec(line)?.[1];
-  if (filter === undefined) return [];
-  const [kind] = filter.split(' ');
+  const { scenario, line } = place;
+  const action = actionOf(line, 'hold', 'drop');
+  if (action === undefined || (action.kind === 'drop' && action.amount.kind !== 'all')) return [];
+  const filter = actionText({ ...action, kind: 'hold', duration: null }).slice('hold '.length);
+  if (filter === '') return [];
+  const kind = action.filter.message?.text ?? '';
   const others = MESSAGES.find((row) => row.includes(kind))?.filter((one) => one !== kind) ?? [];
   const renamed = others.map((other) => ({
-    outline: {
-      ...outline,
-      lines: outline.lines.map((one) => one.replace(` ${kind}`, ` ${other}`)),
+    scenario: {
+      ...scenario,
+      lines: scenario.lines.map(({ text }) => uncheckedLine(text.replace(` ${kind}`, ` ${other}`))),
     },
     what: `${quote([other])} for ${quote([kind])}`,
   }));
@@ -216,21 +255,26 @@ function messages(place: Place): Edit[] {
 /** A much shorter or longer time, or many more commands, because a fix may depend on a threshold. */
 function lengths(place: Place): Edit[] {
   const { at, line } = place;
-  if (/^client [a-z]\w*( \w+)*$/.test(line))
-    return [
-      replaced(place, [
-        line,
-        `client ${upTo(12)
-          .map((one) => `more${at}x${one}`)
-          .join(' ')}`,
-      ]),
-    ];
-  const time = /(?<=\b(?:tick|for|by|slow|stops|delay|lags) )\d+(?:\.\.\d+)?(?![.\d]| has| is)/;
+  if (actionOf(line, 'client')?.commands.every(({ kind }) => kind === 'word')) {
+    const more = upTo(12).map((one) => `more${at}x${one}`);
+    return [replaced(place, [line.text, `client ${more.join(' ')}`])];
+  }
+  const time = actionsIn(line)
+    .flatMap((action) => timeOf(action) ?? [])
+    .at(0);
   const scaled = (by: (ticks: number) => number): string =>
-    line.replace(time, (range) => range.replace(/\d+/g, (ticks) => String(by(Number(ticks)))));
-  if (line.startsWith('aim for')) return [];
+    textWith(line, (part) => (part === time ? withNumbers(time, by) : undefined));
   return replacedByEach(place, [
     scaled((ticks) => Math.ceil(ticks / 4)),
     scaled((ticks) => 4 * ticks),
   ]);
+}
+
+/** The time of an action that `lengths` scales. */
+function timeOf(action: Action): Operand | null {
+  if (action.kind === 'tick') return action.count;
+  if ('tick' in action) return action.tick;
+  if ('ticks' in action && !('statement' in action) && action.kind !== 'duplicateNext')
+    return action.ticks;
+  return 'duration' in action ? action.duration : null;
 }

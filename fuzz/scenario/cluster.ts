@@ -1,46 +1,57 @@
-// The size and the options of a draft's cluster.
+// The size and the options of a scenario's cluster.
 
-import type { ClusterAction, Operand } from '../../dsl/index.ts';
+import type { ClusterAction } from '../../dsl/index.ts';
 import type { Language } from './language.ts';
-import type { Draft } from '../shrink/draft.ts';
+import { numberIn, numberOperand } from './parts.ts';
+import type { Scenario } from './scenario.ts';
 
 export type Option = ClusterAction['options'][number];
 
 /** How many voters and learners a cluster starts with. */
-export function sizesOf({ size, options }: ClusterAction): { voters: number; learners: number } {
+export type Sizes = Readonly<Record<'voters' | 'learners', number>>;
+
+export function sizesOf({ size, options }: ClusterAction): Sizes {
   const learners = options.find((option) => option.kind === 'learners');
-  return {
-    voters: numberIn(size),
-    learners: learners === undefined ? 0 : numberIn(learners.count),
-  };
+  return { voters: numberIn(size) ?? 1, learners: numberIn(learners?.count) ?? 0 };
 }
 
-function numberIn(operand: Operand): number {
-  return operand.kind === 'number' ? operand.value : 1;
+/** A cluster with other sizes. Its learners become the first option. */
+export function resized(cluster: ClusterAction, sizes: Partial<Sizes>): ClusterAction {
+  const { voters, learners } = { ...sizesOf(cluster), ...sizes };
+  const options: Option[] = cluster.options.filter(({ kind }) => kind !== 'learners');
+  if (learners > 0) options.unshift({ kind: 'learners', count: numberOperand(learners) });
+  return { ...cluster, size: numberOperand(voters), options };
 }
 
-/** How many nodes a draft starts with. */
-export function nodesIn({ cluster }: Draft): number {
+/** How many nodes a scenario starts with. */
+export function nodesIn({ cluster }: Scenario): number {
   const { voters, learners } = sizesOf(cluster.action);
   return voters + learners;
 }
 
-/** A draft with other options; the same draft when these contradict each other. */
-export function withOptions(
-  draft: Draft,
+/** A scenario with other options; the same scenario when the options contradict each other. */
+export function withOptions<S extends Scenario>(
+  scenario: S,
   options: ClusterAction['options'],
   language: Language,
-): Draft {
-  const cluster = language.printedCluster({ ...draft.cluster.action, options });
-  return cluster === null ? draft : { ...draft, cluster };
+): S {
+  const cluster = language.printedCluster({ ...scenario.cluster.action, options });
+  return cluster === null ? scenario : { ...scenario, cluster };
 }
 
-/** Sets options of the cluster, given as text. They replace those with the same names. */
-export function withNamedOptions(draft: Draft, text: string, language: Language): Draft {
-  const added = language.cluster(`cluster of ${nodesIn(draft)} with ${text}`)?.action.options ?? [];
+/** Sets options of the cluster, given as text. Each replaces the option with the same name. */
+export function withNamedOptions<S extends Scenario>(
+  scenario: S,
+  text: string,
+  language: Language,
+): S {
+  const added =
+    language.cluster(`cluster of ${nodesIn(scenario)} with ${text}`)?.action.options ?? [];
   const names = added.map(nameOf);
-  const others = draft.cluster.action.options.filter((option) => !names.includes(nameOf(option)));
-  return withOptions(draft, [...others, ...added], language);
+  const others = scenario.cluster.action.options.filter(
+    (option) => !names.includes(nameOf(option)),
+  );
+  return withOptions(scenario, [...others, ...added], language);
 }
 
 /** The name of an option, in lower case. */

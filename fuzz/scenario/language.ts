@@ -2,7 +2,13 @@
 // in use.
 
 import type * as Dsl from '../../dsl/index.ts';
-import type { ClusterAction, Statement } from '../../dsl/index.ts';
+import {
+  type Action,
+  type ClusterAction,
+  parseStatement,
+  printStatements,
+  type Statement,
+} from '../../dsl/index.ts';
 import { DEFAULT_EDITION, type EditionName } from '../../sim/index.ts';
 
 /** A statement and its text; a block has several lines of text. */
@@ -24,7 +30,28 @@ const REMEMBERED_MAX = 50_000;
 /** The place of a statement that is in no text. */
 export const NOWHERE: Statement['span'] = { line: 1, column: 1, endLine: 1, endColumn: 1 };
 
-/** Reads and writes the statements of one edition. */
+/**
+ * A line that need not be valid, for a caller that checks its whole scenario later. A text that is
+ * no statement counts as the call of an unknown definition.
+ */
+export function uncheckedLine(text: string): Line {
+  try {
+    return { text, statement: parseStatement(text) };
+  } catch {
+    const action: Action = { kind: 'call', name: { text, span: NOWHERE }, arguments: [] };
+    return { text, statement: { action, span: NOWHERE } };
+  }
+}
+
+export function uncheckedCluster(action: ClusterAction): ClusterLine {
+  return { text: actionText(action), action };
+}
+
+export function actionText(action: Action): string {
+  return printStatements([{ action, span: NOWHERE }]).join('\n');
+}
+
+/** Reads and writes the valid statements of one edition. */
 export class Language {
   private readonly engine: Pick<typeof Dsl, 'parseFile' | 'printStatements'>;
   /** The first line of every text. */

@@ -1,31 +1,59 @@
-// Removes nodes from a test, and renumbers the others wherever statements name them.
+// Finds, renumbers and removes nodes, wherever statements name them.
 
-import { type ClusterAction, type Operand, type Statement, traitsOf } from '../../dsl/index.ts';
-import type { Language, Line } from './language.ts';
+import {
+  type Action,
+  type ClusterAction,
+  nodeIndex,
+  type Operand,
+  traitsOf,
+} from '../../dsl/index.ts';
 import { sizesOf } from './cluster.ts';
-import { type Draft, withLines } from '../shrink/draft.ts';
+import { actionText, type Language, type Line } from './language.ts';
+import { numberOperand, textWith } from './parts.ts';
+import type { Scenario } from './scenario.ts';
 
-/** The new number of a node; null when it is removed. */
-type NewNumber = (node: number) => number | null;
+/** The new number of a node, or several nodes in its place. Null removes the node. */
+type NewNumber = (node: number) => number | readonly number[] | null;
 
 /** Stands for a part of a statement that names only removed nodes. */
 const REMOVED = Symbol('removed');
 
-/** Gives nodes new numbers. Statements that name only removed nodes are removed, too. */
-export function renumbered(draft: Draft, newNumber: NewNumber, language: Language): Draft {
-  const lines = draft.lines.flatMap(({ statement }): readonly Line[] => {
-    const action = mapTree(statement.action, traitsOf(statement.action).nodes, newNumber);
-    if (action === REMOVED) return [];
-    const line = language.printed({ ...statement, action } as unknown as Statement);
-    return line === null ? [] : [line];
+/** The nodes that a line names by number, in the order of its words. */
+export function nodesNamedBy({ statement }: Line): number[] {
+  const operands = [...traitsOf(statement.action).nodes] as Operand[];
+  return operands.sort((one, other) => one.span.column - other.span.column).flatMap(idsOf);
+}
+
+/** The nodes that an operand names by number, as `0`, `n0` and `{0 1}` do. */
+export function idsOf(operand: Operand): number[] {
+  if (operand.kind === 'set') return operand.items.flatMap(idsOf);
+  const id = 'text' in operand ? nodeIndex(operand.text) : undefined;
+  return id === undefined ? [] : [id];
+}
+
+/** The text of a line with new numbers for its nodes. */
+export function withNodes(line: Line, newNumber: NewNumber): string {
+  const { nodes } = traitsOf(line.statement.action);
+  return textWith(line, (part) =>
+    nodes.has(part) ? mapOperand(part as Operand, newNumber) : undefined,
+  );
+}
+
+/** Like `withNodes` for each line, but without the parts and lines that name no node afterwards. */
+export function renumbered(lines: readonly Line[], newNumber: NewNumber): string[] {
+  return lines.flatMap(({ statement: { action } }) => {
+    const changed = mapTree(action, traitsOf(action).nodes, newNumber);
+    return changed === REMOVED ? [] : actionText(changed as Action);
   });
-  return withLines(draft, lines);
 }
 
 /** A part of a statement with new numbers for the operands in `nodes`. */
 function mapTree(tree: unknown, nodes: ReadonlySet<unknown>, newNumber: NewNumber): unknown {
   if (typeof tree !== 'object' || tree === null) return tree;
-  if (nodes.has(tree)) return mapOperand(tree as Operand, newNumber);
+  if (nodes.has(tree)) {
+    const operand = mapOperand(tree as Operand, newNumber);
+    return operand.kind === 'set' && operand.items.length === 0 ? REMOVED : operand;
+  }
   if (Array.isArray(tree)) {
     const parts = tree.map((item) => mapTree(item, nodes, newNumber));
     const items = parts.filter((item) => item !== REMOVED);
@@ -35,55 +63,44 @@ function mapTree(tree: unknown, nodes: ReadonlySet<unknown>, newNumber: NewNumbe
   return fields.some(([, part]) => part === REMOVED) ? REMOVED : Object.fromEntries(fields);
 }
 
-function mapOperand(operand: Operand, newNumber: NewNumber): unknown {
-  if (operand.kind === 'set') {
-    const items = operand.items.map((item) => mapOperand(item, newNumber));
-    const left = items.filter((item) => item !== REMOVED);
-    return left.length === 0 ? REMOVED : { ...operand, items: left };
-  }
-  const digits = 'text' in operand ? /^n?(\d+)$/i.exec(operand.text)?.[1] : undefined;
-  if (digits === undefined) return operand;
-  const node = newNumber(Number(digits));
-  return node === null ? REMOVED : numberOperand(node, operand);
+function mapOperand(operand: Operand, newNumber: NewNumber): Operand {
+  const items = (operand.kind === 'set' ? operand.items : [operand]).flatMap((item): Operand[] => {
+    const ids = idsOf(item);
+    return ids.length === 0 ? [item] : ids.flatMap((id) => newNumber(id) ?? []).map(numberOperand);
+  });
+  return operand.kind === 'set' || items.length !== 1
+    ? { kind: 'set', items, span: operand.span }
+    : items[0];
 }
 
 /** Removes an initial member; null when it is the last voter. */
-export function removeNode(draft: Draft, removed: number, language: Language): Draft | null {
-  const { action } = draft.cluster;
+export function removeNode<S extends Scenario>(
+  scenario: S,
+  removed: number,
+  language: Language,
+): S | null {
+  const { action } = scenario.cluster;
   const { voters, learners } = sizesOf(action);
   const isVoter = removed < voters;
   if (isVoter && voters === 1) return null;
   const options = action.options.flatMap((option): ClusterAction['options'] => {
     if (option.kind === 'learners' && !isVoter) {
       if (learners === 1) return [];
-      return [{ ...option, count: numberOperand(learners - 1, option.count) }];
+      return [{ ...option, count: numberOperand(learners - 1) }];
     }
     if (option.kind !== 'logs') return [option];
     const logs = option.logs.toSpliced(removed, 1);
     return logs.length === 0 ? [] : [{ ...option, logs }];
   });
-  const size = isVoter ? numberOperand(voters - 1, action.size) : action.size;
+  const size = isVoter ? numberOperand(voters - 1) : action.size;
   const cluster = language.printedCluster({ ...action, size, options });
   const newNumber: NewNumber = (node) =>
     node === removed ? null : node > removed ? node - 1 : node;
-  return cluster === null ? null : { ...renumbered(draft, newNumber, language), cluster };
-}
-
-/** A draft whose cluster starts with so many members, and with empty logs; null when that is not valid. */
-export function withSizes(
-  draft: Draft,
-  voters: number,
-  learners: number,
-  language: Language,
-): Draft | null {
-  const { action } = draft.cluster;
-  const size = numberOperand(voters, action.size);
-  const options = action.options.filter(({ kind }) => kind !== 'learners' && kind !== 'logs');
-  if (learners > 0) options.unshift({ kind: 'learners', count: numberOperand(learners, size) });
-  const cluster = language.printedCluster({ ...action, size, options });
-  return cluster && { ...draft, cluster };
-}
-
-function numberOperand(value: number, { span }: Operand): Operand {
-  return { kind: 'number', value, text: String(value), span };
+  return (
+    cluster && {
+      ...scenario,
+      cluster,
+      lines: language.valid(renumbered(scenario.lines, newNumber)),
+    }
+  );
 }

@@ -1,44 +1,21 @@
-// A draft is a test as the shrinker changes it. Each line has its text and the statement it means,
-// so that lines can be edited as text without parsing the others again.
+// A draft is a scenario with what the shrinker needs to run it, and to compare its size.
 
 import { traitsOf } from '../../dsl/index.ts';
-import type { ClusterLine, Line } from '../scenario/language.ts';
+import { type Scenario, scenarioText } from '../scenario/scenario.ts';
 
 /** The seed of a file without a `seed` line. */
 export const DEFAULT_SEED = '1';
 
 /** A test, or a candidate for a smaller one. */
-export interface Draft {
-  /** The seed with which it is known to fail. Its text and its size leave that out. */
+export interface Draft extends Scenario {
+  /** The seed with which the draft is known to fail. The draft's text and size leave out the seed. */
   readonly seed: string;
   readonly convergence: boolean;
-  readonly cluster: ClusterLine;
-  readonly lines: readonly Line[];
 }
 
 /** The text of a draft, without comments and its seed. */
-export function draftText({ convergence, cluster, lines }: Draft): string {
-  const texts = [cluster.text, ...lines.map(({ text }) => text)];
-  if (!convergence) texts.push('no convergence');
-  return texts.join('\n');
-}
-
-export function withLines(draft: Draft, lines: readonly Line[]): Draft {
-  return { ...draft, lines };
-}
-
-/** A draft in which other lines replace `count` lines from `at` on. */
-export function spliced(draft: Draft, at: number, count: number, ...by: readonly Line[]): Draft {
-  const { lines } = draft;
-  return withLines(draft, [...lines.slice(0, at), ...by, ...lines.slice(at + count)]);
-}
-
-/** The ticks of a `tick` or `tick N` line; undefined for other lines. */
-export function ticksOf({ statement }: Line): number | undefined {
-  const { action } = statement;
-  if (action.kind !== 'tick') return undefined;
-  if (action.count === null) return 1;
-  return action.count.kind === 'number' ? action.count.value : undefined;
+export function draftText(draft: Draft): string {
+  return `${scenarioText(draft)}${draft.convergence ? '' : '\nno convergence'}`;
 }
 
 /** The size of a draft. */
@@ -102,7 +79,7 @@ function weightOf(text: string): number {
     weight = text.length * CHARACTER_WEIGHT;
     for (const digits of text.match(/\d+/g) ?? [])
       weight += Math.min(Number(digits), NUMBER_WEIGHT_MAX);
-    // Bounds the memory this takes.
+    // Bounds the memory of the cache.
     if (weights.size > 100_000) weights.clear();
     weights.set(text, weight);
   }

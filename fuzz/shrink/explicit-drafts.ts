@@ -2,7 +2,9 @@
 
 import type { TraceEvent } from '../../sim/index.ts';
 import type { Language, Line } from '../scenario/language.ts';
-import { type Draft, spliced, ticksOf, withLines } from './draft.ts';
+import { numberOperand, type Part, textWith } from '../scenario/parts.ts';
+import { actionOf, spliced, ticksOf, withLines } from '../scenario/scenario.ts';
+import type { Draft } from './draft.ts';
 import type { Finished } from './reproducer.ts';
 import { waitOf } from './waits.ts';
 
@@ -32,14 +34,20 @@ const REWRITES: readonly Rewrite[] = [
   (step) => shorter(step),
 ];
 
-/** The text of a line without its draws. */
-const CERTAINTIES: readonly ((text: string) => string)[] = [
-  (text) => text.replace(/\b\d+\.\.(\d+)\b/g, '$1').replace(/\b\d+%/g, '100%'),
-  (text) => text.replace(/\b(\d+)\.\.\d+\b/g, '$1').replace(/ in any order$/, ''),
+/** Two ways to take the draws out of a statement: its strongest effect, and its weakest. */
+const CERTAINTIES: readonly ((part: Part) => Part | undefined)[] = [
+  (part) => {
+    if ('percent' in part) return { ...part, percent: numberOperand(100) };
+    return part.kind === 'range' ? part.high : undefined;
+  },
+  (part) => {
+    if (part.kind === 'resume') return { ...part, order: null };
+    return part.kind === 'range' ? part.low : undefined;
+  },
 ];
 
 /**
- * The likeliest first. `lucky` is a traced run of the draft that shows the bug, and `unlucky` a run with another seed that
+ * Yields the likeliest draft first. `lucky` is a traced run of the draft that shows the bug, and `unlucky` a run with another seed that
  * does not.
  */
 export function* explicitDrafts(
@@ -65,9 +73,10 @@ export function* explicitDrafts(
   if (first !== undefined && !steps.some((step) => isOrdered(first, step)))
     yield spliced(draft, 0, 0, ...language.valid([`elect ${first.node}`]));
   for (const certain of CERTAINTIES) {
-    const texts = steps.map(({ line: { text } }) =>
-      certain(text) === text ? undefined : [certain(text)],
-    );
+    const texts = steps.map(({ line }) => {
+      const text = textWith(line, certain);
+      return text === line.text ? undefined : [text];
+    });
     yield* changed(texts, all);
   }
   for (const at of suspects) for (const texts of changes) yield* changed(texts, [at]);
@@ -116,7 +125,9 @@ function isWin({ change }: TraceEvent): boolean {
 
 /** Whether a step has asked for an election, in time for it to be the one that was won. */
 function isOrdered(won: TraceEvent, { line, start }: Step): boolean {
-  return start <= won.tick && /^(elect|campaign|time out|nominate) /.test(line.text);
+  return (
+    start <= won.tick && actionOf(line, 'elect', 'campaign', 'timeOut', 'nominate') !== undefined
+  );
 }
 
 /** The lines for what is left of a wait. */
@@ -136,7 +147,7 @@ function prompted(step: Step, verb: string): readonly string[] | undefined {
   return [...before, `${verb} ${began.node}`, ...waitOf(ticksAfter(began, step))];
 }
 
-/** The same at once, before any other timer can expire. */
+/** Starts a timer's election at once, before any other timer can expire. */
 function timedOut(step: Step): readonly string[] | undefined {
   const began = campaignIn(step);
   return began && [`time out ${began.node}`, ...waitOf(ticksAfter(began, step))];
@@ -165,7 +176,7 @@ function longer({ line }: Step, more: (ticks: number) => number): readonly strin
   return ticks === undefined ? undefined : waitOf(ticks + more(ticks));
 }
 
-/** With other seeds, a timer may expire too early. */
+/** Halves a wait, because with other seeds a timer may expire too early. */
 function shorter({ line }: Step): readonly string[] | undefined {
   const ticks = ticksOf(line) ?? 0;
   return ticks > 3 ? waitOf(ticks >> 1) : undefined;

@@ -3,6 +3,7 @@
 
 import type { Operand, Statement, TestCase } from '../../dsl/index.ts';
 import type { Language } from '../scenario/language.ts';
+import { withParts } from '../scenario/parts.ts';
 import type { Draft } from './draft.ts';
 
 type Variables = TestCase['variables'];
@@ -10,7 +11,7 @@ type Variables = TestCase['variables'];
 /** How deep calls may be nested; deeper ones are left out. */
 const DEPTH_MAX = 64;
 
-/** The draft of a test; null when its `cluster of` line cannot be printed. `usualSeed` is for one without a `seed` line. */
+/** The draft of a test; null when its `cluster of` line cannot be printed. `usualSeed` is for a test without a `seed` line. */
 export function flatten(test: TestCase, language: Language, usualSeed: string): Draft | null {
   const statements = inlined(test.statements, test, test.variables, 0);
   const lines = statements.flatMap((statement) => language.printed(statement) ?? []);
@@ -48,16 +49,8 @@ function inlined(
 
 /** A part of the tree with the values of its variables. */
 function substituted<Tree>(tree: Tree, variables: Variables): Tree {
-  return variables.size === 0 ? tree : (walk(tree, variables) as Tree);
-}
-
-function walk(tree: unknown, variables: Variables): unknown {
-  if (Array.isArray(tree)) return tree.map((item) => walk(item, variables));
-  if (typeof tree !== 'object' || tree === null) return tree;
-  const { kind, name } = tree as { readonly kind?: unknown; readonly name?: unknown };
-  const value = kind === 'variable' ? variables.get(String(name)) : undefined;
-  if (value !== undefined) return value;
-  return Object.fromEntries(
-    Object.entries(tree).map(([key, part]) => [key, walk(part, variables)]),
+  if (variables.size === 0) return tree;
+  return withParts(tree, (part) =>
+    part.kind === 'variable' ? variables.get(part.name) : undefined,
   );
 }

@@ -1,21 +1,36 @@
 // Drafts that try again and again what shows a bug only sometimes. They are for luck that no line can replace, such as the
 // order in which messages arrive.
 
-import type { Language } from '../scenario/language.ts';
-import { type Draft, spliced, ticksOf } from './draft.ts';
+import type { Language, Line } from '../scenario/language.ts';
+import { numberIn } from '../scenario/parts.ts';
+import { actionOf, spliced, ticksOf, verbOf } from '../scenario/scenario.ts';
+import type { Draft } from './draft.ts';
 
 /** Enough for a bug that shows in one round of eight. */
 export const ROUNDS = 24;
 
-/** Lines that prepare the cluster, and need no second round. */
-const PREPARES = /^(set|delay|lose|duplicate|reorder|shuffle|elect|campaign|settle|tick)\b/;
-/** Lines that end the faults of a round. */
-const UNDO = [
-  [/^(isolate|cut|partition|drop)\b/, () => 'heal'],
-  [/^hold\b/, () => 'release'],
-  [/^crash (\d+)\b/, (node: string) => `restart ${node}`],
-  [/^pause (\d+)\b/, (node: string) => `resume ${node}`],
-] as const;
+/** The verbs of lines that prepare the cluster, and need no second round. */
+const PREPARES = [
+  'set',
+  'delay',
+  'lose',
+  'duplicate',
+  'reorder',
+  'shuffle',
+  'elect',
+  'campaign',
+  'settle',
+  'tick',
+];
+/** The verbs of lines that can elect a leader. */
+const ELECTS = ['elect', 'campaign', 'time', 'tick'];
+/** The verbs that end the faults of a round, each with the verbs of its faults. */
+const UNDO = {
+  heal: ['isolate', 'cut', 'partition', 'drop'],
+  release: ['hold'],
+  restart: ['crash'],
+  resume: ['pause'],
+};
 
 /** `timeout` is the longest election timeout. The drafts must run as plans, because a later round may find other roles. */
 export function* repeatedDrafts(
@@ -23,24 +38,36 @@ export function* repeatedDrafts(
   timeout: number,
   language: Language,
 ): Generator<Draft> {
-  const texts = draft.lines.map(({ text }) => text);
-  if (texts.some((text) => text.includes('\n') || text.startsWith('tick to'))) return;
-  const prepared = texts.findIndex((text) => !PREPARES.test(text));
-  const elected = texts.findIndex((text) => /^(elect|campaign|time out|tick)\b/.test(text));
+  const { lines } = draft;
+  if (lines.some((line) => line.text.includes('\n') || actionOf(line, 'tickTo'))) return;
+  const prepared = lines.findIndex((line) => !PREPARES.includes(verbOf(line)));
+  const elected = lines.findIndex((line) => ELECTS.includes(verbOf(line)));
   for (const from of new Set([prepared, elected, 0])) {
-    if (from < 0 || from >= texts.length) continue;
-    const round = texts.slice(from);
-    const undo = UNDO.flatMap(([pattern, end]) =>
-      round.flatMap((text, at) => {
-        const found = pattern.exec(text);
-        const line = found && end(found[1]);
-        return line === null || round.slice(at).some((later) => later.startsWith(line)) ? [] : line;
+    if (from < 0 || from >= lines.length) continue;
+    const round = lines.slice(from);
+    const undo = Object.entries(UNDO).flatMap(([verb, faults]) =>
+      round.flatMap((line, at) => {
+        const end = faults.includes(verbOf(line)) ? endOf(line, verb) : undefined;
+        return end === undefined || round.slice(at).some(({ text }) => text.startsWith(end))
+          ? []
+          : end;
       }),
     );
-    const hasPause = undo.length === 0 && ticksOf(draft.lines[texts.length - 1]) !== undefined;
-    const body = [...round, ...new Set(undo), ...(hasPause ? [] : [`tick ${timeout}`])];
+    const hasPause = undo.length === 0 && ticksOf(lines[lines.length - 1]) !== undefined;
+    const body = [
+      ...round.map(({ text }) => text),
+      ...new Set(undo),
+      ...(hasPause ? [] : [`tick ${timeout}`]),
+    ];
     const block = [`repeat ${ROUNDS} times`, ...body.map((text) => `  ${text}`), 'end'];
     const line = language.line(block.join('\n'));
     if (line !== null) yield spliced(draft, from, round.length, line);
   }
+}
+
+/** The line that ends a fault. A crash or a pause needs the number of its node. */
+function endOf(fault: Line, verb: string): string | undefined {
+  if (verb === 'heal' || verb === 'release') return verb;
+  const node = numberIn(actionOf(fault, 'crash', 'pause')?.nodes[0]);
+  return node === undefined ? undefined : `${verb} ${node}`;
 }

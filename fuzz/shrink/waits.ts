@@ -1,7 +1,8 @@
 // The lines that only let time pass or messages arrive.
 
 import type { Language, Line } from '../scenario/language.ts';
-import { type Draft, ticksOf, withLines } from './draft.ts';
+import { ticksOf, withLines } from '../scenario/scenario.ts';
+import type { Draft } from './draft.ts';
 
 export function isWait({ statement }: Line): boolean {
   return ['tick', 'tickTo', 'settle'].includes(statement.action.kind);

@@ -2,17 +2,18 @@
 
 import { printStatements, type Statement } from '../../dsl/index.ts';
 import { NOWHERE } from '../scenario/language.ts';
+import { numberOperand } from '../scenario/parts.ts';
 
 /** What a report says about a wait that timed out. */
 export const NOT_REACHED = 'not reached';
 
-/** `check … recover alone` is not among them: it applies a rule, which holds after any fault. */
+/** `check … recover alone` is no assertion: it applies a rule, which holds after any fault. */
 const ASSERTIONS: readonly string[] = ['check', 'always', 'never', 'show'];
 
 /** How a statement went in the run without the fault. */
 export interface Course {
   readonly ticks: number;
-  /** How many ticks longer it may wait with the fault. */
+  /** How many ticks longer the statement may wait with the fault. */
   readonly slack: number;
 }
 
@@ -25,9 +26,7 @@ export function isAssertion({ action }: Statement): boolean {
 export function withoutAssertion(statement: Statement, { ticks, slack }: Course): string[] {
   const { action, span } = statement;
   if (action.kind === 'eventually' || action.kind === 'tickUntil' || action.kind === 'aim') {
-    const value = ticks + slack;
-    const bound = { kind: 'number', value, text: String(value), span } as const;
-    const within = action.kind === 'aim' ? action.within : bound;
+    const within = action.kind === 'aim' ? action.within : numberOperand(ticks + slack);
     const remark = { kind: 'string', text: NOT_REACHED, span } as const;
     const { condition } = action;
     return printStatements([{ action: { kind: 'aim', condition, within, remark }, span }]);

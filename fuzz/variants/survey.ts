@@ -14,6 +14,7 @@ import {
 import { faults, grouped } from '../../sim/index.ts';
 import { streamsOf } from '../generate/dice.ts';
 import { createRandomPort } from '../generate/generator.ts';
+import type { Script } from '../scenario/script.ts';
 import { isAssertion, withoutAssertion } from './assertions.ts';
 import { type Fault, FaultFinder } from './faults.ts';
 import { distinctSteps } from './steps.ts';
@@ -26,24 +27,12 @@ export interface Moment {
   readonly faults: readonly Fault[];
 }
 
-/** A test as a recorded run without assertions. */
-export interface Script {
-  /** The file and line of the test. */
-  readonly place: string;
-  /** The lines up to `cluster of`. */
-  readonly head: string;
-  /** Whether its run has stayed within the library's model. */
-  readonly staysInModel: boolean;
-  /** What became of each statement that ran, and the tick in which it began. The last one stands for the end. */
-  readonly statements: readonly { readonly lines: readonly string[]; readonly tick: number }[];
-}
-
 /** Plain data. A test that `failed` breaks a rule without another fault, or gets no answer from its adapter. */
 export type Survey =
   | {
       readonly outcome: 'passed' | 'failed';
       readonly script: Script;
-      /** In a test that failed, those up to its failure. */
+      /** In a test that failed, the moments up to its failure. */
       readonly moments: readonly Moment[];
     }
   | { readonly outcome: 'skipped'; readonly reason: string };
@@ -89,7 +78,7 @@ export class SurveyRun {
     return this.obstacle !== undefined || this.isTooLong || this.run.advance(ticks);
   }
 
-  /** That of the run without assertions. */
+  /** The result of the run without assertions. */
   result(): TestResult {
     return this.run.result();
   }

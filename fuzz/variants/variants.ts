@@ -1,14 +1,17 @@
 // The variants of some tests: each test once for each fault at each of its moments, the rarest kind of moment first.
 
 import { foldText, saltOf } from '../../sim/index.ts';
+import { uncheckedLine } from '../scenario/language.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { fileOf, scenarioOf, type Script } from '../scenario/script.ts';
 import type { Fault } from './faults.ts';
-import type { Moment, Script, Survey } from './survey.ts';
+import type { Moment, Survey } from './survey.ts';
 
 /** One test with one more fault. Plain data. */
 export interface Variant {
   /** The place of the test, and the fault. */
   readonly origin: string;
-  /** Such as "`crash 2 for 3` in tick 83". Null if the test fails without one. */
+  /** The added fault, such as "`crash 2 for 3` in tick 83". Null if the test fails without a fault. */
   readonly fault: string | null;
   /** A file with one test. */
   readonly text: string;
@@ -17,20 +20,20 @@ export interface Variant {
    * the library's model.
    */
   readonly staysInModel: boolean;
-  /** Whether it is the last fault of its moment. */
+  /** Whether the variant has the last fault of its moment. */
   readonly endsMoment: boolean;
 }
 
 interface Entry {
   readonly script: Script;
-  /** Null stands for none, in a test that fails as it is. */
+  /** Null stands for no fault, in a test that fails as it is. */
   readonly faults: readonly (Fault | null)[];
 }
 
 interface Candidate extends Moment {
   readonly script: Script;
   /**
-   * How many moments of its kind come before it in its test, when they are sorted by the random
+   * How many moments of the same kind come before this moment in its test, when they are sorted by the random
    * number `lot`.
    */
   readonly repeats: number;
@@ -67,7 +70,7 @@ export class Variants {
     return {
       origin,
       fault: added,
-      text: `# ${origin.replace(/\s+/g, ' ')}\n${textOf(script, fault)}`,
+      text: `# ${origin.replace(/\s+/g, ' ')}\n${fileOf(script, withFault(script, fault))}`,
       staysInModel: script.staysInModel,
       endsMoment: fault !== null && left === 1,
     };
@@ -124,14 +127,14 @@ function faultText(fault: Fault): string {
     .join(' and ');
 }
 
-function textOf({ head, statements }: Script, fault: Fault | null): string {
-  const body = statements.flatMap(({ lines, tick: now }, line) => {
+function withFault(script: Script, fault: Fault | null): Scenario {
+  return scenarioOf(script, (lines, line) => {
+    const now = script.statements[line].tick;
     const added = (fault ?? []).filter(({ point }) => point.line === line);
     const written = added.map(({ point: { tick, event }, statement }) => {
       if (event !== undefined) return `at event ${event} of tick ${tick}: ${statement}`;
       return tick === now ? statement : `after ${tick - now} ticks: ${statement}`;
     });
-    return [...written.map((text) => `${text} # the added fault`), ...lines];
+    return [...written.map((text) => uncheckedLine(`${text} # the added fault`)), ...lines];
   });
-  return `${[head, ...body].join('\n')}\n`;
 }

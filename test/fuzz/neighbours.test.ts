@@ -25,7 +25,7 @@ test('the edits of a scenario all differ, are the same each time, and include ea
     'crash 2\ndemote 1\ntick 8\n',
     'isolate 2\nremove 1\ntick 8\nrestart 2\nheal 2\n',
     'remove 1\ntick 32\n',
-    'cluster of 2 with 1 learners\nelect 0\npromote 2\n',
+    'cluster of 2 with 1 learner\nelect 0\npromote 2\n',
     'cluster of 4\nelect 0\ncrash {2 3}\nremove 1\n',
   ];
   expect(wanted.filter((lines) => !texts.some((text) => text.includes(lines)))).toEqual([]);

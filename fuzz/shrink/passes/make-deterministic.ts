@@ -6,7 +6,8 @@
 import { traitsOf } from '../../../dsl/index.ts';
 import { endpointName, type TraceEvent } from '../../../sim/index.ts';
 import type { Language, Line } from '../../scenario/language.ts';
-import { type Draft, isSmaller, ticksOf, withLines } from '../draft.ts';
+import { ticksOf, verbOf, withLines } from '../../scenario/scenario.ts';
+import { type Draft, isSmaller } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
 import { removeChunks } from './remove-lines.ts';
 
@@ -22,18 +23,24 @@ interface Insertion {
 
 /** Replaces lost messages, then late ones. */
 export function* makeDeterministic(search: Search): Pass {
-  yield* replaceLines(search, /^lose\b/, dropsIn);
-  yield* replaceLines(search, /^(delay|reorder|set network\.latency)\b/, delaysIn);
+  yield* replaceLines(search, (line) => verbOf(line) === 'lose', dropsIn);
+  yield* replaceLines(search, isDelay, delaysIn);
+}
+
+function isDelay(line: Line): boolean {
+  return (
+    ['delay', 'reorder'].includes(verbOf(line)) || line.text.startsWith('set network.latency ')
+  );
 }
 
 function* replaceLines(
   search: Search,
-  pattern: RegExp,
+  isReplaced: (line: Line) => boolean,
   insertionsIn: (trace: readonly TraceEvent[]) => readonly Insertion[],
 ): Pass {
   const before = search.current;
   const kept = before.lines.filter(
-    ({ text, statement }) => !(pattern.test(text) && traitsOf(statement.action).isRandom),
+    (line) => !(isReplaced(line) && traitsOf(line.statement.action).isRandom),
   );
   if (kept.length === before.lines.length) return;
   const insertions = insertionsIn(

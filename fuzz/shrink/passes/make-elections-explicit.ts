@@ -3,9 +3,10 @@
 // stay large because of their timers; in 8 that became small, it made no difference.
 
 import type { TraceEvent } from '../../../sim/index.ts';
-import type { Language, Line } from '../../scenario/language.ts';
 import { withNamedOptions } from '../../scenario/cluster.ts';
-import { type Draft, ticksOf, withLines } from '../draft.ts';
+import type { Language, Line } from '../../scenario/language.ts';
+import { ticksOf, withLines } from '../../scenario/scenario.ts';
+import type { Draft } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
 
 /**

@@ -5,11 +5,12 @@
 
 import { saltOf } from '../../../sim/index.ts';
 import { Dice } from '../../generate/dice.ts';
+import { nodesIn, withNamedOptions } from '../../scenario/cluster.ts';
+import { spliced, withLines } from '../../scenario/scenario.ts';
 import { commonLines } from '../common-lines.ts';
-import { type Draft, sizeOf, spliced, withLines } from '../draft.ts';
+import { type Draft, sizeOf } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
 import { removeChunks } from './remove-lines.ts';
-import { nodesIn, withNamedOptions } from '../../scenario/cluster.ts';
 
 /** Options that make preparations in a scenario unnecessary, or messages small. */
 const OPTIONS = ['prevote off', 'checkquorum off', 'noop off', 'joint off', 'batch 1', 'window 1'];

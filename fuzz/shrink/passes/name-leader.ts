@@ -2,7 +2,9 @@
 // and depends on no draw, when it waits for any leader. Of 44 failed checks, 4 used this pass, and
 // without it one of them kept 5 statements instead of 4.
 
-import { withLines } from '../draft.ts';
+import { Language, type Line } from '../../scenario/language.ts';
+import { partsIn } from '../../scenario/parts.ts';
+import { verbOf, withLines } from '../../scenario/scenario.ts';
 import type { Pass, Search } from '../search.ts';
 
 /** Longer drafts are left alone, because this tries every combination of three lines. */
@@ -16,9 +18,9 @@ export function* nameLeader(search: Search): Pass {
   if (wait === undefined || lines.length > LINES_MAX) return;
   for (const [at, { statement }] of lines.entries()) {
     if (!['tick', 'tickUntil'].includes(statement.action.kind)) continue;
-    for (const [place, { text }] of lines.entries()) {
-      const [named] = language.valid([text.replace(/^([a-z]+) \d+\b/, '$1 leader')]);
-      if (place <= at || named === undefined || named.text === text) continue;
+    for (const [place, line] of lines.entries()) {
+      const named = place > at ? withLeaderNamed(line, language) : null;
+      if (named === null) continue;
       const renamed = lines.with(at, wait).with(place, named);
       for (const removed of lines.keys()) {
         if (removed === at || removed === place) continue;
@@ -26,4 +28,14 @@ export function* nameLeader(search: Search): Pass {
       }
     }
   }
+}
+
+/** `crash leader` for `crash 2`. Null unless a number follows the verb. */
+function withLeaderNamed(line: Line, language: Language): Line | null {
+  const verb = verbOf(line);
+  const number = partsIn(line.statement).find((part) => part.kind === 'number');
+  const start = `${verb} ${number?.value}`;
+  return line.text.startsWith(start)
+    ? language.line(line.text.replace(start, `${verb} leader`))
+    : null;
 }

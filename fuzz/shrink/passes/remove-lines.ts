@@ -1,7 +1,7 @@
 // Removes lines: those after the failure, then all of a kind, then large chunks, then single lines.
 
 import type { Line } from '../../scenario/language.ts';
-import { spliced, withLines } from '../draft.ts';
+import { spliced, verbOf, withLines } from '../../scenario/scenario.ts';
 import type { Pass, Search } from '../search.ts';
 import { isWait, withJoinedWaits } from '../waits.ts';
 
@@ -40,7 +40,7 @@ export function* removeAftermath(search: Search): Pass {
 export function* removeKinds(search: Search): Pass {
   const { language } = search;
   yield withJoinedWaits(search.current, language);
-  for (const kindOf of [familyOf, ({ statement }: Line) => statement.action.kind]) {
+  for (const kindOf of [verbOf, ({ statement }: Line) => statement.action.kind]) {
     const counts = new Map<string, number>();
     for (const line of search.current.lines)
       if (!isWait(line)) counts.set(kindOf(line), (counts.get(kindOf(line)) ?? 0) + 1);
@@ -51,11 +51,6 @@ export function* removeKinds(search: Search): Pass {
       yield withJoinedWaits(withLines(current, others), language);
     }
   }
-}
-
-/** Its first word. */
-function familyOf({ text }: Line): string {
-  return text.split(/\s/, 1)[0];
 }
 
 /** Delta debugging: removes half of the lines, a quarter, and so on, down to single lines. */

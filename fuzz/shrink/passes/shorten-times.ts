@@ -2,7 +2,7 @@
 // lines around it.
 
 import type { Language, Line } from '../../scenario/language.ts';
-import { spliced, ticksOf, withLines } from '../draft.ts';
+import { spliced, ticksOf, withLines } from '../../scenario/scenario.ts';
 import type { Finished } from '../reproducer.ts';
 import type { Pass, Search } from '../search.ts';
 import { waitOf, withJoinedWaits } from '../waits.ts';

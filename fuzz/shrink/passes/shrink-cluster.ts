@@ -1,10 +1,11 @@
 // Makes the cluster simpler: no header lines, fewer options, shorter initial logs, fewer nodes.
 
-import type { Language } from '../../scenario/language.ts';
-import { type Draft, spliced } from '../draft.ts';
-import type { Pass, Search } from '../search.ts';
 import { nameOf, nodesIn, type Option, withOptions } from '../../scenario/cluster.ts';
+import type { Language } from '../../scenario/language.ts';
 import { removeNode } from '../../scenario/renumber.ts';
+import { spliced } from '../../scenario/scenario.ts';
+import type { Draft } from '../draft.ts';
+import type { Pass, Search } from '../search.ts';
 
 /** Waits that may replace an option, such as one that speeds up an election. */
 const LONG_WAITS = ['tick 20', 'tick 40', 'tick 60', 'tick 100'];
@@ -17,7 +18,7 @@ export function* shrinkCluster(search: Search): Pass {
   yield* removeNodes(search);
 }
 
-/** Keeps those that set times, because the waits of a draft would fit other times only by luck. */
+/** Keeps the options that set times, because the waits of a draft would fit other times only by luck. */
 export function* removeOtherOptions(search: Search): Pass {
   yield* removeOptions(search, (option) => /timeout|heartbeat/.test(nameOf(option)));
 }

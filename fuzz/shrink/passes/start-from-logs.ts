@@ -2,9 +2,10 @@
 
 import { type ClusterAction, traitsOf } from '../../../dsl/index.ts';
 import type { Server, World } from '../../../sim/index.ts';
-import type { Line } from '../../scenario/language.ts';
 import { withOptions } from '../../scenario/cluster.ts';
-import { type Draft, withLines } from '../draft.ts';
+import { actionOf, withLines } from '../../scenario/scenario.ts';
+import type { Draft } from '../draft.ts';
+import { withLowerIndex } from '../log-indexes.ts';
 import type { Pass, Search } from '../search.ts';
 
 /** From how many places to start, at most. */
@@ -46,7 +47,9 @@ function draftsFrom(
   const others = draft.cluster.action.options.filter(({ kind }) => kind !== 'logs');
   const options: ClusterAction['options'] = [...others, option];
   const rest = language.valid(
-    draft.lines.slice(count).map((line) => withLowerIndex(line, removed)),
+    draft.lines
+      .slice(count)
+      .map((line) => (actionOf(line, 'compact') ? withLowerIndex(line, removed) : line.text)),
   );
   const lasting = draft.lines
     .slice(0, count)
@@ -59,13 +62,6 @@ function draftsFrom(
       return withOptions(withLines(draft, lines), options, language);
     }),
   );
-}
-
-/** Adapts a `compact` line to logs from which entries were removed. */
-function withLowerIndex({ text }: Line, removed: number): string {
-  return text.replace(/^(compact \d+ to )(\d+)$/, (_, words: string, index: string) => {
-    return `${words}${Math.max(1, Number(index) - removed)}`;
-  });
 }
 
 interface Start {

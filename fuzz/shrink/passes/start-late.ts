@@ -1,11 +1,15 @@
 // Replaces the beginning of a long run by a new cluster in the same state. Most bugs need only the last few lines of a
 // run. But those name the leader, the members and the indexes of that moment, so removing earlier lines breaks them.
 
+import type { Action } from '../../../dsl/index.ts';
+import { resized } from '../../scenario/cluster.ts';
 import type { Language, Line } from '../../scenario/language.ts';
-import { type Draft, withLines } from '../draft.ts';
-import { renumbered, withSizes } from '../../scenario/renumber.ts';
-import type { Pass, Search } from '../search.ts';
+import { idsOf, renumbered } from '../../scenario/renumber.ts';
+import { actionOf, actionsIn, verbOf, withLines } from '../../scenario/scenario.ts';
 import { type ClusterState, clusterStateOf } from '../cluster-state.ts';
+import type { Draft } from '../draft.ts';
+import { logIndexIn, withLowerIndex } from '../log-indexes.ts';
+import type { Pass, Search } from '../search.ts';
 import { isWait } from '../waits.ts';
 import { relativeLines } from './shorten-times.ts';
 
@@ -13,10 +17,6 @@ import { relativeLines } from './shorten-times.ts';
 const BEGINNING_MIN = 14;
 /** Each try keeps so many times the lines of the one before, in percent. */
 const GROWTH_PERCENT = 130;
-/** What the lines are called that set up a cluster for good. */
-const SETS_UP = /^set(ting)? /;
-/** An index of a log, and the words before it. */
-const INDEX = /(\.\w+Index [<>]=? |^compact \d+ to |^corrupt \d+ entry )(\d+)/;
 
 /** Tries the latest start first, because it saves the most, and costs the least. */
 export function* startLate(search: Search): Pass {
@@ -32,7 +32,7 @@ export function* startLate(search: Search): Pass {
     const from = length - kept;
     const state = states[from];
     if (state === undefined) continue;
-    const setup = draft.lines.slice(0, from).filter(({ text }) => SETS_UP.test(text));
+    const setup = draft.lines.slice(0, from).filter((line) => actionOf(line, 'set', 'setting'));
     for (const rest of endings(state, relative.slice(from).flat(), language)) {
       const started = startedIn(state, withLines(draft, setup), rest, search);
       if (started !== null && (yield started)) return;
@@ -48,7 +48,7 @@ function endings(
   language: Language,
 ): (readonly Line[])[] {
   const at = rest.findIndex(isWait);
-  if (!hasRequests || at < 0 || rest.some(({ text }) => text.startsWith('client '))) return [rest];
+  if (!hasRequests || at < 0 || rest.some((line) => verbOf(line) === 'client')) return [rest];
   const write = language.valid([`client 1 sends v00 to ${leader}`]);
   return [rest, [...rest.slice(0, at), ...write, ...rest.slice(at)]];
 }
@@ -60,25 +60,31 @@ function startedIn(
   { language, reproducer }: Search,
 ): Draft | null {
   const { voters, learners } = state;
-  const sized = withSizes(setup, voters.length, learners.length, language);
-  if (sized === null) return null;
-  const order = [...new Set([...voters, ...learners, ...rest.flatMap(addedBy)])];
+  const sized = resized(setup.cluster.action, { voters: voters.length, learners: learners.length });
+  const options = sized.options.filter(({ kind }) => kind !== 'logs');
+  const cluster = language.printedCluster({ ...sized, options });
+  if (cluster === null) return null;
+  const order = [...new Set([...voters, ...learners, ...rest.flatMap(actionsIn).flatMap(addedBy)])];
   const newNumber = (node: number): number | null =>
     order.includes(node) ? order.indexOf(node) : null;
   const numbered = (lines: readonly Line[]): Draft =>
-    renumbered(withLines(sized, [...setup.lines, ...lines]), newNumber, language);
+    withLines(
+      { ...setup, cluster },
+      language.valid(renumbered([...setup.lines, ...lines], newNumber)),
+    );
   const opening = language.valid(openingOf(state, rest));
   let shift = 0;
-  if (rest.some(({ text }) => INDEX.test(text))) {
+  if (rest.some(logIndexIn)) {
     const lastIndex = reproducer.worldAfter(numbered(opening))?.leader()?.core.log.lastIndex;
     shift = state.lastIndex - (lastIndex ?? state.lastIndex);
   }
-  return numbered([...opening, ...withLowerIndexes(rest, shift, language)]);
+  return numbered([...opening, ...language.valid(rest.map((line) => withLowerIndex(line, shift)))]);
 }
 
 /** Elects the leader, gives a value to each key that is read later, and brings the faults back. */
 function openingOf({ leader, compacted, faults }: ClusterState, rest: readonly Line[]): string[] {
-  const keys = new Set(rest.flatMap(({ text }) => / reads (\w+)/.exec(text)?.[1] ?? []));
+  const reads = rest.flatMap(actionsIn).filter((action) => action.kind === 'clientReads');
+  const keys = new Set(reads.flatMap(({ key }) => (key.kind === 'word' ? key.text : [])));
   const writes = [...keys].map((key, at) => `client ${at + 1} writes ${key} = v0 to ${leader}`);
   return [
     `elect ${leader}`,
@@ -91,14 +97,10 @@ function openingOf({ leader, compacted, faults }: ClusterState, rest: readonly L
   ];
 }
 
-/** The nodes that a line may make members. */
-function addedBy({ text }: Line): number[] {
-  const names = /\b(?:add|replace \d+ with|reconfigure to) (\d+|\{.*\})/.exec(text)?.[1] ?? '';
-  return names.match(/\d+/g)?.map(Number) ?? [];
-}
-
-function withLowerIndexes(lines: readonly Line[], by: number, language: Language): readonly Line[] {
-  const lower = (_: string, words: string, index: string): string =>
-    `${words}${Math.max(1, Number(index) - by)}`;
-  return language.valid(lines.map(({ text }) => text.replace(INDEX, lower)));
+/** The nodes that an action may make members. */
+function addedBy(action: Action): number[] {
+  if (action.kind === 'add') return idsOf(action.node);
+  if (action.kind === 'replace') return idsOf(action.by);
+  if (action.kind !== 'reconfigure') return [];
+  return [action.members, action.learners ?? []].flat().flatMap(idsOf);
 }

@@ -1,0 +1,54 @@
+// An edit of a scenario, and the guesses about a scenario's run that aim the edits.
+
+import type { Operand } from '../../dsl/index.ts';
+import { nodesIn } from '../scenario/cluster.ts';
+import type { Line } from '../scenario/language.ts';
+import { numberIn, partsIn } from '../scenario/parts.ts';
+import { nodesNamedBy } from '../scenario/renumber.ts';
+import { actionOf, type Scenario, verbOf } from '../scenario/scenario.ts';
+
+/** A scenario, and how it differs from the one before, such as "`demote 0` for `remove 0`". */
+export interface Edit {
+  readonly scenario: Scenario;
+  readonly what: string;
+}
+
+/** Lines for a sentence. */
+export function quote(lines: readonly string[]): string {
+  return `\`${lines.join('; ')}\``;
+}
+
+export function upTo(count: number): number[] {
+  return Array.from({ length: count }, (_, at) => at);
+}
+
+/** The number of ids in use, which is also the first unused id. */
+export function idsIn(scenario: Scenario): number {
+  return Math.max(nodesIn(scenario), ...scenario.lines.flatMap(nodesNamedBy).map((id) => id + 1));
+}
+
+/** The node that the lines before a place have last made the leader. */
+export function leaderAt({ lines }: Scenario, place: number): number {
+  return (
+    lines
+      .slice(0, place)
+      .flatMap((line) => numberIn(newLeaderOf(line)) ?? [])
+      .at(-1) ?? 0
+  );
+}
+
+function newLeaderOf(line: Line): Operand | undefined {
+  const awaited = partsIn(actionOf(line, 'aim')?.condition).find((part) => !('terms' in part));
+  if (awaited?.kind !== 'compare')
+    return actionOf(line, 'elect')?.node ?? actionOf(line, 'transfer')?.to;
+  const { selector, names, comparison, right } = awaited;
+  const isRole = names[0].text === 'state' && comparison === 'is' && right.kind === 'word';
+  return isRole && right.text === 'leader' ? selector : undefined;
+}
+
+/** The place after the first election, or else the start. */
+export function afterElection({ lines }: Scenario): number {
+  const awaitsLeader = (line: Line): boolean =>
+    verbOf(line) === 'aim' && line.text.includes('leader');
+  return lines.findIndex((line) => verbOf(line) === 'elect' || awaitsLeader(line)) + 1;
+}

@@ -1,0 +1,48 @@
+// Reads and replaces the parts of a statement, at any depth.
+
+import type { Action, Condition, Operand } from '../../dsl/index.ts';
+import { actionText, type Line, NOWHERE } from './language.ts';
+
+export type Part = Action | Condition | Operand;
+
+/** A copy of a tree. A part for which `change` returns nothing is searched for further parts. */
+export function withParts<Tree>(tree: Tree, change: (part: Part) => Part | undefined): Tree {
+  if (typeof tree !== 'object' || tree === null) return tree;
+  if (Array.isArray(tree)) return tree.map((item: unknown) => withParts(item, change)) as Tree;
+  const changed = 'kind' in tree ? change(tree as unknown as Part) : undefined;
+  if (changed !== undefined) return changed as Tree;
+  const fields = Object.entries(tree).map(([key, part]) => [key, withParts<unknown>(part, change)]);
+  return Object.fromEntries(fields) as Tree;
+}
+
+/** All parts of a tree, each before the parts that it contains. */
+export function partsIn(tree: unknown): Part[] {
+  const parts: Part[] = [];
+  withParts(tree, (part) => void parts.push(part));
+  return parts;
+}
+
+/** The text of a line with other parts. A line in which nothing changes keeps its wording. */
+export function textWith(
+  { text, statement }: Line,
+  change: (part: Part) => Part | undefined,
+): string {
+  const { action } = statement;
+  return partsIn(action).some(change) ? actionText(withParts(action, change)) : text;
+}
+
+/** The value of an operand that is a number, whatever its unit. */
+export function numberIn(operand: Operand | null | undefined): number | undefined {
+  return operand?.kind === 'number' ? operand.value : undefined;
+}
+
+export function numberOperand(value: number) {
+  return { kind: 'number', value, text: String(value), span: NOWHERE } as const;
+}
+
+/** A number or a range with other numbers, in the same unit. */
+export function withNumbers(operand: Operand, change: (value: number) => number): Operand {
+  return withParts(operand, (part) =>
+    part.kind === 'number' ? { ...part, ...numberOperand(change(part.value)) } : undefined,
+  );
+}

@@ -1,0 +1,36 @@
+// A scenario as plain text with the times of one run, as threads exchange it.
+
+import { type Line, uncheckedCluster, uncheckedLine } from './language.ts';
+import { actionOf, type Scenario, scenarioText, verbOf } from './scenario.ts';
+
+/** A test as a recorded run without assertions. Stored fuzz sessions have a checksum of these fields. */
+export interface Script {
+  /** The file and line of the test. */
+  readonly place: string;
+  /** The lines up to and including `cluster of`. */
+  readonly head: string;
+  /** Whether the run has stayed within the library's model. */
+  readonly staysInModel: boolean;
+  /** The lines for each statement that ran, and the tick in which it began. The last item stands for the end. */
+  readonly statements: readonly { readonly lines: readonly string[]; readonly tick: number }[];
+}
+
+/** `edit` can replace the lines of each recorded statement. */
+export function scenarioOf(
+  { head, statements }: Script,
+  edit: (lines: readonly Line[], at: number) => readonly Line[],
+): Scenario {
+  const [cluster] = head
+    .split('\n')
+    .flatMap((text) => actionOf(uncheckedLine(text), 'cluster') ?? []);
+  const lines = statements.flatMap((one, at) => edit(one.lines.map(uncheckedLine), at));
+  return { cluster: uncheckedCluster(cluster), lines };
+}
+
+/** A file with a script's header and an edited scenario. Each of `headers` replaces the line with its verb. */
+export function fileOf({ head }: Script, scenario: Scenario, ...headers: string[]): string {
+  const given = headers.map(uncheckedLine);
+  const own = head.split('\n').slice(0, -1).map(uncheckedLine);
+  const above = own.map((line) => (given.find((one) => verbOf(one) === verbOf(line)) ?? line).text);
+  return `${[...above, scenarioText(scenario)].join('\n')}\n`;
+}

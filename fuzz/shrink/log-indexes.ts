@@ -1,0 +1,29 @@
+// Adapts the log indexes in a statement to a run whose logs are shorter.
+
+import type { Operand } from '../../dsl/index.ts';
+import type { Line } from '../scenario/language.ts';
+import { numberIn, partsIn, textWith, withNumbers } from '../scenario/parts.ts';
+import { nodesNamedBy } from '../scenario/renumber.ts';
+import { actionOf } from '../scenario/scenario.ts';
+
+/** The first log index that a line compacts to, corrupts, or has as a bound in a condition. */
+export function logIndexIn(line: Line): Operand | undefined {
+  const named = actionOf(line, 'compact')?.to ?? actionOf(line, 'corruptEntry')?.index;
+  // `compact` without an index has the index 0.
+  if (named !== undefined)
+    return numberIn(named) && nodesNamedBy(line).length === 1 ? named : undefined;
+  for (const part of partsIn(line.statement)) {
+    if (part.kind !== 'compare' || part.comparison === 'is' || part.comparison === 'is not')
+      continue;
+    if (part.names.at(-1)?.text.endsWith('Index') && part.right.kind === 'number')
+      return part.right;
+  }
+  return undefined;
+}
+
+export function withLowerIndex(line: Line, by: number): string {
+  const index = logIndexIn(line);
+  return textWith(line, (part) =>
+    part === index ? withNumbers(index, (value) => Math.max(1, value - by)) : undefined,
+  );
+}

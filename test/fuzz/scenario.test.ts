@@ -1,0 +1,51 @@
+// Edits read the statement of a line, so they do not mistake one kind of number for another.
+
+import { expect, test } from 'vitest';
+import { siblingEdits } from '../../fuzz/neighbours/siblings.ts';
+import { uncheckedLine } from '../../fuzz/scenario/language.ts';
+import { withNodes } from '../../fuzz/scenario/renumber.ts';
+import { fileOf, scenarioOf, type Script } from '../../fuzz/scenario/script.ts';
+import { withLowerIndex } from '../../fuzz/shrink/log-indexes.ts';
+import { CORE } from '../../sim/index.ts';
+
+function scriptOf(...lines: string[]): Script {
+  const head = 'edition 0.9\nplan\nseed 7\ncluster of 3 with preVote off';
+  return { place: 'a.raft:1', head, staysInModel: true, statements: [{ lines, tick: 0 }] };
+}
+
+test('a file keeps the lines of its scenario, even a line that is no statement', () => {
+  const script = scriptOf('elect 0', 'demote -1');
+  const scenario = scenarioOf(script, (lines) => lines);
+  expect(fileOf(script, scenario, 'seed 8')).toBe(
+    'edition 0.9\nplan\nseed 8\ncluster of 3 with preVote off\nelect 0\ndemote -1\n',
+  );
+});
+
+test.each([
+  ['crash n1 for 1', 'crash {1 3} for 1'],
+  ['after 2 ticks: cut {0 1} -> 2', 'after 2 ticks: cut {0 1 3} -> 2'],
+  ['reconfigure to {} through 0', 'reconfigure to {} through 0'],
+])('a twin of node 1 turns `%s` into `%s`', (line, expected) => {
+  expect(withNodes(uncheckedLine(line), (id) => (id === 1 ? [1, 3] : id))).toBe(expected);
+});
+
+test.each([
+  ['compact 4 to 7', 'compact 4 to 5'],
+  ['compact 4', 'compact 4'],
+  ['when 4.commitIndex >= 2: crash 4', 'when 4.commitIndex >= 1: crash 4'],
+  ['tick until 1.lastIndex >= 4.lastIndex', 'tick until 1.lastIndex >= 4.lastIndex'],
+])('logs with two entries less turn `%s` into `%s`', (line, expected) => {
+  expect(withLowerIndex(uncheckedLine(line), 2)).toBe(expected);
+});
+
+test.each([
+  ['disk 2 slow 4..8 for 9', ['disk 2 slow 1..2 for 9', 'disk 2 slow 16..32 for 9']],
+  ['tick 2 8 times', []],
+  ['client 1 cas x from 6 to 7', []],
+])('the siblings of `%s` are %j', (line, expected) => {
+  const edits = siblingEdits(
+    scenarioOf(scriptOf(line), (lines) => lines),
+    CORE.about,
+  );
+  expect(edits.flat().map(({ scenario }) => scenario.lines[0].text)).toEqual(expected);
+});
