@@ -227,7 +227,9 @@ export class OperandChecker {
         ? `nodes are numbered from 0, so there is no node ${value.text}`
         : `there is no node ${shown}; this cluster ${has}`;
     const known = last === 0 ? 'the node 0' : `a node from 0 to ${last}`;
-    const hint = `use ${known}, or a larger \`cluster of\``;
+    const index = nodeIndex(operandText(value)) ?? Infinity;
+    const joining = index < this.limits.nodes ? `; \`add ${index}\` starts a new node` : '';
+    const hint = `use ${known}, or a larger \`cluster of\`${joining}`;
     this.accept('no-such-node', value.span, message, hint);
   }
 
