@@ -13,6 +13,11 @@ export interface Operation {
   readonly to: NodeId | null;
   /** Whether the client follows redirects, and asks another node if it gets no response. */
   readonly redirects: boolean;
+  /**
+   * Whether the client asks `to` again if it gets no response, and also in `retry`.
+   * @internal
+   */
+  readonly isPinned?: boolean;
 }
 
 /** Why a request certainly had no effect. `cas-mismatch`: its condition did not hold. */
@@ -132,8 +137,9 @@ export class Client {
     const last = this.ended.at(-1);
     if (last === undefined) return 0;
     const { sequence } = last.request;
-    const { ask, redirects } = last.operation;
-    this.queue.unshift({ operation: { ask, to: null, redirects }, sequence, submittedAt: now });
+    const { ask, redirects, isPinned } = last.operation;
+    const operation = isPinned === true ? last.operation : { ask, to: null, redirects };
+    this.queue.unshift({ operation, sequence, submittedAt: now });
     return sequence;
   }
 
@@ -165,7 +171,8 @@ export class Client {
     } else if (outstanding.operation.redirects && now >= outstanding.retryAt) {
       // There was no response, or the node knew no leader, so ask another one.
       if (outstanding.refused === null) this.likelyLeader = NOBODY;
-      outstanding.chosen = nodeAfter(nodes, outstanding.chosen);
+      if (outstanding.operation.isPinned !== true)
+        outstanding.chosen = nodeAfter(nodes, outstanding.chosen);
       outstanding.target = outstanding.chosen;
       this.redirects = 0;
       this.send(outstanding, now, patience, out);

@@ -4,13 +4,12 @@ import type { Ask, Ended, Refusal } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
 import { endpointName, type Lack, refusedText } from '../../sim/index.ts';
 import type { Warnings } from '../warnings/warnings.ts';
-import type { Condition, Statement, Predicate } from '../syntax/ast.ts';
+import type { Statement, Predicate } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
-import { reachable } from '../syntax/each-statement.ts';
-import type { TestCase } from '../syntax/test-case.ts';
 import type { Place } from './frames.ts';
 import { type LegalRefusal, legalRefusalOf, stands } from './legal-refusals.ts';
 import { errorOf, PendingRequests, refusalOf } from './pending.ts';
+import { requiredPredicates } from './required-predicates.ts';
 import type { Problem } from './result.ts';
 import type { RunState } from './run.ts';
 import { numberOf, textOf } from './scope.ts';
@@ -160,23 +159,6 @@ export class Operations {
       return error === 'timed-out' && (asked.state === 'waiting') !== asked.not;
     });
   }
-}
-
-const required = new WeakMap<TestCase, readonly Predicate[]>();
-
-/** The predicates about clients and events that the checks and waits of a test want to be true. */
-function requiredPredicates(test: TestCase): readonly Predicate[] {
-  const affirmed = (condition: Condition): readonly Predicate[] => {
-    if ('terms' in condition) return condition.terms.flatMap(affirmed);
-    return condition.kind === 'client' || condition.kind === 'event' ? [condition] : [];
-  };
-  const predicates =
-    required.get(test) ??
-    reachable(test.statements, test.define).flatMap(({ action }) =>
-      action.kind === 'check' || 'within' in action ? affirmed(action.condition) : [],
-    );
-  required.set(test, predicates);
-  return predicates;
 }
 
 function whyUnknown({ endedAt, refusal }: Ended, error: string): string {

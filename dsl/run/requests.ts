@@ -9,19 +9,20 @@ import type { Run } from './run.ts';
 import { nodesOf, numberOf } from './scope.ts';
 
 /** What every request of a client says. */
-interface Request {
+export interface Request {
   readonly client: NumberOperand;
   readonly to: Operand | null;
   readonly redirects: boolean;
 }
 
 /** Queues what a client asks for. */
-export function ask(request: Request, run: Run, asked: Ask): Problem | undefined {
+export function ask(request: Request, run: Run, asked: Ask, isPinned = false): Problem | undefined {
   const { world } = run;
   const client = numberOf(request.client, run);
   const to = request.to === null ? null : nodesOf(request.to, run)[0];
   if (request.to !== null && to === undefined) return noMatch(request.to, run);
-  submit(world, client, { ask: asked, to: to ?? null, redirects: request.redirects });
+  const operation = { ask: asked, to: to ?? null, redirects: request.redirects };
+  submit(world, client, isPinned ? { ...operation, isPinned } : operation);
   run.outcome.noteRequest(client, run.place);
   return undefined;
 }

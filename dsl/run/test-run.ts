@@ -408,9 +408,11 @@ export class TestRun {
       const departure = departureOf(action, state.world.raft.about);
       if (departure !== undefined) faults.noteDeparture(state.world, departure);
       const watch = outcome.warnings.beginFault(kind?.effect, action, run);
+      const watchSubstitutes = outcome.warnings.beginSubstitutes(kind, action, run);
       const answer = kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;
       if (typeof answer === 'number') outcome.noteRequest(answer, place);
       else if (answer === undefined) watch?.();
+      if (typeof answer !== 'object') watchSubstitutes?.();
       return answer;
     } catch (error) {
       if (!(error instanceof Unsupported) || error instanceof CannotContinue) throw error;

@@ -99,12 +99,13 @@ export function untilRead(value: string, awaited: Awaited): Wait {
       };
     }
     const key = operation.ask.kind === 'read' ? operation.ask.query : null;
-    const leader = world.leader();
+    const isStale = operation.ask.kind === 'read' && operation.ask.manner === 'stale';
+    const source = isStale ? answered.answeredBy : world.leader()?.id;
     return {
       message: 'the read returned another value',
       expected: value,
       observed: read === '' ? 'nothing' : read,
-      why: leader === undefined || key === null ? [] : whyValue(world, leader.id, key),
+      why: source === undefined || key === null ? [] : whyValue(world, source, key),
     };
   });
 }

@@ -1,6 +1,7 @@
 import { endpointName, operators } from '../../sim/index.ts';
 import { oneNode, refusal } from '../run/members.ts';
 import { one, statement } from '../syntax/index.ts';
+import { otherSource } from '../warnings/substitutes/of-peers.ts';
 
 export const attach = statement({
   family: 'read-only peers',
@@ -9,6 +10,7 @@ export const attach = statement({
   example: 'attach 5 to 2',
   needs: () => ['read-only-peers'],
   brings: ({ node }) => [node],
+  substitutes: ({ node, to }, run) => otherSource(node, to, run),
   act: ({ node, to }, run) => {
     const source = oneNode(to, run);
     if (typeof source !== 'number') return source;

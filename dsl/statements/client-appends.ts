@@ -2,6 +2,7 @@ import { commandAsk } from '../../sim/index.ts';
 import { ask } from '../run/requests.ts';
 import { textOf } from '../run/scope.ts';
 import { askedTo, client, redirects, statement, value, valueCalled } from '../syntax/index.ts';
+import { otherNode } from '../warnings/substitutes/of-requests.ts';
 import { TO_NODE } from './shared-options.ts';
 
 export const clientAppends = statement({
@@ -22,6 +23,7 @@ export const clientAppends = statement({
   also: {
     'CLIENT append~ VALUE to [key] ITEM [VIA]': 'CLIENT appends VALUE to ITEM VIA',
   },
+  substitutes: otherNode,
   act: (said, run) => {
     const [key, value] = [textOf(said.key, run), textOf(said.value, run)];
     return ask(said, run, commandAsk({ kind: 'append', key, value }));

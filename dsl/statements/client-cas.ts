@@ -2,6 +2,7 @@ import { commandAsk } from '../../sim/index.ts';
 import { ask } from '../run/requests.ts';
 import { textOf } from '../run/scope.ts';
 import { askedTo, client, redirects, statement, valueCalled } from '../syntax/index.ts';
+import { otherNode } from '../warnings/substitutes/of-requests.ts';
 import { TO_NODE } from './shared-options.ts';
 
 export const clientCas = statement({
@@ -27,6 +28,7 @@ export const clientCas = statement({
     'CLIENT (cas | compare-and-swap~/compare-and-set~ | compare~ and swap~/set~) [key] ITEM [,/from/:/=] VALUE [to/,/->/=>/with] VALUE2 [VIA]':
       'CLIENT cas ITEM from VALUE to VALUE2 VIA',
   },
+  substitutes: otherNode,
   act: (said, run) => {
     const [key, value] = [textOf(said.key, run), textOf(said.value, run)];
     const from = textOf(said.expected, run);

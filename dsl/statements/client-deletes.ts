@@ -2,6 +2,7 @@ import { commandAsk } from '../../sim/index.ts';
 import { ask } from '../run/requests.ts';
 import { textOf } from '../run/scope.ts';
 import { askedTo, client, redirects, statement, valueCalled } from '../syntax/index.ts';
+import { otherNode } from '../warnings/substitutes/of-requests.ts';
 import { TO_NODE } from './shared-options.ts';
 
 export const clientDeletes = statement({
@@ -25,5 +26,6 @@ export const clientDeletes = statement({
       VIA,
     }) => `${CLIENT || `client ${WHO}`} deletes ${USED} ${VIA}`,
   },
+  substitutes: otherNode,
   act: (said, run) => ask(said, run, commandAsk({ kind: 'delete', key: textOf(said.key, run) })),
 });

@@ -16,6 +16,7 @@ import {
 import { REDIRECTS } from './shared-options.ts';
 import { operandText } from '../syntax/operands.ts';
 import { readsThroughLog } from '../../sim/index.ts';
+import { otherMethod, otherNode } from '../warnings/substitutes/of-requests.ts';
 
 export const clientReads = statement({
   family: 'clients',
@@ -37,7 +38,7 @@ export const clientReads = statement({
     'by index': 'insists on ReadIndex',
     'by lease': 'uses the leader’s lease; needs `leaseReads on`',
     stale: 'reads the node’s local state, which is not checked',
-    'from NODE': 'asks this node first',
+    'from NODE': 'asks this node first; since edition 1.0, a `stale` read asks no other',
     ...REDIRECTS,
   },
   example: 'client 1 reads x',
@@ -62,14 +63,30 @@ export const clientReads = statement({
     by.accept('not-after-colon', expecting.span, message, hint);
   },
   needs: ({ how }, about, edition) => {
-    if (how?.kind === 'stale') return ['inner-state'];
+    if (how?.kind === 'stale') return [];
     if (how === null && readsThroughLog(about, edition)) return [];
     return how?.manner === 'lease' ? ['reads', 'lease-reads'] : ['reads'];
   },
+  substitutes: (said, run) => [
+    ...otherNode(said, run, said.how?.kind === 'stale'),
+    ...(said.how?.kind === 'by' ? [otherMethod(said, said.how.manner, run)] : []),
+  ],
   act: (said, run) => {
     const manner = said.how?.kind === 'by' ? said.how.manner : (said.how?.kind ?? 'index');
     const answer = nextAnswer(numberOf(said.client, run), run.world);
-    const problem = ask(said, run, { kind: 'read', query: textOf(said.key, run), manner });
+    // The reads of random runs expect no value, and move on as in earlier editions, also once they are recorded.
+    const isDrawn = said.expecting === null && (run.state.isPlan || run.place.isGenerated === true);
+    const isPinned =
+      manner === 'stale' &&
+      said.to !== null &&
+      !isDrawn &&
+      run.world.edition.pinsStaleReads === true;
+    const problem = ask(
+      said,
+      run,
+      { kind: 'read', query: textOf(said.key, run), manner },
+      isPinned,
+    );
     if (problem !== undefined || said.expecting === null) return problem;
     const value = textOf(said.expecting, run);
     return run.wait(untilRead(value, answer));

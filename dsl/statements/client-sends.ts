@@ -4,6 +4,7 @@ import { textOf } from '../run/scope.ts';
 import { askedTo, client, redirects, statement, valueCalled } from '../syntax/index.ts';
 import { TO_NODE } from './shared-options.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { otherNode } from '../warnings/substitutes/of-requests.ts';
 
 export const clientSends = statement({
   family: 'clients',
@@ -29,6 +30,7 @@ export const clientSends = statement({
       { 'repeat NUMBER times\nCLIENT sends a\nend': '' },
     ),
   },
+  substitutes: otherNode,
   act: (said, run) =>
     ask(said, run, commandAsk({ kind: 'value', value: textOf(said.command, run) })),
 });

@@ -4,6 +4,7 @@ import { textOf } from '../run/scope.ts';
 import { askedTo, client, redirects, statement, value, valueCalled } from '../syntax/index.ts';
 import { TO_NODE } from './shared-options.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { otherNode } from '../warnings/substitutes/of-requests.ts';
 
 export const clientWrites = statement({
   family: 'clients',
@@ -32,6 +33,7 @@ export const clientWrites = statement({
     'WRITER PAIR ,/and PAIR2': 'WRITER writes PAIR\nWRITER writes PAIR2',
     '(CHECK | eventually) WRITER PAIR [VIA]': 'WRITER writes PAIR VIA\neventually WRITER got ok',
   },
+  substitutes: otherNode,
   act: (said, run) => {
     const [key, value] = [textOf(said.key, run), textOf(said.value, run)];
     return ask(said, run, commandAsk({ kind: 'write', key, value }));

@@ -18,6 +18,7 @@ import { FOR } from './shared-options.ts';
 import { ofNodes, downtime } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { nodeEffect, growth } from '../warnings/effects/on-nodes.ts';
+import { keptOutAfterStop } from '../warnings/substitutes/of-starts.ts';
 
 const part = either({
   term: ['term'],
@@ -88,6 +89,7 @@ export const crash = statement({
       needsRunning: true,
     });
   },
+  substitutes: keptOutAfterStop,
   act: ({ nodes, how, kept }, run) => {
     if (!kept) return eachNode(nodes, run, 'runs', (id) => CRASHES[how ?? 'now'](run.world, id));
     const keep = (id: number): boolean => faults.crashKeeping(run.world, id, partsIn(kept, run));

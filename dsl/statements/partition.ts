@@ -7,6 +7,7 @@ import { FOR } from './shared-options.ts';
 import { cuts, linksAround } from '../run/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { linksOfNodes, cutEffect } from '../warnings/effects/on-links.ts';
+import { otherGroup } from '../warnings/substitutes/of-peers.ts';
 
 export const partition = statement({
   family: 'network',
@@ -63,6 +64,7 @@ export const partition = statement({
         run,
       ),
     ),
+  substitutes: ({ groups }, run) => otherGroup(groups, run),
   act: ({ groups }, run) => {
     const membersOf = (group: readonly Operand[]): number[] =>
       group.flatMap((one) => coveredBy(one, run));

@@ -3,6 +3,7 @@ import { eachNode } from '../run/each-node.ts';
 import { numberOf } from '../run/scope.ts';
 import { after, count, laterFlag, nodes, optional, statement } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
+import { keptOut } from '../warnings/substitutes/of-starts.ts';
 
 export const restart = statement({
   family: 'nodes',
@@ -38,6 +39,7 @@ export const restart = statement({
     'restart NODES from/with [its/their] disk~/snapshot~/log~/storage/data': 'restart NODES',
   },
   effect: 'no-fault',
+  substitutes: ({ nodes, after }, run) => keptOut(nodes, after, run),
   act: ({ nodes, isShorter, after }, run) => {
     const delay = after === null ? 0 : numberOf(after, run);
     const start = (id: number): boolean => faults.restart(run.world, id, delay);

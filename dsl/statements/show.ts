@@ -104,7 +104,9 @@ export function shownLines(shown: Shown, scope: Scope): readonly string[] {
       const count = shown.count === null ? TRACE_DEFAULT : numberOf(shown.count, scope);
       // A library's log may have real times, which no golden line could match.
       const events = world.trace?.events.filter(({ said }) => said === undefined) ?? [];
-      return eventLines(events.slice(-count)).map(printable);
+      const lines = eventLines(events.slice(-count)).map(printable);
+      if (world.edition.showsKeptOutNodes === true) return lines;
+      return lines.map((line) => line.replace('is kept out by its host:', 'refuses to serve:'));
     }
     case 'request':
       return requestLines(shown.client, shown.sequence, scope);

@@ -2,6 +2,7 @@ import { faults } from '../../sim/index.ts';
 import { downtime, ofNodes } from '../run/changes.ts';
 import { eachNode } from '../run/each-node.ts';
 import { duration, nodes, oneOf, optional, statement } from '../syntax/index.ts';
+import { keptOutAfterStop } from '../warnings/substitutes/of-starts.ts';
 import { FOR } from './shared-options.ts';
 
 export const shutDown = statement({
@@ -17,6 +18,7 @@ export const shutDown = statement({
   needs: ({ how }) => (how === null ? [] : ['shutdown']),
   changes: ({ nodes }, run) => ofNodes(nodes, run, downtime),
   effect: 'at-once',
+  substitutes: keptOutAfterStop,
   act: ({ nodes, how }, run) => {
     const { world, place } = run;
     if (how === null && world.edition.shutsDownCleanly !== true) {

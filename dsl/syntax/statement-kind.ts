@@ -5,7 +5,7 @@ import type { Change } from '../run/changes.ts';
 import type { Problem } from '../run/result.ts';
 import type { Run } from '../run/run.ts';
 import type { Scope } from '../run/scope.ts';
-import type { Effect } from '../warnings/effects/probe.ts';
+import type { Effect, Probe } from '../warnings/effects/probe.ts';
 import type { Operand } from './ast.ts';
 import type { Span } from './diagnostics.ts';
 import type { OperandChecker } from './operand-checker.ts';
@@ -53,6 +53,8 @@ export interface StatementKind<T> {
   changes?(fields: T, run: Scope): readonly Change[];
   /** How a run shows that its fault took effect. A test gets a note if it never did. */
   readonly effect?: Effect<T> | undefined;
+  /** How a run shows that it got another node or method than it names. Called just before it acts. */
+  substitutes?(fields: T, run: Run): readonly Probe[];
   /** What an implementation must be able to do for it, or its adapter must report. */
   needs?(fields: T, about: Implementation, edition: World['edition']): readonly Requirement[];
   /** Nodes that it brings into the cluster. */

@@ -97,10 +97,12 @@ export const several = valueOf('NODES', 'node', operandText, (one, by) => by.nod
 export const set = valueOf('{NODE …}', 'node', operandText, (one, by) => by.nodesIn(one));
 
 /** Exactly one node, which may not exist yet. */
-export const one = valueOf('NODE', 'node', operandText, (operand, by) => {
+export const one = valueOf('NODE', 'node', operandText, checkOneNode);
+
+export function checkOneNode(operand: Operand, by: OperandChecker): void {
   by.node(operand);
   checkSingle(operand, by);
-});
+}
 
 /** The node that is asked; null lets the operator find the leader. */
 export const through = shared(optional(after('through', one)));

@@ -6,7 +6,8 @@ import type { TestCase } from '../syntax/test-case.ts';
 
 /** A warning about a statement. */
 export interface Remark {
-  readonly kind: 'unknown-outcome' | 'no-effect' | 'already-true' | 'cannot-fail' | 'ambiguous';
+  readonly kind:
+    'unknown-outcome' | 'no-effect' | 'already-true' | 'cannot-fail' | 'ambiguous' | 'substitute';
   /** The rest of a sentence that begins with the statement. */
   readonly message: string;
   /** What to do about it. */
@@ -60,6 +61,11 @@ export function noEffect(reason: string): Remark {
     message: `changed nothing: ${reason}`,
     hint: 'correct or delete it, or add `# keep: REASON`',
   };
+}
+
+/** The remark that a statement got another node or method than it names. `change` names the words that prevent that. */
+export function substitute(message: string, change: string): Remark {
+  return { kind: 'substitute', message, hint: `${change}, or add \`# keep: REASON\`` };
 }
 
 /** The remark that a check cannot fail. */

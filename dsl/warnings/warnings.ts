@@ -9,10 +9,12 @@ import type { Run, RunState } from '../run/run.ts';
 import { ticksOf } from '../run/scope.ts';
 import type { Action, Condition, Operand, Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
+import type { StatementKind } from '../syntax/statement-kind.ts';
 import { keyOf, selectorText, whyCertain } from './certain.ts';
 import { FaultWatch, type Noted } from './effects/fault-watch.ts';
 import type { Effect } from './effects/probe.ts';
 import { cannotFail, type Warning, warningAt, isKept, noEffect, type Remark } from './warning.ts';
+import { oneOfSeveral } from './substitutes/of-variables.ts';
 import { awaitsWrite, targetOf } from './targets.ts';
 import { byCommands } from './unsent.ts';
 
@@ -49,6 +51,8 @@ export class Warnings {
   private misread: Noted | null = null;
   /** Null until the test has written a fault. */
   private faults: FaultWatch | null = null;
+  /** Null until a line could get another node or method than it names. */
+  private substitutes: FaultWatch | null = null;
 
   constructor(state: RunState) {
     this.state = state;
@@ -66,6 +70,7 @@ export class Warnings {
     copy.endedAt = this.endedAt;
     copy.misread = this.misread;
     copy.faults = this.faults?.copyFor(state.world) ?? null;
+    copy.substitutes = this.substitutes?.copyFor(state.world) ?? null;
     return copy;
   }
 
@@ -78,6 +83,7 @@ export class Warnings {
     const { previous } = this;
     this.previous = place;
     this.faults?.begin(place);
+    this.substitutes?.begin(place);
     this.hasRules ||= action.kind === 'whenever';
     if (frames.depth > 1 || place.isInside === true) {
       const count = (this.counts.get(statement) ?? 0) + 1;
@@ -105,6 +111,19 @@ export class Warnings {
     const ticks =
       'duration' in action && action.duration !== null ? ticksOf(action.duration, run) : 0;
     return () => (this.faults ??= new FaultWatch(world)).add(place, probes, ticks);
+  }
+
+  /** Like `beginFault`, for the node and the method that a statement names. */
+  beginSubstitutes(
+    kind: StatementKind<unknown> | undefined,
+    action: Action,
+    run: Run,
+  ): (() => void) | undefined {
+    const { place, world } = run;
+    if (this.state.isPlan || place.isGenerated === true) return undefined;
+    const probes = [...oneOfSeveral(action, run), ...(kind?.substitutes?.(action, run) ?? [])];
+    if (probes.length === 0) return undefined;
+    return () => (this.substitutes ??= new FaultWatch(world)).add(place, probes, 0);
   }
 
   /** Notes that the outcome of an operation is not known. */
@@ -144,6 +163,7 @@ export class Warnings {
     const notes = misread !== null && verdict === 'failed' ? [misread] : [];
     if (faults !== null && verdict !== 'skipped')
       notes.push(...faults.caveats().filter(({ place }) => !isKept(place, test)));
+    if (verdict === 'passed') notes.push(...this.substituted());
     const caveats = notes
       .slice(0, WARNINGS_MAX)
       .map(({ place, remark }) => warningAt(place, remark, test))
@@ -173,7 +193,13 @@ export class Warnings {
       for (const noted of this.faults?.idle() ?? [])
         if (!found.has(noted.place.statement)) found.set(noted.place.statement, noted);
     }
-    return this.warningsOf([...found.values()]);
+    const isStrict = this.state.world.edition.failsOnSubstitutes === true;
+    return this.warningsOf([...found.values(), ...(isStrict ? this.substituted() : [])]);
+  }
+
+  /** One execution with a substitute is enough. */
+  private substituted(): readonly Noted[] {
+    return this.substitutes?.caveats().filter(({ place }) => !isKept(place, this.state.test)) ?? [];
   }
 
   /** In the order of their lines, and without those that the test accepts. */
@@ -186,9 +212,8 @@ export class Warnings {
         const warning = warningAt(place, remark, test);
         // One of the values of a `for` line is often the neutral one.
         const isVaried = test.variables.size > 0 && warning.statement.includes('$');
-        return isKept(place, test) || (isVaried && !this.certain.has(place.statement))
-          ? []
-          : warning;
+        const isCertain = remark.kind === 'substitute' || this.certain.has(place.statement);
+        return isKept(place, test) || (isVaried && !isCertain) ? [] : warning;
       });
   }
 

@@ -108,6 +108,12 @@ export interface Edition {
   readonly awaitsUncommittedBacklog?: boolean;
   /** A torn write that is atomic and changes the adapter's `state` leaves no intact entry. */
   readonly keepsEntriesWithState?: boolean;
+  /** A written `stale` read with `from` asks only that node. Otherwise it moves on if the node is silent. */
+  readonly pinsStaleReads?: boolean;
+  /** A strict run fails on a line that got another node or method than it names. Otherwise the line only gets a note. */
+  readonly failsOnSubstitutes?: boolean;
+  /** `show trace` says that the host keeps a node with lost data out. Otherwise the node "refuses to serve". */
+  readonly showsKeptOutNodes?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -200,6 +206,9 @@ const EDITION_1_0: Edition = {
   ...EDITION_0_9,
   name: '1.0',
   rejectsMisreadings: true,
+  pinsStaleReads: true,
+  failsOnSubstitutes: true,
+  showsKeptOutNodes: true,
 };
 
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {

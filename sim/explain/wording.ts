@@ -43,7 +43,7 @@ const NODES = {
   fenced: ([node]: Names, { tick, reason }: Stop) =>
     `${node} has been fenced off since tick ${tick}: ${reason}`,
   corrupt: ([node]: Names, { tick, reason }: Stop) =>
-    `${node} has refused to serve since tick ${tick}: ${reason}`,
+    `${node} has been kept out by its host since tick ${tick}: ${reason}`,
   down: ([node]: Names, { tick, reason, restartAt }: Stop & Numbers<'restartAt'>) =>
     `${node} has been down since tick ${tick} (${reason})${restartAt > 0 ? `, and restarts in tick ${restartAt}` : ''}`,
   paused: ([node]: Names, { tick }: Tick) => `${node} has been paused since tick ${tick}`,

@@ -31,7 +31,7 @@ import { StateMachine } from './state-machine.ts';
 
 /**
  * Whether a node runs. `wiped`: it came back without its disk and stays out until it is added as a
- * new member. `corrupt`: what was durable is damaged, and it refuses to serve. `fenced`: an
+ * new member. `corrupt`: what was durable is damaged, and its host keeps it out. `fenced`: an
  * operator stopped it during a recovery, and it does not start until it is wiped. `absent`: it
  * has never been started.
  */

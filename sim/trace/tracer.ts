@@ -63,7 +63,7 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   retired({ id, reason, condition }: Server): void {
-    this.note(id, 'refuse', `refuses to serve: ${reason}`, { kind: 'stop', condition });
+    this.note(id, 'refuse', `is kept out by its host: ${reason}`, { kind: 'stop', condition });
   }
 
   faulted(endpoint: Endpoint, code: string, text: string): void {

@@ -109,7 +109,7 @@ const FAULTS: readonly Claim[] = [
     (w, [id]) => !w.node(id).isUp && w.faults(/^(crash|start)$/, id).length === 0,
   ],
   [
-    'n# has (?:been out|been fenced off|refused to serve) since tick #: .*',
+    'n# has (?:been out|been fenced off|been kept out by its host) since tick #: .*',
     (w, [id, tick]) => stopped(w, id, tick),
   ],
   [

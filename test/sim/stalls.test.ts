@@ -76,7 +76,7 @@ describe('no leader', () => {
     }
     run(world, 60);
     expect(explainStall(world)[0]).toMatchInlineSnapshot(
-      `"only 1 of 3 voters is running, but 2 are needed; n1 has refused to serve since tick 15: entry 1 on its disk does not fit its checksum; n2 has refused to serve since tick 15: entry 1 on its disk does not fit its checksum"`,
+      `"only 1 of 3 voters is running, but 2 are needed; n1 has been kept out by its host since tick 15: entry 1 on its disk does not fit its checksum; n2 has been kept out by its host since tick 15: entry 1 on its disk does not fit its checksum"`,
     );
   });
 
@@ -358,7 +358,7 @@ describe('convergence is not checked, and says why, when', () => {
     expect(world.nodes.every(({ isLive }) => isLive)).toBe(true);
     for (const id of [1, 2]) faults.crash(world, id);
     expect(excuseOf(world)).toMatchInlineSnapshot(
-      `"only 1 of 3 voters is running, but 2 are needed; n1 has refused to serve since tick 25: entry 2 on its disk does not fit its checksum; n2 has refused to serve since tick 25: entry 2 on its disk does not fit its checksum"`,
+      `"only 1 of 3 voters is running, but 2 are needed; n1 has been kept out by its host since tick 25: entry 2 on its disk does not fit its checksum; n2 has been kept out by its host since tick 25: entry 2 on its disk does not fit its checksum"`,
     );
   });
 
@@ -423,7 +423,7 @@ describe('convergence is not checked, and says why, when', () => {
     faults.corrupt(world, 1, 2);
     faults.crash(world, 1);
     expect(excuseOf(world)).toMatchInlineSnapshot(
-      `"no voter is running; n1 has refused to serve since tick 25: entry 2 on its disk does not fit its checksum"`,
+      `"no voter is running; n1 has been kept out by its host since tick 25: entry 2 on its disk does not fit its checksum"`,
     );
   });
 

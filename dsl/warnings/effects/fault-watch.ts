@@ -1,5 +1,5 @@
-// Passes the events of a run to the probes of the faults that its scenario names. It listens only
-// while a probe is open, so other runs pay nothing.
+// Passes the events of a run to the probes that watch for faults or for substitutes. It listens
+// only while a probe is open, so other runs pay nothing.
 
 import type { Listener, World } from '../../../sim/index.ts';
 import type { Place } from '../../run/frames.ts';
@@ -142,6 +142,8 @@ export class FaultWatch {
       writing: (server) => this.show('writing', server),
       crashing: (server) => this.show('crashing', server),
       started: (server) => this.show('started', server),
+      readAllowed: (server, read) => this.show('readAllowed', { server, read }),
+      requestEnded: (ended) => this.show('ended', ended),
       tickEnded: () => {
         this.show('tick', null);
         this.review();

@@ -1,5 +1,6 @@
 // How a statement declares the effect of its fault: as probes, which watch the run from that statement on.
 
+import type { Ended } from '../../../core/client/index.ts';
 import type { Packet, Sending, Server, World } from '../../../sim/index.ts';
 import type { Place } from '../../run/frames.ts';
 import type { Scope } from '../../run/scope.ts';
@@ -30,6 +31,9 @@ export interface Signs {
   readonly advanced: Server;
   readonly crashing: Server;
   readonly started: Server;
+  readonly readAllowed: { readonly server: Server; readonly read: Server['reads'][number] };
+  /** A client's request has its outcome. */
+  readonly ended: Ended;
 }
 
 export type Diversion = Sending | 'clogged' | 'paused';

@@ -1,0 +1,53 @@
+// Nodes that end up with other peers than their line names.
+
+import { endpointName, type World } from '../../../sim/index.ts';
+import { namedNodes } from '../../run/members.ts';
+import type { Scope } from '../../run/scope.ts';
+import type { Operand } from '../../syntax/ast.ts';
+import { operandText } from '../../syntax/operands.ts';
+import type { Probe } from '../effects/probe.ts';
+import { type Remark, substitute } from '../warning.ts';
+
+/** A read-only peer turns to another source before the named one has answered. */
+export function otherSource(node: Operand, to: Operand, scope: Scope): readonly Probe[] {
+  const [[peer], [source]] = [namedNodes(node, scope), namedNodes(to, scope)];
+  const delivered: Probe['on']['delivered'] = (_, packet) => {
+    if (packet.kind !== 'fetch-response' || packet.to !== peer) return false;
+    return packet.from === source;
+  };
+  const state = (world: World): Remark | false => {
+    const role = world.node(peer).core?.role;
+    if (role?.kind !== 'read-only' || role.source === source) return false;
+    const [name, named, other] = [peer, source, role.source].map(endpointName);
+    return substitute(
+      `copied nothing from ${named}: ${name} turned to ${other} before ${named} had answered`,
+      `name a source that ${name} can reach`,
+    );
+  };
+  return [{ on: { delivered, state } }];
+}
+
+/**
+ * Of two groups of a partition that match a node, the later one counts. That is the point of
+ * `partition all | 0`, but takes n2 from its own group in `partition 2 | followers`.
+ */
+export function otherGroup(
+  groups: readonly (readonly Operand[])[],
+  scope: Scope,
+): readonly Probe[] {
+  return groups.flatMap((group, offset) => {
+    const later = groups.slice(offset + 1).flat();
+    return group
+      .flatMap((one) => (one.kind === 'set' ? one.items : [one]))
+      .flatMap((one) => {
+        const ids = namedNodes(one, scope);
+        const taker = later.findLast((other) => namedNodes(other, scope).includes(ids[0]));
+        if (ids.length !== 1 || taker === undefined) return [];
+        const remark = substitute(
+          `put ${endpointName(ids[0])} only into the later group, because \`${operandText(taker)}\` also matches it`,
+          'name each node in one group',
+        );
+        return { on: { state: () => remark } };
+      });
+  });
+}

@@ -1,0 +1,85 @@
+// Requests that another node answers, and reads that take another method, than their line names.
+
+import { NOBODY, type NodeId, type RequestId } from '../../../core/index.ts';
+import { endpointName, isSameRequest, type Server, type World } from '../../../sim/index.ts';
+import type { Request } from '../../run/requests.ts';
+import { nodesOf, numberOf, type Scope } from '../../run/scope.ts';
+import type { Probe, Signs } from '../effects/probe.ts';
+import { type Remark, substitute } from '../warning.ts';
+
+/** A client follows a redirect, or asks the next node when the named one is silent. */
+export function otherNode(said: Request, scope: Scope, isStale = false): readonly Probe[] {
+  if (said.to === null || !said.redirects) return [];
+  const [named] = nodesOf(said.to, scope);
+  const own = nextRequest(said, scope);
+  const ended = (_: World, { request, answeredBy }: Signs['ended']): boolean | Remark => {
+    if (!isSameRequest(request, own)) return false;
+    return (
+      answeredBy === named || answeredBy === NOBODY || answeredInstead(answeredBy, named, isStale)
+    );
+  };
+  // A write that the named node has accepted has got that node, even if the next leader completes it.
+  const isAccepted = (world: World): boolean => {
+    const { proposals, unplaced } = world.node(named);
+    return [proposals, unplaced].some((waiting) =>
+      waiting.some(
+        ({ packet }) => packet.ask.kind === 'command' && isSameRequest(packet.request, own),
+      ),
+    );
+  };
+  return [{ on: { ended, state: isAccepted, crashing: isAccepted } }];
+}
+
+function answeredInstead(by: NodeId, named: NodeId, isStale: boolean): Remark {
+  const name = endpointName(named);
+  const change = isStale
+    ? 'change the test to `edition 1.0`'
+    : 'write `without redirects` after the node';
+  return substitute(
+    `was answered by ${endpointName(by)}, not by ${name}`,
+    `${change} to ask only ${name}`,
+  );
+}
+
+/** A lease read falls back to ReadIndex, or a library with leases uses them for every read. */
+export function otherMethod(said: Request, named: 'index' | 'lease', scope: Scope): Probe {
+  const own = nextRequest(said, scope);
+  return {
+    on: {
+      readAllowed: (world, { server, read }) => {
+        if (!isSameRequest(read.packet.request, own)) return false;
+        if (named === 'lease') return unusedLease(world, server, own);
+        return read.manner === 'lease' && FORCED_LEASE;
+      },
+      ended: (_, { request }) => isSameRequest(request, own),
+    },
+  };
+}
+
+const FORCED_LEASE = substitute(
+  'was a lease read, like every read of this library while `leaseReads` is on',
+  'start the cluster `with leaseReads off`',
+);
+
+function unusedLease({ checks }: World, server: Server, request: RequestId): Remark | false {
+  const { name, options, core } = server;
+  if (!options.leaseReads)
+    return substitute(
+      `used no lease, because \`leaseReads\` is off on ${name}`,
+      'start the cluster `with leaseReads on`',
+    );
+  // A library does not report its lease. A delay alone may be due to its disk.
+  if (core?.role.kind !== 'leader' || checks.staleReads.isAtOnce(server)) return false;
+  const start = checks.reads.startOf(request);
+  if (start === undefined || !checks.reads.isConfirmed(core, start)) return false;
+  return substitute(
+    `did not rely on a lease: ${name} answered only after a quorum had confirmed it as leader`,
+    'let the leader gain a lease first, as with `tick 1 timeout`',
+  );
+}
+
+/** The id of the request that a statement is about to make. */
+function nextRequest(said: Request, scope: Scope): RequestId {
+  const client = numberOf(said.client, scope);
+  return { client, sequence: (scope.world.clients.get(client)?.newestSequence ?? 0) + 1 };
+}

@@ -1,0 +1,86 @@
+// Starts that the simulated host prevents, so that the Raft under test never sees the node's disk.
+
+import type { NodeId } from '../../../core/index.ts';
+import type { Server, World } from '../../../sim/index.ts';
+import { namedNodes } from '../../run/members.ts';
+import { requiredPredicates } from '../../run/required-predicates.ts';
+import type { Run } from '../../run/run.ts';
+import { nodesOf, type Scope, ticksOf } from '../../run/scope.ts';
+import type { Operand } from '../../syntax/ast.ts';
+import type { TestCase } from '../../syntax/test-case.ts';
+import type { Probe } from '../effects/probe.ts';
+import { type Remark, substitute } from '../warning.ts';
+
+/** Nodes are to start now, or after a delay. */
+export function keptOut(
+  selectors: readonly Operand[],
+  delay: Operand | null,
+  run: Run,
+): readonly Probe[] {
+  const ticks = delay === null ? 0 : ticksOf(delay, run);
+  return selectors.flatMap((one) => nodesOf(one, run)).map((id) => nextStart(id, ticks, run));
+}
+
+/** Nodes stop, and with a `for` are to start again. */
+export function keptOutAfterStop(
+  { nodes, duration }: { readonly nodes: readonly Operand[]; readonly duration: Operand | null },
+  run: Run,
+): readonly Probe[] {
+  return duration === null ? [] : keptOut(nodes, duration, run);
+}
+
+/** All stopped nodes are to start. After a random run, the test cannot know which have lost data. */
+export function anyKeptOut(run: Run): readonly Probe[] {
+  if (run.state.randomRuns > 0) return [];
+  return run.world.nodes.filter(({ core }) => core === null).map(({ id }) => nextStart(id, 0, run));
+}
+
+/** Watches the start of a node within so many ticks, from now or from when it stops. */
+function nextStart(id: NodeId, ticks: number, run: Run): Probe {
+  const { incarnation } = run.world.node(id);
+  const {
+    variables,
+    world: { now },
+    state: { test },
+  } = run;
+  const state = (world: World): boolean | Remark => {
+    const server = world.node(id);
+    if (server.incarnation === incarnation) return false;
+    const hint = hintFor(server);
+    if (hint === undefined) return true;
+    if (expectedStates(id, test, { world, variables }).includes(server.condition)) return true;
+    return substitute(
+      `did not start ${server.name}: the host kept the node out, because ${server.reason}`,
+      hint,
+    );
+  };
+  const lasts = (world: World): boolean => {
+    const { core, since } = world.node(id);
+    return ticks > 0 && (core !== null || world.now <= Math.max(now, since) + ticks);
+  };
+  return { on: { state }, lasts };
+}
+
+/** Undefined if the host does not keep the node out. */
+function hintFor({ id, condition, disk }: Server): string | undefined {
+  if (condition === 'wiped')
+    return 'start the cluster `with unsafe rejoin` to run the node on its empty disk';
+  if (condition === 'fenced') return 'leave the node out of `fencing`';
+  if (condition !== 'corrupt') return undefined;
+  return disk.hasLost
+    ? `write \`restart ${id} with shorter log\` to run the node without the lost entries`
+    : `no Raft gets a record with a wrong checksum, so expect that with \`check ${id}.state is corrupt\``;
+}
+
+/** A test with `check 1.state is wiped` says itself that the node stays out. */
+function expectedStates(id: NodeId, test: TestCase, scope: Scope): readonly string[] {
+  return requiredPredicates(test).flatMap((predicate) => {
+    if (predicate.kind !== 'compare') return [];
+    const { selector, names, comparison, right } = predicate;
+    if (names[0]?.text.toLowerCase() !== 'state' || comparison !== 'is' || right.kind !== 'word')
+      return [];
+    // A node that is out has no role to name it by.
+    const isRole = selector.kind === 'word' && !/^(?:n\d+|all)$/i.test(selector.text);
+    return !isRole && namedNodes(selector, scope).includes(id) ? right.text.toLowerCase() : [];
+  });
+}
