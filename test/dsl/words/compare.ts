@@ -77,7 +77,7 @@ export function compareWords(
   while (!run.advance(1000));
   const { verdict, failure } = run.result();
   if (verdict !== 'passed')
-    differences.set('verdict', `seed ${run.seed}: ${verdict}, ${failure?.message}`);
+    differences.set('verdict', `seed ${run.seed}: ${verdict}, ${failure?.message ?? ''}`);
 
   const cluster = new TracedCluster(
     world.trace?.events ?? [],

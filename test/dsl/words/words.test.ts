@@ -18,7 +18,7 @@ it.each([
   ['property', PROPERTIES, [...NODE_PROPERTIES.map(({ name }) => name), STATE_MACHINE, 'own']],
   ['event', EVENTS, vocabulary.EVENTS],
 ])('every %s has a second definition in definitions.ts, or a reason', (_, defined, words) => {
-  expect(Object.keys(defined).sort()).toEqual(words.toSorted());
+  expect(new Set(Object.keys(defined))).toEqual(new Set(words));
   expect(Object.values(defined)).not.toContain('');
 });
 
