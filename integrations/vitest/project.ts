@@ -1,6 +1,7 @@
 // What the project file means for the tests of a file. The plugin uses it only if it has an edition, because it was once ignored.
 
 import { resolve } from 'node:path';
+import { BuildRecord } from '../../apps/system/code/build-record.ts';
 import { sourcePathsOf } from '../../apps/system/code/code.ts';
 import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
 import { nearProject, outsideProject } from '../../apps/system/project-search.ts';
@@ -33,8 +34,11 @@ hint: add "edition": "${NEWEST_EDITION}" there (see docs/reference/upgrading.md)
   }
   const project = readProjectFile(folder, true);
   const { adapter, known } = project;
+  // Each run builds, so a file that each build writes would start runs for ever.
+  const generated = new BuildRecord(folder).read()?.generated ?? [];
+  const sources = sourcePathsOf(project, folder).filter((file) => !generated.includes(file));
   return {
     tested: { adapter, known, project, projectEdition },
-    sources: sourcePathsOf(project, folder).map((file) => resolve(folder, file)),
+    sources: sources.map((file) => resolve(folder, file)),
   };
 }

@@ -63,6 +63,14 @@ test('the files of a run share one build', async () => {
   expect(readFileSync(join(folder, 'builds'), 'utf8')).toBe('..');
 });
 
+test('a source that each build writes again is not watched', async () => {
+  const build = `node -e "fs.writeFileSync('made.js', '')"`;
+  const folder = project({ edition: '0.9', build, sources: ['*.js'] }, 'cluster of 1\ntick 1\n');
+  useOddLibrary('no-entry');
+  await run(folder);
+  expect(use(folder).sources).toEqual([join(folder, 'raft.js')]);
+});
+
 test('a cancelled test ends its build', async () => {
   const build = `node -e "fs.writeFileSync('begun', ''), setInterval(Date, 1000)"`;
   const [folder, cancel] = [project({ edition: '0.9', build }), new AbortController()];
