@@ -117,7 +117,8 @@ class Assembly {
     if (open.f === 'scan' && type === 'ok') this.remarks.scans += 1;
     if (open.f === 'scan' && f === 'read') return;
     const { operations, first, line } = open;
-    if (open.f !== f) {
+    // Only its steps may have shown that a call is a transaction, and a failure need not repeat them.
+    if (open.f !== f && (open.f !== 'txn' || type === 'ok')) {
       return this.remarks.refuse(
         at,
         `${nameOf(process)} returns from a ${f}, but line ${line} calls ${open.f}`,
@@ -127,6 +128,7 @@ class Assembly {
       operation.returnedAt = event.stamp.time;
       if (type === 'fail') operation.outcome = 'fail';
     }
+    if (type === 'fail' && event.foundNoKey && operations.length === 1) readNil(operations[0]);
     if (type !== 'ok') return;
     const steps = this.stepsOf(event);
     if (this.remarks.problem !== undefined) return;
@@ -344,6 +346,14 @@ class Assembly {
       }
     }
   }
+}
+
+/** A read or a cas that fails on a missing key has changed nothing, and has seen nil. */
+function readNil(operation: Draft): void {
+  if (operation.call.kind !== 'read' && operation.call.kind !== 'cas') return;
+  operation.call = { kind: 'read' };
+  operation.outcome = 'ok';
+  operation.versions = undefined;
 }
 
 function isSameCall(a: HistoryCall, b: HistoryCall): boolean {

@@ -3,6 +3,7 @@
 // "Faster linearizability checking via P-compositionality".
 
 import { findRevisionContradiction } from './contradictions.ts';
+import { type FirstValue, startsOf } from './model.ts';
 import { isRelevant, type HistoryOperation } from './operation.ts';
 import { isRegister, prepare } from './prepare.ts';
 import { type Budget, search, searchLikelyOrders, type Verdict } from './search.ts';
@@ -43,12 +44,21 @@ export function checkHistory(
   operations: readonly HistoryOperation[],
   budget: number = HISTORY_STEPS_MAX,
 ): HistoryCheck {
+  return checkFrom('nil', operations, budget);
+}
+
+/** As `checkHistory`, for keys that begin as `first` says. */
+export function checkFrom(
+  first: FirstValue,
+  operations: readonly HistoryOperation[],
+  budget: number,
+): HistoryCheck {
   const groups = byKey(operations);
   const remaining = { left: budget };
   let verdict: Verdict = 'linearizable';
   let window: ViolationWindow | undefined;
   for (const group of groups) {
-    const result = checkKey(group, remaining, budget);
+    const result = checkKey(group, first, remaining, budget);
     if (result === 'linearizable') continue;
     verdict = result === 'unknown' ? result : 'violated';
     window = result === 'unknown' ? undefined : result;
@@ -74,29 +84,31 @@ export function checkHistory(
  */
 function checkKey(
   all: readonly HistoryOperation[],
+  first: FirstValue,
   remaining: Budget,
   windowSteps: number,
 ): ViolationWindow | Exclude<Verdict, 'violated'> {
   const { checked, model } = prepare(all.filter(isRelevant));
+  const starts = startsOf(model, first);
   if (!isRegister(checked)) {
     let plain: ViolationWindow | undefined;
-    const result = searchLikelyOrders(checked, model, remaining, (stuckAt) => {
-      plain = findPlainWindow(all, checked[stuckAt]);
+    const result = searchLikelyOrders(checked, model, starts, remaining, (stuckAt) => {
+      plain = findPlainWindow(all, checked[stuckAt], first);
       return plain !== undefined;
     });
     if (result.verdict === 'linearizable') return result.verdict;
     for (const suspect of nextReturns(checked, result.stuckAt))
-      plain ??= findPlainWindow(all, suspect);
+      plain ??= findPlainWindow(all, suspect, first);
     if (plain !== undefined) return plain;
     const stuck = checked[result.stuckAt];
     const isProven = result.verdict === 'violated' && !result.hasSkipped;
     if (isProven || isViolatedNear(all, stuck, remaining)) {
-      return findWindow(all, stuck, { left: windowSteps });
+      return findWindow(all, stuck, first, { left: windowSteps });
     }
   }
-  const result = search(checked, model, [model.initial], remaining);
+  const result = search(checked, model, starts, remaining);
   if (result.verdict !== 'violated') return result.verdict;
-  return findWindow(all, checked[result.stuckAt], { left: windowSteps });
+  return findWindow(all, checked[result.stuckAt], first, { left: windowSteps });
 }
 
 /** The most returns that count as near. Each costs a pass over the history. */

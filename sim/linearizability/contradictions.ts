@@ -1,6 +1,7 @@
 // Violations of lists, versions and revisions that one or two operations prove without a search.
 // Source of those for lists: K. Kingsbury and P. Alvaro, "Elle", sections 4.1 and 6.1.
 
+import type { FirstValue } from './model.ts';
 import {
   type HistoryOperation,
   isUpdate,
@@ -28,6 +29,7 @@ export interface Contradiction {
 export function findContradiction(
   prefix: readonly HistoryOperation[],
   culprit: HistoryOperation,
+  start: FirstValue,
 ): Contradiction | undefined {
   if (culprit.outcome !== 'ok') return undefined;
   // The last moments at which the key can have been deleted, and its value replaced.
@@ -40,7 +42,8 @@ export function findContradiction(
     if (operation.call.kind === 'delete') deletedUntil = Math.max(deletedUntil, until);
   }
   const isAppended = prefix.some(({ call }) => call.kind === 'append');
-  const alone = surplusItem(prefix, culprit);
+  // An open first value can contain any item.
+  const alone = start === 'nil' ? surplusItem(prefix, culprit) : undefined;
   if (alone !== undefined) return { culprit, rule: alone };
   const stem = isAppended && culprit.call.kind === 'read' ? stemOf(culprit.result) : undefined;
   const first = itemsOf(culprit.result).at(0);
@@ -48,6 +51,7 @@ export function findContradiction(
     first === undefined ? [] : prefix.filter((each) => itemsAdded(each).includes(first));
   // If one operation alone added its first item, the list has not been replaced since then.
   const isOnSameList = (other: HistoryOperation): boolean =>
+    start === 'nil' &&
     origins.length === 1 &&
     ((origins[0].outcome === 'ok' && precedes(origins[0], other) && precedes(other, culprit)) ||
       stemOf(other.result).startsWith(stemOf(`[${first ?? ''}]`)));

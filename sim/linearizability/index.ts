@@ -4,7 +4,7 @@
 
 export { START } from './assemble.ts';
 export { type OperationWords, windowLines, windowSentence } from './explain.ts';
-export { checkHistory, HISTORY_STEPS_MAX, type HistoryCheck } from './check.ts';
+export { checkFrom, checkHistory, HISTORY_STEPS_MAX, type HistoryCheck } from './check.ts';
 export type { HistoryCall, HistoryOperation, HistoryOutcome, HistoryValue } from './operation.ts';
 export {
   clientsIn,

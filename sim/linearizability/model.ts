@@ -43,4 +43,13 @@ export interface PreparedModel {
   strays(after: number, operation: number): boolean;
   /** Start states that together stand for whatever the object held before these operations. */
   anyStart(): readonly number[];
+  /** As `anyStart`, but each state has a definite value, so an order that the search finds is a real one. */
+  everyStart(): readonly number[];
+}
+
+/** What each key holds before a history: nil, or a value of its own that the history does not name. */
+export type FirstValue = 'nil' | 'open';
+
+export function startsOf(model: PreparedModel, first: FirstValue): readonly number[] {
+  return first === 'nil' ? [model.initial] : model.everyStart();
 }

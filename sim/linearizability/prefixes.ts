@@ -55,6 +55,18 @@ export class Prefixes {
     return this.extended(NIL, stemOf(value));
   }
 
+  /** The numbers of a value and of all values that appends can turn into it, the longest first. */
+  leadingTo(value: HistoryValue): number[] {
+    const isText = value?.startsWith('"') === true;
+    const parts = isText ? value.slice(1, -1).match(/\\u.{4}|\\?./gs) : itemsOf(value);
+    const numbers = [NIL];
+    for (const part of parts ?? []) {
+      const added = isText ? ({ value: `"${part}"`, to: 'text' } as const) : { value: part };
+      numbers.push(this.after(numbers.at(-1) ?? NIL, { kind: 'append', to: 'list', ...added }));
+    }
+    return [this.of(value), ...numbers.reverse()];
+  }
+
   /** The number of a value after an append. */
   after(number: number, call: AppendCall): number {
     const suffix = suffixOf(call);

@@ -47,7 +47,7 @@ export function readCalls(
   const ranks = new Map(times.map((time, offset) => [time, offset + 1]));
   const succeeding = records.filter((record) => hasSuccess(fieldOf(record, 'output')));
   const flagged = new Set(succeeding.map((record) => functionOf(fieldOf(record, 'input'))));
-  const events = records.flatMap((record, offset) => {
+  return records.flatMap((record, offset) => {
     const span = spans[offset];
     if (span === undefined) return [];
     const { line, shown } = places[offset];
@@ -57,10 +57,6 @@ export function readCalls(
       if (!FIELDS.includes(field) && form.kind !== 'nil') remarks.ignore(form.at, theField(name));
     return eventsOf(record, call, end, flagged, remarks);
   });
-  // Then the error is more likely a word for success that we do not know.
-  if (events.length > 0 && !events.some(({ type }) => type === 'ok'))
-    remarks.skip(events[0].at, 'any result, because every `Output` has an error or is unknown');
-  return events;
 }
 
 function spanOf(record: Form, remarks: Remarks): readonly bigint[] | undefined {

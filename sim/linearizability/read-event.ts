@@ -1,6 +1,7 @@
 // Reads the fields of one event, and names those that it does not understand.
 
 import { fieldOf, fieldsOf, type Form, isSet, plainName, wordOf } from './form.ts';
+import { isMissingKey } from './missing-key.ts';
 import {
   type HistoryCall,
   type HistoryOperation,
@@ -31,6 +32,8 @@ export interface Event {
   /** False if a condition did not hold. */
   succeeded: boolean;
   versions: Versions | undefined;
+  /** Whether the operation failed because its key does not exist. */
+  foundNoKey?: true;
   /** What the operation of a call has besides. */
   marks?: Pick<HistoryOperation, 'request' | 'keysOnly' | 'implied'>;
 }
@@ -100,7 +103,7 @@ export function readEvent(form: Form, stamp: Stamp, remarks: Remarks): Event | u
     at,
     process,
     type,
-    f,
+    f: f !== 'scan' && f !== 'cas' && namesFunctions(value) ? 'txn' : f,
     key,
     value,
     stale: false,
@@ -115,6 +118,13 @@ export function readEvent(form: Form, stamp: Stamp, remarks: Remarks): Event | u
 /** Elle needs no `f`, because all its operations are transactions. */
 function areSteps(value: Form | undefined): boolean {
   return value?.kind === 'list' && value.items.every(({ kind }) => kind === 'list');
+}
+
+/** Some tests call a transaction `read` or `write`, as in `:f :write, :value [[:w 5 7]]`. */
+function namesFunctions(value: Form | undefined): boolean {
+  const isStep = (step: Form): boolean =>
+    step.kind === 'list' && step.items.length === 3 && FUNCTIONS.has(wordOf(step.items[0]));
+  return value?.kind === 'list' && value.items.length > 0 && value.items.every(isStep);
 }
 
 /** Adds the optional fields of a map to an event. The caller has read one field of each name in `taken`. */
@@ -136,6 +146,7 @@ export function readFields(
     } else if (form.kind === 'nil' || HARMLESS.test(field)) continue;
     else if (isOrdered && ORDER_FIELDS.includes(field)) continue;
     else if (isAnswered) readField(name, form, event, remarks);
+    else if (REASONS.test(field) && isMissingKey(form)) event.foundNoKey = true;
     else if (!REASONS.test(field) && !KEY_NAMES.includes(field) && isSet(form))
       remarks.ignore(form.at, theField(name));
   }

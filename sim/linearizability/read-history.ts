@@ -1,7 +1,7 @@
 // Reads a history from the text of a file. The text shows its format: JSON or EDN, with one value
 // per event or per operation or one list of them, or the lines of Jepsen's log.
 
-import { assemble } from './assemble.ts';
+import { assemble, START } from './assemble.ts';
 import { type Cursor, fieldOf, type Form, type FormProblem } from './form.ts';
 import type { HistoryOperation } from './operation.ts';
 import { areCallRecords, clientOf, readCalls } from './read-calls.ts';
@@ -84,6 +84,8 @@ export function readHistoryFiles(
       .sort(([, a], [, b]) => a.at - b.at)
       .map(([what, { count, at }]) => ({ what, count, ...source.placeOf(at) }));
   const operations = ignoreNilReads ? all.map(staleIfNil) : all;
+  const lack = whyNoEvidence(events, operations, areCallRecords(forms));
+  if (lack !== undefined) remarks.skip(events.at(0)?.at ?? 0, `any result, because ${lack}`);
   const leftOut = operations.filter(
     ({ stale, outcome, implied }) => stale && outcome === 'ok' && !implied,
   );
@@ -95,6 +97,19 @@ export function readHistoryFiles(
     ignored: listed(remarks.ignored),
     readsLeftOut: leftOut.length + remarks.scans,
   };
+}
+
+/** Every store passes a history without a result that is checked. Undefined if there is such a result. */
+function whyNoEvidence(
+  events: readonly Event[],
+  operations: readonly HistoryOperation[],
+  hasOutputs: boolean,
+): string | undefined {
+  if (!events.some(({ type }) => type === 'ok'))
+    return hasOutputs ? 'every `Output` has an error or is unknown' : 'no operation succeeded';
+  const isEvidence = ({ process, outcome, stale, request }: HistoryOperation): boolean =>
+    process !== START && ['ok', 'mismatch'].includes(outcome) && (!stale || request !== undefined);
+  return operations.some(isEvidence) ? undefined : 'only reads that are left out succeeded';
 }
 
 /** The clients in a text whose operations have their own times. Undefined for the other forms, and for other texts. */

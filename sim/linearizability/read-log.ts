@@ -96,7 +96,7 @@ function readLine(cursor: Cursor, line: string, start: number, skip: number): re
   ];
   if (type === 'invoke' || type === 'ok') {
     items.push(...readValue(cursor, line, start, at + head.length));
-  }
+  } else items.push(...readError(line.slice(skip + head.length), at + head.length));
   return [{ kind: 'map', items, at }];
 }
 
@@ -129,6 +129,13 @@ function readValue(cursor: Cursor, line: string, start: number, at: number): rea
   const rest = text.slice(inLine.at).trim();
   const error = rest === '' ? [] : [ERROR, plain(rest, at + inLine.at)];
   return [VALUE, moved(value, at), ...error];
+}
+
+/** The field `error` of a failure, which follows its value. A log can have any text there, so no text is a mistake. */
+function readError(text: string, at: number): readonly Form[] {
+  const inLine: Cursor = { text, isJson: false, at: 0, problem: undefined };
+  const error = readForm(inLine) && readForm(inLine);
+  return error === undefined ? [] : [ERROR, moved(error, at)];
 }
 
 /** A value with offsets that count from the start of the file. */

@@ -3,13 +3,13 @@
 // Source: github.com/anishathalye/porcupine, porcupine_test.go.
 
 import { fieldOf, type Form, fieldsOf, isSet, nil, plainName, wordOf } from './form.ts';
+import { isMissingKey } from './missing-key.ts';
 import type { Event } from './read-event.ts';
 import { type Remarks, theField } from './remarks.ts';
 
 /** Fields with an error, or with a word for its absence. */
 const ERRORS = /^(?:client)?err(?:or)?(?:s|msg|message|code)?$|^exception$/;
 const NO_ERROR = /^(?:ok|success|none|nil|<nil>|null|noerror)$/;
-const NO_KEY = /^(?:err)?(?:nokey|nosuchkey|(?:key)?notfound)$/;
 /** Flags that say that the client does not know the result. */
 const UNANSWERED = /^(?:unknown|timeout|timedout|persisted|partialresponse)$/;
 /** Flags that say whether the condition of an update held, and in some models whether any operation succeeded. */
@@ -49,7 +49,7 @@ export function readOutput(
   let [isUnknown, isMissing, succeeded] = [false, false, true];
   let unsuccessful: { readonly name: string; readonly form: Form } | undefined;
   for (const { name, field, label, form } of fieldsOf(output)) {
-    if (isRead && ERRORS.test(field) && NO_KEY.test(plainWord(form))) isMissing = true;
+    if (isRead && ERRORS.test(field) && isMissingKey(form)) isMissing = true;
     else if (isFailure(field, form)) isUnknown = true;
     else if (ERRORS.test(field) || (UNANSWERED.test(field) && !isSet(form))) continue;
     else if (SUCCESS.test(field) && isFlag(form, false)) unsuccessful = { name, form };

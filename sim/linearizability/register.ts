@@ -44,6 +44,10 @@ export function registerModel(operations: readonly HistoryOperation[]): Prepared
       written[position] = codes.of(call.to);
     }
   });
+  const anyStart = (): readonly number[] => {
+    const finds = wanted.map((code, position) => (isFinding(kinds[position]) ? code : -1));
+    return distinctStarts(operations, finds, codes.count);
+  };
   return {
     initial: 0,
     learns: false,
@@ -52,10 +56,8 @@ export function registerModel(operations: readonly HistoryOperation[]): Prepared
     spoils: () => false,
     strays: () => false,
     isPast: () => false,
-    anyStart: () => {
-      const finds = wanted.map((code, position) => (isFinding(kinds[position]) ? code : -1));
-      return distinctStarts(operations, finds, codes.count);
-    },
+    anyStart,
+    everyStart: anyStart,
     effects: effectsOf(kinds, wanted, written),
     step: (state, position) => {
       switch (kinds[position]) {

@@ -58,10 +58,11 @@ export function search(
 export function searchLikelyOrders(
   operations: readonly HistoryOperation[],
   model: PreparedModel,
+  starts: readonly number[],
   budget: Budget,
   givesUp: GivesUp,
 ): SearchResult {
-  return new Search(operations, model, budget, givesUp).run([model.initial]);
+  return new Search(operations, model, budget, givesUp).run(starts);
 }
 
 type GivesUp = (stuckAt: number) => boolean;

@@ -81,9 +81,20 @@ export class StoreModel implements PreparedModel {
   }
 
   anyStart(): readonly number[] {
-    const version = this.versionMax === 0 ? 0 : ANY;
-    const modMax = this.hasRevisions ? ANY : 0;
-    return [this.numberOf({ value: ANY, version, modMin: 0, modMax, revision: 0 })];
+    return [this.startWith(ANY)];
+  }
+
+  /** The first value matters only until an operation has found or replaced it. Appends can come before that. */
+  everyStart(): readonly number[] {
+    let settledAt = Number.POSITIVE_INFINITY;
+    for (const operation of this.operations) {
+      const settles = valueFound(operation) !== undefined || valueLeft(operation) !== undefined;
+      if (settles && operation.outcome === 'ok')
+        settledAt = Math.min(settledAt, operation.returnedAt);
+    }
+    const early = this.operations.filter(({ invokedAt }) => invokedAt <= settledAt);
+    const values = [...valuesNamed(early)].flatMap((value) => this.prefixes.leadingTo(value));
+    return [...new Set([...values, UNSEEN])].map((value) => this.startWith(value));
   }
 
   hides(state: number, position: number): boolean {
@@ -135,6 +146,12 @@ export class StoreModel implements PreparedModel {
     if (!respond(next, versions)) return REJECTED;
     if (outcome === 'mismatch' && matches(next, this.compared[position], versions)) return REJECTED;
     return isSame(next, before) ? state : this.numberOf(next);
+  }
+
+  private startWith(value: number): number {
+    const version = this.versionMax === 0 ? 0 : ANY;
+    const modMax = this.hasRevisions ? ANY : 0;
+    return this.numberOf({ value, version, modMin: 0, modMax, revision: 0 });
   }
 
   /** Applies an update to a state. Returns whether it is possible there. */

@@ -16,6 +16,7 @@ export function unpackValues(
   const events = all.filter(
     ({ f, type }) => f !== 'txn' && f !== 'scan' && (type === 'invoke' || type === 'ok'),
   );
+  events.forEach(nestCas);
   const isKeyed = (event: Event): boolean => isPair(event) && event.key === undefined;
   /** Whether the events all fit. If most do, and some cannot be read otherwise, the first other one is a mistake. */
   const follow = (fits: (event: Event) => boolean, first: string): boolean => {
@@ -51,6 +52,14 @@ export function unpackValues(
       event.value = fieldOf(value, 'value');
     }
   }
+}
+
+/** Turns the `[key from to]` of a cas into `[key [from to]]`. */
+function nestCas(event: Event): void {
+  const { f, key, value } = event;
+  if (f !== 'cas' || key !== undefined || value?.kind !== 'list' || value.items.length !== 3) return;
+  const [name, ...items] = value.items;
+  event.value = { ...value, items: [name, { kind: 'list', items, at: items[0].at }] };
 }
 
 function isPair({ f, value, versions }: Event): boolean {

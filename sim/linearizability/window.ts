@@ -3,6 +3,7 @@
 // whatever the others did.
 
 import { type Contradiction, findContradiction } from './contradictions.ts';
+import { type FirstValue, startsOf } from './model.ts';
 import {
   type HistoryOperation,
   type HistoryValue,
@@ -53,7 +54,7 @@ interface Piece {
 /** The remaining operations while the window gets smaller. */
 interface Rest {
   readonly pieces: readonly Piece[];
-  readonly start: ViolationWindow['start'];
+  readonly start: FirstValue | 'any';
   readonly free: readonly HistoryValue[];
 }
 
@@ -64,11 +65,12 @@ interface Rest {
 export function findWindow(
   all: readonly HistoryOperation[],
   culprit: HistoryOperation,
+  first: FirstValue,
   budget: Budget,
 ): ViolationWindow {
-  const plain = findPlainWindow(all, culprit);
+  const plain = findPlainWindow(all, culprit, first);
   if (plain !== undefined) return plain;
-  const { pieces, start } = latestCut(piecesUntil(culprit, all), budget);
+  const { pieces, start } = latestCut(piecesUntil(culprit, all), first, budget);
   const cut = { pieces, start, free: [] };
   if (isRegister(all)) {
     const small = withoutNeedless(cut, culprit, removable, budget);
@@ -94,17 +96,19 @@ export function findWindow(
 export function findPlainWindow(
   all: readonly HistoryOperation[],
   culprit: HistoryOperation,
+  first: FirstValue,
 ): ViolationWindow | undefined {
   const prefix = piecesUntil(culprit, all);
   if (!isRegister(all)) {
     const contradiction = findContradiction(
       prefix.map(({ checked }) => checked),
       culprit,
+      first,
     );
     if (contradiction !== undefined) return contradictionWindow(contradiction);
     if (prefix.some(({ shown }) => shown.call.kind === 'append')) return undefined;
   }
-  const kept = plainReason(prefix, culprit);
+  const kept = plainReason(prefix, culprit, first);
   return kept && windowOf(kept, all, culprit);
 }
 
@@ -149,7 +153,7 @@ function windowOf(
     key: culprit.key,
     operations: kept.pieces.map(({ shown }) => shown),
     culprit,
-    start: kept.start,
+    start: kept.start === 'nil' ? 'nil' : 'any',
     free: kept.free,
     sources: all.filter(
       (operation) => operation !== culprit && found !== undefined && valueLeft(operation) === found,
@@ -164,14 +168,14 @@ function windowOf(
  * seen or written another value, and every write of the found value had returned before that
  * operation was called. The last such operation explains most.
  */
-function plainReason(prefix: readonly Piece[], culprit: HistoryOperation): Rest | undefined {
+function plainReason(prefix: readonly Piece[], culprit: HistoryOperation, first: FirstValue): Rest | undefined {
   const found = valueFound(culprit);
   if (found === undefined) return undefined;
   const own = prefix.filter(({ shown }) => shown === culprit);
   const sources = prefix.filter(
     ({ shown, checked }) => shown !== culprit && valueLeft(checked) === found,
   );
-  if (sources.length === 0 && found !== null) return { pieces: own, start: 'nil', free: [] };
+  if (first === 'nil' && sources.length === 0 && found !== null) return { pieces: own, start: 'nil', free: [] };
   let lastSourceReturn = Number.NEGATIVE_INFINITY;
   for (const { checked } of sources) {
     if (checked.outcome === 'unknown') return undefined;
@@ -214,7 +218,7 @@ function opened(operation: HistoryOperation): HistoryOperation | undefined {
 }
 
 /** The shortest end of the prefix that no order explains, whatever the register held before it. */
-function latestCut(prefix: readonly Piece[], budget: Budget): Pick<Rest, 'pieces' | 'start'> {
+function latestCut(prefix: readonly Piece[], first: FirstValue, budget: Budget): Pick<Rest, 'pieces' | 'start'> {
   const cutAt = (length: number): readonly Piece[] => cutBefore(prefix, prefix.length - length);
   const isLongEnough = (length: number): boolean =>
     isViolated({ pieces: cutAt(length), start: 'any', free: [] }, budget);
@@ -222,7 +226,7 @@ function latestCut(prefix: readonly Piece[], budget: Budget): Pick<Rest, 'pieces
   while (length < prefix.length && !isLongEnough(length)) length *= 2;
   if (length >= prefix.length) {
     length = prefix.length;
-    if (!isLongEnough(length)) return { pieces: prefix, start: 'nil' };
+    if (!isLongEnough(length)) return { pieces: prefix, start: first };
   }
   let tooShort = length >> 1;
   while (length - tooShort > 1) {
@@ -248,7 +252,7 @@ function cutBefore(prefix: readonly Piece[], offset: number): readonly Piece[] {
 function isViolated({ pieces, start, free }: Rest, budget: Budget): boolean {
   const freeWrites = free.flatMap((value) => writesOf(value, pieces));
   const { checked, model } = prepare([...freeWrites, ...pieces.map((piece) => piece.checked)]);
-  const starts = start === 'nil' ? [model.initial] : model.anyStart();
+  const starts = start === 'any' ? model.anyStart() : startsOf(model, start);
   return search(checked, model, starts, budget).verdict === 'violated';
 }
 

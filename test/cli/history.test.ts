@@ -58,7 +58,7 @@ describe('verdicts', () => {
     const read = '{"process":1,"type":"invoke","f":"read","value":null}\n';
     expect((await history('a.jsonl', { 'a.jsonl': line + read })).status).toBe(2);
     const keyed = await history('a.jsonl --keyed', { 'a.jsonl': line });
-    expect(keyed.status).toBe(0);
+    expect(keyed.out).toContain('1 unknown result, 1 key');
   });
 });
 

@@ -47,11 +47,12 @@ describe('events', () => {
     ['1: the events of `:admin`', '{:process :admin :type :invoke :f :wipe}'],
   ])('%s is named', (name, text) => expect(resultOf(text).ignored).toEqual(naming(name)));
 
+  const written = '{:type :invoke :process 0 :f :write :value 1}\n{:type :ok :process 0 :f :write}\n';
   test.each([
     write({ time: 9, index: 0, node: 'n1' }, { time: 10, index: 1, error: null }),
-    write({}, { type: 'info', error: 'timeout' }),
-    '{:type :invoke :process 0 :f :write :value 3}\n{:type :info :process 0 :f :write :error ##Inf}',
-    "{:type :invoke :process 0 :f :read}\n{:type :fail :process 0 :error [##NaN #'a/b] :f :read}",
+    write({}) + write({}, { type: 'info', error: 'timeout' }),
+    `${written}{:type :invoke :process 0 :f :write :value 3}\n{:type :info :process 0 :f :write :error ##Inf}`,
+    `${written}{:type :invoke :process 0 :f :read}\n{:type :fail :process 0 :error [##NaN #'a/b] :f :read}`,
     write({ latency: 7 }).replace('7', 'Infinity'),
     '{:process 0 :type :invoke :value [[:append 1 1]]}\n{:process 0 :type :ok :value [[:append 1 1]]}',
   ])('%j needs no remark', (text) => expect(resultOf(text)).toMatchObject(CLEAN));

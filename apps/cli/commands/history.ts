@@ -27,6 +27,7 @@ export function addHistory({ program, host, onStatus }: Setting): void {
     )
     .option('--keyed', 'each value is a pair of a key and a value')
     .option('--initial <value>', 'the value of every key at the start (default: nil)')
+    .option('--any-initial', 'each key can have any value at the start')
     .option('--ignore-nil-reads', 'ignore reads that return nil, as Knossos does')
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', HISTORY_HELP)

@@ -7,7 +7,7 @@ import {
   windowLines,
   windowSentence,
 } from '../../../sim/linearizability/index.ts';
-import { EXIT, type ExitStatus } from '../../system/exit.ts';
+import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { breathe, type Host, writeJson } from '../../system/host.ts';
 import { counted, grouped, printable, quoted, type Style } from '../../../sim/view/index.ts';
 import { paintFor } from '../paint.ts';
@@ -19,6 +19,7 @@ export interface TypedHistoryOptions {
   readonly budget?: number | undefined;
   readonly keyed?: true | undefined;
   readonly initial?: string | undefined;
+  readonly anyInitial?: true | undefined;
   readonly ignoreNilReads?: true | undefined;
   readonly json?: true | undefined;
 }
@@ -37,7 +38,9 @@ export async function historyCommand(
   typed: TypedHistoryOptions,
   host: Host,
 ): Promise<ExitStatus> {
-  const { budget = HISTORY_STEPS_MAX, keyed = false, initial, ignoreNilReads } = typed;
+  const { budget = HISTORY_STEPS_MAX, keyed = false, initial, anyInitial, ignoreNilReads } = typed;
+  if (anyInitial && initial !== undefined)
+    throw new UsageError('--initial and --any-initial contradict each other', 'leave out one of them');
   const histories = await findHistories(paths, host);
   const files = histories.flatMap((history) => history.files);
   const tally: Tally = { linearizable: 0, violated: 0, unknown: 0, unreadable: 0 };
@@ -45,7 +48,7 @@ export async function historyCommand(
   for (const history of histories) {
     await breathe();
     if (host.interrupted.aborted) return EXIT.interrupted;
-    const outcome = judge(history, { keyed, initial, ignoreNilReads }, budget);
+    const outcome = judge(history, { keyed, initial, anyInitial, ignoreNilReads }, budget);
     tally[outcome.kind === 'checked' ? outcome.verdict : 'unreadable'] += 1;
     if (typed.json) writeObjects(history, outcome, typed, host);
     else writeText(history, outcome, typed, style, host);
@@ -65,7 +68,7 @@ function statusOf({ unreadable, violated, unknown }: Tally): ExitStatus {
 function writeText(
   history: FoundHistory,
   outcome: Outcome,
-  { budget = HISTORY_STEPS_MAX, initial, ignoreNilReads }: TypedHistoryOptions,
+  { budget = HISTORY_STEPS_MAX, initial, anyInitial, ignoreNilReads }: TypedHistoryOptions,
   style: Style,
   host: Host,
 ): void {
@@ -81,6 +84,7 @@ function writeText(
   facts.push(counted(keys, 'key'), counted(steps, 'step'));
   if (history.files.length > 1) facts.unshift(counted(history.files.length, 'file'));
   if (initial !== undefined) facts.push(`--initial ${printable(quoted(initial))}`);
+  if (anyInitial) facts.push('--any-initial');
   if (ignoreNilReads) facts.push('--ignore-nil-reads');
   const [mark, said] = {
     linearizable:
@@ -132,7 +136,7 @@ function summaryLine(tally: Tally, files: number, style: Style): string {
 function writeObjects(
   history: FoundHistory,
   outcome: Outcome,
-  { initial, ignoreNilReads }: TypedHistoryOptions,
+  { initial, anyInitial, ignoreNilReads }: TypedHistoryOptions,
   host: Host,
 ): void {
   if (outcome.kind === 'unreadable') {
@@ -149,7 +153,7 @@ function writeObjects(
     file: history.shown,
     ...(history.files.length > 1 && { files: history.files.map((file) => file.shown) }),
     ...rest,
-    ...{ verdict, unknownResults, readsLeftOut, initial, ignoreNilReads, hint },
+    ...{ verdict, unknownResults, readsLeftOut, initial, anyInitial, ignoreNilReads, hint },
     ...skipped,
     ...(ignored.length > 0 && { ignored }),
     ...shown,

@@ -1,7 +1,7 @@
 // The verdict on one history, and the options under which a violation would be none.
 
 import {
-  checkHistory,
+  checkFrom,
   type HistoryCheck,
   type HistoryFile,
   type HistoryReadOptions,
@@ -17,6 +17,11 @@ import { GZIP, SHORTEN, textOfFile } from './text.ts';
 
 /** The characters to which the compressed files of one history may expand together. */
 const EXPANDED_MAX = 100_000_000;
+
+interface Assumptions extends HistoryReadOptions {
+  /** Whether each key can have any value at the start. */
+  readonly anyInitial?: boolean | undefined;
+}
 
 /** The result for a history. */
 export interface Checked {
@@ -37,7 +42,7 @@ export interface Checked {
 export type Outcome =
   Checked | { readonly kind: 'unreadable'; readonly message: string; readonly place: object };
 
-export function judge(history: FoundHistory, options: HistoryReadOptions, budget: number): Outcome {
+export function judge(history: FoundHistory, options: Assumptions, budget: number): Outcome {
   const files: HistoryFile[] = [];
   let expanded = 0;
   for (const file of history.files) {
@@ -50,7 +55,7 @@ export function judge(history: FoundHistory, options: HistoryReadOptions, budget
     }
     files.push({ name: file.shown, text: read.text });
   }
-  const attempt = (tried: HistoryReadOptions): Outcome => checkFiles(files, tried, budget);
+  const attempt = (tried: Assumptions): Outcome => checkFiles(files, tried, budget);
   const first = attempt(options);
   if (first.kind === 'unreadable') return first;
   const outcome = { ...first, ignored: [...first.ignored, ...watchesOf(history)] };
@@ -58,7 +63,7 @@ export function judge(history: FoundHistory, options: HistoryReadOptions, budget
   const isPart = files.length === 1 && outcome.unit === 'events' && isOfClient(history.files[0]);
   const hint = isPart
     ? 'if other clients have files of their own, name the folder that has all of them'
-    : hintFor(outcome.check.window, options, attempt);
+    : (hintFor(outcome.check.window, options, attempt) ?? openHint(outcome.check.window, options, attempt));
   return { ...outcome, hint };
 }
 
@@ -69,7 +74,7 @@ function watchesOf({ watches = [] }: FoundHistory): readonly Unchecked[] {
 
 function checkFiles(
   files: readonly HistoryFile[],
-  options: HistoryReadOptions,
+  options: Assumptions,
   budget: number,
 ): Outcome {
   const read = readHistoryFiles(files, options);
@@ -81,7 +86,8 @@ function checkFiles(
   const { operations, unit, unchecked, ignored = [], readsLeftOut = 0 } = read;
   const recorded = operations.filter(({ process, implied }) => process !== START && !implied);
   const unknownResults = recorded.filter(({ outcome }) => outcome === 'unknown').length;
-  const check = { ...checkHistory(operations, budget), operations: recorded.length };
+  const first = options.anyInitial === true ? 'open' : 'nil';
+  const check = { ...checkFrom(first, operations, budget), operations: recorded.length };
   const verdict =
     check.verdict === 'linearizable' && unchecked.length > 0 ? 'unknown' : check.verdict;
   return {
@@ -96,18 +102,26 @@ function checkFiles(
   };
 }
 
+/** A window that has no order from any value cannot be explained by the first one. */
+function openHint({ start }: ViolationWindow, options: Assumptions, attempt: (options: Assumptions) => Outcome): string | undefined {
+  if (start === 'any' || options.initial !== undefined) return undefined;
+  const outcome = attempt({ ...options, anyInitial: true });
+  if (outcome.kind === 'unreadable' || outcome.check.verdict !== 'linearizable') return undefined;
+  return 'there is no violation if keys had values before the history began, as after an earlier run; to assume that, add --any-initial';
+}
+
 /** Names options only if the history is linearizable with them. */
 function hintFor(
   { culprit, start }: ViolationWindow,
-  options: HistoryReadOptions,
-  attempt: (options: HistoryReadOptions) => Outcome,
+  options: Assumptions,
+  attempt: (options: Assumptions) => Outcome,
   reasons: readonly string[] = [],
   words: readonly string[] = [],
 ): string | undefined {
   const found = valueFound(culprit);
   // A response with a version says for certain whether its key is missing.
   if (found === undefined || culprit.versions !== undefined) return undefined;
-  let tried: HistoryReadOptions;
+  let tried: Assumptions;
   if (found === null && culprit.call.kind === 'read' && options.ignoreNilReads !== true) {
     tried = { ...options, ignoreNilReads: true };
     reasons = [...reasons, 'a read of nil says nothing, as in Knossos'];
