@@ -13,11 +13,14 @@ import { fieldsOf, type Line, type Printed, type Workspace } from './workspace.t
 
 export type Part = (user: Workspace) => void | Promise<void>;
 
-const ADAPTER = 'node adapter/main.mjs';
+export const ADAPTER = 'node adapter/main.mjs';
 export const FORGETFUL = 'node adapter/forgetful.mjs';
 export const CAMPAIGN = 'fuzz -j 1 -n 200 --ticks 100 --out campaign';
 export const FAILURES = 'fuzz -j 1 -n 25 -p crash --no-shrink --out failures --adapter';
 export const FORGETFUL_RUNS = 'fuzz -j 1 -n 12 -p crash --ticks 300 --no-shrink --no-cause';
+export const LISTED = ['--known', 'known.json', '--adapter', FORGETFUL];
+export const ADAPTER_SESSION =
+  'fuzz -j 1 -n 40 -p crash --ticks 100 --out with-adapter/progress --adapter';
 export const LAB = 'lab course --runs 2 --out lab';
 
 const FUZZ_FIELD = 'JSON field of fuzz';
@@ -139,9 +142,8 @@ export const PARTS: Record<string, Part> = {
   },
   action: observeAction,
   known(user) {
-    const listed = ['--known', 'known.json', '--adapter', FORGETFUL];
-    runs(user, 'known', 'run known failing.raft one-write.raft --no-cause', ...listed);
-    session(user, 'known', `${FORGETFUL_RUNS} --out known-out`, ...listed);
+    runs(user, 'known', 'run known failing.raft one-write.raft --no-cause', ...LISTED);
+    session(user, 'known', `${FORGETFUL_RUNS} --out known-out`, ...LISTED);
   },
   lists(user) {
     // Their libraries are not here. On the built-in Raft, a case that was read is reported as stale.
@@ -163,6 +165,23 @@ export const PARTS: Record<string, Part> = {
       const merged = user.whitewater(`merge shards/${name} --out merged-${name}`);
       totals(user, `shards ${name}`, merged);
     }
+  },
+  'with-adapter'(user) {
+    const continued = user.whitewater(ADAPTER_SESSION, ADAPTER);
+    user.gives(
+      'continued session: runs that are not repeated',
+      continued.of('campaign')[0]?.resumed,
+    );
+    totals(user, 'continued session', continued);
+    if (!existsSync(user.path('shards'))) return;
+    const merge = (folder: string, ...more: string[]): void =>
+      totals(
+        user,
+        folder,
+        user.whitewater(`merge ${folder} --no-cause --out merged/${folder}`, ...more),
+      );
+    merge('shards/failing', '--adapter', FORGETFUL);
+    merge('with-adapter/shards', ...LISTED);
   },
   etcd(user) {
     buildEtcd(user);

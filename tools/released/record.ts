@@ -1,7 +1,6 @@
 // Records the corpus of a release: what it ships, what it writes, and what all of that gives.
 
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync } from 'node:child_process';
 import {
   cpSync,
   existsSync,
@@ -17,10 +16,11 @@ import { transformSync } from 'esbuild';
 import { globSync } from 'tinyglobby';
 import type * as Whitewater from '../../index.ts';
 import type * as Data from '../../apps/web/data/index.ts';
-import { EDITION_NAMES } from '../../sim/index.ts';
+import { EDITION_NAMES, isNewer } from '../../sim/index.ts';
 import { CORPORA, observe, releases } from './corpus.ts';
 import { programOf } from './declarations.ts';
 import { CAMPAIGN, FAILURES, FORGETFUL, FORGETFUL_RUNS, LAB, PARTS } from './parts.ts';
+import { interruptSession, writeAdapterSessions, writeShards } from './record-sessions.ts';
 import { type Observed, Workspace } from './workspace.ts';
 
 const TICKETS = 210;
@@ -52,14 +52,15 @@ export async function record(project: string, corpora: string): Promise<string> 
     for (const name of names) rmSync(user.path(name), { recursive: true, force: true });
   };
   remove('changes.jsonl', 'types', 'scenarios', 'programs', 'campaign', 'failures', 'server-data');
-  remove('known.json', 'known', 'shards', 'course', 'lab');
+  remove('known.json', 'known', 'shards', 'course', 'lab', 'with-adapter');
   copyShipped(user);
   packAdapters(user);
   await writeStored(user);
   writeKnown(user);
   writeShards(user);
   writeLab(user);
-  await interruptSession(user);
+  await interruptSession(user, 'campaign', CAMPAIGN.split(' '));
+  await writeAdapterSessions(user);
   remove('node_modules', 'types', 'adapters', 'known-out', 'course');
 
   const later = new Workspace(user.folder, project);
@@ -119,7 +120,7 @@ async function writeStored(user: Workspace): Promise<void> {
   const { stdout } = user.node(user.command, ...FAILURES.split(' '), FORGETFUL, '--json');
   const implementation = /:on=([^:]+)/.exec(stdout)?.[1];
   // Each edition that a replay id can have is frozen.
-  const editions = EDITION_NAMES.filter((name) => name !== '0.1');
+  const editions = EDITION_NAMES.filter((name) => name !== '0.1' && !isNewer(name, user.version));
   const tickets = Array.from({ length: TICKETS + ADAPTER_TICKETS }, (_, count) => {
     const profile = RANDOM_PROFILES[count % RANDOM_PROFILES.length];
     const edition = editions[count % editions.length];
@@ -174,15 +175,6 @@ function writeKnown(user: Workspace): void {
   writeFileSync(user.path('edition.txt'), `${of('campaign')[0].edition}\n`);
 }
 
-function writeShards(user: Workspace): void {
-  for (const index of [1, 2]) {
-    const shard = (name: string) => `--shard ${index}/2 --out shards/${name}/${index}`;
-    user.whitewater(`fuzz -j 1 -n 9 --ticks 100 --coverage ${shard('passing')}`);
-    user.whitewater(`${FORGETFUL_RUNS} ${shard('failing')} --adapter`, FORGETFUL);
-  }
-  for (const name of globSync('shards/**/*.raft', { cwd: user.folder })) rmSync(user.path(name));
-}
-
 /** A results folder with two saved failures, and the student's code after one of them was fixed. */
 function writeLab(user: Workspace): void {
   const layOut = (...bugs: string[]): void => {
@@ -198,19 +190,4 @@ function writeLab(user: Workspace): void {
   // The adapter is built again, and `.gitignore` would keep the folder out of the repository.
   for (const name of user.list('lab').filter((one) => one !== 'failures'))
     rmSync(user.path(`lab/${name}`), { recursive: true });
-}
-
-async function interruptSession(user: Workspace): Promise<void> {
-  // A stop can come before the first run, so each attempt waits longer.
-  for (let waitMs = 1000; waitMs < 60_000; waitMs *= 1.3) {
-    const limit = { timeout: Math.round(waitMs), killSignal: 'SIGINT' } as const;
-    const words = [user.command, ...CAMPAIGN.split(' ')];
-    await once(
-      spawn(process.execPath, words, { cwd: user.folder, stdio: 'ignore', ...limit }),
-      'exit',
-    );
-    const saved = existsSync(user.path('campaign')) ? user.list('campaign', '.progress.json') : [];
-    if (saved.some((name) => /"totals":\{"runs":[1-9]/.test(user.read(`campaign/${name}`)))) return;
-  }
-  throw new Error(`\`whitewater ${CAMPAIGN}\` left no progress when it was interrupted`);
 }
