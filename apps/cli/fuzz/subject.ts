@@ -1,7 +1,13 @@
 // What a fuzz session tests: the built-in Raft, a planted bug or an adapter, with a list of known findings.
 
 import { basename, resolve } from 'node:path';
-import { type Implementation, nameOf, REPORTS } from '../../../sim/index.ts';
+import {
+  type Capability,
+  type Implementation,
+  isNewer,
+  nameOf,
+  REPORTS,
+} from '../../../sim/index.ts';
 import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
 import { loadPlanting } from '../../system/clone.ts';
 import { checksumOfLibraries, codeOf } from '../../system/code/code.ts';
@@ -61,7 +67,9 @@ export async function loadSubject(
   if (known?.version === 1) await known.verify(host.interrupted);
   const listed =
     patterns &&
-    checksumOf(patterns.map(({ path: _path, site: _site, line: _line, ...rest }) => rest));
+    checksumOf(
+      patterns.map(({ path: _path, alsoAt: _alsoAt, site: _site, line: _line, ...rest }) => rest),
+    );
   if (options.verifiesLater !== true) await known?.verify(host.interrupted);
   // It was only asked what it is: the threads have their own.
   raft?.end();
@@ -73,22 +81,33 @@ export async function loadSubject(
   return { modules, tested: { ...given, patterns }, names, sources, libraries };
 }
 
-export async function identityOf({ modules, names }: Subject): Promise<Identity> {
+/** The identity that a release of Whitewater gives a subject. */
+export async function identityOf(
+  { modules, names }: Subject,
+  version = packageVersion(),
+): Promise<Identity> {
   const { bug, implementation } = names;
   const about = modules.raft?.about;
   const edits = bug === null ? null : (await loadPlanting()).loadBug(bug).edits;
   const name = bug === null ? (implementation ?? 'the core') : `the bug ${basename(bug)}`;
   const checksum = checksumOf(
-    [name, about === undefined ? null : declaredIn(about), edits],
+    [name, about === undefined ? null : declaredIn(about, version), edits],
     (_key, value) => (value instanceof Set ? [...(value as Set<string>)].sort() : value),
   );
-  return { version: packageVersion(), name, checksum };
+  return { version, name, checksum };
 }
 
+/** Capabilities that Whitewater also derives for an unchanged adapter, each with the release that began to do so. */
+const DERIVED_SINCE: Readonly<Partial<Record<Capability, string>>> = { 'first-election': '0.9.0' };
+
 /** Without the later fields that say nothing new, so that the shards of each release have the same checksum. */
-function declaredIn({ reports, failOn, waivers, model, ...older }: Implementation): object {
+function declaredIn(
+  { reports, failOn, waivers, model, ...older }: Implementation,
+  version: string,
+): object {
   return {
     ...older,
+    can: new Set([...older.can].filter((one) => !isNewer(DERIVED_SINCE[one] ?? version, version))),
     warnsOfRejectedWrites: undefined,
     ...(reports !== undefined && reports.size < REPORTS.length && { reports }),
     ...(failOn !== 'convention' && { failOn }),

@@ -105,7 +105,7 @@ async function lackingFor(
   const own = await identityOf(subject);
   const [ours, theirs] = [own, whole.identity].map(identityText);
   // Shards of an earlier version name their edition, so their scenarios run the same here.
-  const isSame = identityText({ ...own, version: whole.identity.version }) === theirs;
+  const isSame = identityText(await identityOf(subject, whole.identity.version)) === theirs;
   if (isSame && subject.names.known === whole.campaign.known) return null;
   const needed = typedLine('', { ...placeholdersOf(whole), builtIn: project !== undefined }).trim();
   if ((adapter ?? bug ?? known) === undefined) return needed;
