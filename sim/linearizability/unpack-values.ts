@@ -57,7 +57,8 @@ export function unpackValues(
 /** Turns the `[key from to]` of a cas into `[key [from to]]`. */
 function nestCas(event: Event): void {
   const { f, key, value } = event;
-  if (f !== 'cas' || key !== undefined || value?.kind !== 'list' || value.items.length !== 3) return;
+  if (f !== 'cas' || key !== undefined || value?.kind !== 'list' || value.items.length !== 3)
+    return;
   const [name, ...items] = value.items;
   event.value = { ...value, items: [name, { kind: 'list', items, at: items[0].at }] };
 }

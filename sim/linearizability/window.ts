@@ -168,14 +168,19 @@ function windowOf(
  * seen or written another value, and every write of the found value had returned before that
  * operation was called. The last such operation explains most.
  */
-function plainReason(prefix: readonly Piece[], culprit: HistoryOperation, first: FirstValue): Rest | undefined {
+function plainReason(
+  prefix: readonly Piece[],
+  culprit: HistoryOperation,
+  first: FirstValue,
+): Rest | undefined {
   const found = valueFound(culprit);
   if (found === undefined) return undefined;
   const own = prefix.filter(({ shown }) => shown === culprit);
   const sources = prefix.filter(
     ({ shown, checked }) => shown !== culprit && valueLeft(checked) === found,
   );
-  if (first === 'nil' && sources.length === 0 && found !== null) return { pieces: own, start: 'nil', free: [] };
+  if (first === 'nil' && sources.length === 0 && found !== null)
+    return { pieces: own, start: 'nil', free: [] };
   let lastSourceReturn = Number.NEGATIVE_INFINITY;
   for (const { checked } of sources) {
     if (checked.outcome === 'unknown') return undefined;
@@ -218,7 +223,11 @@ function opened(operation: HistoryOperation): HistoryOperation | undefined {
 }
 
 /** The shortest end of the prefix that no order explains, whatever the register held before it. */
-function latestCut(prefix: readonly Piece[], first: FirstValue, budget: Budget): Pick<Rest, 'pieces' | 'start'> {
+function latestCut(
+  prefix: readonly Piece[],
+  first: FirstValue,
+  budget: Budget,
+): Pick<Rest, 'pieces' | 'start'> {
   const cutAt = (length: number): readonly Piece[] => cutBefore(prefix, prefix.length - length);
   const isLongEnough = (length: number): boolean =>
     isViolated({ pieces: cutAt(length), start: 'any', free: [] }, budget);

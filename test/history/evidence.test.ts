@@ -34,7 +34,10 @@ const FORMATS: Record<string, (event: string[]) => string> = {
 async function check(format: string, operations: string[], ...flags: string[]) {
   const h = `${eventsOf(operations).map(FORMATS[format]).join('\n')}\n`;
   const { out, status } = await whitewater(folderWith({ h }), ['history', 'h', '--json', ...flags]);
-  return { status, ...(JSON.parse(out.split('\n')[0] || '{}') as { verdict?: string; hint?: string }) };
+  return {
+    status,
+    ...(JSON.parse(out.split('\n')[0] || '{}') as { verdict?: string; hint?: string }),
+  };
 }
 
 const NO_KEY = '[:key-does-not-exist "gone"]';

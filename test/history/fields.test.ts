@@ -47,7 +47,8 @@ describe('events', () => {
     ['1: the events of `:admin`', '{:process :admin :type :invoke :f :wipe}'],
   ])('%s is named', (name, text) => expect(resultOf(text).ignored).toEqual(naming(name)));
 
-  const written = '{:type :invoke :process 0 :f :write :value 1}\n{:type :ok :process 0 :f :write}\n';
+  const written =
+    '{:type :invoke :process 0 :f :write :value 1}\n{:type :ok :process 0 :f :write}\n';
   test.each([
     write({ time: 9, index: 0, node: 'n1' }, { time: 10, index: 1, error: null }),
     write({}) + write({}, { type: 'info', error: 'timeout' }),
@@ -88,7 +89,7 @@ describe('an error points at the odd line', () => {
   const json = '{"process":0,"type":"invoke","f":"read"}\n';
 
   test.each([
-    [3, '[key [from to]]', keyed + done('cas', '[7 1 2]')],
+    [3, '[key [from to]]', keyed + done('cas', '[7 1 2 3]')],
     [5, '[key [from to]]', keyed + keyed + done('cas', '[1 2]')],
     [5, '[key value]', keyed + keyed + done('write', '1')],
     [3, '[key value]', keyed + done('read', 'nil', '[7 1]')],

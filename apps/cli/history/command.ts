@@ -40,7 +40,10 @@ export async function historyCommand(
 ): Promise<ExitStatus> {
   const { budget = HISTORY_STEPS_MAX, keyed = false, initial, anyInitial, ignoreNilReads } = typed;
   if (anyInitial && initial !== undefined)
-    throw new UsageError('--initial and --any-initial contradict each other', 'leave out one of them');
+    throw new UsageError(
+      '--initial and --any-initial contradict each other',
+      'leave out one of them',
+    );
   const histories = await findHistories(paths, host);
   const files = histories.flatMap((history) => history.files);
   const tally: Tally = { linearizable: 0, violated: 0, unknown: 0, unreadable: 0 };

@@ -63,7 +63,8 @@ export function judge(history: FoundHistory, options: Assumptions, budget: numbe
   const isPart = files.length === 1 && outcome.unit === 'events' && isOfClient(history.files[0]);
   const hint = isPart
     ? 'if other clients have files of their own, name the folder that has all of them'
-    : (hintFor(outcome.check.window, options, attempt) ?? openHint(outcome.check.window, options, attempt));
+    : (hintFor(outcome.check.window, options, attempt) ??
+      openHint(outcome.check.window, options, attempt));
   return { ...outcome, hint };
 }
 
@@ -72,11 +73,7 @@ function watchesOf({ watches = [] }: FoundHistory): readonly Unchecked[] {
   return [{ what: 'files with watches', count: watches.length, line: 1, file: watches[0].shown }];
 }
 
-function checkFiles(
-  files: readonly HistoryFile[],
-  options: Assumptions,
-  budget: number,
-): Outcome {
+function checkFiles(files: readonly HistoryFile[], options: Assumptions, budget: number): Outcome {
   const read = readHistoryFiles(files, options);
   if (!read.ok) {
     const { file = files[0].name, line, column } = read;
@@ -103,7 +100,11 @@ function checkFiles(
 }
 
 /** A window that has no order from any value cannot be explained by the first one. */
-function openHint({ start }: ViolationWindow, options: Assumptions, attempt: (options: Assumptions) => Outcome): string | undefined {
+function openHint(
+  { start }: ViolationWindow,
+  options: Assumptions,
+  attempt: (options: Assumptions) => Outcome,
+): string | undefined {
   if (start === 'any' || options.initial !== undefined) return undefined;
   const outcome = attempt({ ...options, anyInitial: true });
   if (outcome.kind === 'unreadable' || outcome.check.verdict !== 'linearizable') return undefined;
