@@ -19,6 +19,7 @@ import {
 } from '../dsl/index.ts';
 import {
   type EditionName,
+  editionMeant,
   editionProblems,
   type MachineDefinition,
   type RuleWaiver,
@@ -93,20 +94,21 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
   mustBeText(text, 'a scenario', "'cluster of 3'");
   const options = withDefaults(given, DEFAULTS, 'the options of a scenario', "{ seed: '7' }");
   const { name, files, invariants, limits } = options;
+  const edition = editionMeant(options.edition);
   mustBeObject(limits, 'limits', '{ ticks: 1000 }');
   const problems = [
     ...limitProblems(limits),
-    ...editionProblems(options.edition),
+    ...editionProblems(edition),
     ...strictnessProblems(options),
   ];
   if (problems.length > 0) throw new RangeError(problems.join('; '));
   mustBeObject(files, 'files', "{ 'common.raft': 'define …' }");
-  const parsed = parseFile(name, text, portOf(files), limits, undefined, options.edition);
+  const parsed = parseFile(name, text, portOf(files), limits, undefined, edition);
   const raft = implementationOf(options.adapter);
   const results = parsed.tests.map((test) => {
     const run = {
       seed: String(options.seed),
-      edition: options.edition,
+      edition,
       trace: options.trace,
       plan: options.plan,
       random: createRandomPort(),

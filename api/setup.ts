@@ -3,6 +3,7 @@
 import type { Options } from '../core/index.ts';
 import { OPTION_NAMES, strictnessProblems } from '../dsl/index.ts';
 import {
+  editionMeant,
   type EditionName,
   type MachineDefinition,
   setupProblems,
@@ -86,7 +87,7 @@ export function clusterSetup(given: ClusterOptions) {
     nodes,
     learners,
     seed: String(seed),
-    edition: options.edition,
+    edition: editionMeant(options.edition),
     options: raft,
     logs,
     ...(sessions === undefined ? {} : { sessionsMax: sessions }),

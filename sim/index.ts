@@ -265,6 +265,7 @@ export {
   EDITION_NAMES,
   type EditionName,
   editionOfVersion,
+  editionMeant,
   editionProblems,
   isEdition,
   isNewer,

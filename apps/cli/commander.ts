@@ -1,6 +1,12 @@
 // The library that reads command lines, set up to write to a host and to explain mistakes as all our commands do.
 
-import { Command, CommanderError, InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import {
+  Command,
+  CommanderError,
+  type CommandUnknownOpts,
+  InvalidArgumentError,
+  Option,
+} from '@commander-js/extra-typings';
 import type { EditionName } from '../../sim/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import { breathe, type Host } from '../system/host.ts';
@@ -140,10 +146,13 @@ export function editionOption(
 }
 
 /** Runs before a command, because `--help` must not wait for the simulator to load. */
-export async function checkEdition(typed: unknown): Promise<void> {
+export async function checkEdition(command: CommandUnknownOpts): Promise<void> {
+  const typed = command.getOptionValue('edition');
   if (typed === undefined) return;
-  const { editionProblems, NEWEST_EDITION } = await import('../../sim/index.ts');
-  const problem = editionProblems(typed).at(0);
+  const { editionMeant, editionProblems, NEWEST_EDITION } = await import('../../sim/index.ts');
+  const meant = editionMeant(typed);
+  if (meant !== typed) command.setOptionValueWithSource('edition', meant, 'cli');
+  const problem = editionProblems(meant).at(0);
   if (problem === undefined) return;
   throw new UsageError(
     problem,

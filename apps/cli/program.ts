@@ -103,7 +103,7 @@ function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Comm
     .option('--no-color', 'no colours (also: NO_COLOR=1)')
     .helpCommand('help [command]', 'print help for a command')
     .hook('preAction', async () => void (await nameAsStarted(host)))
-    .hook('preAction', (_, command) => checkEdition(command.getOptionValue('edition')))
+    .hook('preAction', (_, command) => checkEdition(command))
     .hook('preAction', (_, command) => checkWaivers(command.getOptionValue('waive')))
     .hook('preAction', (_, command) => checkStage(command.getOptionValue('stage')))
     .hook('preAction', async (_, command) => {

@@ -7,6 +7,7 @@ import { nearest } from '../../dsl/index.ts';
 import {
   EDITION_NAMES,
   type EditionName,
+  editionMeant,
   editionProblems,
   editionOfVersion,
   isEdition,
@@ -163,6 +164,8 @@ function patternsOf({ key, value, line, itemLines }: Entry): Project['sources'] 
 }
 
 function editionOf(entry: Entry): Project['edition'] {
+  const meant = editionMeant(entry.value);
+  if (isEdition(meant)) return { value: meant, line: entry.line };
   // As a number, 0.10 would be 0.1.
   if (typeof entry.value === 'number') {
     const name = String(entry.value);

@@ -1,7 +1,12 @@
 // Options of the plugin. They are checked when vitest starts, before any test runs.
 
 import { limitProblems, type Limits, strictnessProblems } from '../../dsl/index.ts';
-import { type EditionName, editionProblems, type Strictness } from '../../sim/index.ts';
+import {
+  type EditionName,
+  editionMeant,
+  editionProblems,
+  type Strictness,
+} from '../../sim/index.ts';
 import { PAGES_FOLDER } from '../../apps/system/page/write.ts';
 
 /** Options of `whitewater()`. */
@@ -39,7 +44,7 @@ export function checkOptions(options: WhitewaterOptions): CheckedOptions {
     adapter,
     builtIn = false,
     seed = 1,
-    edition,
+    edition: givenEdition,
     include = ['**/*.raft'],
     limits = {},
     html = PAGES_FOLDER,
@@ -48,6 +53,7 @@ export function checkOptions(options: WhitewaterOptions): CheckedOptions {
     stage,
     ...others
   } = options;
+  const edition = editionMeant(givenEdition);
   const mistakes = [
     ...(adapter === undefined || (typeof adapter === 'string' && adapter.trim() !== '')
       ? []

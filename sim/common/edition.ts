@@ -54,6 +54,8 @@ export interface Edition {
   readonly rejectsAmbiguity: boolean;
   /** A wording whose usual form differs from its natural meaning is an error instead of a warning. */
   readonly rejectsMisreadings?: boolean;
+  /** A listed bug counts in a user's own test only if its case names that test. Otherwise its signature is enough. */
+  readonly listsNameOwnTests?: boolean;
   /** A fuzz session groups its failures by `bugKeyOf`. Otherwise it groups them by their signature. */
   readonly groupsByRule?: boolean;
   /** Random runs seldom make requests that a library must reject, such as removing the last voter. */
@@ -205,6 +207,7 @@ const EDITION_0_9: Edition = {
 const EDITION_1_0: Edition = {
   ...EDITION_0_9,
   name: '1.0',
+  listsNameOwnTests: true,
   rejectsMisreadings: true,
   pinsStaleReads: true,
   failsOnSubstitutes: true,
@@ -232,6 +235,11 @@ export const NEWEST_EDITION: EditionName = '1.0';
 
 export function isEdition(name: unknown): name is EditionName {
   return EDITION_NAMES.includes(name as EditionName);
+}
+
+/** JSON and YAML turn `1.0` into 1, which means the same edition. Any other value is returned as it is. */
+export function editionMeant<Given>(given: Given): Given | EditionName {
+  return EDITION_NAMES.find((name) => name === `${String(given)}.0`) ?? given;
 }
 
 /** Why a value cannot be the edition. Empty if it can, or if none is given. */
