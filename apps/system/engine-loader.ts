@@ -22,6 +22,7 @@ import { UsageError } from './exit.ts';
 import { isSealed } from './files/seal.ts';
 import type { KnownFindings } from './known/list.ts';
 import { type KnownPattern, patternsIn, rulesAmong } from './known/match.ts';
+import { placeOfTest } from './known/own-tests.ts';
 import { editionFor, nearProject } from './project-search.ts';
 import { withOptions } from './with-options.ts';
 
@@ -215,8 +216,7 @@ export function knownIn(
   folder: string,
   test?: TestCase,
 ): KnownPattern[] {
-  const place = test && { path: resolve(folder, test.file), test: test.name };
-  return rulesAmong(patternsIn(patterns, place));
+  return rulesAmong(patternsIn(patterns, test && placeOfTest(test, folder)));
 }
 
 async function modulesOf(

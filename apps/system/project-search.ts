@@ -83,7 +83,7 @@ export function editionFor(
 }
 
 /** What Whitewater ships or has saved keeps its meaning in every project. */
-function isOwnScenario(path: string, text: string): boolean {
+export function isOwnScenario(path: string, text: string): boolean {
   const real = realPathOf(path);
   const isIn = (folder: string): boolean =>
     real.startsWith(realPathOf(join(packageRoot(), folder)) + sep);

@@ -221,8 +221,9 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   };
   const stop = signal ?? new AbortController().signal;
   await known?.verifyTest(test, stop);
-  const ended = await (known?.settled(runOnce, stop) ?? runOnce());
-  const { isAccepted = false, reasons = [] } = known?.match(ended) ?? {};
+  const ran = await (known?.settled(runOnce, stop) ?? runOnce());
+  const ended = (await known?.noted(test, ran, stop)) ?? ran;
+  const { isAccepted = false, reasons = [] } = known?.match(ended, test) ?? {};
   const examined = isAccepted ? ended : withCause(test, ended, options());
   const result = withOtherLibraryNote(examined, test, raft?.about);
   const { seed, verdict, ticks, hash, output, notes, gaps, warnings } = result;

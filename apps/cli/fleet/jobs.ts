@@ -48,7 +48,7 @@ const HeadSchema = closed({
       ignoring: Type.Optional(Texts),
       entry: Count,
       version: Type.Optional(Type.Literal(2)),
-    } satisfies FieldsOf<Omit<KnownPattern, 'path' | 'test' | 'alsoIn' | 'isRated'>>),
+    } satisfies FieldsOf<Omit<KnownPattern, 'path' | 'test' | 'alsoIn' | 'alsoAt' | 'isRated'>>),
   ),
 });
 const RangeWork = closed({
@@ -80,7 +80,16 @@ export function queueOf({ version, checksum }: Identity): string {
 export function portablePatterns(patterns: readonly KnownPattern[] = []): JobHead['patterns'] {
   return patterns
     .filter(isSpecific)
-    .map(({ path: _path, test: _test, alsoIn: _alsoIn, isRated: _isRated, ...rest }) => rest);
+    .map(
+      ({
+        path: _path,
+        test: _test,
+        alsoIn: _alsoIn,
+        alsoAt: _alsoAt,
+        isRated: _isRated,
+        ...rest
+      }) => rest,
+    );
 }
 
 /** Why a worker does not take a job; undefined if it does. */

@@ -117,7 +117,9 @@ export class TestRunner {
         const check = { engine, secondRun, settings: this.settings, signal };
         difference = await checkDeterminism(test, result, check);
       }
-      if (known?.match(result).isAccepted !== true) result = await this.explained(test, result);
+      result = (await known?.noted(test, result, signal)) ?? result;
+      if (known?.match(result, test).isAccepted !== true)
+        result = await this.explained(test, result);
     } catch (error) {
       // A report that cannot be written is no mistake of ours.
       if (error instanceof UsageError) throw error;
@@ -134,7 +136,7 @@ export class TestRunner {
       sources: parsed.sources,
       path: tracing.path,
       difference,
-      known: known?.match(result),
+      known: known?.match(result, test),
     };
   }
 
@@ -161,7 +163,7 @@ export class TestRunner {
       // Once a rule is known, the run goes further, and may find more.
       do result = await run();
       while (known.add(test, result));
-      if (this.options.isSuite) known.prune(test, result);
+      known.prune(test, result);
       return result;
     }
     if (!settings.trace) return known.settled(run, signal);

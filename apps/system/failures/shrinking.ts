@@ -78,6 +78,8 @@ export async function shrinkTest(
   const isWhole =
     test.sources.size === 1 && !modules.explores(test) && !/\brun\s+random\b/i.test(own);
   const [text, place] = isWhole ? [own, test.index] : [recording, 0];
-  const shrunk = await shrinkText(modules, text, { ...options, test: place }, watcher);
+  // Candidates have no name, so they get the known bugs that count in this test.
+  const { known } = run.scope.world.setup;
+  const shrunk = await shrinkText(modules, text, { known, ...options, test: place }, watcher);
   return shrunk && { ...shrunk, before };
 }

@@ -2,7 +2,7 @@
 
 import { type Static, Type } from '@sinclair/typebox';
 import { Errors, type ValueError, ValueErrorType } from '@sinclair/typebox/errors';
-import { EDITION_NAMES, PROPERTIES, REPORTS } from '../../../sim/index.ts';
+import { EDITION_NAMES, editionMeant, PROPERTIES, REPORTS } from '../../../sim/index.ts';
 import { UsageError } from '../exit.ts';
 import { parseJson } from '../files/json.ts';
 import { readText } from '../files/read.ts';
@@ -47,8 +47,9 @@ const Case = Type.Object(
     alsoIn: Type.Optional(
       Type.Array(
         Type.String({
-          pattern: '^[\\w-]+/[\\w-]+\\.raft: .',
-          description: 'a test of the suite, such as "commit/figure-8.raft: NAME"',
+          pattern: '^([\\w-]+/[\\w-]+|\\.\\.?/.+)\\.[rR][aA][fF][tT]: .',
+          description:
+            'a test of the suite, such as "commit/figure-8.raft: NAME", or your own, such as "./a.raft: NAME"',
         }),
         { description: 'a list of tests' },
       ),
@@ -159,9 +160,13 @@ function impossibleRateIn({ rates = [] }: KnownFile): string | undefined {
 
 function parsed(text: string, shown: string): unknown {
   const read = parseJson(text);
-  if (read.ok) return read.value;
+  if (read.ok) return JSON.parse(JSON.stringify(read.value, withEditionMeant));
   const why = `line ${read.line}, column ${read.column}: ${read.problem}`;
   throw new UsageError(`${shown} is damaged: it is not JSON (${why})`, REPAIR);
+}
+
+function withEditionMeant(field: string, value: unknown): unknown {
+  return field === 'edition' ? editionMeant(value) : value;
 }
 
 function problemOf({ type, path, schema }: ValueError): string {

@@ -22,6 +22,8 @@ import { rateOf, wordsOf } from './entry-recheck.ts';
 import { FORMAT, type KnownCase, type KnownFile, type Rates, readKnownFile } from './format.ts';
 import { type Inexact, joinedInexact } from './inexact.ts';
 import { findingsOf, type KnownPattern, type Match, matchOf } from './match.ts';
+import { finalCheckNotes, runFinalCheck, signatureNotes } from './own-test-notes.ts';
+import { placeOfTest } from './own-tests.ts';
 import { ratesFor, type Sample, whyNoneApply } from './rates.ts';
 import { type NewFailure, type Recording, recordRates } from './record-rates.ts';
 import { lostReports, reliesOn, reportsField } from './reports.ts';
@@ -208,12 +210,28 @@ export class KnownFindings {
     return { ...test, suite: { knownLines } };
   }
 
-  /** The known findings of a test from a file, with their reasons. */
-  match(result: TestResult): KnownMatch {
-    const match = matchOf(this.patterns, result, resolve(this.folder, result.file));
+  /** The known findings of a test from a file, with their reasons. A test that the user wrote must be given. */
+  match(result: TestResult, test?: TestCase): KnownMatch {
+    const where = test ? placeOfTest(test, this.folder) : resolve(this.folder, result.file);
+    const match = matchOf(this.patterns, result, where);
     if (!match.isAccepted && result.failure?.finding) this.meet([result.failure.finding]);
     if (match.inexact) this.inexact = joinedInexact([...this.inexact, match.inexact]);
     return { ...match, reasons: match.entries.map((entry) => titleOf(this.file.findings[entry])) };
+  }
+
+  /** Adds to the result of a user's own test what the list suggests, but cannot confirm. */
+  async noted(test: TestCase, result: TestResult, signal: AbortSignal): Promise<TestResult> {
+    const { patterns, shown, file, scenarios } = this;
+    const place = placeOfTest(test, this.folder);
+    if (place.needs === undefined) return result;
+    const list = { patterns, shown, titles: file.findings.map(titleOf) };
+    const notes = signatureNotes(list, result, place);
+    const isOpen = result.verdict === 'failed' && !matchOf(patterns, result, place).isAccepted;
+    if (isOpen && patterns.length > 0 && this.tested.debugger !== true) {
+      const run = () => runFinalCheck(scenarios.modules, test, result.seed, patterns, signal);
+      notes.push(...finalCheckNotes(list, await this.settled(run, signal)));
+    }
+    return { ...result, notes: [...result.notes, ...notes] };
   }
 
   /** Prepares `--update-known`: verifies all cases, converts the list, and accepts how its own scenarios now end. */
@@ -232,23 +250,27 @@ export class KnownFindings {
    */
   add(test: TestCase, result: TestResult, text?: string): boolean {
     const { finding } = result.failure ?? {};
-    if (finding === undefined || this.match(result).isAccepted) return false;
+    const staying = text === undefined ? test : undefined;
+    if (finding === undefined || this.match(result, staying).isAccepted) return false;
     if (this.whyUnchanged !== undefined) return false;
     if (text === undefined ? !/\.raft$/i.test(test.file) : !isSpecific(finding)) return false;
     const reference =
       text === undefined
         ? this.scenarios.referTo(test, result.seed)
         : this.scenarios.copy(text, finding.property);
-    this.updater.add(reference, result);
-    return this.match(result).isAccepted;
+    this.updater.add(reference, result, staying && placeOfTest(staying, this.folder));
+    return this.match(result, staying).isAccepted;
   }
 
-  /** Takes a test of the suite out of the cases that its run with the default seed no longer shows. */
+  /** Takes a test out of the cases that its run with the default seed no longer shows. */
   prune(test: TestCase, result: TestResult): void {
-    const hasEnded = result.verdict === 'passed' || this.match(result).isAccepted;
+    const place = placeOfTest(test, this.folder);
+    // `run` is stricter than `suite` with a test that ships, so that test may have ended early.
+    if (test.suite === undefined && place.needs !== 'name') return;
+    const hasEnded = result.verdict === 'passed' || this.match(result, test).isAccepted;
     if (this.whyUnchanged !== undefined) return;
     if (!hasEnded || this.scenarios.referTo(test, result.seed).seed !== undefined) return;
-    this.updater.prune({ path: resolve(this.folder, test.file), test: test.name }, result);
+    this.updater.prune(place, result);
   }
 
   /** Notes findings that no entry has accepted. An entry that has such a signature is not called fixed. */

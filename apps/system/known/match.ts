@@ -7,10 +7,12 @@ import { type Inexact, inexactMessage } from './inexact.ts';
 import { suiteNameOf, type TestPlace } from './suite-tests.ts';
 
 /** A case of the list, ready to be matched, with the test that shows it. Plain data. */
-export interface KnownPattern extends FindingPattern, TestPlace {
+export interface KnownPattern extends FindingPattern, Omit<TestPlace, 'needs'> {
   readonly entry: number;
   /** Further tests of the suite in which it counts. */
   readonly alsoIn?: readonly string[];
+  /** The user's own tests in which it counts. */
+  readonly alsoAt?: readonly TestPlace[];
   /** Whether its list has rates, which notice a look-alike where no test can. */
   readonly isRated?: boolean;
 }
@@ -42,26 +44,36 @@ export function findingsOf({ tolerated = [], failure }: TestResult): readonly Fi
 /** The patterns that count in a test. A random run has no place. */
 export function patternsIn(patterns: readonly KnownPattern[], place?: TestPlace): KnownPattern[] {
   const name = place && suiteNameOf(place);
-  return patterns.filter((one) => isAt(one, place) || (isSpecific(one) && countsIn(one, name)));
+  const needsName = name !== undefined || place?.needs === 'name';
+  return patterns.filter(
+    (one) => names(one, place) || (isSpecific(one) && (!needsName || countsIn(one, name))),
+  );
+}
+
+/** Whether a test is the scenario of a case, or one of the user's own tests that the case names. */
+export function names(one: KnownPattern, place?: TestPlace): boolean {
+  return (
+    isAt(one, place) || (one.alsoAt?.some((also) => isAt(also, place)) === true && isSpecific(one))
+  );
 }
 
 /** Where timing alone decides which test meets a bug, any refactoring moves it, so only its rate tells it from a look-alike. */
-function countsIn({ version, alsoIn = [], isRated = false }: KnownPattern, name?: string): boolean {
-  if (version === undefined || name === undefined || alsoIn.includes(name)) return true;
+function countsIn({ version, alsoIn = [], isRated = false }: KnownPattern, name = ''): boolean {
+  if (version === undefined || alsoIn.includes(name)) return true;
   return isRated && (alsoIn.length >= EVERYWHERE || name.startsWith(RANDOM_TOPIC));
 }
 
-/** `path` is that of the test's file; a random run has none. */
+/** `where` is the test's place, or the path of its file; a random run has neither. */
 export function matchOf(
   patterns: readonly KnownPattern[],
   result: TestResult,
-  path?: string,
+  where?: TestPlace | string,
 ): Match {
-  const place = path === undefined ? undefined : { path, test: result.test };
+  const place = typeof where === 'string' ? { path: where, test: result.test } : where;
   const acceptors = acceptorsOf(patternsIn(patterns, place), findingsOf(result));
   // Of several entries, the one that names this test is meant, or else the one that explains most of the run.
   const weightOf = (one: KnownPattern): number =>
-    (isAt(one, place) ? acceptors.length : 0) +
+    (names(one, place) ? acceptors.length : 0) +
     acceptors.filter((some) => some.some(({ entry }) => entry === one.entry)).length;
   const entries = acceptors.flatMap((some) => {
     const best = some.toSorted((one, other) => weightOf(other) - weightOf(one)).slice(0, 1);
@@ -80,5 +92,5 @@ export function matchOf(
 }
 
 function isAt({ path, test }: TestPlace, place?: TestPlace): boolean {
-  return path === place?.path && test === place.test;
+  return path === place?.path && test.normalize() === place.test.normalize();
 }

@@ -15,7 +15,9 @@ import { readText } from '../files/read.ts';
 import { replaceFile } from '../files/replace.ts';
 import { breathe } from '../host.ts';
 import type { KnownCase } from './format.ts';
-import { shippedFolder, shippedNameOf } from './suite-tests.ts';
+import type { KnownPattern } from './match.ts';
+import { ownNameOf, ownPlaceOf } from './own-tests.ts';
+import { shippedFolder, shippedNameOf, suiteNameOf, type TestPlace } from './suite-tests.ts';
 
 /** Stands for the scenarios that ship, wherever the package is installed. */
 const SHIPPED = 'whitewater:scenarios/';
@@ -72,6 +74,19 @@ export class Scenarios {
 
   pathOf(reference: Reference): string {
     return scenarioPath(this.list, reference);
+  }
+
+  /** How `alsoIn` names a test. Undefined if a case counts there without a name. */
+  nameOf(place: TestPlace): string | undefined {
+    return place.needs === 'name' ? ownNameOf(place, this.list) : suiteNameOf(place);
+  }
+
+  /** The tests in a case's `alsoIn`: those of the suite, and the user's own. */
+  namedBy({ alsoIn }: KnownCase): Pick<KnownPattern, 'alsoIn' | 'alsoAt'> {
+    if (alsoIn === undefined) return {};
+    const places = alsoIn.map((name) => ownPlaceOf(name, this.list));
+    const alsoAt = places.filter((place) => place !== undefined);
+    return { alsoIn: alsoIn.filter((_, at) => !places[at]), ...(alsoAt.length > 0 && { alsoAt }) };
   }
 
   /** How the list names a test that stays where it is. */

@@ -8,6 +8,8 @@ import { packageRoot } from '../version.ts';
 export interface TestPlace {
   readonly path: string;
   readonly test: string;
+  /** Of a test that the user wrote: what a case needs to count there. */
+  readonly needs?: 'name' | 'signature';
 }
 
 let folder: string | undefined;

@@ -35,7 +35,7 @@ export interface KnownSummary extends Update {
 
 /** What `--update-known` has done. */
 export interface Update {
-  /** How many cases it has written, and how many more tests of the suite each entry names. */
+  /** How many cases it has written, and how many more tests each entry names. */
   readonly added?: number;
   readonly named?: readonly { readonly reason: string; readonly tests: number }[];
   /** Whether `--update-known` has converted the list without a run of the whole suite, whose tests it must name. */

@@ -16,7 +16,7 @@ import {
 import { FORMAT, type KnownCase, type KnownFile, UNEXPLAINED } from './format.ts';
 import { findingsOf, type KnownPattern, patternsIn } from './match.ts';
 import type { Reference, Scenarios } from './scenarios.ts';
-import { suiteNameOf, type TestPlace } from './suite-tests.ts';
+import type { TestPlace } from './suite-tests.ts';
 import type { Verifier } from './verifier.ts';
 
 /** What a test has shown. */
@@ -38,7 +38,7 @@ const ORDER = [
 export class Updater {
   /** How many cases it has written. */
   added = 0;
-  /** By entry: the tests of the suite that its cases now name as well. */
+  /** By entry: the tests that its cases now name as well. */
   readonly named = new Map<number, Set<string>>();
   private readonly file: KnownFile;
   private readonly scenarios: Scenarios;
@@ -95,8 +95,8 @@ export class Updater {
   }
 
   /** Makes the list accept the failure of a test. */
-  add(reference: Reference, result: TestResult): void {
-    const sighting = this.sightingOf(reference, result);
+  add(reference: Reference, result: TestResult, place?: TestPlace): void {
+    const sighting = { ...this.sightingOf(reference, result), ...(place && { place }) };
     const last = sighting.findings.length - 1;
     const finding = sighting.findings[last];
     if (this.acceptors(sighting, last, true).length === 0) this.widen(finding);
@@ -125,9 +125,9 @@ export class Updater {
     }
   }
 
-  /** Takes a test of the suite out of the cases that it no longer shows. */
+  /** Takes a test out of the cases that it no longer shows. */
   prune(place: TestPlace, result: TestResult): void {
-    const name = suiteNameOf(place);
+    const name = this.scenarios.nameOf(place);
     for (const { one } of casesOf(this.file)) {
       if (name === undefined || one.alsoIn?.includes(name) !== true) continue;
       if (findingsOf(result).some((finding) => matchesFinding(patternOf(one), finding))) continue;
@@ -189,7 +189,7 @@ export class Updater {
     if (ofEntry(at) !== undefined) return;
     const { cases } = this.file.findings[entry];
     // With another seed, the test gets a case of its own, which has that seed.
-    const name = reference.seed === undefined ? suiteNameOf(place) : undefined;
+    const name = reference.seed === undefined ? this.scenarios.nameOf(place) : undefined;
     const unnamed = name === undefined ? undefined : this.caseOf(ofEntry(at, true));
     if (name !== undefined && unnamed !== undefined) {
       unnamed.alsoIn = [...(unnamed.alsoIn ?? []), name].sort();

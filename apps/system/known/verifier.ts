@@ -130,8 +130,7 @@ export class Verifier {
   patternsOf({ one, entry }: Listed, test: string): KnownPattern[] {
     const { version } = this.file;
     const own = { entry, test, path: this.scenarios.pathOf(one) };
-    const newer =
-      version === 1 ? {} : { version: 2 as const, ...(one.alsoIn && { alsoIn: one.alsoIn }) };
+    const newer = version === 1 ? {} : { version: 2 as const, ...this.scenarios.namedBy(one) };
     const rated = (this.file.rates?.length ?? 0) > 0 && { isRated: true };
     return formsOf(one, version).map((form) => ({ ...form, ...own, ...newer, ...rated }));
   }

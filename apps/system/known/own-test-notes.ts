@@ -1,0 +1,67 @@
+// Notes for a user's own test that looks like a listed bug. An equal signature does not prove an equal cause.
+
+import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import { quoted } from '../../../sim/view/index.ts';
+import type { Modules } from '../engine-loader.ts';
+import { runToEnd } from '../execute.ts';
+import { type KnownPattern, matchOf, names, patternsIn, rulesAmong } from './match.ts';
+import type { TestPlace } from './suite-tests.ts';
+
+interface List {
+  readonly patterns: readonly KnownPattern[];
+  /** The list's path, as the user gave it. */
+  readonly shown: string;
+  /** By entry. */
+  readonly titles: readonly string[];
+}
+
+/** A note for each entry that has the signature of a finding, but does not name the test. */
+export function signatureNotes(list: List, result: TestResult, place: TestPlace): string[] {
+  const { patterns, shown, titles } = list;
+  const { entries, isAccepted } = matchOf(patterns, result, place);
+  const stricter =
+    place.needs === 'name' ? '' : `; with \`edition 1.0\`, ${quoted(shown)} must name the test`;
+  const notes = entries
+    .filter((entry) => !patterns.some((one) => one.entry === entry && names(one, place)))
+    .map(
+      (entry) =>
+        `only the signature matched “${titles[entry]}”, so this can be another bug${stricter}`,
+    );
+  const alike = isAccepted ? undefined : titleBySignature(list, result);
+  if (alike === undefined) return notes;
+  const next = 'if this is that bug, `run` the test with --update-known';
+  return [
+    ...notes,
+    `this failure has the signature of “${alike}”, but ${quoted(shown)} does not name this test for it; ${next}`,
+  ];
+}
+
+/** Repeats a test up to its failed line, and then makes the final check, which that failure had left out. */
+export async function runFinalCheck(
+  { TestRun, createRandomPort, raft }: Modules,
+  test: TestCase,
+  seed: string,
+  patterns: readonly KnownPattern[],
+  signal: AbortSignal,
+): Promise<TestResult> {
+  const known = rulesAmong(patternsIn(patterns));
+  const run = new TestRun(test, { seed, raft, known, random: createRandomPort(), open: true });
+  const failed = await runToEnd(run, signal, {});
+  if (failed.verdict !== 'failed' || !run.reopen()) return failed;
+  run.close();
+  return runToEnd(run, signal, {});
+}
+
+/** Names the listed bug with which `runFinalCheck` has ended, if there is one. */
+export function finalCheckNotes(list: List, result: TestResult): string[] {
+  const title = titleBySignature(list, result);
+  if (title === undefined) return [];
+  return [
+    `after this line, the final check fails too, with the signature of the listed bug “${title}”`,
+  ];
+}
+
+function titleBySignature({ patterns, titles }: List, result: TestResult): string | undefined {
+  const { entries, isAccepted } = matchOf(patterns, result);
+  return isAccepted ? titles[entries[entries.length - 1]] : undefined;
+}

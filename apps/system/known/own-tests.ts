@@ -1,0 +1,34 @@
+// The tests that a user wrote, and how a list of known bugs names them: by a path from the list's folder.
+
+import { dirname, relative, resolve } from 'node:path';
+import type { TestCase } from '../../../dsl/index.ts';
+import { DEFAULT_EDITION, EDITIONS } from '../../../sim/index.ts';
+import { STANDARD_INPUT } from '../../../sim/view/index.ts';
+import { withSlashes } from '../files/port.ts';
+import { isSealed } from '../files/seal.ts';
+import { isOwnScenario } from '../project-search.ts';
+import type { TestPlace } from './suite-tests.ts';
+
+const OWN_NAME = /^(\.\.?\/.+?\.raft): (.+)$/is;
+
+/** `folder` is the current folder. A variant, a recorded run and a saved failure are matched as random runs are. */
+export function placeOfTest(test: TestCase, folder: string): TestPlace {
+  const { file, name, sources, edition = DEFAULT_EDITION } = test;
+  const place = { path: resolve(folder, file), test: name };
+  const text = sources.get(file) ?? '';
+  const isFile = /\.raft$/i.test(file) || file === STANDARD_INPUT;
+  if (!isFile || test.plan || isSealed(text) || !isOwnScenario(place.path, text)) return place;
+  return { ...place, needs: EDITIONS[edition].listsNameOwnTests === true ? 'name' : 'signature' };
+}
+
+/** `./tests/reads.raft: NAME`. The dot tells it from a test of the suite. `list` is the list's absolute path. */
+export function ownNameOf({ path, test }: TestPlace, list: string): string {
+  const file = withSlashes(relative(dirname(list), path));
+  return `${file.startsWith('../') ? '' : './'}${file}: ${test}`;
+}
+
+/** The reverse of `ownNameOf`. Undefined for a test of the suite. */
+export function ownPlaceOf(name: string, list: string): TestPlace | undefined {
+  const found = OWN_NAME.exec(name);
+  return found === null ? undefined : { path: resolve(dirname(list), found[1]), test: found[2] };
+}

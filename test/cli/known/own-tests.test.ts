@@ -1,0 +1,94 @@
+// A list hides no new bug in a test that the user wrote.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { sealed } from '../../../apps/system/files/seal.ts';
+import { FORMAT, type KnownFile } from '../../../apps/system/known/format.ts';
+import { findRule } from '../../../sim/checks/catalogue.ts';
+import { folderWith, whitewater } from '../surroundings.ts';
+import { inject } from './injected.ts';
+
+const [VOTE, HARM] = ['vote-for-shorter-log', 'other-entry-applied'];
+const mine = (edition: string, last = 'tick 3') =>
+  `edition ${edition}\ntest "mine"\ncluster of 3\nelect 0\n${last}\n`;
+
+function project(rule: string, text: string, more: object = {}, rates?: object[]) {
+  const facts = rule === HARM && { facts: ['other-term'] };
+  const one = { property: findRule(rule)?.property, rule, ...facts, scenario: 'a.raft', ...more };
+  const findings = [{ title: 'Listed', reason: 'a reason', cases: [one] }];
+  const list = { ...FORMAT, implementation: { name: 'whitewater' }, findings, rates };
+  const folder = folderWith({
+    'a.raft': 'cluster of 2\nelect 0\ntick 30\n',
+    'tests/my.raft': text,
+    'k.json': JSON.stringify(list),
+  });
+  const type = (command: string, ...words: string[]) =>
+    whitewater(folder, [command, 'tests/my.raft', '--known', 'k.json', '--json', ...words]);
+  const run = async (...words: string[]) => {
+    const { status, out } = await type('run', '--no-cause', ...words);
+    const lines = out.trim().split('\n');
+    const notes = lines.flatMap((line) => (JSON.parse(line) as { notes?: string[] }).notes ?? []);
+    return { status, notes: notes.filter((note) => note.includes('Listed')) };
+  };
+  const saved = () => JSON.parse(readFileSync(join(folder, 'k.json'), 'utf8')) as KnownFile;
+  return { type, run, names: () => saved().findings[0].cases.map(({ alsoIn }) => alsoIn) };
+}
+
+const noted = (status: number, words: string) => ({
+  status,
+  notes: [expect.stringContaining(words) as string],
+});
+
+describe.each([HARM, VOTE])('%s', (rule) => {
+  test('is known in edition 1.0 only while its case names the test', async () => {
+    inject(() => [rule]);
+    const { run, names } = project(rule, mine('1.0'));
+    expect(await run()).toEqual(noted(1, '--update-known'));
+    await run('--update-known');
+    expect(names()).toEqual([['./tests/my.raft: mine']]);
+    expect(await run()).toEqual({ status: 0, notes: [] });
+    inject(({ nodes }) => (nodes.length === 2 ? [rule] : []));
+    await run('--update-known');
+    expect(names()).toEqual([undefined]);
+  });
+
+  test('passes in edition 0.9, with a note', async () => {
+    inject(() => [rule]);
+    expect(await project(rule, mine('0.9')).run()).toEqual(noted(0, 'only the signature'));
+  });
+
+  test('needs no name in a saved failure', async () => {
+    inject(() => [rule]);
+    expect(await project(rule, sealed(mine('1.0'))).run()).toEqual({ status: 0, notes: [] });
+  });
+});
+
+test('a test that fails for want of its name can be shrunk', async () => {
+  inject(() => [VOTE]);
+  expect((await project(VOTE, mine('1.0')).type('shrink', '--runs', '3')).status).toBe(0);
+});
+
+test.each([
+  [20, 'commit/a.raft', 0],
+  [19, 'commit/a.raft', 1],
+  [20, './other.raft', 1],
+])('a case that names %i tests of %s gives status %i', async (length, file, status) => {
+  inject(() => [HARM]);
+  const alsoIn = Array.from({ length }, (_, at) => `${file}: ${at}`);
+  const rates = [{ edition: 1, options: '--profile everything', runs: 1, signatures: {} }];
+  expect((await project(HARM, mine('1.0'), { alsoIn }, rates).run()).status).toBe(status);
+});
+
+test('a failed wait names the listed bug that the final check meets, and no other', async () => {
+  const { run } = project(HARM, mine('0.9', 'crash 0\neventually 0.state is leader within 1'));
+  const injectIn = (...sizes: number[]) =>
+    inject(
+      ({ nodes }) => (sizes.includes(nodes.length) ? [HARM] : []),
+      ({ now }) => now === 9,
+    );
+  injectIn(2, 3);
+  expect(await run()).toEqual(noted(1, 'the final check'));
+  injectIn(2);
+  expect(await run()).toEqual({ status: 1, notes: [] });
+});
