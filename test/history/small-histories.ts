@@ -110,7 +110,7 @@ export function testSmallHistories(runs: number): void {
           const blamed = all.filter(
             (each) =>
               each.outcome === 'ok' &&
-              (findPlainWindow(all, each) ?? isViolatedNear(all, each, { left: 10_000 })),
+              (findPlainWindow(all, each, 'nil') ?? isViolatedNear(all, each, { left: 10_000 })),
           );
           expect(blamed, `seed ${seed}`).toEqual([]);
           continue;
