@@ -2,7 +2,7 @@
 // and depends on no draw, when it waits for any leader. Of 44 failed checks, 4 used this pass, and
 // without it one of them kept 5 statements instead of 4.
 
-import { Language, type Line } from '../../scenario/language.ts';
+import type { Language, Line } from '../../scenario/language.ts';
 import { partsIn } from '../../scenario/parts.ts';
 import { verbOf, withLines } from '../../scenario/scenario.ts';
 import type { Pass, Search } from '../search.ts';

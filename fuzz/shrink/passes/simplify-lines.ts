@@ -107,11 +107,8 @@ function* lowerClientNumbers(search: Search): Pass {
 /** The client that makes a request, that a condition is about, or that a word such as `c1` names. */
 function clientIn(part: Part): number | undefined {
   if (part.kind === 'word') return clientIndex(part.text);
-  return 'client' in part
-    ? part.client.value
-    : 'number' in part
-      ? numberIn(part.number)
-      : undefined;
+  if ('client' in part) return part.client.value;
+  return 'number' in part ? numberIn(part.number) : undefined;
 }
 
 function withClient({ current, language }: Search, client: number, lower: number): Draft {
