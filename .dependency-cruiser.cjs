@@ -52,6 +52,7 @@ const simArrows = {
   common: [],
   network: [],
   checks: ['server'],
+  'same-bug': ['checks'],
   trace: [],
   coverage: [],
   server: [],

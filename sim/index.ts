@@ -57,17 +57,14 @@ export { copyOfStates, isInCoreSearch, type RuleStates } from './checks/rule-boo
 export { SafetyChecker } from './checks/facts/checker.ts';
 export {
   AMBIGUOUS,
-  bugIdOf,
-  bugKeyOf,
   detailedName,
   type Finding,
   findingName,
   findingOf,
   type FindingPattern,
-  isOwnPanic,
+  findingsOf,
   isPanic,
   type Level,
-  matchesFinding,
   ruleName,
   type Tolerated,
 } from './common/finding.ts';
@@ -297,6 +294,6 @@ export { rpcTicksOf } from './checks/design.ts';
 export { reportOverrun, catchUpDeliveries } from './bounds.ts';
 export { HOST_EVENT_KINDS, type NodeEvent, type NodeEventKind } from './server/node-events.ts';
 export { presumedLeader } from './server/presumed-leader.ts';
-export { acceptorsOf, isCorrupting } from './known-chains.ts';
+export * from './same-bug/index.ts';
 export { takeTolerated } from './tolerance.ts';
 export { type NextStep, nextStepOf, uncheckedProperties } from './checks/unreported.ts';

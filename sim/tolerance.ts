@@ -1,11 +1,11 @@
 // A world goes on past a violation that is waived, known, or only a warning.
 
 import { evidenceOf, findRule, guardsSafety, levelOf } from './checks/catalogue.ts';
-import { findingOf, matchesFinding } from './common/finding.ts';
+import { findingOf } from './common/finding.ts';
 import { answersTo, propertyOf } from './common/properties.ts';
 import { fails, type RuleWarning } from './common/strictness.ts';
 import type { Violation } from './common/violation.ts';
-import { acceptorsOf } from './known-chains.ts';
+import { acceptorsOf, matchesFinding } from './same-bug/index.ts';
 import type { World } from './world.ts';
 
 /** Whether the world goes on past a violation. Notes why. */

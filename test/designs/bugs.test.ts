@@ -2,8 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { TestResult } from '../../dsl/index.ts';
-import { levelOf } from '../../sim/index.ts';
-import { isSpecific } from '../../apps/system/failures/specific.ts';
+import { isSpecific, levelOf } from '../../sim/index.ts';
 import { createDesign, VARIANTS } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { randomRun } from '../../tools/designs/trial.ts';

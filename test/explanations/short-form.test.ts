@@ -2,9 +2,8 @@
 
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { signatureOf } from '../../apps/system/failures/signature.ts';
 import { type Failure, runTest, type RunOptions, withCause } from '../../dsl/index.ts';
-import { RULES } from '../../sim/index.ts';
+import { RULES, signatureOf } from '../../sim/index.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { voteRefusalText } from '../../sim/trace/refusals.ts';
 import { shortFormOf, stepsOf } from '../../sim/view/index.ts';

@@ -119,10 +119,7 @@ test('remarks come back, also with CRLF, and no message can forge them', () => {
 });
 
 test('the former words of signatures are frozen', () => {
-  const code = readFileSync('apps/system/failures/former-words.ts', 'utf8').replace(
-    /^\/\/.*|\s/gm,
-    '',
-  );
+  const code = readFileSync('sim/same-bug/former-words.ts', 'utf8').replace(/^\/\/.*|\s/gm, '');
   // Programs and stored sessions depend on them, so do not update this value.
   expect(createHash('sha256').update(code).digest('hex').slice(0, 16)).toBe('d288379b5be8887d');
 });

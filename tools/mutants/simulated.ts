@@ -1,12 +1,11 @@
 // Whitewater as a judge: the suite, or the runs of a fuzz session, with the library's known findings.
 
 import { join } from 'node:path';
-import { brokenBy, signatureOf } from '../../apps/system/failures/signature.ts';
+import { brokenBy } from '../../apps/system/failures/signature.ts';
 import type { TestResult } from '../../dsl/index.ts';
-import { findingName } from '../../sim/index.ts';
+import { findingName, isSpecific, signatureOf } from '../../sim/index.ts';
 import { loadModules, type Modules } from '../../apps/system/engine-loader.ts';
 import { UsageError } from '../../apps/system/exit.ts';
-import { isSpecific } from '../../apps/system/failures/specific.ts';
 import { matchOf } from '../../apps/system/known/match.ts';
 import { quoted } from '../../sim/view/index.ts';
 import type { LibraryCopy } from './copy.ts';

@@ -1,7 +1,7 @@
 // What goes through a queue: jobs, and their results. Neither side trusts what the other has sent.
 
 import { Type } from '@sinclair/typebox';
-import { isSpecific } from '../../system/failures/specific.ts';
+import { isSpecific } from '../../../sim/index.ts';
 import type { KnownPattern } from '../../system/known/match.ts';
 import {
   FindingSchema,

@@ -2,17 +2,17 @@
 
 import { basename } from 'node:path';
 import { joinedStrictness, type TestResult } from '../../../dsl/index.ts';
-import { bugKeyOf, isEarlierStage, RULES } from '../../../sim/index.ts';
+import { type Bearing, bugKeyOf, findingsOf, isEarlierStage, RULES } from '../../../sim/index.ts';
 import { printable, reproduceLine, testedIn } from '../../../sim/view/index.ts';
 import { knownIn } from '../../system/engine-loader.ts';
 import { filesNamed, isRecordedRun, stemOf } from '../../system/failures/folder.ts';
 import { keyOf } from '../../system/failures/grouping.ts';
-import { type Bearing, withOneMoreFault } from '../../system/failures/more-faults.ts';
+import { withOneMoreFault } from '../../system/failures/more-faults.ts';
 import { type Checks, type RuleId, whyOff } from '../../system/failures/recheck-run.ts';
 import { type Recheck, recheck } from '../../system/failures/recheck.ts';
 import { needsSeed, remarksIn, ruleIn, withRemarks } from '../../system/failures/remarks.ts';
 import { commandFor, isPlainSearch } from '../../system/failures/verdict-words.ts';
-import { findingsOf, matchOf } from '../../system/known/match.ts';
+import { matchOf } from '../../system/known/match.ts';
 import { otherLibraryNote } from '../../system/other-library.ts';
 import type { Tools } from './run-session.ts';
 import type { SavedOutcome } from './saved.ts';

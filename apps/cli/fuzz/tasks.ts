@@ -2,7 +2,7 @@
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import type { Variant } from '../../../fuzz/index.ts';
-import { type Finding, nameOf, type TraceEvent } from '../../../sim/index.ts';
+import { type Finding, findingsOf, nameOf, type TraceEvent } from '../../../sim/index.ts';
 import { shortFormOf } from '../../../sim/view/index.ts';
 import { engineOf, type Modules } from '../../system/engine-loader.ts';
 import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../system/execute.ts';
@@ -11,7 +11,7 @@ import { shrinkText } from '../../system/failures/shrinking.ts';
 import { brokenBy, signatureIn } from '../../system/failures/signature.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 import type { ShrinkAnswer } from '../../system/failures/triage.ts';
-import { findingsOf, type KnownPattern, matchOf } from '../../system/known/match.ts';
+import { type KnownPattern, matchOf } from '../../system/known/match.ts';
 import { patternsAgainst, signaturesIn } from '../../system/known/rates.ts';
 import { withOptions } from '../../system/with-options.ts';
 import type { Heartbeat } from '../../system/workers/index.ts';

@@ -2,9 +2,9 @@
 // are verified, so it is what they would have answered with a verified list.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { type Finding, isPanic, matchesFinding } from '../../../sim/index.ts';
+import { type Finding, findingsOf, isPanic, matchesFinding } from '../../../sim/index.ts';
 import type { KnownFindings } from '../../system/known/list.ts';
-import { findingsOf, type KnownPattern } from '../../system/known/match.ts';
+import type { KnownPattern } from '../../system/known/match.ts';
 import type { Batch } from './tasks.ts';
 import type { Surveyed } from './variants/survey-task.ts';
 import type { TaskName, Workers } from './workers.ts';

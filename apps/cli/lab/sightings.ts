@@ -1,9 +1,8 @@
 // What one run has shown: its failure, and the rules that it went on past.
 
 import type { Failure, TestResult } from '../../../dsl/index.ts';
-import { findRule, levelOf, type RuleWarning } from '../../../sim/index.ts';
+import { findRule, levelOf, type RuleWarning, signatureOf } from '../../../sim/index.ts';
 import { type Symptom, symptomOf } from '../../system/failures/grouping.ts';
-import { signatureOf } from '../../system/failures/signature.ts';
 import { topicOf } from './topics.ts';
 
 export interface Sighting {

@@ -6,10 +6,9 @@ import {
   type TestCase,
   type TestResult,
 } from '../../../dsl/index.ts';
-import { acceptorsOf, type FindingPattern } from '../../../sim/index.ts';
+import { acceptorsOf, type FindingPattern, findingsOf } from '../../../sim/index.ts';
 import { engineOf, type Modules } from '../../system/engine-loader.ts';
 import { executeTest, explainTest } from '../../system/execute.ts';
-import { findingsOf } from '../../system/known/match.ts';
 import { runScenario, type ScenarioRun } from '../../system/known/scenarios.ts';
 import { withOptions } from '../../system/with-options.ts';
 import type { Heartbeat } from '../../system/workers/index.ts';

@@ -3,7 +3,7 @@
 
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
 import type { Survey, Variants } from '../../../fuzz/index.ts';
-import { detailedName } from '../../../sim/index.ts';
+import { type Bearing, detailedName } from '../../../sim/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
 import { breathe } from '../host.ts';
@@ -11,9 +11,6 @@ import { inSlices } from '../time-slices.ts';
 import { BUDGETS } from './budget.ts';
 import { whyNoAnswer } from './recheck-run.ts';
 import { type Checked, INTERRUPTED, type Recheck } from './recheck.ts';
-
-/** What a run says about a bug. A failure is `unexplained` unless it is that of another bug which the user knows of. */
-export type Bearing = 'shows' | 'silent' | 'other-bug' | 'unexplained';
 
 export interface FaultSearch<Scenario> {
   readonly modules: Modules;

@@ -3,15 +3,13 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import type { Neighbour } from '../../../fuzz/index.ts';
+import type { Likeness } from '../../../sim/index.ts';
 import { isSilent, runToEnd } from '../execute.ts';
 import { breathe } from '../host.ts';
 import { BUDGETS } from './budget.ts';
 import { type FaultSearch, type ScenarioTest, surveyOf, testIn } from './more-faults.ts';
 import { isKilled, whyNoAnswer } from './recheck-run.ts';
 import { type Checked, INTERRUPTED, type Recheck } from './recheck.ts';
-
-/** What a neighbour says about a bug. `doubt` is a clause about a failure that may or may not be that bug. */
-export type Likeness = 'shows' | 'silent' | 'other-bug' | { readonly doubt: string };
 
 type Step = 'edits' | 'related';
 

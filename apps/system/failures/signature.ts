@@ -2,9 +2,7 @@
 // it, and fuzz sessions before edition 0.8 are grouped by it. All else uses `bugIdOf`.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { findingName, findProperty } from '../../../sim/index.ts';
-import { inFormerWords } from './former-words.ts';
-import { isSpecific } from './specific.ts';
+import { findingName, findProperty, isSpecific, signatureOf } from '../../../sim/index.ts';
 
 /** Id of the property that broke; the verdict when none did. */
 export function brokenBy({ failure, verdict }: TestResult): string {
@@ -18,16 +16,4 @@ export function signatureIn({ known }: { readonly known?: string }, result: Test
   if (known !== undefined && finding !== undefined && isSpecific(finding))
     return findingName(finding);
   return signatureOf(brokenBy(result), message);
-}
-
-/** The same text for failures that only differ in nodes, clients, values and numbers. */
-export function signatureOf(property: string, message: string): string {
-  const words = inFormerWords(message)
-    // The check of an isolated quorum finds the same bugs as the random run before it.
-    .replace(/^when [^,]*(?:, [^,]*)* recovers? alone, /, '')
-    .replace(/\{[\d ]*\}(?: to \{[\d ]*\})?(?: with learners? \d+(?:(?:, | and | )\d+)*)?/g, '{N}')
-    .replace(/"[^"]*"|\bv\d+x?\b|\bnil\b/g, 'VALUE')
-    .replace(/\b([nc])\d+(?:(?:, | and )\1\d+)*/g, '$1N')
-    .replace(/\d+(?:,\d{3})*/g, 'N');
-  return `${property}: ${words}`;
 }

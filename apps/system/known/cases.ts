@@ -1,7 +1,6 @@
 // From the cases of a list to findings, and back.
 
-import { type Finding, findingName, type FindingPattern } from '../../../sim/index.ts';
-import { isSpecific } from '../failures/specific.ts';
+import { type Finding, findingName, type FindingPattern, isSpecific } from '../../../sim/index.ts';
 import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
 import { presentForms } from './former-lines.ts';
 import { type Reference, shippedName } from './scenarios.ts';

@@ -6,14 +6,15 @@ import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import {
   detailedName,
   type Finding,
+  findingsOf,
   isPanic,
+  isSpecific,
   matchesFinding,
   type Report,
 } from '../../../sim/index.ts';
 import type { EngineOptions, Modules } from '../engine-loader.ts';
 import { UsageError } from '../exit.ts';
 import { type NextStep, runsToRuleOut } from '../failures/recheck.ts';
-import { isSpecific } from '../failures/specific.ts';
 import { commandFor } from '../failures/verdict-words.ts';
 import { shownPath } from '../files/port.ts';
 import { targetPath } from '../files/target.ts';
@@ -21,7 +22,7 @@ import { casesOf, isOfLine, patternOf, referenceOf, signaturesOf, titleOf } from
 import { rateOf, wordsOf } from './entry-recheck.ts';
 import { FORMAT, type KnownCase, type KnownFile, type Rates, readKnownFile } from './format.ts';
 import { type Inexact, joinedInexact } from './inexact.ts';
-import { findingsOf, type KnownPattern, type Match, matchOf } from './match.ts';
+import { type KnownPattern, type Match, matchOf } from './match.ts';
 import { finalCheckNotes, runFinalCheck, signatureNotes } from './own-test-notes.ts';
 import { placeOfTest } from './own-tests.ts';
 import { ratesFor, type Sample, whyNoneApply } from './rates.ts';

@@ -1,8 +1,7 @@
 // Which known findings a result shows. When in doubt, a finding is new.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { acceptorsOf, type Finding, type FindingPattern } from '../../../sim/index.ts';
-import { isSpecific } from '../failures/specific.ts';
+import { acceptorsOf, type FindingPattern, findingsOf, isSpecific } from '../../../sim/index.ts';
 import { type Inexact, inexactMessage } from './inexact.ts';
 import { suiteNameOf, type TestPlace } from './suite-tests.ts';
 
@@ -34,11 +33,6 @@ export interface Match {
 /** The cases that a world must know of: a line is matched by its test, and a case without a rule only afterwards. */
 export function rulesAmong(patterns: readonly KnownPattern[]): KnownPattern[] {
   return patterns.filter(({ property, rule }) => property !== 'statement' && rule !== '');
-}
-
-/** All that a run has found: what it went on past, and what ended it. */
-export function findingsOf({ tolerated = [], failure }: TestResult): readonly Finding[] {
-  return failure?.finding === undefined ? tolerated : [...tolerated, failure.finding];
 }
 
 /** The patterns that count in a test. A random run has no place. */

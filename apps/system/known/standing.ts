@@ -1,8 +1,7 @@
 // What a command can say in the end about the entries whose scenarios no longer show them.
 
-import { type Finding, findingName, matchesFinding } from '../../../sim/index.ts';
+import { type Finding, findingName, isSpecific, matchesFinding } from '../../../sim/index.ts';
 import type { NextStep } from '../failures/recheck.ts';
-import { isSpecific } from '../failures/specific.ts';
 import { patternOf, titleOf } from './cases.ts';
 import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
 import type { FixedEntry, KnownSummary, OpenEntry } from './summary.ts';

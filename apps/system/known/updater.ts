@@ -1,9 +1,15 @@
 // `--update-known`: converts a list to the present version, adds failures to it, and drops what is gone.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { acceptorsOf, type Finding, matchesFinding, ruleName } from '../../../sim/index.ts';
-import { isSpecific } from '../failures/specific.ts';
-import { ownFinding } from './bearing.ts';
+import {
+  acceptorsOf,
+  type Finding,
+  findingsOf,
+  isSpecific,
+  matchesFinding,
+  ownFinding,
+  ruleName,
+} from '../../../sim/index.ts';
 import {
   casesOf,
   fieldsOf,
@@ -14,7 +20,7 @@ import {
   signaturesOf,
 } from './cases.ts';
 import { FORMAT, type KnownCase, type KnownFile, UNEXPLAINED } from './format.ts';
-import { findingsOf, type KnownPattern, patternsIn } from './match.ts';
+import { type KnownPattern, patternsIn } from './match.ts';
 import type { Reference, Scenarios } from './scenarios.ts';
 import type { TestPlace } from './suite-tests.ts';
 import type { Verifier } from './verifier.ts';

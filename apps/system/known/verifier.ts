@@ -4,23 +4,26 @@
 import { type TestCase, type TestResult, unreachedText } from '../../../dsl/index.ts';
 import {
   acceptorsOf,
+  attributionsIn,
+  type Bearing,
+  bearingOn,
   detailedName,
   type Finding,
+  findingsOf,
   isOwnPanic,
+  isSpecific,
+  likenessOf,
   matchesFinding,
 } from '../../../sim/index.ts';
-import type { Bearing, FaultSearch } from '../failures/more-faults.ts';
+import type { FaultSearch } from '../failures/more-faults.ts';
 import type { NeighbourSearch } from '../failures/neighbours.ts';
 import { type Checks, isKilled, onlyWarns } from '../failures/recheck-run.ts';
 import type { Recheck, Search } from '../failures/recheck.ts';
-import { isSpecific } from '../failures/specific.ts';
-import { attributionsIn, bearingOn } from './bearing.ts';
 import { casesOf, formsOf, isOfLine, type Listed, patternOf, restate, runKeyOf } from './cases.ts';
 import { recheckEntry, searchFor } from './entry-recheck.ts';
 import type { KnownCase, KnownFile } from './format.ts';
 import { type Inexact, inexactMessage } from './inexact.ts';
-import { likenessOf } from './likeness.ts';
-import { findingsOf, type KnownPattern, matchOf, patternsIn, rulesAmong } from './match.ts';
+import { type KnownPattern, matchOf, patternsIn, rulesAmong } from './match.ts';
 import { movedFinding } from './moved.ts';
 import type { ScenarioRun, Scenarios } from './scenarios.ts';
 

@@ -2,10 +2,10 @@
 
 import { parseFile } from '../../../../dsl/index.ts';
 import type { Survey } from '../../../../fuzz/index.ts';
-import type { EditionName, Finding } from '../../../../sim/index.ts';
+import { type EditionName, type Finding, findingsOf } from '../../../../sim/index.ts';
 import { knownIn, type Modules } from '../../../system/engine-loader.ts';
 import { isSilent } from '../../../system/execute.ts';
-import { findingsOf, matchOf } from '../../../system/known/match.ts';
+import { matchOf } from '../../../system/known/match.ts';
 import type { Heartbeat } from '../../../system/workers/index.ts';
 import { finish } from '../finish.ts';
 
