@@ -65,11 +65,6 @@ export function blocksOnWrites({ raft }: WorldView): boolean {
   return !raft.about.can.has('concurrent-writes');
 }
 
-/** Whether it is unknown what a node has done with the messages and ticks that it got. */
-export function isBlockedByWrite(world: WorldView, { disk }: Server): boolean {
-  return disk.pending.length > 0 && blocksOnWrites(world);
-}
-
 /** Whether the status of the present call may come from the middle of a call that blocks on a write. */
 export function isInBlockedCall(world: WorldView, { disk }: Server): boolean {
   return blocksOnWrites(world) && (disk.pending.length > 0 || world.out.write.needed);

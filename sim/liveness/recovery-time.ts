@@ -3,11 +3,12 @@
 
 import { entrySize, majorityOf } from '../../core/index.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
-import { isBlockedByWrite, rpcTicksOf } from '../checks/design.ts';
+import { rpcTicksOf } from '../checks/design.ts';
 import { drawBetween } from '../common/random.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import type { AppliedCommands } from '../checks/facts/applied-commands.ts';
+import { isBlockedByWrite } from '../checks/hold-ups.ts';
 
 /** The usual bound, in longest election timeouts. */
 const BOUND_TIMEOUTS = 20;

@@ -15,7 +15,7 @@ import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import type { RuleBook } from '../rule-book.ts';
-import { blocksOnWrites, isBlockedByWrite, rpcTicksOf } from '../design.ts';
+import { blocksOnWrites, rpcTicksOf } from '../design.ts';
 import {
   type Contact,
   contactLike,
@@ -25,6 +25,7 @@ import {
   voidAnswer,
 } from './contact.ts';
 import { hearingOf } from './hearing.ts';
+import { isBlockedByWrite } from '../hold-ups.ts';
 
 /** How a node came to a new term. */
 export interface NewTerm {

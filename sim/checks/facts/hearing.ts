@@ -4,7 +4,7 @@ import { designOf } from '../../common/design.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
-import { isBlockedByWrite } from '../design.ts';
+import { isBlockedByWrite } from '../hold-ups.ts';
 
 /**
  * `unread`: the request may wait behind a write, or on its connection behind one that was lost.

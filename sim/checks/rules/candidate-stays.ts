@@ -1,4 +1,4 @@
-import { isBlockedByWrite } from '../design.ts';
+import { isBlockedByWrite } from '../hold-ups.ts';
 import { isAfterPause } from '../facts/patience.ts';
 import { rule } from '../rule.ts';
 
