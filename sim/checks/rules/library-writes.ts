@@ -1,9 +1,9 @@
 import type { Entry } from '../../../core/index.ts';
 import { positionName } from '../../common/endpoint.ts';
 import type { Packet } from '../../common/packet.ts';
-import type { Server } from '../../server/server.ts';
 import { isInMemory, isOnDisk, type KeptEntries } from '../facts/kept-entries.ts';
 import { type Check, rule } from '../rule.ts';
+import { isHeldUp, UNFINISHED } from '../hold-ups.ts';
 
 export const conflictKeptAfterSnapshot = rule({
   property: 'log-matching',
@@ -37,7 +37,8 @@ export const conflictKeptAfterSnapshot = rule({
       for (const kept of ledger.keptEntries) {
         const server = world.node(kept.id);
         // A library may tell of the writes of its start only with its next call.
-        if (!server.isLive || server.since === world.now || isHeldUp(server)) continue;
+        if (!server.isLive || server.since === world.now || isHeldUp(world, server, UNFINISHED))
+          continue;
         if (isInMemory(kept, server) || isOnDisk(kept, server)) reportKept(check, kept);
         else {
           ledger.keptEntries = ledger.keptEntries.filter((one) => one !== kept);
@@ -56,11 +57,6 @@ function dependsOnLog(packet: Packet): boolean {
   if (packet.kind === 'snapshot-response') return packet.matchIndex > 0;
   if (packet.kind !== 'append-response') return packet.kind.includes('vote-');
   return packet.matchIndex > 0 || packet.refusal === 'log-mismatch';
-}
-
-/** Whether the next write of an installation may be waiting for the disk, the state machine or a paused goroutine. */
-function isHeldUp({ disk, applier, goroutines }: Server): boolean {
-  return disk.pending.length > 0 || applier.isSlow || goroutines.waiting > 0;
 }
 
 function reportKept(check: Check, kept: KeptEntries): void {
