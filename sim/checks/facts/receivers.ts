@@ -11,6 +11,7 @@ import type { World } from '../../world.ts';
 import type { RuleBook } from '../rule-book.ts';
 import { hearingOf } from './hearing.ts';
 import { freshPatience, LONG_AGO, type Patience } from './patience.ts';
+import { isHeldUp, UNFINISHED } from '../hold-ups.ts';
 
 type Request = Extract<Packet, { kind: 'vote-request' | 'pre-vote-request' }>;
 type Response = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
@@ -126,8 +127,8 @@ export class Receivers {
 
   /** A pre-vote does not name its request, so one from long ago must not justify it. */
   private forgetAnswered(asked: Map<string, Asked>, voter: Server, candidate: NodeId): void {
-    const { disk, applier, goroutines, ownTicks, options } = voter;
-    if (disk.pending.length > 0 || applier.isSlow || goroutines.waiting > 0) return;
+    const { ownTicks, options } = voter;
+    if (isHeldUp(this.world, voter, UNFINISHED)) return;
     for (const [key, { request, at }] of asked) {
       const isOld = ownTicks - at >= options.electionTimeoutTicksMin;
       if (isOld && request.kind === 'pre-vote-request' && request.from === candidate)
