@@ -1,5 +1,4 @@
-// What the design of an implementation means for the checks. Several questions are about a write that hides
-// what a node did. Their conditions differ, so they stay apart.
+// What the design of an implementation means for the checks.
 
 import type { ConfigurationAt, LogIndex, Options } from '../../core/index.ts';
 import { designOf } from '../common/design.ts';
@@ -68,11 +67,6 @@ export function blocksOnWrites({ raft }: WorldView): boolean {
 /** Whether the status of the present call may come from the middle of a call that blocks on a write. */
 export function isInBlockedCall(world: WorldView, { disk }: Server): boolean {
   return blocksOnWrites(world) && (disk.pending.length > 0 || world.out.write.needed);
-}
-
-/** The same as `isBlockedByWrite`, but also while its state machine lags. */
-export function waitsForDisk(world: WorldView, { disk, applier }: Server): boolean {
-  return (disk.pending.length > 0 || applier.isSlow) && blocksOnWrites(world);
 }
 
 /** Whether a removed leader may step down later, or show only later that it has. */

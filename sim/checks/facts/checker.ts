@@ -23,7 +23,7 @@ import type { PendingWrite } from '../../server/disk.ts';
 import type { Server } from '../../server/server.ts';
 import type { ApplyResult } from '../../server/state-machine.ts';
 import type { World } from '../../world.ts';
-import { blockedCommit, isInBlockedCall, mayLinger, waitsForDisk } from '../design.ts';
+import { blockedCommit, isInBlockedCall, mayLinger } from '../design.ts';
 import { openRuleBook, type RuleBook } from '../rule-book.ts';
 import { noteAnnounced, noteApplied, noteCommit } from './commits.ts';
 import { adoptApplied, noteRequest, startConfigurations } from './configurations.ts';
@@ -38,6 +38,7 @@ import {
   noteLogChange,
 } from './logs.ts';
 import { noteRestart, noteSentVote, noteStored } from './votes.ts';
+import { BLOCKED, isHeldUp } from '../hold-ups.ts';
 
 /** The ledger of a run, as a listener. */
 export class SafetyChecker extends Ledger implements Listener {
@@ -81,7 +82,7 @@ export class SafetyChecker extends Ledger implements Listener {
     if (fault.kind !== 'campaign') return;
     const server = this.world.nodes[endpoint];
     this.orders.note(endpoint, { orderedInTerm: server.core?.currentTerm ?? -1 });
-    if (fault.force && waitsForDisk(this.world, server))
+    if (fault.force && isHeldUp(this.world, server, BLOCKED))
       this.orders.note(endpoint, { mayForceLate: true });
   }
 
