@@ -10,7 +10,7 @@ import type { Request } from '../../listener.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { clearTicks, isClear } from './clear-link.ts';
-import type { Hindrance } from './hindrances.ts';
+import type { WaitWaiver } from '../hold-ups.ts';
 
 /** What a node may wait for before it answers. */
 export type Wait =
@@ -51,7 +51,7 @@ export interface EndedWait {
   /** Whether the cluster has recovered since, and the node has had its time again. */
   readonly isFinal?: boolean;
   /** What has last held the node up since then, and its own clock at that time. */
-  readonly held?: { readonly by: Hindrance; readonly until: number };
+  readonly held?: { readonly by: WaitWaiver; readonly until: number };
 }
 
 /** A request without an answer. */

@@ -15,8 +15,7 @@ import type { World } from '../../world.ts';
 import type { ExemptionId } from '../catalogue.ts';
 import type { RuleBook } from '../rule-book.ts';
 import { INTERVAL } from './clear-link.ts';
-import { blocksOnWrites } from '../design.ts';
-import { hindranceOf } from './hindrances.ts';
+import { holdUpOf } from '../hold-ups.ts';
 import {
   endOfClearLinks,
   leads,
@@ -215,8 +214,9 @@ export class Requests {
         this.rules.requestUnseen(server, open);
       return;
     }
-    const waitsForWrites = blocksOnWrites(this.world) || core.lastApplied < core.commitIndex;
-    const by = hindranceOf(this.world, server, waitsForWrites);
+    // Any library may apply an entry only after its write.
+    const write = core.lastApplied < core.commitIndex ? 'write' : 'blocking-write';
+    const by = holdUpOf(this.world, server, ['pause', write, 'withheld-entries']);
     const owed = by === undefined ? wait : { ...wait, held: { by, until: ownTicks } };
     open.wait = owed;
     this.rules.requestOwed(server, core, open, owed);

@@ -9,6 +9,7 @@ import { clearTicks } from '../facts/clear-link.ts';
 import { type EndedWait, type Open, UNKNOWN } from '../facts/request-waits.ts';
 import { kindOf } from '../facts/requests.ts';
 import { type Check, type Handlers, rule } from '../rule.ts';
+import { isHeldUp } from '../hold-ups.ts';
 
 const AFTERWARDS = 'it answers in time afterwards';
 
@@ -103,7 +104,7 @@ function owed(kind: Ask['kind']): Handlers<object, keyof typeof DELAYS> {
       const { since, held } = wait;
       if (kindOf(open.packet) !== kind || !isLate(check, server, since)) return;
       if (held !== undefined && !isLate(check, server, held.until)) return check.waive(held.by);
-      if (server.shutdown !== null) return check.waive('shutdown');
+      if (isHeldUp(world, server, ['shutdown'])) return check.waive('shutdown');
       const { configuration } = world.checker.committedConfiguration;
       if (world.raft.about.can.has('prompt-answers') || !hasLeft(world, configuration, server.id))
         return reportSilence(check, server, open, wait);
