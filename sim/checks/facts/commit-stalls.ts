@@ -8,6 +8,7 @@ import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import type { RuleBook } from '../rule-book.ts';
 import { INTERVAL } from './clear-link.ts';
+import { isHeldUp } from '../hold-ups.ts';
 
 /** A time in which a leader has entries of its own term to commit, and commits none. */
 export interface CommitStall {
@@ -102,7 +103,7 @@ export class CommitStalls {
         this.stalls[id] = undefined;
         continue;
       }
-      const isPaused = server.goroutines.waiting > 0;
+      const isPaused = isHeldUp(this.world, server, ['pause']);
       const { currentTerm: term, commitIndex, configuration, log } = core;
       const stall = this.stalls[id];
       const isSame =

@@ -7,7 +7,7 @@ import type { World } from '../../world.ts';
 import { blocksOnWrites, rpcTicksOf } from '../design.ts';
 import { clearTicks, INTERVAL, isClear } from '../facts/clear-link.ts';
 import { type CommitStall, IDLE_TRIPS } from '../facts/commit-stalls.ts';
-import { type Hindrance, hindranceOf } from '../facts/hindrances.ts';
+import { holdUpOf, isHeldUp, WAITING, type WaitWaiver } from '../hold-ups.ts';
 import { commitFacts } from '../facts/lag.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
@@ -45,7 +45,7 @@ export const quorumIsReady = rule({
   },
   on: {
     commitStalls(check, server, _node, stall) {
-      if (server.shutdown !== null) return check.waive('shutdown');
+      if (isHeldUp(check.world, server, ['shutdown'])) return check.waive('shutdown');
       // A response that comes after its timeout is ignored.
       const countsAll = rpcTicksOf(check.world, server.options) === 0;
       const probes = countsAll && check.world.raft.about.can.has('probing-heartbeats');
@@ -109,17 +109,17 @@ export const fullDisk = rule({
 });
 
 function checkPeers(
-  check: Check<unknown, Hindrance>,
+  check: Check<unknown, WaitWaiver>,
   server: Server,
   stall: CommitStall,
   probes: boolean,
 ): void {
   const { world } = check;
-  const { id, ownTicks, disk, options } = server;
+  const { id, ownTicks, options } = server;
   const hasAll = (other: NodeId): boolean =>
     (stall.trips[other]?.matchIndex ?? 0) >= stall.lastIndex;
   const seemsReady = (other: NodeId): boolean => {
-    if (other === id) return disk.pending.length === 0 && disk.failingSince < 0;
+    if (other === id) return !isHeldUp(world, server, ['write', 'failing-disk']);
     if (failsWrites(world, other)) return hasAll(other);
     // Heartbeats may pass while entries are lost, unless they are known to probe for the entries.
     return probes ? (stall.trips[other]?.count ?? 0) >= IDLE_TRIPS : hasAll(other);
@@ -131,10 +131,10 @@ function checkPeers(
     stall.readySince = null;
     return;
   }
-  let hindrance = blocksOnWrites(world) ? hindranceOf(world, server, true) : undefined;
-  if (stall.isPaused || !hasMajority(stall.configuration, isReady)) hindrance = 'paused-goroutine';
-  if (hindrance !== undefined && world.now - stall.since > bound) check.waive(hindrance);
-  stall.readySince = hindrance === undefined ? (stall.readySince ?? ownTicks) : null;
+  let holdUp = blocksOnWrites(world) ? holdUpOf(world, server, WAITING) : undefined;
+  if (stall.isPaused || !hasMajority(stall.configuration, isReady)) holdUp = 'paused-goroutine';
+  if (holdUp !== undefined && world.now - stall.since > bound) check.waive(holdUp);
+  stall.readySince = holdUp === undefined ? (stall.readySince ?? ownTicks) : null;
   if (stall.readySince !== null && ownTicks - stall.readySince > bound)
     reportStall(check, server, stall, {
       bound,
@@ -175,12 +175,12 @@ function checkClearPeers(
     });
 }
 
-function failsWrites({ nodes }: World, id: NodeId): boolean {
-  return (nodes.at(id)?.disk.failingSince ?? -1) >= 0;
+function failsWrites(world: World, id: NodeId): boolean {
+  return id < world.nodes.length && isHeldUp(world, world.nodes[id], ['failing-disk']);
 }
 
-function isPaused({ nodes }: World, id: NodeId): boolean {
-  return nodes[id].goroutines.waiting > 0;
+function isPaused(world: World, id: NodeId): boolean {
+  return isHeldUp(world, world.nodes[id], ['pause']);
 }
 
 /** The nodes with which a leader could have committed within `bound` ticks, and what they do. */
