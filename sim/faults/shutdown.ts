@@ -3,7 +3,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { rpcTicksOf } from '../checks/design.ts';
-import { hindranceOf } from '../checks/facts/hindrances.ts';
+import { holdUpOf, isHeldUp, UNFINISHED, WAITING } from '../checks/hold-ups.ts';
 import { Unsupported } from '../common/implementation.ts';
 import { completeDueWrites } from '../server/output-handler.ts';
 import { crashNode, SHUT_DOWN } from '../server/server-lifecycle.ts';
@@ -44,7 +44,7 @@ function declaredTicks(world: World, { options }: Server): number {
 
 /** Ends a node whose shutdown is over or overdue. */
 export function advanceShutdown(world: World, server: Server): void {
-  const { shutdown, disk, applier, options, ownTicks } = server;
+  const { shutdown, disk, options, ownTicks } = server;
   if (shutdown === null || world.halted) return;
   const isCore = world.raft.library === undefined;
   if (isCore && world.now >= shutdown.writesDue) completeDueWrites(world, server, Infinity);
@@ -55,10 +55,10 @@ export function advanceShutdown(world: World, server: Server): void {
   if (!isWriting && (isCore || open === 0)) return crashNode(world, server, SHUT_DOWN);
   const usual = TIMEOUTS * options.electionTimeoutTicksMax + rpcTicksOf(world, options);
   const bound = Math.max(usual, declaredTicks(world, server));
-  const hindrance = hindranceOf(world, server, true);
+  const holdUp = holdUpOf(world, server, WAITING);
   const { ticks = 0, at = ownTicks } = shutdown.free ?? {};
-  const free = { ticks: hindrance === undefined ? ticks + ownTicks - at : ticks, at: ownTicks };
-  const freeSince = hindrance !== undefined || applier.isSlow ? ownTicks : shutdown.freeSince;
+  const free = { ticks: holdUp === undefined ? ticks + ownTicks - at : ticks, at: ownTicks };
+  const freeSince = isHeldUp(world, server, UNFINISHED) ? ownTicks : shutdown.freeSince;
   server.shutdown = { ...shutdown, freeSince, free };
   const hasReturned = open !== undefined;
   if (ownTicks - freeSince > bound || (!hasReturned && free.ticks > INTERRUPTED * bound)) {
@@ -72,10 +72,8 @@ export function advanceShutdown(world: World, server: Server): void {
   // stops.
   if (ticks <= INTERRUPTED * bound && free.ticks > INTERRUPTED * bound && open !== 0)
     world.checks.rules.shutdownOverdue(server, bound, open);
-  if (hindrance !== undefined && open !== 0 && world.now - shutdown.since > bound)
-    world.checks.rules.waive(
-      `${hasReturned ? 'open-after-shutdown' : 'shutdown-hangs'}/${hindrance}`,
-    );
+  if (holdUp !== undefined && open !== 0 && world.now - shutdown.since > bound)
+    world.checks.rules.waive(`${hasReturned ? 'open-after-shutdown' : 'shutdown-hangs'}/${holdUp}`);
   if (world.now - shutdown.since <= PATIENCE * bound) return;
   const why = `its disk, state machine or clock has held it up for ${PATIENCE * bound} ticks, so its host kills it`;
   world.note(`the shutdown of ${server.name} is not checked`, why);

@@ -1,8 +1,8 @@
-import type { Hindrance } from '../facts/hindrances.ts';
+import type { WaitWaiver } from '../hold-ups.ts';
 import { rule } from '../rule.ts';
 import type { Exemption } from '../waivers.ts';
 
-function hindrances(owed: string): Record<Hindrance, Exemption> {
+function holdUps(owed: string): Record<WaitWaiver, Exemption> {
   const still = `${owed} once the node has been free for twice the usual time in total`;
   return {
     'during-write': { when: 'a write of the node is pending', still },
@@ -24,7 +24,7 @@ export const shutdownHangs = rule({
   needs: ['shutdown'],
   reports: [],
   exemptions: {
-    ...hindrances('it returns'),
+    ...holdUps('it returns'),
     'by-adapter': {
       when: 'the adapter declares a longer bound',
       still: 'it returns within that bound',
@@ -51,7 +51,7 @@ export const openAfterShutdown = rule({
   source: 'common practice',
   needs: ['shutdown'],
   reports: [],
-  exemptions: hindrances('no request is open'),
+  exemptions: holdUps('no request is open'),
   on: {
     shutdownOverdue(check, { id, name }, ticks, open) {
       if (open === undefined) return;
