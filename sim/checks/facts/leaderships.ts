@@ -9,6 +9,10 @@ import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { blocksOnWrites } from '../design.ts';
 import type { RuleBook } from '../rule-book.ts';
+import { isHeldUp } from '../hold-ups.ts';
+
+/** What keeps the leader of a library that blocks from reading its peers' answers. */
+const READS_NO_ANSWERS = ['write', 'unapplied-entries'] as const;
 
 /** A period in which one leader checks its quorum with an unchanged election timeout. */
 export interface Leadership {
@@ -130,7 +134,8 @@ export class Leaderships {
       if (request <= lastEarlier) return;
       (this.confirmedAt[id] ??= [])[by] = ownTicks;
     }
-    if (this.blocks && !isBlocked(server, core)) (this.takenAt[id] ??= [])[by] = ownTicks;
+    if (this.blocks && !isHeldUp(this.world, server, READS_NO_ANSWERS))
+      (this.takenAt[id] ??= [])[by] = ownTicks;
   }
 
   /** The quorum check may share its timer with a transfer. */
@@ -154,13 +159,13 @@ export class Leaderships {
     for (const server of this.world.nodes) {
       const { core, id } = server;
       const leads = core?.role.kind === 'leader';
-      if (leads) this.noteDisk(server, core);
+      if (leads) this.noteDisk(server);
       if (leads && core.options.checkQuorum && server.isLive) this.look(server, core);
       else this.leaderships[id] = undefined;
     }
   }
 
-  private noteDisk(server: Server, core: NodeView): void {
+  private noteDisk(server: Server): void {
     const { id, ownTicks, disk } = server;
     const seen = (this.seen[id] ??= { leads: 0, hasIdleDisk: 0, isBlocked: -1 });
     const { leads: from } = seen;
@@ -168,7 +173,7 @@ export class Leaderships {
     seen.leads = ownTicks;
     if (disk.pending.length === 0) seen.hasIdleDisk = ownTicks;
     else if (this.isOutdated(server)) this.outdatedAt[id] = ownTicks;
-    if (this.blocks && isBlocked(server, core)) seen.isBlocked = ownTicks;
+    if (this.blocks && isHeldUp(this.world, server, READS_NO_ANSWERS)) seen.isBlocked = ownTicks;
     else if (!wasBlocked) return;
     const known = this.leaderships[id];
     if (known === undefined) return;
@@ -223,16 +228,6 @@ export class Leaderships {
     copy.seen = this.seen.map((seen) => seen && { ...seen });
     return copy;
   }
-}
-
-/** Whether a library that blocks waits for its disk, or may wait for its state machine. */
-function isBlocked(
-  { disk, applier, hasOpaqueDisk }: Server,
-  { lastApplied, log }: NodeView,
-): boolean {
-  return (
-    disk.pending.length > 0 || (applier.isSlow && (hasOpaqueDisk || lastApplied < log.lastIndex))
-  );
 }
 
 /** Whether there has been no fault since a tick. Links may differ in their latency. */
