@@ -6,6 +6,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import { blocksOnWrites } from '../design.ts';
 import { type Check, rule } from '../rule.ts';
+import { isHeldUp } from '../hold-ups.ts';
 
 /** How long a removed leader that steps down later may take, in its longest election timeouts. */
 const LINGERING_TIMEOUTS = 4;
@@ -79,11 +80,12 @@ export const removedLeaderLeads = rule({
 /** Until it steps down, a removed leader is safe, because it is in no quorum. */
 function checkRemoved(
   check: RemovalCheck,
-  { id, name, ownTicks, disk, applier }: Server,
+  server: Server,
   node: NodeView,
   { index, configuration }: ConfigurationAt,
 ): void {
   const { world, state } = check;
+  const { id, name, ownTicks } = server;
   const { removedLeader, rpcTimeout } = designOf(world.raft.about);
   if (removedLeader === 'keeps-leading') return check.waive('left-to-host');
   const isLater = removedLeader === 'steps-down-later';
@@ -97,9 +99,9 @@ function checkRemoved(
     freeTicks: 0,
     writes: 0,
   };
-  const isWriting = disk.pending.length > 0 && known.writes < WRITES_MAX;
+  const isWriting = isHeldUp(world, server, ['write']) && known.writes < WRITES_MAX;
   const isUnapplied = node.lastApplied < index && blocksOnWrites(world);
-  if (isUnapplied && applier.isSlow) {
+  if (isUnapplied && isHeldUp(world, server, ['slow-applier'])) {
     state.lingering.delete(id);
     return check.waive('not-applied');
   }
