@@ -25,7 +25,7 @@ import {
   voidAnswer,
 } from './contact.ts';
 import { hearingOf } from './hearing.ts';
-import { isBlockedByWrite } from '../hold-ups.ts';
+import { isBlockedByWrite, isHeldUp } from '../hold-ups.ts';
 
 /** How a node came to a new term. */
 export interface NewTerm {
@@ -412,17 +412,18 @@ export class Contacts {
 
 /** Why a leader that steps down in this call lets another be elected; undefined if it has no reason. */
 export function reasonToMakeWay(
-  { out }: World,
-  { id, disk, hasStorageError, shutdown }: Server,
+  world: World,
+  server: Server,
   { configuration }: NodeView,
 ): 'removed' | 'transfer' | 'storage-error' | 'stalled-disk' | 'shutdown' | undefined {
-  if (shutdown !== null) return 'shutdown';
-  if (!mayVote(configuration, id)) return 'removed';
+  const { out } = world;
+  if (isHeldUp(world, server, ['shutdown'])) return 'shutdown';
+  if (!mayVote(configuration, server.id)) return 'removed';
   if ([...out.messages, ...out.messagesAfterWrite].some(({ kind }) => kind === 'timeout-now'))
     return 'transfer';
-  if (hasStorageError) return 'storage-error';
+  if (isHeldUp(world, server, ['earlier-error'])) return 'storage-error';
   const givesOtherReason = [...out.events].some(
     (event) => event.kind === 'stepped-down' && !['stalled-disk', 'unknown'].includes(event.reason),
   );
-  return disk.pending.length > 0 && !givesOtherReason ? 'stalled-disk' : undefined;
+  return isHeldUp(world, server, ['write']) && !givesOtherReason ? 'stalled-disk' : undefined;
 }

@@ -15,6 +15,7 @@ import {
   useError,
 } from '../facts/step-downs.ts';
 import { rule } from '../rule.ts';
+import { isHeldUp } from '../hold-ups.ts';
 
 export const stepsDownEarly = rule({
   property: 'orderly-removal',
@@ -96,7 +97,7 @@ export const stepsDownEarly = rule({
       const isWriting = world.out.write.needed || disk.pending.length > 0;
       const blocked = isWriting ? blockedCommit(world, node, newest, node.log.lastIndex) : 0;
       if (blocked > 0 && isRemovedAt(blocked)) return check.waive('hidden-commit');
-      if (server.shutdown !== null) return check.waive('shutdown');
+      if (isHeldUp(world, server, ['shutdown'])) return check.waive('shutdown');
       const watchesDisk = node.options.checkQuorum && world.raft.about.can.has('stalled-disks');
       const mayBeDisk = reason === 'stalled-disk' || (reason === 'unknown' && watchesDisk);
       if (mayBeDisk && leaderships.hasStalledDisk(server)) return check.waive('stalled-disk');
