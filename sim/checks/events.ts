@@ -185,7 +185,7 @@ export interface RuleEvents {
   /** A node has read an AppendEntries or InstallSnapshot of an earlier term. */
   readOldRequest(server: Server, node: NodeView, term: Term): void;
   /** A candidate has accepted an AppendEntries of its term. */
-  candidateAccepted(server: Server, node: NodeView, patience: Patience): void;
+  candidateAccepted(server: Server, node: NodeView): void;
   followerTimedOut(server: Server, node: NodeView, patience: Patience): void;
   /** A pre-candidate becomes a candidate. */
   preVoteEnded(server: Server, node: NodeView): void;

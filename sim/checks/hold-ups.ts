@@ -38,6 +38,12 @@ const HOLD_UPS = {
   'withheld-entries': { waiver: 'slow-apply', lasts: hasWithheldEntries },
   /** While a goroutine is paused. */
   pause: { waiver: 'paused-goroutine', lasts: (_, { goroutines }) => goroutines.waiting > 0 },
+  /** For an election timeout after a pause, in which the goroutine may act on what it saw before. */
+  'recent-pause': {
+    waiver: 'paused-goroutine',
+    lasts: (_, { holdUps: { pausedAt = -Infinity }, ownTicks, options }) =>
+      ownTicks - pausedAt <= options.electionTimeoutTicksMax,
+  },
   /** From the call of a clean shutdown until the node stops. */
   shutdown: { waiver: 'shutdown', lasts: (_, { shutdown }) => shutdown !== null },
 } as const satisfies Record<string, HoldUp>;

@@ -261,6 +261,7 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   server.lostBodies = [];
   server.crashesBeforeSync = false;
   server.hasStorageError = false;
+  server.holdUps = {};
   server.shutdown = null;
   server.operations = [];
   server.operationCount = 0;

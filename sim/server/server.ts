@@ -133,6 +133,12 @@ export interface Shutdown {
   readonly open?: number;
 }
 
+/** The hold-ups that outlast their cause (`sim/checks/hold-ups.ts`). */
+interface PastHoldUps {
+  /** The node's own tick in which one of its goroutines last paused or resumed. */
+  readonly pausedAt?: number;
+}
+
 const NO_SETTINGS: SettingValues = new Map();
 const NONE_OPEN: readonly OpenOperation[] = [];
 const KNOWN_TO_NOBODY: ReadonlyMap<NodeId, number> = new Map();
@@ -174,6 +180,8 @@ export class Server {
   hasStorageError = false;
   /** @internal Replaced, never changed. */
   shutdown: Shutdown | null = null;
+  /** @internal Since the node started. Replaced, never changed. */
+  holdUps: PastHoldUps = {};
   /** What it starts with of the library's own settings. */
   ownSettings: SettingValues = NO_SETTINGS;
   /** @internal */

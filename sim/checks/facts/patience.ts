@@ -1,7 +1,6 @@
 // What has reset a node's election timer, and what may make it expire early.
 
 import type { Term } from '../../../core/index.ts';
-import type { Server } from '../../server/server.ts';
 
 export const LONG_AGO = -Infinity;
 
@@ -17,8 +16,6 @@ export interface Patience {
   votedAt: number;
   /** When the test last told it to forget its leader, or that this is unreachable. */
   suspectedAt: number;
-  /** When one of its goroutines last paused or went on. */
-  pausedAt: number;
   /** The shortest timeout that its options have allowed, or that the test has set, since it last timed out. */
   timeout: number;
 }
@@ -31,15 +28,6 @@ export function freshPatience(timeout: number): Patience {
     unreadAt: LONG_AGO,
     votedAt: LONG_AGO,
     suspectedAt: LONG_AGO,
-    pausedAt: LONG_AGO,
     timeout,
   };
-}
-
-/** Whether a goroutine may still act on what it saw before a pause. */
-export function isAfterPause(
-  { goroutines, ownTicks, options }: Server,
-  { pausedAt }: Patience,
-): boolean {
-  return goroutines.waiting > 0 || ownTicks - pausedAt <= options.electionTimeoutTicksMax;
 }

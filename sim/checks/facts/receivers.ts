@@ -69,7 +69,6 @@ export class Receivers {
     const { core, ownTicks, timeoutGiven } = world.nodes[endpoint];
     const { kind } = fault;
     if (kind === 'election-timeout') patience.timeout = Math.min(patience.timeout, timeoutGiven);
-    else if (kind === 'goroutine-pause') patience.pausedAt = ownTicks;
     else if (kind === 'forget-leader' || (kind === 'unreachable' && fault.peer === core?.leaderId))
       patience.suspectedAt = ownTicks;
     else if (kind === 'campaign') {
@@ -184,7 +183,7 @@ export class Receivers {
     else if (hearing === 'rejected') patience.rejectedAt = server.ownTicks;
     else patience.unreadAt = server.ownTicks;
     if (node.role.kind === 'candidate' && acknowledges(this.world, 0) && this.isChecked(server))
-      this.rules.candidateAccepted(server, node, patience);
+      this.rules.candidateAccepted(server, node);
   }
 
   timedOut(server: Server): void {
@@ -192,7 +191,7 @@ export class Receivers {
     const patience = this.patience[id];
     const hasFollowed = core !== null && this.world.before.role === 'follower';
     const timeout = hasFollowed ? options.electionTimeoutTicksMin : patience.timeout;
-    this.patience[id] = { ...freshPatience(timeout), pausedAt: patience.pausedAt };
+    this.patience[id] = freshPatience(timeout);
     if (hasFollowed && this.isChecked(server)) this.rules.followerTimedOut(server, core, patience);
   }
 

@@ -1,5 +1,4 @@
-import { isBlockedByWrite } from '../hold-ups.ts';
-import { isAfterPause } from '../facts/patience.ts';
+import { isHeldUp } from '../hold-ups.ts';
 import { rule } from '../rule.ts';
 
 export const candidateStays = rule({
@@ -25,11 +24,12 @@ export const candidateStays = rule({
     },
   },
   on: {
-    candidateAccepted(check, server, { currentTerm: term }, patience) {
+    candidateAccepted(check, server, { currentTerm: term }) {
       const { id, name } = server;
-      if (isBlockedByWrite(check.world, server)) return check.waive('during-write');
+      if (isHeldUp(check.world, server, ['blocking-write'])) return check.waive('during-write');
       if (check.ledger.orders.openTo(id).length > 0) return check.waive('hurried');
-      if (isAfterPause(server, patience)) return check.waive('paused-goroutine');
+      if (isHeldUp(check.world, server, ['pause', 'recent-pause']))
+        return check.waive('paused-goroutine');
       check.fail(id, {
         about: { term },
         message: `${name} accepts a request of the leader of term ${term}, but stays a candidate`,

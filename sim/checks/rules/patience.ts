@@ -2,8 +2,9 @@ import { NOBODY } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { isSoleVoter, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
-import { isAfterPause, type Patience } from '../facts/patience.ts';
+import type { Patience } from '../facts/patience.ts';
 import { type Check, rule } from '../rule.ts';
+import { holdUpOf } from '../hold-ups.ts';
 
 const HURRIES = {
   hurried: {
@@ -119,5 +120,5 @@ function hurryOf(
   if (!isEarly(server, since, patience.timeout)) return 'hurried';
   const orders = ledger.orders.openTo(server.id, world.before.term);
   if (orders.length > 0 || patience.suspectedAt >= since) return 'ordered';
-  return isAfterPause(server, patience) ? 'paused-goroutine' : undefined;
+  return holdUpOf(world, server, ['pause', 'recent-pause']);
 }
