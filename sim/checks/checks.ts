@@ -44,6 +44,7 @@ import { Requests } from './facts/requests.ts';
 import { Snapshots } from './facts/snapshots.ts';
 import { StaleReads } from './facts/stale-reads.ts';
 import type { RuleBook } from './rule-book.ts';
+import { beginError, endErrors } from './hold-ups.ts';
 
 export class Checks implements Partial<Events> {
   readonly checker: SafetyChecker;
@@ -123,6 +124,7 @@ export class Checks implements Partial<Events> {
 
   /** The event `faulted`, as data. */
   faultNoted(endpoint: Endpoint, fault: Fault): void {
+    if (fault.kind === 'storage-error') beginError(this.world.nodes[endpoint]);
     this.evidence.faultNoted(endpoint, fault);
     this.contacts.faultNoted(endpoint, fault);
     this.leases.faultNoted(endpoint, fault);
@@ -130,6 +132,11 @@ export class Checks implements Partial<Events> {
     this.checker.faultNoted(endpoint, fault);
     this.receivers.faultNoted(endpoint, fault);
     this.rules.faulted(endpoint, fault);
+  }
+
+  /** An injected storage error has reached a library. */
+  errorRaised(server: Server): void {
+    beginError(server);
   }
 
   /** A node has been called to campaign by force, and is in `term` now. */
@@ -331,6 +338,7 @@ export class Checks implements Partial<Events> {
 
   tickEnded(): void {
     const { world } = this;
+    endErrors(world);
     this.contacts.tickEnded();
     this.checker.orders.tickEnded(world);
     this.leaderships.tickEnded();

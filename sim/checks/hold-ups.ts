@@ -21,6 +21,12 @@ const HOLD_UPS = {
   'failing-disk': { waiver: 'storage-error', lasts: (_, { disk }) => disk.failingSince >= 0 },
   /** From an injected error until the node restarts. A library may act on the error at any later time. */
   'earlier-error': { waiver: 'storage-error', lasts: (_, server) => server.hasStorageError },
+  /** From an injected error until the node leaves the last term of which the error can have lost a write. */
+  'error-in-term': {
+    waiver: 'storage-error',
+    lasts: (_, { core, hasStorageError, holdUps: { error } }) =>
+      hasStorageError && core !== null && error !== undefined && core.currentTerm <= error.to,
+  },
   /** While the test slows the state machine. A snapshot may wait for it, even if no entry does. */
   'slow-applier': { waiver: 'slow-apply', lasts: (_, { applier }) => applier.isSlow },
   /** A slow state machine, in a library that does nothing else while it waits. */
@@ -80,6 +86,26 @@ export function isHeldUp(world: WorldView, server: Server, accepted: readonly Re
 /** The reason `blocking-write`, without the look-up, for code that runs for every message. */
 export function isBlockedByWrite(world: WorldView, { disk }: Server): boolean {
   return disk.pending.length > 0 && blocksOnWrites(world);
+}
+
+/** A storage error is injected, or reaches the library. */
+export function beginError(server: Server): void {
+  const { term } = server.disk.pending.at(-1) ?? server.disk;
+  server.holdUps = { ...server.holdUps, error: { from: term, to: Infinity } };
+}
+
+/** Ends each storage error that its library has received and has had the chance to handle. */
+export function endErrors(world: WorldView): void {
+  for (const server of world.nodes) {
+    if (!server.hasStorageError) continue;
+    const { core, disk, holdUps } = server;
+    if (core === null || holdUps.error?.to !== Infinity) continue;
+    const { from } = holdUps.error;
+    // Not every adapter reports `raised`. A newer term on the disk shows that the next write is over.
+    const isDue = disk.errors.told.includes('write') && disk.term <= from;
+    if (isDue || isHeldUp(world, server, UNFINISHED)) continue;
+    server.holdUps = { ...holdUps, error: { from, to: Math.max(core.currentTerm, disk.term) } };
+  }
 }
 
 /** A library that blocks or shuts down may wait for its state machine before it shows that the entry is committed. */

@@ -79,6 +79,7 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
       case 'raised':
         server.hasStorageError = true;
         server.disk.errors = afterRaising(server.disk.errors, notice.access);
+        world.checks.errorRaised(server);
         break;
       case 'adapter-sign':
         server.adapterSign ??= `check the adapter first: in tick ${world.now}, ${notice.seen}; ${notice.advice}`;

@@ -137,6 +137,8 @@ export interface Shutdown {
 interface PastHoldUps {
   /** The node's own tick in which one of its goroutines last paused or resumed. */
   readonly pausedAt?: number;
+  /** The node's terms when its last storage error began and ended. `to` is infinite until then. */
+  readonly error?: { readonly from: Term; readonly to: Term };
 }
 
 const NO_SETTINGS: SettingValues = new Map();

@@ -16,6 +16,7 @@ import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import type { SafetyChecker } from './checker.ts';
 import type { Ledger } from './ledger.ts';
+import { isHeldUp } from '../hold-ups.ts';
 
 /** A term and the vote in it, in memory or on a disk. */
 export type Vote = Pick<Before, 'term' | 'votedFor'>;
@@ -52,7 +53,7 @@ export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteR
     mayVote(core.configuration, from) &&
     !checker.votes[from].has(term);
   // After an error, an own vote on the disk proves nothing: it may be a failed write, or half of this vote.
-  if (stands && sender.hasStorageError) {
+  if (stands && isHeldUp(checker.world, sender, ['error-in-term'])) {
     if (!checker.wasElected(to, term)) checker.rules.waive('two-votes/own-vote-not-stored');
     noteVote(checker, from, term, to);
   } else if (stands) {

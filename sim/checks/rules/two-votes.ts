@@ -13,7 +13,7 @@ export const twoVotes = rule({
   exemptions: {
     'own-vote-not-stored': {
       when: 'a candidate votes for another after a storage error, which may have hit its own vote',
-      still: 'it does not lead by its own vote in that term',
+      still: 'it does not lead by its own vote in that term, and votes once in later terms',
     },
   },
   on: {
