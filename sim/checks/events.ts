@@ -25,7 +25,7 @@ import type { OpenOperation } from '../common/own-operations.ts';
 import type { ClientRequest, ClientResponse, Packet } from '../common/packet.ts';
 import type { Raft } from '../common/raft.ts';
 import type { Request } from '../listener.ts';
-import type { Stall } from '../liveness/convergence.ts';
+import type { Stall } from '../liveness/recovery.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { Application } from './facts/applied-commands.ts';

@@ -1,4 +1,4 @@
-// The first step of the final check: without a new write, every running member must apply what the
+// A phase of the final check: without a new write, every running member must apply what the
 // leader has committed. A write would wake a leader that has stopped replicating, and so hide that.
 // Source: paper section 5.3, "the leader retries AppendEntries RPCs indefinitely".
 
@@ -15,7 +15,7 @@ import { hasSteadyLeader } from './timing-requirement.ts';
 import { retimedCopy, takeOutcome } from './trials.ts';
 import { unrecoverable } from './unrecoverable.ts';
 
-/** Lets an idle world catch up. Unless it `isDone` already, call `advance` until it returns true. */
+/** Lets an idle world catch up. */
 export class CatchUp {
   readonly deadline: Deadline;
   /** After the end: the members that have not applied the log up to `owed`. */
@@ -37,10 +37,15 @@ export class CatchUp {
       Math.max(checker.committedIndex, world.currentLeader()?.core.log.lastIndex ?? 0);
   }
 
-  /** Moves the world by one tick. Returns whether the step has ended. */
-  advance(): boolean {
+  /** Moves the world until the catch-up has ended. */
+  finish(): void {
+    do this.deadline.tick();
+    while (!this.hasEnded());
+  }
+
+  /** Ask once in each tick. Judges the cluster when its time is over. */
+  hasEnded(): boolean {
     const { world, deadline } = this;
-    deadline.tick();
     if (world.halted || this.isDone()) return true;
     if (!deadline.hasPassed()) return false;
     this.judge();
@@ -113,7 +118,7 @@ export class CatchUp {
     if (copy === undefined) return [];
     const again = new CatchUp(copy);
     again.isRetimed = true;
-    while (!again.advance()) continue;
+    again.finish();
     takeOutcome(world, copy, 'a better timing');
     return behind.filter((id) => again.behind.includes(id));
   }

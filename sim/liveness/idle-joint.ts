@@ -1,4 +1,4 @@
-// A step of the final check before its write: the leader must end a committed joint configuration by
+// A phase of the final check before its write: the leader must end a committed joint configuration by
 // itself. A write would make a leader try again that has given up, and so hide that.
 // Source: paper section 6, "it is now safe for the leader to create a log entry describing C-new".
 
@@ -13,7 +13,7 @@ import { patientCopy, takeOutcome } from './trials.ts';
 /** The time that a leader gets even if it came shortly before the deadline, in longest election timeouts. */
 const LED_TIMEOUTS = 4;
 
-/** Lets an idle world end its joint configuration. Call `advance` until it returns true. */
+/** Lets an idle world end its joint configuration. */
 export class IdleJoint {
   readonly deadline: Deadline;
   /** After the end: the leader that has not begun to end it, and for how many idle ticks. */
@@ -27,10 +27,9 @@ export class IdleJoint {
     this.startedAt = world.now;
   }
 
-  /** Moves the world by one tick. Returns whether the step has ended. */
-  advance(): boolean {
+  /** Ask once in each tick. Judges the cluster when its time is over. */
+  hasEnded(): boolean {
     const { world, deadline } = this;
-    deadline.tick();
     const leader = world.currentLeader();
     if (world.halted || (leader !== undefined && !owesEnd(leader.core))) return true;
     if (!deadline.hasPassed()) return false;

@@ -52,6 +52,11 @@ export function usualTicks(world: World, servers: readonly Server[]): number {
   return waits + Math.max(BOUND_TIMEOUTS * longestTimeout(servers), TRIPS * tripTicks(world));
 }
 
+/** Far more ticks than a write and then a read through a lagging follower need. `longest`: the longest election timeout. */
+export function requestTicks(world: World, longest: number): number {
+  return 2 * longest + TRIPS * tripTicks(world);
+}
+
 /** The longest election timeout that a node may draw. */
 export function longestTimeout(servers: readonly Server[]): number {
   return Math.max(...servers.map(({ options }) => options.electionTimeoutTicksMax));

@@ -1,0 +1,85 @@
+// The write of the final check, and when it must be repeated.
+
+import type { NodeId } from '../../core/index.ts';
+import { clientOf, repeatRequest, submit } from '../clients/simulated-clients.ts';
+import { commandAsk } from '../common/command.ts';
+import { PROBE, PROBES_LAST } from '../common/endpoint.ts';
+import type { NodeView } from '../common/node-view.ts';
+import { presumedLeader } from '../server/presumed-leader.ts';
+import type { RunningServer, Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+
+export class NewWrite {
+  /** What all members must apply: the committed index when the write succeeded. 0 before. */
+  index = 0;
+  /** The client that writes, and the number of its request. */
+  private probe = PROBE;
+  private sequence = 0;
+  private readonly world: World;
+  private readonly startedAt: number;
+  private readonly longestTimeout: number;
+
+  constructor(world: World, longestTimeout: number) {
+    this.world = world;
+    this.startedAt = world.now;
+    this.longestTimeout = longestTimeout;
+  }
+
+  /** Does what the write needs in this tick. */
+  sendTo({ id, core, roleSince }: RunningServer): void {
+    const { world } = this;
+    const leadersTakeTurns = world.nodes.some(({ options }) => options.maxLeaderTicks > 0);
+    if (this.needsOtherWrite(core) && this.hasEnded) {
+      // If leaders take turns, the index stays, because the members might never reach a moving one.
+      if (!leadersTakeTurns) this.index = 0;
+      this.submit(id);
+    }
+    // By following redirects alone, the probe might reach every leader too late.
+    if (leadersTakeTurns && roleSince === world.now) repeatRequest(world, this.probe, id);
+    if (this.index === 0) this.pursue(id);
+  }
+
+  /** `sendTo`, if the log is not reported. The client finds a node that accepts its write. */
+  sendToAny(live: readonly Server[], isApplied: () => boolean): void {
+    const { world } = this;
+    const { id } = live.find((server) => server === presumedLeader(world)) ?? live[0];
+    if (this.index === 0) this.pursue(id);
+    if (this.index === 0 || isApplied()) return;
+    // Without a no-op, a later leader may need a write of its own, and nothing shows when.
+    const isDue = (world.now - this.startedAt) % (2 * this.longestTimeout) === 0;
+    if (isDue && live.some(({ options }) => !options.noOp) && this.hasEnded) this.submit(id);
+  }
+
+  private get hasEnded(): boolean {
+    return clientOf(this.world, this.probe).outstanding === null;
+  }
+
+  /**
+   * Whether a leader elected after the new write needs a write of its own. Without a no-op, it
+   * commits no older entries and changes no members until then (thesis 4.1, paper section 8).
+   */
+  private needsOtherWrite(leader: NodeView): boolean {
+    const { commitIndex, log, currentTerm, options, configuration } = leader;
+    if (options.noOp || this.index === 0) return false;
+    const hasWork = commitIndex < log.lastIndex || configuration.staged.length > 0;
+    return commitIndex < this.index || (hasWork && log.lastTerm < currentTerm);
+  }
+
+  /** Sends the write, or takes its result. If the client's session was forgotten, another client tries. */
+  private pursue(to: NodeId): void {
+    const { world } = this;
+    if (this.sequence === 0) return this.submit(to);
+    const status = clientOf(world, this.probe).outcomeOf(this.sequence)?.outcome.status;
+    if (status === 'ok')
+      this.index = world.checks.commands?.all.length ?? world.checker.committedIndex;
+    else if (status !== undefined) {
+      this.probe = this.probe === PROBE ? PROBES_LAST : this.probe - 1;
+      this.submit(to);
+    }
+  }
+
+  private submit(to: NodeId): void {
+    const ask = commandAsk({ kind: 'value', value: 'converged' });
+    this.sequence = submit(this.world, this.probe, { ask, to, redirects: true });
+  }
+}

@@ -1,0 +1,121 @@
+// What the phases of one final check share, and the questions that they ask. No question changes the world.
+
+import type { NodeId } from '../../core/index.ts';
+import { hasMajority, isMember } from '../common/majority.ts';
+import { isReported } from '../common/model.ts';
+import { leavesOut } from '../common/stage.ts';
+import type { RunningServer, Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+import { Deadline, recoveringServers } from './deadline.ts';
+import type { MissingRead } from './fresh-reads.ts';
+import { isChanging } from './idle-joint.ts';
+import { NewWrite } from './new-write.ts';
+import { arePeersUpToDate } from './read-only-peers.ts';
+import { longestTimeout } from './recovery-time.ts';
+
+/** How far a cluster has come when its time is over. */
+export interface Stall {
+  readonly leader: RunningServer | undefined;
+  /** The members that did not catch up before the new write. */
+  readonly idleBehind: readonly NodeId[];
+  /** Whether the new write has succeeded. */
+  readonly hasWritten: boolean;
+  /** Learners that have the whole log and were to be promoted. */
+  readonly unpromoted: readonly NodeId[];
+  readonly arePeersUpToDate: boolean;
+  /** A read that was not served, although all members have the new write. */
+  readonly read: MissingRead | undefined;
+  /** Whether the leader has a joint configuration to end. */
+  readonly isChanging: boolean;
+}
+
+export class Recovery {
+  readonly world: World;
+  /** If set, only these nodes recover. */
+  readonly among: readonly NodeId[] | null;
+  readonly longestTimeout: number;
+  readonly write: NewWrite;
+  /** That of the present phase. */
+  deadline: Deadline;
+  /** Set if the catch-up has failed: the members that have not applied the log up to `owed`. */
+  idle: { behind: readonly NodeId[]; owed: number; isCuredByWrite: boolean } | undefined;
+  /** The read that was not served at the last attempt. */
+  unread: MissingRead | undefined;
+
+  constructor(world: World, among: readonly NodeId[] | null) {
+    this.world = world;
+    this.among = among;
+    this.longestTimeout = longestTimeout(this.servers);
+    this.write = new NewWrite(world, this.longestTimeout);
+    this.deadline = new Deadline(world, among);
+  }
+
+  get servers(): readonly Server[] {
+    return recoveringServers(this.world, this.among);
+  }
+
+  /**
+   * Whether a candidate has accepted entries without stepping down, which has its own warning. If
+   * such a candidate applies the new write, no user sees a stall.
+   */
+  get obeysAsCandidate(): boolean {
+    return this.world.warnings.some(({ rule }) => rule === 'candidate-stays');
+  }
+
+  /** What the phases still lack. The rules of the event `stalled` put that into words. */
+  get stall(): Stall {
+    const { world, write } = this;
+    const leader = world.currentLeader();
+    return {
+      leader,
+      idleBehind: this.idle?.behind ?? [],
+      hasWritten: write.index > 0 || leavesOut(world.raft.about, 'clients'),
+      unpromoted: leader === undefined ? [] : stagedMembers(leader),
+      arePeersUpToDate: arePeersUpToDate(world, this.servers, write.index),
+      read: this.hasEqualLogs() ? this.unread : undefined,
+      isChanging: leader !== undefined && isChanging(leader.core),
+    };
+  }
+
+  /** Whether the new write has reached every node that must get it, and no promotion is due. */
+  isWritten(): boolean {
+    if (this.write.index === 0 || !this.hasEqualLogs()) return false;
+    if (this.among !== null || this.world.checks.commands !== null) return true;
+    const { unpromoted, arePeersUpToDate: areUpToDate } = this.stall;
+    return unpromoted.length === 0 && areUpToDate;
+  }
+
+  /**
+   * Whether all running members follow one leader and have applied the log up to the new write.
+   * Later writes of clients may still be in progress.
+   */
+  hasEqualLogs(obeysAsCandidate = this.obeysAsCandidate): boolean {
+    const { world } = this;
+    const target = this.write.index;
+    if (!isReported(world.raft.about, 'status'))
+      return this.servers.every(({ core }) => core === null || core.lastApplied >= target);
+    const leader = world.currentLeader()?.core;
+    if (leader === undefined || isChanging(leader)) return false;
+    const members = this.servers.filter(
+      ({ id, core, condition }) =>
+        condition === 'up' && core !== null && isMember(leader.configuration, id),
+    );
+    return (
+      hasMajority(leader.configuration, (id) => members.some((member) => member.id === id)) &&
+      members.every(
+        ({ core, hasOpaqueDisk }) =>
+          core?.currentTerm === leader.currentTerm &&
+          (core.leaderId === leader.id || (obeysAsCandidate && core.role.kind === 'candidate')) &&
+          (hasOpaqueDisk || core.commitIndex >= target) &&
+          core.lastApplied >= target,
+      )
+    );
+  }
+}
+
+/** Learners that have the whole log and were to be promoted, but are not voters yet. */
+function stagedMembers({ core: { role, configuration, log } }: RunningServer): readonly NodeId[] {
+  // A promotion is a change of the members, so it waits until an operator ends the joint ones.
+  if (role.kind !== 'leader' || configuration.staysJoint === true) return [];
+  return configuration.staged.filter((id) => role.matchIndex[id] === log.lastIndex);
+}
