@@ -2,30 +2,58 @@
 // Each rule declares those that apply to it.
 
 import { type Excuse, EXCUSES } from '../common/gaps.ts';
+import type { ExemptionId } from './catalogue.ts';
 import type { Exemption } from './waivers.ts';
 
 const WITHOUT_IT = 'the other nodes recover without that node, in a copy of the cluster';
 
-const STILL: Readonly<Record<Excuse['code'], string>> = {
-  'no-majority': 'a bare majority recovers',
-  'no-known-majority': 'the cluster recovers if one running node knows of that commit',
-  'open-change': 'the cluster recovers if the voting rules let any running node win',
-  'damaged-leader': WITHOUT_IT,
-  'removed-disturber': WITHOUT_IT,
-  'slow-messages': 'a copy of the cluster recovers once messages and writes are fast',
-  'equal-timeouts': 'nodes keep campaigning, and the cluster recovers under a leader that lasts',
-  'short-terms': 'a copy of the cluster recovers without that limit',
-  'lost-data': 'the final check applies to the nodes that have their data',
-  'no-intact-majority': 'the final check applies to the whole cluster',
-  'no-source': 'a peer whose source has stopped turns to a running member that it knows',
-  recovery: 'the rule applies to all that happened before the first `recover`',
-  'broken-lease':
-    'a read misses only the writes of a later leader, and a stopped clock affects only its own term',
+interface ExcuseTerms extends Pick<Exemption, 'still'> {
+  /** Set if the excuse is itself proof that this rule cannot be met, in whichever phase the time is over. */
+  readonly proves?: ExemptionId;
+  /** The excuse holds only if a copy of the cluster recovers with a better timing. */
+  readonly blamesTiming?: true;
+}
+
+export const EXCUSE_TERMS: Readonly<Record<Excuse['code'], ExcuseTerms>> = {
+  'no-majority': { still: 'a bare majority recovers', proves: 'no-write/no-majority' },
+  'no-known-majority': {
+    still: 'the cluster recovers if one running node knows of that commit',
+    proves: 'no-leader/no-known-majority',
+  },
+  'open-change': {
+    still: 'the cluster recovers if the voting rules let any running node win',
+    proves: 'no-write/open-change',
+  },
+  'damaged-leader': { still: WITHOUT_IT, proves: 'member-behind/damaged-leader' },
+  'removed-disturber': { still: WITHOUT_IT },
+  'slow-messages': {
+    still: 'a copy of the cluster recovers once messages and writes are fast',
+    blamesTiming: true,
+  },
+  'equal-timeouts': {
+    still: 'nodes keep campaigning, and the cluster recovers under a leader that lasts',
+    blamesTiming: true,
+  },
+  'short-terms': { still: 'a copy of the cluster recovers without that limit', blamesTiming: true },
+  'lost-data': {
+    still: 'the final check applies to the nodes that have their data',
+    proves: 'no-write/lost-data',
+  },
+  'no-intact-majority': {
+    still: 'the final check applies to the whole cluster',
+    proves: 'no-write/no-intact-majority',
+  },
+  'no-source': { still: 'a peer whose source has stopped turns to a running member that it knows' },
+  recovery: { still: 'the rule applies to all that happened before the first `recover`' },
+  'broken-lease': {
+    still:
+      'a read misses only the writes of a later leader, and a stopped clock affects only its own term',
+  },
 };
 
 export function excuses<const Code extends Excuse['code']>(
   ...codes: Code[]
 ): Record<Code, Exemption> {
-  const all = codes.map((code) => [code, { when: EXCUSES[code], still: STILL[code] }]);
+  const all = codes.map((code) => [code, { when: EXCUSES[code], still: EXCUSE_TERMS[code].still }]);
   return Object.fromEntries(all) as Record<Code, Exemption>;
 }

@@ -7,16 +7,7 @@ import { isReported } from '../common/model.ts';
 import type { World } from '../world.ts';
 import { liveServers } from './electable.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
-
-/** Each of these excuses is itself proof that a rule cannot be met. */
-const PROVEN: Partial<Record<Excuse['code'], ExemptionId>> = {
-  'no-majority': 'no-write/no-majority',
-  'no-known-majority': 'no-leader/no-known-majority',
-  'open-change': 'no-write/open-change',
-  'damaged-leader': 'member-behind/damaged-leader',
-  'lost-data': 'no-write/lost-data',
-  'no-intact-majority': 'no-write/no-intact-majority',
-};
+import { EXCUSE_TERMS } from '../checks/excuses.ts';
 
 /**
  * The exemption for a stall, if it has one. `rule` names the step of the final check at which the
@@ -28,7 +19,7 @@ export function exemptionFor(
   code: Excuse['code'],
   rule: string,
 ): ExemptionId | undefined {
-  const id = declared(rule, code) ?? PROVEN[code];
+  const id = declared(rule, code) ?? EXCUSE_TERMS[code].proves;
   if (id !== undefined || hasSteadyLeader(world, liveServers(world))) return id;
   return declared(isReported(world.raft.about, 'status') ? 'no-leader' : 'no-write', code);
 }

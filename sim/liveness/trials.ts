@@ -9,8 +9,7 @@ import type { World } from '../world.ts';
 import { liveServers } from './electable.ts';
 import { lostRaces } from './outrun.ts';
 import { tripTicks, usualTicks } from './recovery-time.ts';
-
-const OF_TIMING: readonly Excuse['code'][] = ['slow-messages', 'equal-timeouts', 'short-terms'];
+import { EXCUSE_TERMS } from '../checks/excuses.ts';
 
 /** A copy without the rules that would stop it early, and so hide what it fails to do. */
 export function patientCopy(world: World): World {
@@ -26,7 +25,7 @@ export function patientCopy(world: World): World {
  * A rival that outruns the possible winners waits for their election.
  */
 export function retimedCopy(world: World, { code }: Excuse): World | undefined {
-  if (!OF_TIMING.includes(code)) return undefined;
+  if (EXCUSE_TERMS[code].blamesTiming !== true) return undefined;
   const copy = patientCopy(world);
   copy.network.setLatency({ min: 1, max: 1 });
   copy.settings.diskLatency = { min: 0, max: 0 };
