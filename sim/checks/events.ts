@@ -26,6 +26,7 @@ import type { ClientRequest, ClientResponse, Packet } from '../common/packet.ts'
 import type { Raft } from '../common/raft.ts';
 import type { Request } from '../listener.ts';
 import type { Stall } from '../liveness/recovery.ts';
+import type { Unserved } from '../liveness/waiting-clients.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { Application } from './facts/applied-commands.ts';
@@ -227,6 +228,8 @@ export interface RuleEvents {
   shutdownOverdue(server: Server, ticks: number, open: number | undefined): void;
   /** The cluster recovered so many ticks ago, and one of its members has not ended this operation. */
   operationOverdue(server: Server, operation: OpenOperation, ticks: number): void;
+  /** The cluster has recovered, but idles while clients repeat their writes. */
+  leftWaiting(unserved: Unserved): void;
   /** The cluster has not recovered in time. The first rule that fails names the stall. */
   stalled(stall: Stall): void;
   /** No order of the clients' requests explains all answers. */
@@ -320,6 +323,7 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   idledInJoint: false,
   shutdownOverdue: false,
   operationOverdue: false,
+  leftWaiting: false,
   stalled: false,
   answeredWrongly: false,
 };

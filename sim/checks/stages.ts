@@ -34,6 +34,7 @@ const OF_RULE: Partial<Record<RuleCode, StageTopic | null>> = {
   'full-disk': 'disks',
   'acknowledged-entry-removed': 'clients',
   'acknowledges-other-entries': 'clients',
+  'clients-wait': 'clients',
   'no-write': 'clients',
   'shutdown-hangs': null,
   'operation-hangs': null,

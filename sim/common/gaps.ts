@@ -55,6 +55,7 @@ export const EXCUSES = {
 export const OMISSIONS = {
   'turned-off': 'the test turned it off',
   'leader-changed': 'the leader changed during the final reads',
+  'still-busy': 'the cluster was still committing or electing when the check ended',
   'no-model': 'the check has no model of these requests',
   'too-long': 'the search would take too long',
   'unseen-wait': 'the node may have been waiting for a message that was lost or late',
@@ -73,6 +74,7 @@ const PARTS = {
   'catch-up': 'catching up in an idle cluster',
   explore: 'a part of the scope of `explore`',
   'final-reads': 'reads after the recovery',
+  'waiting-clients': 'writes that still waited after the recovery',
   'read-only-peers': 'recovery of read-only peers',
   'lease-reads': 'some lease reads',
   'slow-commits': 'some slow commits',

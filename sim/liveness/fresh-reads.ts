@@ -10,7 +10,7 @@ import { isMember } from '../common/majority.ts';
 import { silenceOperators } from '../clients/operators.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { patientCopy, takeOutcome } from './trials.ts';
+import { patientCopy, runUntil, takeOutcome } from './trials.ts';
 
 /** The most members that get a read, besides the leader. */
 const MEMBERS_MAX = READS_LAST - PROBES_FIRST - 1;
@@ -142,8 +142,4 @@ function readAt(world: World, to: NodeId, probe: number): () => string | undefin
   const ask = { kind: 'read', query: 'converged', manner: 'index' } as const;
   const sequence = submit(world, probe, { ask, to, redirects: false });
   return () => clientOf(world, probe).outcomeOf(sequence)?.outcome.status;
-}
-
-function runUntil(world: World, tick: number, isOver: () => boolean): void {
-  while (!isOver() && world.now < tick && !world.halted) world.tick();
 }

@@ -13,6 +13,7 @@ import { awaitsOperations } from './open-operations.ts';
 import { requestTicks, usualTicks } from './recovery-time.ts';
 import type { Recovery } from './recovery.ts';
 import { unlessCrashed } from './trials.ts';
+import { checkWaitingClients } from './waiting-clients.ts';
 
 /**
  * `missing`: if `Recovery.deadline` has passed, this is a stall, unless it has an excuse. `waiting`: the
@@ -27,10 +28,8 @@ type Phase = (recovery: Recovery, tryWrite: TryWrite) => Ticks;
 
 /** A trial in a copy, such as that of a majority alone, begins with the write. */
 export function phasesOf({ raft }: World, isFinal: boolean): readonly Phase[] {
-  const answer = isFinal ? [endOperations, answerOverdue] : [answerOverdue];
-  if (leavesOut(raft.about, 'clients')) return [follow, ...answer];
-  if (!isFinal) return [write, read, ...answer];
-  return [elect, catchUp, leaveJoint, write, read, ...answer];
+  if (leavesOut(raft.about, 'clients')) return [follow, isFinal ? answer : answerOverdue];
+  return isFinal ? [elect, catchUp, leaveJoint, write, read, answer] : [write, read, answerOverdue];
 }
 
 /** If the log is not reported, any running node may be the leader. Later phases come back here if they lose theirs. */
@@ -136,9 +135,13 @@ function* read(recovery: Recovery): Ticks {
   }
 }
 
-function* endOperations({ world }: Recovery): Ticks {
+/** Everything that still waits must end: an adapter's operations, overdue requests, and the clients' writes. */
+function* answer(recovery: Recovery): Ticks {
+  const { world } = recovery;
   const recoveredAt = world.now;
   while (awaitsOperations(world, recoveredAt)) yield 'waiting';
+  yield* answerOverdue(recovery);
+  checkWaitingClients(world);
 }
 
 /** Where a late answer was only a warning, one that never comes is still a failure. */

@@ -69,3 +69,7 @@ export function unlessCrashed<Result>(otherwise: Result, trial: () => Result): R
     throw error;
   }
 }
+
+export function runUntil(world: World, tick: number, isOver: () => boolean): void {
+  while (!isOver() && world.now < tick && !world.halted) world.tick();
+}

@@ -72,6 +72,7 @@ const SHOWING: readonly RuleCode[] = [
   'quorum-is-ready',
   'nothing-to-leave',
   'idle-joint',
+  'clients-wait',
   'no-leader',
   'unexplained-answer',
   'two-votes',
@@ -247,7 +248,12 @@ describe('in a search', () => {
           'served',
         ],
         'no voter here answers in a term below its vote': ['answersBelowVote'],
-        'they come at the end of a test': ['stalled', 'idledInJoint', 'answeredWrongly'],
+        'they come at the end of a test': [
+          'stalled',
+          'idledInJoint',
+          'leftWaiting',
+          'answeredWrongly',
+        ],
       },
       [...steps, ...failing].map(({ worlds }) => worlds.all),
     );

@@ -68,6 +68,7 @@ export * from './idle-member-behind.ts';
 export * from './idle-joint.ts';
 export * from './shutdown.ts';
 export * from './operation-hangs.ts';
+export * from './clients-wait.ts';
 export * from './no-service.ts';
 export * from './no-promotion.ts';
 export * from './peer-behind.ts';

@@ -80,6 +80,16 @@ export const CLIENTS = {
     lines: 'client a; tick 20',
     adapter: rejectsFirstAttempt(),
   },
+  'clients-wait': {
+    given: LED,
+    lines: 'client 1 sends a to 0',
+    bug: {
+      propose: (node, command, request, out) =>
+        request.client === 1
+          ? { ok: false, reason: 'not-leader', leader: core.NOBODY }
+          : core.propose(node, command, request, out),
+    },
+  },
   'shutdown-hangs': shutsDown({}),
   'operation-hangs': {
     given: LED,
