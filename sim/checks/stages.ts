@@ -31,6 +31,7 @@ const OF_RULE: Partial<Record<RuleCode, StageTopic | null>> = {
   'restart-loses-term': 'restarts',
   'restart-loses-vote': 'restarts',
   'starts-with-damaged-vote': 'restarts',
+  'failing-disk': 'disks',
   'full-disk': 'disks',
   'acknowledged-entry-removed': 'clients',
   'acknowledges-other-entries': 'clients',

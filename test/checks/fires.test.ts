@@ -17,6 +17,7 @@ const {
   'open-after-shutdown': leavesOpen,
   'rejected-write-applied': rejects,
   'operation-hangs': waits,
+  'failing-disk': keepsLeading,
   ...OF_THE_CORE
 } = CASES;
 
@@ -24,6 +25,15 @@ it('a shutdown that never returns fails, and one that leaves a request open only
   expect(outcomeOf(runCase(hangs))).toBe('shutdown-hangs');
   const { verdict, warnings } = runCase(leavesOpen);
   expect([verdict, warnings?.map(({ rule }) => rule)]).toEqual(['passed', ['open-after-shutdown']]);
+});
+
+it.each([['failing-disk', keepsLeading]])('%s only warns', (code, one) => {
+  const results = [one, { ...one, bug: {} }].map((each) => runCase(each));
+  expect(results.map(outcomeOf)).toEqual(['passed', 'passed']);
+  expect(results.map(({ warnings }) => warnings?.map(({ rule }) => rule))).toEqual([
+    [code],
+    undefined,
+  ]);
 });
 
 it('operation-hangs', () => {

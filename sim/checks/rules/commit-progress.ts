@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../core/index.ts';
+import type { LogIndex, NodeId, Term } from '../../../core/index.ts';
 import { endpointNames, positionName } from '../../common/endpoint.ts';
 import { checkGap, OMISSIONS } from '../../common/gaps.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
@@ -11,8 +11,8 @@ import { holdUpOf, isHeldUp, WAITING, type WaitWaiver } from '../hold-ups.ts';
 import { commitFacts } from '../facts/lag.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
-/** How long a leader with a full disk may block the others, in longest election timeouts. */
-const FULL_DISK_TIMEOUTS = 3;
+/** How long a leader with a full or failing disk may block the others, in longest election timeouts. */
+const BAD_DISK_TIMEOUTS = 3;
 
 export const quorumIsReady = rule({
   property: 'commit-progress',
@@ -81,17 +81,9 @@ export const fullDisk = rule({
         disk.fullSince >= 0 && disk.pending.some(({ entries }) => entries.length > 0);
       stall.blockedSince =
         isBlocked && options.checkQuorum ? (stall.blockedSince ?? ownTicks) : null;
-      const bound = FULL_DISK_TIMEOUTS * options.electionTimeoutTicksMax;
+      const bound = BAD_DISK_TIMEOUTS * options.electionTimeoutTicksMax;
       if (stall.blockedSince === null || ownTicks - stall.blockedSince <= bound) return;
-      const canWrite = (id: NodeId): boolean => {
-        const other = world.nodes.at(id);
-        return (
-          other?.isLive === true &&
-          other.disk.fullSince < 0 &&
-          other.disk.failingSince < 0 &&
-          other.generation === server.generation
-        );
-      };
+      const canWrite = writersBeside(world, server);
       if (!hasMajority(stall.configuration, canWrite)) return;
       if (stall.isPaused) return check.waive('paused-goroutine');
       const quorum = { bound, counts: canWrite, does: 'is running and can write' };
@@ -107,6 +99,64 @@ export const fullDisk = rule({
     },
   },
 });
+
+/** The first command that a leader with a failing disk has got since its last commit. `at` is by its own clock. */
+interface FirstCommand {
+  readonly term: Term;
+  readonly commitIndex: LogIndex;
+  readonly failingSince: number;
+  readonly at: number;
+}
+
+export const failingDisk = rule({
+  property: 'commit-progress',
+  code: 'failing-disk',
+  headline: 'Leader with a failing disk blocks all commits',
+  evidence: 'convention',
+  says: 'A leader whose writes all fail commits or steps down if a quorum can write. This only warns.',
+  source: 'thesis 6.2',
+  needs: ['adapter', 'start-errors'],
+  reports: ['status', 'writes'],
+  state: () => ({ first: [] as (FirstCommand | undefined)[] }),
+  on: {
+    // A leader that rejects every command has nothing to commit, so `commitStalls` never comes.
+    proposed(check, server) {
+      const { world, state } = check;
+      const { id, name, core, disk, ownTicks, options } = server;
+      const { failingSince } = disk;
+      if (failingSince < 0 || core === null || world.leader() !== server) return;
+      const { currentTerm: term, commitIndex, configuration } = core;
+      const first = state.first[id];
+      const isSame =
+        first?.term === term &&
+        first.commitIndex === commitIndex &&
+        first.failingSince === failingSince;
+      const bound = BAD_DISK_TIMEOUTS * options.electionTimeoutTicksMax;
+      if (!hasMajority(configuration, writersBeside(world, server))) state.first[id] = undefined;
+      else if (!isSame) state.first[id] = { term, commitIndex, failingSince, at: ownTicks };
+      else if (ownTicks - first.at > bound)
+        check.fail(id, {
+          onlyWarns: true,
+          message: `${name} keeps leading and commits no command, although a quorum is running and can write; its own disk has failed all writes since tick ${failingSince}`,
+          expected: `it commits or steps down within ${bound} ticks`,
+          observed: `its commitIndex stays at ${commitIndex}`,
+        });
+    },
+  },
+});
+
+/** Which nodes of a leader's cluster run, and have a disk that takes writes. */
+function writersBeside({ nodes }: World, { generation }: Server): (id: NodeId) => boolean {
+  return (id) => {
+    const other = nodes.at(id);
+    return (
+      other?.isLive === true &&
+      other.disk.fullSince < 0 &&
+      other.disk.failingSince < 0 &&
+      other.generation === generation
+    );
+  };
+}
 
 function checkPeers(
   check: Check<unknown, WaitWaiver>,

@@ -90,6 +90,16 @@ export const CLIENTS = {
           : core.propose(node, command, request, out),
     },
   },
+  'failing-disk': {
+    given: LED,
+    lines: 'disk 0 fails all writes; client 1 sends a to 0; tick 90; no convergence',
+    bug: { propose: () => ({ ok: false, reason: 'not-leader', leader: core.NOBODY }) },
+    adapter(answer, { call }) {
+      if (call !== 'hello') return call === 'failStorage' ? {} : answer;
+      const can = [...(answer as { can: string[] }).can, 'write-errors', 'start-errors'];
+      return { ...answer, protocol: 5, can };
+    },
+  },
   'shutdown-hangs': shutsDown({}),
   'operation-hangs': {
     given: LED,
