@@ -230,6 +230,8 @@ export interface RuleEvents {
   operationOverdue(server: Server, operation: OpenOperation, ticks: number): void;
   /** The cluster has recovered, but idles while clients repeat their writes. */
   leftWaiting(unserved: Unserved): void;
+  /** Slow messages excuse what is `missing` after so many ticks, but the built-in Raft recovers under them. */
+  stalledByDelays(missing: string, ticks: number, builtInTicks: number): void;
   /** The cluster has not recovered in time. The first rule that fails names the stall. */
   stalled(stall: Stall): void;
   /** No order of the clients' requests explains all answers. */
@@ -324,6 +326,7 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   shutdownOverdue: false,
   operationOverdue: false,
   leftWaiting: false,
+  stalledByDelays: false,
   stalled: false,
   answeredWrongly: false,
 };

@@ -15,6 +15,7 @@ import { clearFaults } from '../faults/clear-faults.ts';
 import type { Server } from '../server/server.ts';
 import { takeWaivers } from '../tolerance.ts';
 import type { World } from '../world.ts';
+import { builtInTwin } from './built-in-twin.ts';
 import { liveServers } from './electable.ts';
 import { countExcuse, exemptionFor } from './excused.ts';
 import { freezeOthers, silenceOthers } from './freeze.ts';
@@ -173,7 +174,19 @@ export class Convergence {
       // Only a run that would fail goes on, so that all others keep their hashes.
       const isProven = world.halted || this.retimed !== undefined;
       if (isProven || !this.recovery.deadline.extendForLateLeader()) this.state = 'stalled';
-    } else this.endAsImpossible(excuse);
+    } else {
+      if (excuse.code === 'slow-messages') this.compareWithBuiltIn();
+      this.endAsImpossible(excuse);
+    }
+  }
+
+  private compareWithBuiltIn(): void {
+    const { world } = this;
+    const twin = this.isFinal && world.raft.library !== undefined ? builtInTwin(world) : undefined;
+    if (twin === undefined || new Convergence(twin).finish() !== 'converged') return;
+    const ticks = world.now - this.startedAt;
+    // If the built-in Raft needs nearly as long, the difference may be luck.
+    if (2 * twin.now <= ticks) world.checks.rules.stalledByDelays(this.missing(), ticks, twin.now);
   }
 
   /** Whether the other nodes stall even without the one that an excuse blames. Tried in a copy. */

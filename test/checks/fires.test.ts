@@ -18,6 +18,7 @@ const {
   'rejected-write-applied': rejects,
   'operation-hangs': waits,
   'failing-disk': keepsLeading,
+  'stalls-under-delays': dropsVotes,
   ...OF_THE_CORE
 } = CASES;
 
@@ -27,7 +28,10 @@ it('a shutdown that never returns fails, and one that leaves a request open only
   expect([verdict, warnings?.map(({ rule }) => rule)]).toEqual(['passed', ['open-after-shutdown']]);
 });
 
-it.each([['failing-disk', keepsLeading]])('%s only warns', (code, one) => {
+it.each([
+  ['failing-disk', keepsLeading],
+  ['stalls-under-delays', dropsVotes],
+])('%s only warns', (code, one) => {
   const results = [one, { ...one, bug: {} }].map((each) => runCase(each));
   expect(results.map(outcomeOf)).toEqual(['passed', 'passed']);
   expect(results.map(({ warnings }) => warnings?.map(({ rule }) => rule))).toEqual([

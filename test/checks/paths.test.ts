@@ -41,6 +41,7 @@ const OF_ADAPTERS: Absent = {
   ...OF_BLACK_BOXES,
   'only an adapter tells of them': ['libraryWrote', 'readDropped', 'readConfirmedLate'],
   'the core has no shutdown of its own': ['shutdownOverdue'],
+  'only a library is compared with the built-in Raft': ['stalledByDelays'],
   'the core declares no operations': ['operationOverdue'],
 };
 
@@ -124,6 +125,7 @@ it('behind an adapter, rules hear all events, and the same rules fire', () => {
   });
   const cases = [
     TOUR,
+    CASES['stalls-under-delays'],
     ...codes.map((code) => CASES[code]),
     answering(() => ({ panic: 'out of range' })),
     answering((answer) => ({
@@ -132,7 +134,13 @@ it('behind an adapter, rules hear all events, and the same rules fire', () => {
     })),
   ];
   const heard = cases.map((one) => hearing(() => outcomeOf(runCase(one, 'adapter'))));
-  expect(heard.map(({ result }) => result)).toEqual(['passed', ...codes, 'crash', 'endless-call']);
+  expect(heard.map(({ result }) => result)).toEqual([
+    'passed',
+    'passed',
+    ...codes,
+    'crash',
+    'endless-call',
+  ]);
   expectAllBut(
     {
       ...OF_BLACK_BOXES,

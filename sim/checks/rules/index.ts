@@ -69,6 +69,7 @@ export * from './idle-joint.ts';
 export * from './shutdown.ts';
 export * from './operation-hangs.ts';
 export * from './clients-wait.ts';
+export * from './stalls-under-delays.ts';
 export * from './no-service.ts';
 export * from './no-promotion.ts';
 export * from './peer-behind.ts';

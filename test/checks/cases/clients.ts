@@ -100,6 +100,16 @@ export const CLIENTS = {
       return { ...answer, protocol: 5, can };
     },
   },
+  'stalls-under-delays': {
+    given: `${PLAIN}; set network.latency to 4; set disk.latency to 1`,
+    adapter: UNCHANGED,
+    bug: {
+      step(node, message, out) {
+        if (message.kind !== 'vote-response' || node.electionElapsed <= 6)
+          core.step(node, message, out);
+      },
+    },
+  },
   'shutdown-hangs': shutsDown({}),
   'operation-hangs': {
     given: LED,

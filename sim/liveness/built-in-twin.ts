@@ -1,0 +1,37 @@
+// The timing requirement excuses a stall even under delays that many Rafts can bear. A new cluster of the
+// built-in Raft with the same timing shows whether another Raft could have recovered.
+
+import { setupProblems } from '../setup.ts';
+import { World } from '../world.ts';
+
+/** A cluster with the voters, timeouts and delays of a world. Undefined if the voters differ in their timing, or one is gone. */
+export function builtInTwin(world: World): World | undefined {
+  const voters = world.checker.committedConfiguration.configuration.voters.map((id) =>
+    world.node(id),
+  );
+  const timings = voters.map(({ options }) => {
+    const {
+      electionTimeoutTicksMin,
+      electionTimeoutTicksMax,
+      heartbeatTicks,
+      preVote,
+      checkQuorum,
+    } = options;
+    return {
+      electionTimeoutTicksMin,
+      electionTimeoutTicksMax,
+      heartbeatTicks,
+      preVote,
+      checkQuorum,
+    };
+  });
+  const areAlike = new Set(timings.map((one) => JSON.stringify(one))).size === 1;
+  if (!areAlike || voters.some(({ isLive }) => !isLive)) return undefined;
+  const { seed, edition } = world.setup;
+  const setup = { nodes: voters.length, seed, edition, options: timings[0] };
+  if (setupProblems(setup).length > 0) return undefined;
+  const twin = new World(setup);
+  twin.network.setLatency(world.network.latency);
+  twin.settings.diskLatency = world.settings.diskLatency;
+  return twin;
+}
