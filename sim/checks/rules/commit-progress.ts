@@ -115,7 +115,7 @@ export const failingDisk = rule({
   evidence: 'convention',
   says: 'A leader whose writes all fail commits or steps down if a quorum can write. This only warns.',
   source: 'thesis 6.2',
-  needs: ['adapter', 'start-errors'],
+  needs: ['adapter'],
   reports: ['status', 'writes'],
   state: () => ({ first: [] as (FirstCommand | undefined)[] }),
   on: {

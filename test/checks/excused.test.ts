@@ -1,0 +1,92 @@
+// Bugs next to an excuse: each fails or warns, and the correct Raft passes the same lines in silence.
+
+import { expect, it } from 'vitest';
+import type { Edit } from '../designs/planted.ts';
+import { outcomeOf } from './case.ts';
+import { before, onInput } from './exemptions/progress/edits.ts';
+import { runTrial } from './exemptions/trial.ts';
+
+const LED = 'cluster of 3; elect 0; tick until all follow 0';
+
+const onCommand = (code: string): Edit => before('requests.ts', 'node.appendNew({ data', code);
+
+/** A leader rejects the command whose write fails. */
+const failsWrites = (reportsRaised: boolean): Edit[] => [
+  [
+    'switches.ts',
+    "['changes',",
+    `['write-errors', ${reportsRaised ? "'start-errors'," : ''} 'changes',`,
+  ],
+  ['switches.ts', 'protocol: 2', 'protocol: 5'],
+  onInput("node.fails ||= input.call === 'failStorage';"),
+  onCommand(`if (node.fails) {
+    node.fails = false;
+    if (${reportsRaised}) node.outbox.open.raised = [{ access: 'write' }];
+    node.outbox.open.failed = [{ call: 'propose', request: request.data, why: 'disk' }];
+    node.become({ kind: 'follower' });
+    return undefined;
+  }`),
+];
+
+/** The outcome of the lines as a written test, and its warnings. */
+async function reported(lines: string, edits: readonly Edit[]): Promise<string[]> {
+  const [result] = await runTrial({
+    design: 'paper',
+    edits,
+    lines,
+    options: { failOn: 'convention' },
+  });
+  return [outcomeOf(result), ...(result.warnings ?? []).map(({ rule }) => rule)];
+}
+
+it.each([true, false])(
+  'an earlier storage error excuses no second vote (raised: %s)',
+  async (reportsRaised) => {
+    const lines = `cluster of 3 with preVote off, checkQuorum off; elect 0; tick until all follow 0; disk 0 fails next write; client 1 sends a to 0; tick 2; elect 2; tick until all has applied a; tick 30; crash 2; campaign 0; hold vote-request from 0 to 1; campaign 1; tick 3`;
+    const bug: Edit = [
+      'election.ts',
+      'vote === from));',
+      "vote === from || node.role.kind === 'candidate'));",
+    ];
+    const unsaved: Edit = ['election.ts', '!isPre && vote !== from', '!isPre && vote === NOBODY'];
+    const sound = failsWrites(reportsRaised);
+    expect(await reported(lines, sound)).toEqual(['passed']);
+    expect(await reported(lines, [...sound, bug, unsaved])).toEqual(['two-votes']);
+  },
+);
+
+it('a leader may admit one command at a time, but not idle in between', async () => {
+  const burst = Array.from({ length: 9 }, (_, at) => `client ${at + 1} sends v${at} to 0`);
+  const lines = `${LED}; set client.timeout to 5000; ${burst.join('; ')}; tick 40`;
+  const admitsEvery = (ticks: number): Edit =>
+    onCommand(`if (!request.data.includes('converged')) {
+      if (node.now < node.busyUntil) return 'busy';
+      node.busyUntil = node.now + ${ticks};
+    }`);
+  expect(await reported(lines, [admitsEvery(8)])).toEqual(['passed']);
+  expect(await reported(lines, [admitsEvery(150)])).toEqual(['clients-wait']);
+});
+
+it('a library may reject a long command for ever', async () => {
+  const limit = onCommand("if (request.data.length > 150) return 'too long';");
+  expect(await reported(`${LED}; client ${'a'.repeat(200)}`, [limit])).toEqual(['passed']);
+});
+
+it('a leader that keeps leading on a failing disk gets a warning', async () => {
+  const lines = `${LED}; disk 0 fails all writes; keep 2 clients busy; tick 100`;
+  const sound = failsWrites(true);
+  const bug: Edit = ['requests.ts', "node.become({ kind: 'follower' });", ''];
+  expect(await reported(lines, sound)).toEqual(['passed']);
+  expect(await reported(lines, [...sound, bug])).toEqual(['passed', 'failing-disk']);
+});
+
+it('a candidate that drops votes after 6 ticks gets a warning', async () => {
+  const lines = 'cluster of 3; set network.latency to 4; set disk.latency to 1; tick 10';
+  const bug = before(
+    'election.ts',
+    'if (vote.refused ||',
+    'if (node.now - node.timerStartedAt > 6) return;',
+  );
+  expect(await reported(lines, [])).toEqual(['passed']);
+  expect(await reported(lines, [bug])).toEqual(['passed', 'stalls-under-delays']);
+});
