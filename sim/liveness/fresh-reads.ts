@@ -10,7 +10,7 @@ import { isMember } from '../common/majority.ts';
 import { silenceOperators } from '../clients/operators.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { patientCopy, runUntil, takeOutcome } from './trials.ts';
+import { runUntil, takeOutcome } from './trials.ts';
 
 /** The most members that get a read, besides the leader. */
 const MEMBERS_MAX = READS_LAST - PROBES_FIRST - 1;
@@ -33,10 +33,14 @@ export interface MissingRead {
  * Sends a read to the leader and to some members. Undefined when all were answered within `ticks`.
  * Members other than the leader may refuse.
  */
-export function missingReads(world: World, ticks: number): MissingRead | undefined {
+export function missingReads(
+  world: World,
+  ticks: number,
+  makeCopy: () => World,
+): MissingRead | undefined {
   const leader = world.leader();
   if (leader === undefined || !world.raft.about.can.has('reads')) return undefined;
-  const copy = patientCopy(world);
+  const copy = makeCopy();
   // A membership change could take the quorum away in the meantime.
   silenceOperators(copy);
   const { currentTerm } = leader.core;

@@ -12,7 +12,7 @@ import { awaitsWrite, IdleJoint, owesEnd } from './idle-joint.ts';
 import { awaitsOperations } from './open-operations.ts';
 import { requestTicks, usualTicks } from './recovery-time.ts';
 import type { Recovery } from './recovery.ts';
-import { unlessCrashed } from './trials.ts';
+import { patientCopy, unlessCrashed } from './trials.ts';
 import { checkWaitingClients } from './waiting-clients.ts';
 
 /**
@@ -124,8 +124,9 @@ function* write(recovery: Recovery): Ticks {
 /** Failed reads are repeated after the longest election timeout, if all members still have the write. */
 function* read(recovery: Recovery): Ticks {
   const { world, longestTimeout } = recovery;
+  const makeCopy = (): World => (recovery.readCopy = patientCopy(world));
   for (;;) {
-    recovery.unread = missingReads(world, requestTicks(world, longestTimeout));
+    recovery.unread = missingReads(world, requestTicks(world, longestTimeout), makeCopy);
     if (recovery.unread === undefined) return;
     const repeatAt = world.now + longestTimeout;
     while (world.now < repeatAt) {
@@ -141,7 +142,7 @@ function* answer(recovery: Recovery): Ticks {
   const recoveredAt = world.now;
   while (awaitsOperations(world, recoveredAt)) yield 'waiting';
   yield* answerOverdue(recovery);
-  checkWaitingClients(world);
+  checkWaitingClients(world, world.now === recoveredAt ? recovery.readCopy : undefined);
 }
 
 /** Where a late answer was only a warning, one that never comes is still a failure. */

@@ -41,6 +41,8 @@ export class Recovery {
   idle: { behind: readonly NodeId[]; owed: number; isCuredByWrite: boolean } | undefined;
   /** The read that was not served at the last attempt. */
   unread: MissingRead | undefined;
+  /** The copy that got those reads. To copy a library replays its calls, so the last phase goes on in this one. */
+  readCopy: World | undefined;
 
   constructor(world: World, among: readonly NodeId[] | null) {
     this.world = world;

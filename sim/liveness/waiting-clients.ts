@@ -31,16 +31,17 @@ export interface Unserved {
 }
 
 /** A backlog may take any time, so only rounds without a commit or an election count against the deadline. */
-export function checkWaitingClients(world: World): void {
-  const countAtFirst = owedClients(world).length;
-  if (countAtFirst === 0 || world.halted || !world.checker.checks('convergence')) return;
+export function checkWaitingClients(world: World, readCopy: World | undefined): void {
+  if (owedClients(world).length === 0 || world.halted || !world.checker.checks('convergence'))
+    return;
   const round = requestTicks(world, longestTimeout(world.nodes));
-  const copy = patientCopy(world);
+  const copy = readCopy?.halted === false ? readCopy : patientCopy(world);
   silenceOperators(copy);
   copy.settings.clientTimeout = NEVER;
   copy.settings.clientRetry = round;
   for (const client of copy.clients.values()) client.queue = [];
   let waiting = owedClients(copy);
+  const countAtFirst = waiting.length;
   let idleTicks = 0;
   let isOverdue = false;
   for (let left = ROUNDS_MAX + countAtFirst; left > 0 && !isOverdue; left--) {
