@@ -18,12 +18,11 @@ export const clientsWait = rule({
       const who =
         countAtFirst === 1
           ? first
-          : `${clients.length} of ${countAtFirst} waiting clients, such as ${first},`;
+          : `${clients.length} of ${countAtFirst} clients, such as ${first},`;
       check.fail(WORLD, {
-        message: `a new write succeeded, but ${who} got no result in ${grouped(ticks)} more ticks`,
+        message: `when the final check tries the waiting writes, ${who} got no result in ${grouped(ticks)} ticks`,
         expected: 'a result for each write that its client keeps repeating',
-        observed: `the cluster committed nothing in at least ${grouped(idleTicks)} of those ticks`,
-        why: ['those ticks ran in a copy of the cluster, in which no client gives up'],
+        observed: `a new write had succeeded, but the cluster committed nothing in at least ${grouped(idleTicks)} of those ticks`,
       });
     },
   },
