@@ -71,7 +71,7 @@ export {
 export { crashFacts } from './common/panic-message.ts';
 export type { Subjects, Violation } from './common/violation.ts';
 export { beginChaos } from './faults/chaos.ts';
-export { checkClientHistory } from './checks/facts/client-history.ts';
+export { checkClientHistory } from './checks/facts/clients/client-history.ts';
 export { clientOf, retryLast, submit } from './clients/simulated-clients.ts';
 export {
   type Command,

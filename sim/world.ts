@@ -17,7 +17,7 @@ import {
 import { checkOutput, eventsAllowed } from './bounds.ts';
 import { callNode } from './call.ts';
 import { Checks } from './checks/checks.ts';
-import type { ClientHistory } from './checks/facts/client-history.ts';
+import type { ClientHistory } from './checks/facts/clients/client-history.ts';
 import { uncheckedRules } from './checks/unreported.ts';
 import type { Rejoining } from './clients/operators.ts';
 import { designOf } from './common/design.ts';

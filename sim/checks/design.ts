@@ -10,7 +10,7 @@ import type { NodeView } from '../common/node-view.ts';
 import { NO_OPERATIONS } from '../common/own-operations.ts';
 import type { WorldView } from '../listener.ts';
 import type { Server } from '../server/server.ts';
-import { provenCommit } from './facts/disks.ts';
+import { provenCommit } from './facts/replication/disks.ts';
 import type { CheckedWorld } from './facts/ledger.ts';
 
 /** Designs that some rules are about, and why such a rule is off on any other. */

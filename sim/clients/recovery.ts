@@ -2,7 +2,7 @@
 // cluster. See "Disaster recovery" in docs/internals/deviations.md.
 
 import { type DurableState, type NodeId, recoveredState } from '../../core/index.ts';
-import { checkClientHistory } from '../checks/facts/client-history.ts';
+import { checkClientHistory } from '../checks/facts/clients/client-history.ts';
 import { endpointNames } from '../common/endpoint.ts';
 import type { PropertyId } from '../common/properties.ts';
 import { dropInFlight } from '../faults/messages.ts';

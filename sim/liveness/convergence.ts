@@ -5,7 +5,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { findRule } from '../checks/catalogue.ts';
-import { checkClientHistory } from '../checks/facts/client-history.ts';
+import { checkClientHistory } from '../checks/facts/clients/client-history.ts';
 import { probeOldClusters } from '../clients/split-brain.ts';
 import { checkGap, type Excuse } from '../common/gaps.ts';
 import { isReported } from '../common/model.ts';

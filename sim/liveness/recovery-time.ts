@@ -7,7 +7,7 @@ import { rpcTicksOf } from '../checks/design.ts';
 import { drawBetween } from '../common/random.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import type { AppliedCommands } from '../checks/facts/applied-commands.ts';
+import type { AppliedCommands } from '../checks/facts/replication/applied-commands.ts';
 import { isBlockedByWrite } from '../checks/hold-ups.ts';
 
 /** The usual bound, in longest election timeouts. */

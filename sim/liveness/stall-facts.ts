@@ -2,7 +2,7 @@
 // They name where the cluster is stuck and what its nodes do about it, and leave out what chance decides.
 
 import type { LogIndex, NodeId } from '../../core/index.ts';
-import { lagOf } from '../checks/facts/lag.ts';
+import { lagOf } from '../checks/facts/replication/lag.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { RunningServer, Server } from '../server/server.ts';

@@ -37,7 +37,9 @@ test('a tick is a share of the election timeout that the scenario names', () => 
 
 test('each topic names a figure or the course, and only rules and facts that exist', () => {
   const facts = ['sim/liveness', 'sim/checks/facts'].flatMap((folder) =>
-    readdirSync(folder).map((file) => readFileSync(`${folder}/${file}`, 'utf8')),
+    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.ts'))
+      .map((file) => readFileSync(`${folder}/${file}`, 'utf8')),
   );
   for (const { rule, shownBy } of Object.values(TOPICS)) {
     expect(rule).toMatch(/Figures? (2|13)|course/);

@@ -5,7 +5,7 @@ import { configurationOf, makeEntry, NO_REQUEST } from '../../core/index.ts';
 import { type RunOptions, TestRun } from '../../dsl/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { callNode, CORE, type Implementation, type Packet, type World } from '../../sim/index.ts';
-import { noteFirstAct } from '../../sim/checks/facts/leaders.ts';
+import { noteFirstAct } from '../../sim/checks/facts/elections/leaders.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { parse, run } from '../dsl/helpers.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';

@@ -1,9 +1,9 @@
 // What `whitewater/sim` exported in 0.1.0.
 
 import * as histories from '../../../sim/linearizability/index.ts';
-import { askedOf } from '../../../sim/checks/facts/client-history.ts';
+import { askedOf } from '../../../sim/checks/facts/clients/client-history.ts';
 import * as sim from '../../../sim/index.ts';
-import { chainAfter as chain } from '../../../sim/checks/facts/seen-entries.ts';
+import { chainAfter as chain } from '../../../sim/checks/facts/replication/seen-entries.ts';
 import { type Recorded, TraceLog as Log } from '../../../sim/trace/trace.ts';
 import './sim-members.ts';
 

@@ -25,10 +25,10 @@ import type { ApplyResult } from '../../server/state-machine.ts';
 import type { World } from '../../world.ts';
 import { blockedCommit, isInBlockedCall, mayLinger } from '../design.ts';
 import { openRuleBook, type RuleBook } from '../rule-book.ts';
-import { noteAnnounced, noteApplied, noteCommit } from './commits.ts';
-import { adoptApplied, noteRequest, startConfigurations } from './configurations.ts';
-import { judgeDeferred } from './hidden-terms.ts';
-import { noteFirstAct, noteLeaderStatus } from './leaders.ts';
+import { noteAnnounced, noteApplied, noteCommit } from './replication/commits.ts';
+import { adoptApplied, noteRequest, startConfigurations } from './replication/configurations.ts';
+import { judgeDeferred } from './elections/hidden-terms.ts';
+import { noteFirstAct, noteLeaderStatus } from './elections/leaders.ts';
 import { type CheckedWorld, Ledger, NO_SENT_VOTE, NO_VOTE } from './ledger.ts';
 import {
   forgetUnsent,
@@ -36,8 +36,8 @@ import {
   noteEntries,
   noteInstalled,
   noteLogChange,
-} from './logs.ts';
-import { noteRestart, noteSentVote, noteStored } from './votes.ts';
+} from './replication/logs.ts';
+import { noteRestart, noteSentVote, noteStored } from './elections/votes.ts';
 import { BLOCKED, isHeldUp } from '../hold-ups.ts';
 
 /** The ledger of a run, as a listener. */

@@ -20,14 +20,14 @@ import type { Evidence } from './evidence.ts';
 import type { WorldView } from '../../listener.ts';
 import type { Server } from '../../server/server.ts';
 import type { EvidenceKind } from '../../common/strictness.ts';
-import { Backlog } from './backlog.ts';
+import { Backlog } from './replication/backlog.ts';
 import { Causes } from './causes.ts';
 import { Claim } from './claim.ts';
-import type { DeferredBreach } from './hidden-terms.ts';
-import type { KeptEntries } from './kept-entries.ts';
-import { Orders } from './orders.ts';
-import { chainAfter, SeenEntries } from './seen-entries.ts';
-import type { SentVote } from './votes.ts';
+import type { DeferredBreach } from './elections/hidden-terms.ts';
+import type { KeptEntries } from './replication/kept-entries.ts';
+import { Orders } from './elections/orders.ts';
+import { chainAfter, SeenEntries } from './replication/seen-entries.ts';
+import type { SentVote } from './elections/votes.ts';
 
 /** An entry that was committed. */
 export interface Committed {

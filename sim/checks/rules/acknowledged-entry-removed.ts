@@ -1,4 +1,8 @@
-import { deferForNewerLeader, STORES_NEWER_TERM, writtenTerm } from '../facts/hidden-terms.ts';
+import {
+  deferForNewerLeader,
+  STORES_NEWER_TERM,
+  writtenTerm,
+} from '../facts/elections/hidden-terms.ts';
 import { rule } from '../rule.ts';
 
 export const acknowledgedEntryRemoved = rule({

@@ -1,6 +1,6 @@
 import type { AppendResponse, LogIndex, SnapshotResponse, Term } from '../../../core/index.ts';
 import type { Server } from '../../server/server.ts';
-import { stores } from '../facts/disks.ts';
+import { stores } from '../facts/replication/disks.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 

@@ -1,5 +1,5 @@
 import { endpointName, positionName } from '../../common/endpoint.ts';
-import { isNewer } from '../facts/receivers.ts';
+import { isNewer } from '../facts/elections/receivers.ts';
 import { rule } from '../rule.ts';
 
 // An answer may leave late, like a delayed message. So only one counts that the node cannot have made before it voted.

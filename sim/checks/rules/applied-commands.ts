@@ -4,7 +4,7 @@ import { endpointName, requestName } from '../../common/endpoint.ts';
 import { isSameRequest } from '../../common/packet.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
-import type { AppliedCommand, Application } from '../facts/applied-commands.ts';
+import type { AppliedCommand, Application } from '../facts/replication/applied-commands.ts';
 import { type Breach, rule } from '../rule.ts';
 
 export const commandNotProposed = rule({

@@ -7,9 +7,9 @@ import { isReported } from '../../common/model.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';
-import { stores } from '../facts/disks.ts';
+import { stores } from '../facts/replication/disks.ts';
 import type { Ledger } from '../facts/ledger.ts';
-import { chainAfter } from '../facts/seen-entries.ts';
+import { chainAfter } from '../facts/replication/seen-entries.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
 export const uncommittedEntryApplied = rule({

@@ -1,7 +1,7 @@
 import type { LogIndex } from '../../../core/index.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import { newestBase } from '../facts/snapshots.ts';
+import { newestBase } from '../facts/replication/snapshots.ts';
 import { type Check, rule } from '../rule.ts';
 
 export const logGrows = rule({

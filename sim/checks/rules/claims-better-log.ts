@@ -1,5 +1,5 @@
 import { positionName } from '../../common/endpoint.ts';
-import { isNewer } from '../facts/receivers.ts';
+import { isNewer } from '../facts/elections/receivers.ts';
 import { rule } from '../rule.ts';
 
 export const claimsBetterLog = rule({

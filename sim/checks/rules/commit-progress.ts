@@ -5,10 +5,10 @@ import { hasMajority, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { blocksOnWrites, rpcTicksOf } from '../design.ts';
-import { clearTicks, INTERVAL, isClear } from '../facts/clear-link.ts';
-import { type CommitStall, IDLE_TRIPS } from '../facts/commit-stalls.ts';
+import { clearTicks, INTERVAL, isClear } from '../facts/replication/clear-link.ts';
+import { type CommitStall, IDLE_TRIPS } from '../facts/replication/commit-stalls.ts';
 import { holdUpOf, isHeldUp, WAITING, type WaitWaiver } from '../hold-ups.ts';
-import { commitFacts } from '../facts/lag.ts';
+import { commitFacts } from '../facts/replication/lag.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
 /** How long a leader with a full or failing disk may block the others, in longest election timeouts. */

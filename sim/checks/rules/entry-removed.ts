@@ -2,7 +2,7 @@ import type { LogIndex } from '../../../core/index.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
-import type { Removal } from '../facts/logs.ts';
+import type { Removal } from '../facts/replication/logs.ts';
 import { lostWrite } from '../facts/harm.ts';
 import { type Check, rule } from '../rule.ts';
 

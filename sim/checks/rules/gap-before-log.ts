@@ -1,4 +1,4 @@
-import { originOf } from '../facts/logs.ts';
+import { originOf } from '../facts/replication/logs.ts';
 import { rule } from '../rule.ts';
 
 export const gapBeforeLog = rule({

@@ -1,6 +1,6 @@
 import { endpointName, positionName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
-import { type Grant, isBehind } from '../facts/receivers.ts';
+import { type Grant, isBehind } from '../facts/elections/receivers.ts';
 import { type Breach, rule } from '../rule.ts';
 
 const WINNER = {

@@ -6,7 +6,7 @@ import { configurationText } from '../../common/describe-requests.ts';
 import { isJoint } from '../../common/majority.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';
-import { isSettledLeader } from '../facts/configurations.ts';
+import { isSettledLeader } from '../facts/replication/configurations.ts';
 import { type Breach, rule } from '../rule.ts';
 
 export const noVotersLeft = rule({

@@ -5,7 +5,7 @@ import { positionName } from '../../common/endpoint.ts';
 import { areSameNodes, isJoint } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import { countChanged } from '../facts/configurations.ts';
+import { countChanged } from '../facts/replication/configurations.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 

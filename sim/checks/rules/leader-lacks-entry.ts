@@ -1,9 +1,9 @@
 import type { LogIndex, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
-import { firstDifference } from '../facts/agreement.ts';
+import { firstDifference } from '../facts/replication/agreement.ts';
 import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
-import { logText } from '../facts/logs.ts';
+import { logText } from '../facts/replication/logs.ts';
 import { lostWrite } from '../facts/harm.ts';
 import { type Check, rule } from '../rule.ts';
 

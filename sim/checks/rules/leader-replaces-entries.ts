@@ -3,8 +3,12 @@ import { positionName } from '../../common/endpoint.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
-import { deferForNewerLeader, STORES_NEWER_TERM, writtenTerm } from '../facts/hidden-terms.ts';
-import { logText } from '../facts/logs.ts';
+import {
+  deferForNewerLeader,
+  STORES_NEWER_TERM,
+  writtenTerm,
+} from '../facts/elections/hidden-terms.ts';
+import { logText } from '../facts/replication/logs.ts';
 import { type Breach, rule } from '../rule.ts';
 
 export const leaderReplacesEntries = rule({

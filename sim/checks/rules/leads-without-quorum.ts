@@ -4,7 +4,7 @@
 import type { Term } from '../../../core/index.ts';
 import { endpointNames } from '../../common/endpoint.ts';
 import { mayVote, quorumOf } from '../../common/majority.ts';
-import type { Leadership } from '../facts/leaderships.ts';
+import type { Leadership } from '../facts/leadership/leaderships.ts';
 import { rule } from '../rule.ts';
 
 const CODE = 'leads-without-quorum';

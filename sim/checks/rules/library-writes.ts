@@ -1,7 +1,7 @@
 import type { Entry } from '../../../core/index.ts';
 import { positionName } from '../../common/endpoint.ts';
 import type { Packet } from '../../common/packet.ts';
-import { isInMemory, isOnDisk, type KeptEntries } from '../facts/kept-entries.ts';
+import { isInMemory, isOnDisk, type KeptEntries } from '../facts/replication/kept-entries.ts';
 import { type Check, rule } from '../rule.ts';
 import { isHeldUp, UNFINISHED } from '../hold-ups.ts';
 

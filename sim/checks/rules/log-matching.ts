@@ -3,7 +3,7 @@ import { endpointName, positionName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import type { Divergence } from '../facts/logs.ts';
+import type { Divergence } from '../facts/replication/logs.ts';
 import { type Breach, rule } from '../rule.ts';
 
 export const positionReused = rule({

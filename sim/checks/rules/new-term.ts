@@ -5,7 +5,7 @@ import { NEVER } from '../../common/latency.ts';
 import { hasMajority } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import type { Contacts } from '../facts/contacts.ts';
+import type { Contacts } from '../facts/leadership/contacts.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
 const HURRIED = {

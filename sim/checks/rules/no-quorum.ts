@@ -5,9 +5,9 @@ import { hasMajority, isSoleVoter, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import { otherQuorum } from '../facts/causes.ts';
-import { OTHER_QUORUMS, waiveOtherQuorum } from '../facts/commit-quorums.ts';
-import { type DoubtfulCommit, quorumFacts } from '../facts/commits.ts';
-import { storesWithoutTerm } from '../facts/disks.ts';
+import { OTHER_QUORUMS, waiveOtherQuorum } from '../facts/replication/commit-quorums.ts';
+import { type DoubtfulCommit, quorumFacts } from '../facts/replication/commits.ts';
+import { storesWithoutTerm } from '../facts/replication/disks.ts';
 import { type Check, rule } from '../rule.ts';
 
 export const noQuorum = rule({

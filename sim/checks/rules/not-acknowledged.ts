@@ -6,10 +6,10 @@ import { configurationText } from '../../common/describe-requests.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { mayVote, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import { OTHER_QUORUMS, waiveOtherQuorum } from '../facts/commit-quorums.ts';
-import type { DoubtfulCommit } from '../facts/commits.ts';
+import { OTHER_QUORUMS, waiveOtherQuorum } from '../facts/replication/commit-quorums.ts';
+import type { DoubtfulCommit } from '../facts/replication/commits.ts';
 import type { Ledger } from '../facts/ledger.ts';
-import { rivalsWithout } from '../facts/rivals.ts';
+import { rivalsWithout } from '../facts/elections/rivals.ts';
 import { supportText } from '../facts/harm.ts';
 import { rule } from '../rule.ts';
 

@@ -1,6 +1,6 @@
 import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
-import type { LeaderRequest } from '../facts/backlog.ts';
+import type { LeaderRequest } from '../facts/replication/backlog.ts';
 import { rule } from '../rule.ts';
 
 export const oldLeaderObeyed = rule({

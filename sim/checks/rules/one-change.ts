@@ -4,8 +4,8 @@ import { positionName } from '../../common/endpoint.ts';
 import { isJoint, isSoleVoter } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import { countChanged } from '../facts/configurations.ts';
-import { provenCommit } from '../facts/disks.ts';
+import { countChanged } from '../facts/replication/configurations.ts';
+import { provenCommit } from '../facts/replication/disks.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
 const HIDDEN_COMMIT = {

@@ -1,7 +1,7 @@
 import type { LogIndex } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
-import { firstDifference } from '../facts/agreement.ts';
-import { logText } from '../facts/logs.ts';
+import { firstDifference } from '../facts/replication/agreement.ts';
+import { logText } from '../facts/replication/logs.ts';
 import type { Server } from '../../server/server.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 

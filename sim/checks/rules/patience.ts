@@ -2,7 +2,7 @@ import { NOBODY } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { isSoleVoter, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
-import type { Patience } from '../facts/patience.ts';
+import type { Patience } from '../facts/elections/election-timer.ts';
 import { type Check, rule } from '../rule.ts';
 import { holdUpOf } from '../hold-ups.ts';
 

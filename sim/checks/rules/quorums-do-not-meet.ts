@@ -1,7 +1,7 @@
 import { configurationText } from '../../common/describe-requests.ts';
 import { endpointNames, positionName } from '../../common/endpoint.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
-import { rivalsWithout } from '../facts/rivals.ts';
+import { rivalsWithout } from '../facts/elections/rivals.ts';
 import { rule } from '../rule.ts';
 
 export const quorumsDoNotMeet = rule({

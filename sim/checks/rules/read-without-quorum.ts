@@ -5,9 +5,9 @@ import { AMBIGUOUS } from '../../common/finding.ts';
 import { mayVote, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
-import type { ReadStart } from '../facts/reads.ts';
+import type { ReadStart } from '../facts/clients/reads.ts';
 import { supportText } from '../facts/harm.ts';
-import { decisiveMiscount, type Miscount } from '../facts/miscounts.ts';
+import { decisiveMiscount, type Miscount } from '../facts/clients/miscounts.ts';
 import { rule } from '../rule.ts';
 
 export const readWithoutQuorum = rule({

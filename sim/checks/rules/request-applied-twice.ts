@@ -1,7 +1,7 @@
 import type { Entry, LogIndex } from '../../../core/index.ts';
 import { requestName } from '../../common/endpoint.ts';
 import { excuses } from '../excuses.ts';
-import { originOf } from '../facts/logs.ts';
+import { originOf } from '../facts/replication/logs.ts';
 import type { Server } from '../../server/server.ts';
 import { type Breach, rule } from '../rule.ts';
 

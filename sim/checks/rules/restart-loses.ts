@@ -1,6 +1,6 @@
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import { hasLostVote, type Vote, voteText } from '../facts/votes.ts';
+import { hasLostVote, type Vote, voteText } from '../facts/elections/votes.ts';
 import { type Breach, rule } from '../rule.ts';
 
 export const restartLosesTerm = rule({

@@ -1,7 +1,7 @@
 import type { LogIndex } from '../../../core/index.ts';
 import { configurationText } from '../../common/describe-requests.ts';
 import { haveSameMembers } from '../../common/majority.ts';
-import { isCommittedSnapshot } from '../facts/logs.ts';
+import { isCommittedSnapshot } from '../facts/replication/logs.ts';
 import { rule } from '../rule.ts';
 
 export const snapshotHasOtherMembers = rule({

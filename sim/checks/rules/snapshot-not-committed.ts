@@ -1,5 +1,5 @@
 import { positionName } from '../../common/endpoint.ts';
-import { isCommittedSnapshot } from '../facts/logs.ts';
+import { isCommittedSnapshot } from '../facts/replication/logs.ts';
 import { rule } from '../rule.ts';
 
 export const snapshotNotCommitted = rule({

@@ -1,5 +1,5 @@
 import type { LogIndex } from '../../../core/index.ts';
-import { originOf } from '../facts/logs.ts';
+import { originOf } from '../facts/replication/logs.ts';
 import type { Server } from '../../server/server.ts';
 import { type Breach, rule } from '../rule.ts';
 

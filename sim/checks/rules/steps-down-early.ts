@@ -5,15 +5,15 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { blockedCommit, rpcTicksOf } from '../design.ts';
-import { deferForNewerLeader, writtenTerm } from '../facts/hidden-terms.ts';
-import { isUndisturbedSince } from '../facts/leaderships.ts';
+import { deferForNewerLeader, writtenTerm } from '../facts/elections/hidden-terms.ts';
+import { isUndisturbedSince } from '../facts/leadership/leaderships.ts';
 import {
   DISK_EXEMPTIONS,
   EARLIER_REQUEST,
   LATER_TERM,
   noteError,
   useError,
-} from '../facts/step-downs.ts';
+} from '../facts/leadership/step-downs.ts';
 import { rule } from '../rule.ts';
 import { isHeldUp } from '../hold-ups.ts';
 

@@ -2,14 +2,14 @@ import type { NodeId } from '../../../core/index.ts';
 import { hasMajority, isJoint, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
-import { reasonToMakeWay } from '../facts/contacts.ts';
+import { reasonToMakeWay } from '../facts/leadership/contacts.ts';
 import {
   DISK_EXEMPTIONS,
   EARLIER_REQUEST,
   LATER_TERM,
   noteError,
   useError,
-} from '../facts/step-downs.ts';
+} from '../facts/leadership/step-downs.ts';
 import { rule } from '../rule.ts';
 
 export const stepsDownWithQuorum = rule({

@@ -4,9 +4,9 @@ import { endpointNames } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
 import { otherQuorum } from '../facts/causes.ts';
 import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
-import { quorumFacts } from '../facts/commits.ts';
-import { LATE_LEADER } from '../facts/leaders.ts';
-import { pretenceOf } from '../facts/pretence.ts';
+import { quorumFacts } from '../facts/replication/commits.ts';
+import { LATE_LEADER } from '../facts/elections/leaders.ts';
+import { pretenceOf } from '../facts/elections/pretence.ts';
 import { rule } from '../rule.ts';
 
 export const tooFewVotes = rule({

@@ -3,8 +3,13 @@ import { hasMajority, mayVote } from '../../common/majority.ts';
 import { isRunning, type Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { rpcTicksOf } from '../design.ts';
-import { isUndisturbedSince } from '../facts/leaderships.ts';
-import { isUnopposed, isUpToDate, type Obstacles, obstaclesOf } from '../facts/transfers.ts';
+import { isUndisturbedSince } from '../facts/leadership/leaderships.ts';
+import {
+  isUnopposed,
+  isUpToDate,
+  type Obstacles,
+  obstaclesOf,
+} from '../facts/leadership/transfers.ts';
 import { type Check, rule } from '../rule.ts';
 
 type Waiver =

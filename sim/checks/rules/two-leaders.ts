@@ -2,7 +2,7 @@ import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
 import { unusedConfiguration } from '../facts/causes.ts';
 import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
-import { pretenceOf } from '../facts/pretence.ts';
+import { pretenceOf } from '../facts/elections/pretence.ts';
 import { rule } from '../rule.ts';
 
 export const twoLeaders = rule({

@@ -5,9 +5,9 @@ import { endpointName, isClient, requestName } from '../../common/endpoint.ts';
 import { checkGap, OMISSIONS } from '../../common/gaps.ts';
 import { hasLeft } from '../../server/active-configurations.ts';
 import type { Server } from '../../server/server.ts';
-import { clearTicks } from '../facts/clear-link.ts';
-import { type EndedWait, type Open, UNKNOWN } from '../facts/request-waits.ts';
-import { kindOf } from '../facts/requests.ts';
+import { clearTicks } from '../facts/replication/clear-link.ts';
+import { type EndedWait, type Open, UNKNOWN } from '../facts/clients/request-waits.ts';
+import { kindOf } from '../facts/clients/requests.ts';
 import { type Check, type Handlers, rule } from '../rule.ts';
 import { isHeldUp } from '../hold-ups.ts';
 

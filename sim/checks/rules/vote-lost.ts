@@ -3,7 +3,7 @@ import { endpointName } from '../../common/endpoint.ts';
 import { isMember, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { Ledger } from '../facts/ledger.ts';
-import { standsFor, type Vote, voteText } from '../facts/votes.ts';
+import { standsFor, type Vote, voteText } from '../facts/elections/votes.ts';
 import { type Breach, rule } from '../rule.ts';
 
 const UNSENT = {

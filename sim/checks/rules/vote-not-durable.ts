@@ -1,7 +1,7 @@
 import type { NodeId, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
-import { standsFor, voteText } from '../facts/votes.ts';
+import { standsFor, voteText } from '../facts/elections/votes.ts';
 import { type Check, rule } from '../rule.ts';
 
 const LATER_TERM = {

@@ -3,7 +3,7 @@ import { configurationText } from '../../common/describe-requests.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
 import { otherQuorum } from '../facts/causes.ts';
 import { supportText } from '../facts/harm.ts';
-import { LATE_LEADER } from '../facts/leaders.ts';
+import { LATE_LEADER } from '../facts/elections/leaders.ts';
 import { rule } from '../rule.ts';
 
 export const votesNotArrived = rule({

@@ -1,0 +1,303 @@
+// What clients asked for and what they were answered, as a history that can be checked.
+
+import type { Ask, Ended } from '../../../../core/client/index.ts';
+import { type LogIndex, NOBODY } from '../../../../core/index.ts';
+import { decodeCommand, itemText } from '../../../common/command.ts';
+import { clientName, endpointName, requestName } from '../../../common/endpoint.ts';
+import { checkGap } from '../../../common/gaps.ts';
+import { checkHistory, windowLines, windowSentence } from '../../../linearizability/index.ts';
+import type {
+  HistoryCall,
+  HistoryOperation,
+  HistoryOutcome,
+  HistoryValue,
+  OperationWords,
+  ViolationWindow,
+} from '../../../linearizability/index.ts';
+import { leasesAllReads } from '../../../common/implementation.ts';
+import type { Listener } from '../../../listener.ts';
+import type { World } from '../../../world.ts';
+import type { Breach } from '../../rule.ts';
+import { type Asked, staleRead } from '../harm.ts';
+
+/** Steps that checking one test may take. If it needs more, the report says so. */
+const STEPS_MAX = 2_000_000;
+
+/** An answer that no order explains. It has `facts` if a read was seen to be allowed at too low an index. */
+export type WrongAnswer = Breach;
+
+/** When a request was first sent. */
+interface FirstSending {
+  readonly tick: number;
+  /** Its place in the order of all sendings and endings of requests. */
+  readonly order: number;
+  /** How much was committed then, and how many answers leaders had got. */
+  readonly committedIndex?: LogIndex;
+  readonly answers?: number;
+}
+
+/** A request that has ended. */
+interface HistoryRecord {
+  readonly ended: Ended;
+  readonly sending: FirstSending;
+  /** The place of its end in the same order. */
+  readonly endedOrder: number;
+  /** Whether it read by lease while leases could not be relied upon. */
+  readonly isDoubtful: boolean;
+}
+
+/** Everything that clients asked for, in the order of events. */
+export class ClientHistory implements Listener {
+  /** The requests that have ended. */
+  records: HistoryRecord[] = [];
+  /** By client: when the request under way was first sent. */
+  sendings = new Map<number, FirstSending>();
+  /** Sendings and endings so far. */
+  private count = 0;
+  private readonly world: World;
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  requestSent(client: number): void {
+    this.count += 1;
+    const { now: tick, checker, evidence } = this.world;
+    this.sendings.set(client, {
+      tick,
+      order: this.count,
+      committedIndex: checker.committedIndex,
+      answers: evidence.answers,
+    });
+  }
+
+  requestEnded(ended: Ended): void {
+    const { request, submittedAt, operation } = ended;
+    this.count += 1;
+    const sending = this.sendings.get(request.client) ?? { tick: submittedAt, order: 0 };
+    const { ask } = operation;
+    const { checks, nodes, raft } = this.world;
+    const isDoubtful =
+      ask.kind === 'read' &&
+      checks.leases.doubtUntil >= sending.tick &&
+      (ask.manner === 'lease' ||
+        nodes.some(({ options }) => leasesAllReads(raft.about, options))) &&
+      checks.staleReads.waivesLeaseRead(request);
+    this.records.push({ ended, sending, endedOrder: this.count, isDoubtful });
+  }
+
+  copy(world: World): ClientHistory {
+    const copy = new ClientHistory(world);
+    copy.records = this.records.slice();
+    copy.sendings = new Map(this.sendings);
+    copy.count = this.count;
+    return copy;
+  }
+}
+
+/** All requests for keys, in the order in which they ended. Requests without an outcome come last. */
+export function askedOf(world: World): readonly Asked[] {
+  const all = new Map<string, Asked>();
+  for (const record of world.history.records) {
+    const operation = operationOf(record);
+    if (operation === undefined) continue;
+    const { request, answeredBy, endedAt } = record.ended;
+    const answer = { by: answeredBy, tick: endedAt };
+    const asked = { operation, request, sentAt: record.sending.tick, answer };
+    const key = requestName(request);
+    const earlier = all.get(key);
+    all.set(key, earlier === undefined ? asked : merged(earlier, asked));
+  }
+  return [...all.values(), ...openOf(world)];
+}
+
+/**
+ * A request that was sent again under the same number is one operation, because it takes effect
+ * once. If the first attempt was refused, only the second counts. If the outcome of the first is
+ * unknown, a refusal of the second does not settle it.
+ */
+function merged(earlier: Asked, later: Asked): Asked {
+  const { outcome, invokedAt } = earlier.operation;
+  if (outcome === 'fail') return later;
+  const isAnswered = outcome !== 'unknown' || later.operation.outcome === 'fail';
+  const decisive = isAnswered ? earlier : later;
+  const operation = { ...decisive.operation, invokedAt };
+  return { ...decisive, sentAt: earlier.sentAt, operation };
+}
+
+function openOf(world: World): Asked[] {
+  const open: Asked[] = [];
+  for (const client of world.clients.values()) {
+    const { outstanding } = client;
+    if (outstanding === null) continue;
+    const { request, operation: asked } = outstanding;
+    const call = callOf(asked.ask);
+    if (call === undefined || call.call.kind === 'read') continue;
+    const sending = world.history.sendings.get(client.number) ?? { tick: world.now, order: 0 };
+    const operation: HistoryOperation = {
+      key: call.key,
+      call: call.call,
+      process: clientName(client.number),
+      invokedAt: sending.order,
+      returnedAt: Infinity,
+      outcome: 'unknown',
+      result: null,
+      stale: false,
+    };
+    open.push({ operation, request, sentAt: sending.tick, answer: null });
+  }
+  return open;
+}
+
+function operationOf(record: HistoryRecord): HistoryOperation | undefined {
+  const { ended, sending, endedOrder, isDoubtful } = record;
+  const { operation, outcome, request } = ended;
+  const call = callOf(operation.ask);
+  if (call === undefined) return undefined;
+  const { ask } = operation;
+  return {
+    key: call.key,
+    call: call.call,
+    process: clientName(request.client),
+    invokedAt: sending.order,
+    returnedAt: outcome.status === 'unknown' ? Infinity : endedOrder,
+    outcome: outcomeOf(ended),
+    result: outcome.status === 'ok' ? valueOf(outcome.value) : null,
+    stale: isDoubtful || (ask.kind === 'read' && ask.manner === 'stale'),
+  };
+}
+
+function outcomeOf({ outcome }: Ended): HistoryOutcome {
+  if (outcome.status !== 'error') return outcome.status;
+  return outcome.reason === 'cas-mismatch' ? 'mismatch' : 'fail';
+}
+
+function callOf(ask: Ask): { readonly key: string; readonly call: HistoryCall } | undefined {
+  if (ask.kind === 'read') return { key: ask.query, call: { kind: 'read' } };
+  if (ask.kind !== 'command') return undefined;
+  const command = decodeCommand(ask.command);
+  switch (command.kind) {
+    case 'value':
+      return undefined;
+    case 'write':
+      return { key: command.key, call: { kind: 'write', value: valueOf(command.value) } };
+    case 'append':
+      return {
+        key: command.key,
+        call: { kind: 'append', value: itemText(command.value), to: 'list' },
+      };
+    case 'delete':
+      return { key: command.key, call: { kind: 'delete' } };
+    case 'cas': {
+      const { key, from, to } = command;
+      return { key, call: { kind: 'cas', from: valueOf(from), to: valueOf(to) } };
+    }
+  }
+}
+
+/** A key that was never written holds the empty text. */
+function valueOf(text: string): HistoryValue {
+  return text === '' ? null : text;
+}
+
+/** A key that is appended to but also given a value that is not a list of words, which the check does not model. */
+function mixedKey(operations: readonly HistoryOperation[]): string | null | undefined {
+  const lists = new Set(
+    operations.filter(({ call }) => call.kind === 'append').map(({ key }) => key),
+  );
+  const isOther = (value: HistoryValue): boolean =>
+    value !== null && !/^\[[^\s"]+( [^\s"]+)*\]$/.test(value);
+  return operations.find(({ key, call }) => {
+    if (!lists.has(key)) return false;
+    return call.kind === 'cas'
+      ? isOther(call.from) || isOther(call.to)
+      : call.kind === 'write' && isOther(call.value);
+  })?.key;
+}
+
+/**
+ * Leaves out the keys whose operations the linearizability check cannot model. Keys are
+ * independent, so the others are still checked.
+ */
+function withoutMixedKeys(
+  world: World,
+  all: readonly HistoryOperation[],
+): readonly HistoryOperation[] {
+  let rest = all;
+  for (let mixed = mixedKey(rest); typeof mixed === 'string'; mixed = mixedKey(rest)) {
+    const why = `${mixed} is used both as a list and for other values`;
+    world.note('linearizability is not checked for some keys', why);
+    world.noteGap(checkGap('linearizability', 'no-model', why));
+    rest = rest.filter(({ key }) => key !== mixed);
+  }
+  return rest;
+}
+
+/** Checks, at the end of a test, that some order of all requests explains every response. */
+export function checkClientHistory(world: World): void {
+  if (!world.checker.checks('linearizability') || world.halted) return;
+  if (world.setup.machine !== undefined) {
+    world.suspend('linearizability', 'the check knows only the built-in state machine', 'no-model');
+    return;
+  }
+  const asked = askedOf(world);
+  const operations = withoutMixedKeys(
+    world,
+    asked.map(({ operation }) => operation),
+  );
+  const result = checkHistory(operations, STEPS_MAX);
+  if (result.verdict === 'unknown') {
+    world.notes.push(`linearizability is not checked: it would take more than ${STEPS_MAX} steps`);
+    world.noteGap(checkGap('linearizability', 'too-long'));
+  }
+  const { window } = result;
+  if (window === undefined) return;
+  const known = new Map(asked.map((each) => [each.operation, each]));
+  const words: OperationWords = {
+    name: (operation) => nameOf(operation, known),
+    time: (operation) => timesOf(known.get(operation)),
+  };
+  const blamed = known.get(window.culprit);
+  const circumstances = [window.culprit, ...window.operations]
+    .map((operation) => world.checks.staleReads.circumstancesOf(words.name(operation)))
+    .find((found) => found !== undefined);
+  world.checks.rules.answeredWrongly({
+    ...circumstances,
+    ...staleRead(
+      world,
+      window.operations.flatMap((each) => known.get(each) ?? []),
+    ),
+    message: windowSentence(window, words),
+    expected: 'an order of all requests that explains every answer',
+    observed: windowLines(window, words).join('\n'),
+    about: { requests: window.operations.flatMap((each) => known.get(each)?.request ?? []) },
+    why: [orderSentence(window, words)],
+    ...(blamed === undefined ? {} : { request: blamed.request }),
+  });
+}
+
+function nameOf(operation: HistoryOperation, known: ReadonlyMap<HistoryOperation, Asked>): string {
+  const asked = known.get(operation);
+  return asked === undefined ? String(operation.process) : requestName(asked.request);
+}
+
+/** When a request was sent and answered, and by whom. */
+function timesOf(asked: Asked | undefined): string {
+  if (asked === undefined) return '';
+  const { sentAt, answer, operation } = asked;
+  const sent = `sent in tick ${sentAt}`;
+  if (answer === null) return `${sent}, under way`;
+  if (answer.by === NOBODY) return `${sent}, given up in tick ${answer.tick}`;
+  const answered = operation.outcome === 'unknown' ? 'ended' : 'answered';
+  return `${sent}, ${answered} by ${endpointName(answer.by)} in tick ${answer.tick}`;
+}
+
+/** The order of the events, because several can happen in one tick. */
+function orderSentence({ operations }: ViolationWindow, { name }: OperationWords): string {
+  const events = operations.flatMap((operation) => [
+    { at: operation.invokedAt, what: `${name(operation)} sent` },
+    { at: operation.returnedAt, what: `${name(operation)} answered` },
+  ]);
+  const ordered = events.filter(({ at }) => Number.isFinite(at)).sort((a, b) => a.at - b.at);
+  return `in this order: ${ordered.map(({ what }) => what).join(', ')}`;
+}

@@ -1,0 +1,74 @@
+// Why voters elected another node while a leader's lease ran, as details of a stale read.
+
+import { NOBODY, type NodeId, type Term } from '../../../../core/index.ts';
+import { hasMajority } from '../../../common/majority.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import type { Packet } from '../../../common/packet.ts';
+import type { Server } from '../../../server/server.ts';
+
+/** What may have made a voter forget its leader, other than its own timer or a vote request. */
+type Release =
+  'voter-told-to-campaign' | 'later-term-in-a-response' | 'voter-restarted-during-lease';
+
+/** A voter that hears from a leader promises to withhold its vote for the shortest election timeout. */
+export class LeasePromises {
+  /** By leader and follower: the follower's own clock when it last heard from that leader. */
+  private heardAt: (number | undefined)[][] = [];
+  /** By voter and term: the first release since the voter last heard from that term's leader. */
+  private releases: (Map<Term, Release> | undefined)[] = [];
+
+  heardLeader({ id, ownTicks }: Server, { currentTerm, leaderId }: NodeView, term: Term): void {
+    if (term !== currentTerm || leaderId === NOBODY) return;
+    (this.heardAt[leaderId] ??= [])[id] = ownTicks;
+    this.releases.at(id)?.delete(term);
+  }
+
+  toldToCampaign({ id, core }: Server): void {
+    if (core !== null) this.release(id, core.currentTerm, 'voter-told-to-campaign');
+  }
+
+  crashing({ id, core }: Server): void {
+    if (core !== null) this.release(id, core.currentTerm, 'voter-restarted-during-lease');
+  }
+
+  delivered(packet: Packet, nodes: readonly Server[]): void {
+    if (!isResponseInTerm(packet)) return;
+    const { id, core } = nodes[packet.to];
+    if (core !== null && packet.term > core.currentTerm)
+      this.release(id, core.currentTerm, 'later-term-in-a-response');
+  }
+
+  private release(id: NodeId, term: Term, release: Release): void {
+    const byTerm = (this.releases[id] ??= new Map<Term, Release>());
+    if (!byTerm.has(term)) byTerm.set(term, release);
+  }
+
+  /** Empty if a quorum should still withhold its votes, so that a voter has broken its promise. */
+  detailsOf({ id, configuration, currentTerm }: NodeView, nodes: readonly Server[]): string[] {
+    const hasPromised = (voter: NodeId): boolean => {
+      const { ownTicks, options } = nodes[voter];
+      const heardAt = this.heardAt.at(id)?.[voter] ?? -Infinity;
+      return voter === id || ownTicks - heardAt < options.electionTimeoutTicksMin;
+    };
+    if (!hasMajority(configuration, hasPromised)) return ['promises-expired'];
+    const releaseOf = (voter: NodeId): Release | undefined =>
+      voter !== id && hasPromised(voter) ? this.releases.at(voter)?.get(currentTerm) : undefined;
+    const isBound = (voter: NodeId): boolean => hasPromised(voter) && !releaseOf(voter);
+    if (hasMajority(configuration, isBound)) return [];
+    return [...new Set(nodes.flatMap((voter) => releaseOf(voter.id) ?? []))];
+  }
+
+  copy(): LeasePromises {
+    return Object.assign(new LeasePromises(), {
+      heardAt: this.heardAt.map((heard) => heard.slice()),
+      releases: this.releases.map((byTerm) => new Map(byTerm)),
+    });
+  }
+}
+
+/** Whether a packet is a response with its sender's term. A granted pre-vote has the term that was asked for. */
+function isResponseInTerm(packet: Packet): packet is Extract<Packet, { term: Term }> {
+  const { kind } = packet;
+  if (kind === 'pre-vote-response') return !packet.granted;
+  return kind === 'append-response' || kind === 'snapshot-response' || kind === 'vote-response';
+}

@@ -1,0 +1,192 @@
+// Lease reads are correct only if clocks drift apart by no more than `leaseDriftPercent`, and
+// voters in contact with a leader elect no other (thesis 6.4.1). When a run breaks the first
+// assumption, lease reads are no longer checked. When it breaks the second, for instance by a forced
+// campaign, they are not checked until all present leases have ended. The report says so.
+
+import {
+  NOBODY,
+  type NodeId,
+  type Options,
+  type Term,
+  type VoteRequest,
+} from '../../../../core/index.ts';
+import type { Endpoint } from '../../../common/endpoint.ts';
+import type { Fault } from '../../../common/fault.ts';
+import { checkGap } from '../../../common/gaps.ts';
+import { NEVER } from '../../../common/latency.ts';
+import { insideOf, type NodeView } from '../../../common/node-view.ts';
+import type { Before } from '../../../server/before.ts';
+import type { Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+import { isReported } from '../../../common/model.ts';
+
+/** Notices when a run breaks an assumption of leases. */
+export class Leases {
+  /** The last tick in which a lease read may be stale because the test broke its lease; -1 at first. */
+  doubtUntil = -1;
+  /** The same without stopped clocks, which break only the leases of `stoppedTerms`. */
+  private allUntil = -1;
+  private stoppedTerms: readonly Term[] = [];
+  private readonly world: World;
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  faultNoted(endpoint: Endpoint, fault: Fault): void {
+    if (endpoint < 0) return;
+    const server = this.world.nodes[endpoint];
+    const { kind } = fault;
+    if (kind === 'campaign' || kind === 'forget-leader') this.urged(server);
+    if (kind === 'campaign' && (fault.force || fault.breaksLease)) this.hurried(server);
+    else if (kind === 'pause' || kind === 'clock-stop') this.stopped(server);
+    else if (kind === 'clock-rate') this.checkPaces();
+    else if (kind === 'election-timeout' && insideOf(server.core) === undefined) {
+      // When that timer runs out cannot be seen.
+      const { timeoutGiven, options } = server;
+      if (timeoutGiven < options.electionTimeoutTicksMin) this.hurried(server, timeoutGiven + 1);
+    }
+  }
+
+  /** A node can also be elected while its clock is stopped. */
+  advanced(server: Server, _core: NodeView, before: Before): void {
+    const { stoppedUntil } = server.clock;
+    // It is 0 for a clock that never stopped, also in tick 0.
+    const isStopped = stoppedUntil > 0 && stoppedUntil >= this.world.now;
+    if (isStopped && before.role !== 'leader') this.stopped(server);
+  }
+
+  /** While a leader's clock is stopped, its lease does not end. Followers only wait longer. */
+  private stopped(server: Server): void {
+    if (server.core === null || !leadsByLease(server, this.world)) return;
+    const { currentTerm: term } = server.core;
+    if (!this.stoppedTerms.includes(term)) this.stoppedTerms = [...this.stoppedTerms, term];
+    this.noteDoubt(NEVER, `the clock of ${server.name} was stopped while it led`);
+  }
+
+  /** Whether the test has broken the lease of the leader of a term, for a read that began in a tick. */
+  isBroken(term: Term, tick: number): boolean {
+    return this.allUntil >= tick || this.stoppedTerms.includes(term);
+  }
+
+  optionsChanged(server: Server, before: Options): void {
+    const { id, name, core, options } = server;
+    const isShorter = options.electionTimeoutTicksMin < before.electionTimeoutTicksMin;
+    const mayWait = core !== null && (core.leaderId !== NOBODY || mayBeWaiting(server, this.world));
+    if (isShorter && mayWait && this.leadersByLease(id).length > 0) {
+      this.voidLeases(
+        `${name} got a shorter election timeout while it was in contact with a leader`,
+      );
+    }
+    this.checkPaces();
+  }
+
+  /**
+   * The scenario makes a node campaign, vote, forget its leader or run faster. That breaks the
+   * second assumption if the node heard from its leader less than the shortest election timeout
+   * ago.
+   */
+  hurried(server: Server, inTicks = 0): void {
+    const { id, name } = server;
+    const { now } = this.world;
+    if (!mayBeWaiting(server, this.world)) return;
+    const until = now + inTicks + Math.max(...this.leadersByLease(id).map(leaseTicks));
+    this.doubt(until, `the scenario kept ${name} from waiting for its leader`);
+  }
+
+  private doubt(until: number, reason: string): void {
+    this.allUntil = Math.max(this.allUntil, until);
+    this.noteDoubt(until, reason);
+  }
+
+  private noteDoubt(until: number, reason: string): void {
+    if (until <= this.doubtUntil) return;
+    this.doubtUntil = until;
+    const why = `${reason} (tick ${this.world.now})`;
+    this.world.note('some lease reads are not checked', why);
+    this.world.noteGap(checkGap('lease-reads', 'broken-lease', why));
+  }
+
+  /** A node that knows of leases must wait for them, whatever it is told without force. */
+  private urged(server: Server): void {
+    if (!server.options.leaseReads) this.hurried(server);
+  }
+
+  /** A timer that a scenario has set may run out before the shortest election timeout. */
+  timerDue(server: Server): void {
+    const { core } = server;
+    if (core === null || core.electionTimeout < 0 || core.role.kind === 'leader') return;
+    const isEarly = core.electionTimeout < core.options.electionTimeoutTicksMin;
+    if (isEarly && core.electionElapsed + 1 >= core.electionTimeout) this.urged(server);
+  }
+
+  /** Voters accept a forced campaign even while they are in contact with their leader. */
+  voteRequested(server: Server, _core: NodeView, request: VoteRequest): void {
+    if (request.force && this.world.checker.orders.wasForced(request)) this.hurried(server);
+  }
+
+  /** Checks that no clock runs too slowly for its leases. */
+  private checkPaces(): void {
+    const { nodes } = this.world;
+    for (const { name, options, clock } of nodes) {
+      if (!options.leaseReads) continue;
+      const { leaseDriftPercent: drift } = options;
+      const fastest = Math.max(...nodes.map((server) => server.clock.ratePercent));
+      if (clock.ratePercent * 100 >= fastest * (100 - drift)) continue;
+      const paces = `the clock of ${name} runs at ${clock.ratePercent} %, but another at ${fastest} %`;
+      this.voidLeases(`${paces}, which is more than the ${drift} % that leases allow for`);
+      return;
+    }
+  }
+
+  /** Every node must wait for a silent leader at least as long as the leader's lease assumes. */
+  leaseUsed(server: Server): void {
+    const { leaseReads, electionTimeoutTicksMin: least } = server.options;
+    const hasty = this.world.nodes.find(({ options }) => options.electionTimeoutTicksMin < least);
+    if (hasty === undefined || !leaseReads) return;
+    const waits = `waits ${hasty.options.electionTimeoutTicksMin} ticks for a leader`;
+    this.voidLeases(`${hasty.name} ${waits}, but ${server.name} assumes ${least}`);
+  }
+
+  private leadersByLease(except: NodeId): readonly Server[] {
+    return this.world.nodes.filter(
+      (server) => server.id !== except && leadsByLease(server, this.world),
+    );
+  }
+
+  private voidLeases(why: string): void {
+    this.doubt(NEVER, why);
+  }
+
+  copy(world: World): Leases {
+    const copy = new Leases(world);
+    copy.doubtUntil = this.doubtUntil;
+    copy.allUntil = this.allUntil;
+    copy.stoppedTerms = this.stoppedTerms;
+    return copy;
+  }
+}
+
+/** Whether a node may still be bound to wait for its leader, also one from before a restart. */
+function mayBeWaiting(server: Server, { raft }: World): boolean {
+  const { core: node, options } = server;
+  if (node === null || node.role.kind === 'leader') return false;
+  const core = insideOf(node);
+  if (core === undefined) {
+    return (raft.library?.unheardTicks(node) ?? 0) < options.electionTimeoutTicksMin;
+  }
+  const hasHeard =
+    core.leaderId !== NOBODY && core.electionElapsed < options.electionTimeoutTicksMin;
+  return hasHeard || core.promisedTicks > 0 || (core.withheldTicks ?? 0) > 0;
+}
+
+/** The longest time, in ticks of the world, until the present leases of a leader have ended. */
+function leaseTicks({ options, clock }: Server): number {
+  return Math.ceil((options.electionTimeoutTicksMin * 100) / clock.ratePercent);
+}
+
+/** Any running node of a black box may. */
+function leadsByLease({ core, options }: Server, { raft }: World): boolean {
+  if (!options.leaseReads || core === null) return false;
+  return core.role.kind === 'leader' || !isReported(raft.about, 'status');
+}

@@ -1,0 +1,48 @@
+// Which mistake made a leader take a read for confirmed. Often the answers that it has fit several mistakes, and then a
+// fixed bug would get the blame for another. A leader acts as soon as its count is complete, so the last answer decides.
+
+import type { NodeId } from '../../../../core/index.ts';
+import { mayVote, quorumOf } from '../../../common/majority.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import type { World } from '../../../world.ts';
+import type { ReadStart } from './reads.ts';
+
+export type Miscount = 'earlier-requests-answered' | 'non-voter-answered' | 'leader-is-no-voter';
+
+/** The only mistake that makes a quorum of the answers, or that needs the one which has just arrived. Otherwise undefined. */
+export function decisiveMiscount(
+  { checks, evidence, nodes, raft, now }: World,
+  leader: NodeView,
+  start: ReadStart,
+): Miscount | undefined {
+  const { id, configuration } = leader;
+  const answered = [...nodes.keys()].filter((peer) =>
+    evidence.hasAnswered(leader, peer, start.answers),
+  );
+  const isFresh = (peer: NodeId): boolean => evidence.confirmed(id, peer) > start.messageId;
+  const isQuorum = (peers: readonly NodeId[], extraVotes: number): boolean => {
+    const counts = (voter: NodeId): boolean => voter === id || peers.includes(voter);
+    const { voters, outgoing } = configuration;
+    const standIns = [...new Set([...voters, ...outgoing])]
+      .filter((voter) => !counts(voter))
+      .slice(0, extraVotes);
+    return quorumOf(raft.about)(configuration, (one) => counts(one) || standIns.includes(one));
+  };
+  const suffices: Record<Miscount, (peers: readonly NodeId[]) => boolean> = {
+    'earlier-requests-answered': (peers) => isQuorum(peers, 0),
+    'non-voter-answered': (peers) => {
+      const fresh = peers.filter(isFresh);
+      return isQuorum(fresh, fresh.filter((peer) => !mayVote(configuration, peer)).length);
+    },
+    'leader-is-no-voter': (peers) =>
+      isQuorum(peers.filter(isFresh), mayVote(configuration, id) ? 0 : 1),
+  };
+  const fitting = (Object.keys(suffices) as Miscount[]).filter((one) => suffices[one](answered));
+  // A leader that allows a read as it arrives has not waited for any answer.
+  if (fitting.length > 1 && checks.staleReads.isAtOnce(nodes[id]))
+    return fitting.find((one) => suffices[one]([]));
+  const last = evidence.lastToAnswer(leader);
+  const earlier = answered.filter((peer) => peer !== last || nodes[id].answeredAt[peer] !== now);
+  const decisive = fitting.length > 1 ? fitting.filter((one) => !suffices[one](earlier)) : fitting;
+  return decisive.length === 1 ? decisive[0] : undefined;
+}

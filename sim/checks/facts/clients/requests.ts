@@ -1,0 +1,297 @@
+// The requests that each node has not answered, and what it may be waiting for. A node may wait for other
+// nodes for as long as faults last, so its time starts when it needs nothing more from them.
+
+import { type Ask, isDone } from '../../../../core/client/index.ts';
+import { NO_REQUEST, type RequestId, type Term } from '../../../../core/index.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import { clientEndpoint, type Endpoint, endpointName } from '../../../common/endpoint.ts';
+import { NEVER } from '../../../common/latency.ts';
+import { hasMajority } from '../../../common/majority.ts';
+import { isSameRequest, type Packet } from '../../../common/packet.ts';
+import { UNPLACED } from '../../../common/raft.ts';
+import type { PeerResponse, Request } from '../../../listener.ts';
+import { isRunning, type PendingRead, type Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+import type { ExemptionId } from '../../catalogue.ts';
+import type { RuleBook } from '../../rule-book.ts';
+import { INTERVAL } from '../replication/clear-link.ts';
+import { holdUpOf } from '../../hold-ups.ts';
+import {
+  endOfClearLinks,
+  leads,
+  locate,
+  type Open,
+  resumeForNewVoter,
+  UNKNOWN,
+  type Wait,
+} from './request-waits.ts';
+
+type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
+
+const FOR_LEADER: Wait = { for: 'leader' };
+
+/**
+ * The exemptions for requests that a former leader has dropped. Its host rejects the reads that it
+ * knows to be lost, so a read stays open only if its wait was unseen.
+ */
+const DROPPED: Partial<Record<Ask['kind'], ExemptionId>> = {
+  command: 'unanswered-command/stepped-down',
+  read: 'unanswered-read/unseen-wait',
+};
+
+export class Requests {
+  private readonly world: World;
+  private readonly rules: RuleBook;
+  /** By node and sender. */
+  private open: (Map<Endpoint, Open[]> | undefined)[] = [];
+  /** By node: false if it had none at the last look, and has got none since. */
+  private mayHaveOpen: (boolean | undefined)[];
+  /** By leader and peer: the id of the newest message that the peer has answered. */
+  private newestAnswered: number[][] = [];
+
+  /** Whether nodes act on a request at once. If not, they may hold it back or drop it unseen. */
+  private readonly isPrompt: boolean;
+
+  constructor(world: World, rules: RuleBook) {
+    this.world = world;
+    this.rules = rules;
+    this.mayHaveOpen = world.nodes.map(() => false);
+    this.isPrompt = world.raft.about.can.has('prompt-answers');
+  }
+
+  requested({ ownTicks: since }: Server, core: NodeView, packet: Request): void {
+    const { now, lastMessageId: after } = this.world;
+    const { role, currentTerm: term, configuration, log } = core;
+    const kind = kindOf(packet);
+    let wait: Wait;
+    if (packet.kind === 'read-request' && isUnnamed(packet)) return;
+    if (kind === 'read' && !this.isPrompt) {
+      wait =
+        role.kind === 'leader'
+          ? { for: 'clear-links', term, configuration, since: now, sent: after }
+          : UNKNOWN;
+    } else if (role.kind !== 'leader') {
+      wait = {
+        for: 'nothing',
+        since,
+        after: 'arrival',
+        because: 'it was not the leader, and did not ask one',
+      };
+    } else if (kind === 'command') wait = { for: 'commit', index: log.lastIndex + 1, term };
+    else if (kind === 'read') wait = { for: 'quorum', term, configuration, after };
+    else
+      wait = {
+        for: 'nothing',
+        since,
+        after: 'arrival',
+        because: 'a leader accepts or rejects it by itself',
+      };
+    const bySender = (this.open[packet.to] ??= new Map<Endpoint, Open[]>());
+    this.mayHaveOpen[core.id] = true;
+    const ledTerm = role.kind === 'leader' ? term : 0;
+    const open = { packet, arrivedAt: now, ledTerm, lastIndex: log.lastIndex, wait };
+    const requests = bySender.get(packet.from);
+    if (requests === undefined) bySender.set(packet.from, [open]);
+    else requests.push(open);
+  }
+
+  answered(server: Server, _core: NodeView, by: Endpoint, _term: Term, { id }: PeerResponse): void {
+    // Only answers to messages that leave after a request has arrived count for it.
+    if (this.mayHaveOpen[server.id] !== true) return;
+    const answered = (this.newestAnswered[server.id] ??= []);
+    if (id > (answered[by] ?? 0)) answered[by] = id;
+  }
+
+  readReturned({ id, ownTicks: since }: Server, by: Endpoint, request: RequestId): void {
+    const because = `${endpointName(by)} has responded to the forwarded read`;
+    for (const open of this.readsOf(id, request)) {
+      if (open.wait === FOR_LEADER) open.wait = { for: 'nothing', since, after: 'leader', because };
+    }
+  }
+
+  sent(packet: Packet): void {
+    const { kind } = packet;
+    if (kind === 'client-response' || kind === 'read-response') this.close(packet);
+    else if (kind === 'read-request' && isUnnamed(packet)) {
+      for (const open of [...(this.open[packet.from]?.values() ?? [])].flat()) {
+        const isFresh = open.wait.for === 'nothing' && open.wait.after === 'arrival';
+        if (isFresh && kindOf(open.packet) === 'read') open.wait = UNKNOWN;
+      }
+    } else if (kind === 'read-request') {
+      for (const open of this.readsOf(packet.from, packet.request)) {
+        if (open.wait.for !== 'commit') open.wait = FOR_LEADER;
+      }
+    }
+  }
+
+  readAllowed({ id }: Server, { packet, readIndex: index }: PendingRead): void {
+    for (const open of this.readsOf(id, packet.request)) {
+      open.wait = { for: 'commit', index, term: NEVER };
+    }
+  }
+
+  crashing({ id }: Server): void {
+    this.open[id] = undefined;
+  }
+
+  tickEnded(): void {
+    const { now, nodes } = this.world;
+    if (now % INTERVAL !== 0) return;
+    for (const server of nodes) {
+      const { core, id } = server;
+      const bySender = this.open[id];
+      if (core === null || bySender === undefined) continue;
+      if (!this.mayHaveOpen[id]) continue;
+      this.mayHaveOpen[id] = false;
+      for (const requests of bySender.values()) {
+        this.mayHaveOpen[id] ||= requests.length > 0;
+        for (const open of requests) this.look(server, core, open);
+      }
+    }
+  }
+
+  /** Whether a node still owes an answer that a rule has warned of. */
+  get hasOverdue(): boolean {
+    return this.overdue().some(({ dropped }) => dropped === undefined);
+  }
+
+  /** The cluster has recovered, and time has passed: what is overdue now will never be answered. */
+  closeOverdue(): void {
+    for (const { server, core, open, ended, dropped } of this.overdue()) {
+      if (dropped !== undefined) this.rules.waive(dropped);
+      else this.rules.requestOwed(server, core, open, { ...ended, isFinal: true });
+    }
+  }
+
+  private overdue() {
+    const { nodes, generation } = this.world;
+    const running = nodes.filter(isRunning).filter((server) => server.generation === generation);
+    return running.flatMap((server) =>
+      [...(this.open[server.id]?.values() ?? [])].flat().flatMap((open) => {
+        const { core } = server;
+        const { wait, ledTerm, packet } = open;
+        if (wait.for !== 'overdue') return [];
+        // A library may drop what it held back when it steps down.
+        const mayBeDropped = !this.isPrompt && ledTerm > 0 && !leads(core, ledTerm);
+        const dropped = mayBeDropped ? DROPPED[kindOf(packet)] : undefined;
+        return { server, core, open, ended: wait.ended, dropped };
+      }),
+    );
+  }
+
+  private close(response: Response): void {
+    const requests = this.open[response.from]?.get(response.to) ?? [];
+    const answer = response.kind === 'client-response' ? response.answer : null;
+    let kept = 0;
+    for (const open of requests) {
+      const { packet } = open;
+      if (!answers(response, packet)) requests[kept++] = open;
+      else if (answer?.ok === true && answer.kind === 'accepted' && 'ask' in packet) {
+        if (packet.ask.kind !== 'change' || answer.index === UNPLACED) continue;
+        open.wait = { for: 'members', index: answer.index, change: packet.ask.change };
+        requests[kept++] = open;
+      }
+    }
+    while (requests.length > kept) requests.pop();
+  }
+
+  /** The attempts of a client's read at a node. */
+  private readsOf(node: Endpoint, request: RequestId): readonly Open[] {
+    const requests = this.open[node]?.get(clientEndpoint(request.client)) ?? [];
+    return requests.filter(({ packet }) => isSameRequest(packet.request, request));
+  }
+
+  private look(server: Server, core: NodeView, open: Open): void {
+    if (!this.isPrompt && kindOf(open.packet) === 'command') locate(server, core, open);
+    resumeForNewVoter(this.world, core, open);
+    const { wait } = open;
+    const { ownTicks } = server;
+    if (wait.for !== 'nothing') {
+      const because = this.endOf(server, core, open);
+      if (because !== undefined)
+        open.wait = { for: 'nothing', since: ownTicks, after: wait.for, because };
+      else if (wait === UNKNOWN || wait.for === 'clear-links')
+        this.rules.requestUnseen(server, open);
+      return;
+    }
+    // Any library may apply an entry only after its write.
+    const write = core.lastApplied < core.commitIndex ? 'write' : 'blocking-write';
+    const by = holdUpOf(this.world, server, ['pause', write, 'withheld-entries']);
+    const owed = by === undefined ? wait : { ...wait, held: { by, until: ownTicks } };
+    open.wait = owed;
+    this.rules.requestOwed(server, core, open, owed);
+  }
+
+  /** Why a node has nothing to wait for any more; undefined while it has. */
+  private endOf(server: Server, core: NodeView, open: Open): string | undefined {
+    const { wait } = open;
+    const { commitIndex, configuration } = core;
+    const committedTerm = core.log.termAt(commitIndex) ?? 0;
+    switch (wait.for) {
+      case 'commit':
+        if (commitIndex >= wait.index) return `it has committed index ${wait.index}`;
+        if (committedTerm > wait.term) return 'it has committed an entry of a later term';
+        return leads(core, wait.term) && core.log.lastIndex < wait.index
+          ? 'it did not append the command'
+          : undefined;
+      case 'members':
+        return hasCommitted(server, core, wait) ? 'it has committed the change' : undefined;
+      case 'quorum': {
+        if (!leads(core, wait.term)) return `it no longer leads term ${wait.term}`;
+        if (configuration !== wait.configuration) {
+          open.wait = { ...wait, configuration, after: this.world.lastMessageId };
+          return undefined;
+        }
+        const answered = this.newestAnswered.at(server.id) ?? [];
+        const confirms = (id: Endpoint): boolean => id === server.id || answered[id] > wait.after;
+        const isConfirmed = committedTerm === wait.term && hasMajority(configuration, confirms);
+        return isConfirmed ? 'a quorum has confirmed that it leads' : undefined;
+      }
+      case 'clear-links':
+        return endOfClearLinks(this.world, server, core, open, wait);
+      default:
+        return undefined;
+    }
+  }
+
+  copy(world: World, rules: RuleBook): Requests {
+    const copy = new Requests(world, rules);
+    copy.open = this.open.map(
+      (bySender) =>
+        new Map(
+          [...(bySender ?? [])].map(([from, all]) => [from, all.map((open) => ({ ...open }))]),
+        ),
+    );
+    copy.mayHaveOpen = this.mayHaveOpen.slice();
+    copy.newestAnswered = this.newestAnswered.map((answered) => answered.slice());
+    return copy;
+  }
+}
+
+/** Whether a forwarded read does not say which one it is. */
+function isUnnamed({ request }: { readonly request: RequestId }): boolean {
+  return isSameRequest(request, NO_REQUEST);
+}
+
+export function kindOf(packet: Request): Ask['kind'] {
+  return packet.kind === 'read-request' ? 'read' : packet.ask.kind;
+}
+
+/**
+ * Each attempt of a command has its own entry and needs its own answer. For other requests, a node
+ * cannot tell which attempt an outcome belongs to.
+ */
+function answers(response: Response, packet: Request): boolean {
+  if (response.id === packet.id) return true;
+  return kindOf(packet) !== 'command' && isSameRequest(response.request, packet.request);
+}
+
+function hasCommitted(
+  { configurations }: Server,
+  { commitIndex }: NodeView,
+  { index, change }: Extract<Wait, { for: 'members' }>,
+): boolean {
+  const newest = configurations.findLast((known) => known.index <= commitIndex);
+  if (newest === undefined || newest.index < index) return false;
+  return isDone(newest.configuration, change);
+}

@@ -1,0 +1,231 @@
+// How a read came to be allowed at too low an index. These facts tell the causes of stale reads apart.
+// Each question is asked only if those before it explain nothing, so that one cause has few sets of facts.
+
+import {
+  type LogIndex,
+  NOBODY,
+  type NodeId,
+  type RequestId,
+  type Term,
+  type TimeoutNow,
+} from '../../../../core/index.ts';
+import { requestName } from '../../../common/endpoint.ts';
+import { hasMajority, isSoleVoter, mayVote } from '../../../common/majority.ts';
+import { isReported } from '../../../common/model.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import type { Packet } from '../../../common/packet.ts';
+import type { Request } from '../../../listener.ts';
+import type { PendingRead, Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+import { decisiveMiscount } from './miscounts.ts';
+
+/** The last read that reached a node: the node's term, the tick, and `Evidence.answers` then. */
+interface Arrival {
+  readonly term: Term;
+  readonly tick: number;
+  readonly answers: number;
+}
+
+/** The sorted facts of a stale read, and its details. */
+interface Circumstances {
+  readonly facts: readonly string[];
+  readonly details: readonly string[];
+}
+
+interface Judgement extends Circumstances {
+  /** Whether a lease that the test broke can explain the read. */
+  readonly fitsBrokenLease: boolean;
+}
+
+/** Notes the circumstances of each read that is allowed before all that it must see. */
+export class StaleReads {
+  private readonly world: World;
+  /** By the name of the read. */
+  private facts = new Map<string, Judgement>();
+  /** By `answerKey`: the facts at a leader as it answered a follower, which hears of that later. */
+  private forwarded = new Map<string, Judgement>();
+  /** By node. */
+  private arrivals: (Arrival | undefined)[] = [];
+  /** By node: the last term in which it told another to campaign. */
+  private orderedIn: Term[] = [];
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  /** Those of a read such as `c1.2`; undefined if its index was high enough. */
+  circumstancesOf(name: string): Circumstances | undefined {
+    const judged = this.facts.get(name);
+    return judged && { facts: judged.facts, details: judged.details };
+  }
+
+  /** Whether a lease read that ends while leases are in doubt is left out of the history. Counts that. */
+  waivesLeaseRead(request: RequestId): boolean {
+    const { raft, checks } = this.world;
+    const judged = this.facts.get(requestName(request));
+    const isSeen = isReported(raft.about, 'writes');
+    if (isSeen && judged?.fitsBrokenLease === false) return false;
+    if (!isSeen || judged !== undefined) checks.rules.waive('stale-read/broken-lease');
+    return true;
+  }
+
+  factsOf(name: string): readonly string[] | undefined {
+    return this.circumstancesOf(name)?.facts;
+  }
+
+  requested({ id }: Server, { currentTerm: term }: NodeView, packet: Request): void {
+    if (packet.kind === 'client-request' && packet.ask.kind !== 'read') return;
+    this.arrivals[id] = { term, tick: this.world.now, answers: this.world.evidence.answers };
+  }
+
+  handedOver({ from, term }: TimeoutNow): void {
+    this.orderedIn[from] = term;
+  }
+
+  sent(packet: Packet): void {
+    if (packet.kind !== 'read-response' || !packet.ok) return;
+    const { from, to, readIndex } = packet;
+    const { nodes } = this.world;
+    // The response may not say which read it is for.
+    for (const read of nodes.at(to)?.reads ?? []) {
+      const facts = this.judge(nodes[from], read, readIndex);
+      if (facts === undefined) continue;
+      const key = answerKey(read, readIndex);
+      if (!this.forwarded.has(key)) this.forwarded.set(key, facts);
+    }
+  }
+
+  readAllowed(server: Server, read: PendingRead): void {
+    const facts = this.judge(server, read, read.readIndex);
+    if (facts === undefined) return;
+    const atLeader = this.forwarded.get(answerKey(read, read.readIndex));
+    this.facts.set(requestName(read.packet.request), atLeader ?? facts);
+  }
+
+  /** The facts if `server` now vouches for an index that is too low for a read. */
+  private judge(server: Server, read: PendingRead, index: LogIndex): Judgement | undefined {
+    const { history, clients, checks, nodes } = this.world;
+    const { client, sequence } = read.packet.request;
+    const sending = history.sendings.get(client);
+    if (sending === undefined || index >= (sending.committedIndex ?? 0)) return undefined;
+    if (clients.get(client)?.outstanding?.request.sequence !== sequence) return undefined;
+    const isByLease = read.manner === 'lease' && server.options.leaseReads;
+    const facts = this.causeOf(server, read, index, isByLease, sending.answers ?? 0).sort();
+    const isOfLease = facts.includes('by-lease') && facts.includes('replaced-leader');
+    const { core } = server;
+    const details = isOfLease && core !== null ? checks.leasePromises.detailsOf(core, nodes) : [];
+    // A leader's confirmation can wait behind a write until the node has stepped down.
+    if (isByLease && core?.role.kind !== 'leader') details.push('with-leases');
+    return { facts, details, fitsBrokenLease: this.fitsBrokenLease(server, index, sending.tick) };
+  }
+
+  /**
+   * Whether a broken lease can explain a stale read. It can only hide that there is a later leader.
+   * For a read at a follower, it is unknown whose lease was used, so any lease counts.
+   */
+  private fitsBrokenLease({ core }: Server, index: LogIndex, sentAt: number): boolean {
+    const { checker, checks } = this.world;
+    const newest = checker.commitOf(checker.committedIndex)?.inTerm ?? Infinity;
+    if (core?.role.kind !== 'leader') return newest > (checker.commitOf(index)?.term ?? 0);
+    return newest > core.currentTerm && checks.leases.isBroken(core.currentTerm, sentAt);
+  }
+
+  /** `since`: `Evidence.answers` as the read began. */
+  private causeOf(
+    server: Server,
+    read: PendingRead,
+    index: LogIndex,
+    isByLease: boolean,
+    since: number,
+  ): string[] {
+    const { checker } = this.world;
+    const { core } = server;
+    if (core === null) return ['no-leader'];
+    if (core.role.kind !== 'leader')
+      return [core.leaderId === NOBODY ? 'no-leader' : 'allowed-by-follower'];
+    // A lease that has ended leaves the read to the usual way.
+    const lease = isByLease && this.isAtOnce(server) ? ['by-lease'] : [];
+    const next = checker.commitOf(index + 1);
+    if ((next?.inTerm ?? 0) > core.currentTerm) {
+      const how =
+        lease.length > 0
+          ? this.leaseFact(server, core)
+          : this.confirmation(server, core, read, since);
+      return [...lease, 'replaced-leader', how];
+    }
+    if (checker.commitOf(index)?.term !== core.currentTerm) {
+      if (core.log.termAt(core.commitIndex) === core.currentTerm) {
+        const isOld = this.arrivals[server.id]?.term !== core.currentTerm;
+        if (isOld) return [...lease, 'read-from-earlier-term'];
+      }
+      const alone = isSoleVoter(core.configuration, core.id) ? ['sole-voter'] : [];
+      return [...lease, ...alone, 'no-commit-in-term'];
+    }
+    const isForgotten = (next?.tick ?? Infinity) <= server.since && server.incarnation > 1;
+    return [...lease, isForgotten ? 'commit-lost-in-restart' : 'index-behind-commit'];
+  }
+
+  /**
+   * Whether a node has waited for nothing since a read reached it.
+   * @internal
+   */
+  isAtOnce({ id }: Server): boolean {
+    const arrival = this.arrivals[id];
+    return arrival?.tick === this.world.now && arrival.answers === this.world.evidence.answers;
+  }
+
+  /** Whose answers have reached a leader since the read began. They may belong to earlier requests. */
+  private confirmation(server: Server, leader: NodeView, read: PendingRead, since: number): string {
+    const { evidence, nodes, out, checks } = this.world;
+    const { id, configuration } = leader;
+    if (isSoleVoter(configuration, id)) return 'sole-voter';
+    if (this.isAtOnce(server)) {
+      const asks = [...out.messages].some(({ kind }) => kind === 'append-request');
+      return asks ? 'answers-not-awaited' : 'no-peer-asked';
+    }
+    const start = checks.reads.startOf(read.packet.request);
+    const decisive = start && decisiveMiscount(this.world, leader, start);
+    if (decisive !== undefined && decisive !== 'earlier-requests-answered') return decisive;
+    const hasAnswered = (peer: NodeId): boolean => evidence.hasAnswered(leader, peer, since);
+    if (hasMajority(configuration, (voter) => voter === id || hasAnswered(voter)))
+      return 'quorum-answered';
+    if (!mayVote(configuration, id)) return 'leader-is-no-voter';
+    const peers = [...nodes.keys()].filter(hasAnswered);
+    if (peers.some((peer) => !mayVote(configuration, peer))) return 'non-voter-answered';
+    return peers.length > 0 ? 'minority-answered' : 'no-peer-answered';
+  }
+
+  /** How another node could be elected while a leader relied on its lease. */
+  private leaseFact({ id, answeredAt, options }: Server, leader: NodeView): string {
+    const { now, nodes } = this.world;
+    const { configuration, currentTerm } = leader;
+    if (this.orderedIn[id] === currentTerm) return 'after-transfer';
+    const from = now - options.electionTimeoutTicksMin;
+    const isRecent = (peer: NodeId): boolean => peer === id || (answeredAt[peer] ?? from) > from;
+    const recent = nodes.filter((peer) => peer.id !== id && isRecent(peer.id));
+    if (hasMajority(configuration, isRecent)) {
+      const hasRestarted = recent.some(({ since, incarnation }) => incarnation > 1 && since > from);
+      return hasRestarted ? 'voter-restarted' : 'quorum-answered';
+    }
+    const hasNonVoter = recent.some((peer) => !mayVote(configuration, peer.id));
+    // A leader that checks its quorum once per timeout may need no such answer to last for two.
+    const earlier = from - options.electionTimeoutTicksMin;
+    const isFormer = (peer: NodeId): boolean =>
+      peer === id || (answeredAt[peer] ?? earlier) > earlier;
+    const isNeeded = hasNonVoter && !hasMajority(configuration, isFormer);
+    return isNeeded ? 'non-voter-answered' : 'lease-outlasts-timeout';
+  }
+
+  copy(world: World): StaleReads {
+    const copy = new StaleReads(world);
+    copy.facts = new Map(this.facts);
+    copy.forwarded = new Map(this.forwarded);
+    copy.arrivals = this.arrivals.slice();
+    copy.orderedIn = this.orderedIn.slice();
+    return copy;
+  }
+}
+
+function answerKey({ packet }: PendingRead, index: LogIndex): string {
+  return `${requestName(packet.request)} at ${index}`;
+}

@@ -1,0 +1,254 @@
+// What has reached each voter and follower: requests for its vote, and the last request of its leader.
+
+import type { LogIndex, NodeId, Term } from '../../../../core/index.ts';
+import type { Endpoint } from '../../../common/endpoint.ts';
+import type { Fault } from '../../../common/fault.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import type { Packet } from '../../../common/packet.ts';
+import type { Before } from '../../../server/before.ts';
+import type { Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+import type { RuleBook } from '../../rule-book.ts';
+import { hearingOf } from '../leadership/request-was-read.ts';
+import { freshPatience, LONG_AGO, type Patience } from './election-timer.ts';
+import { isHeldUp, UNFINISHED } from '../../hold-ups.ts';
+
+type Request = Extract<Packet, { kind: 'vote-request' | 'pre-vote-request' }>;
+type Response = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
+
+/** The best request of a candidate that has reached a voter, and what stood against it then. */
+interface Asked {
+  readonly request: Request;
+  readonly objection: 'old-term' | 'shorter-log' | 'none';
+  /** Whether the voter's disk already had a vote for that candidate in that term. */
+  readonly wasStored: boolean;
+  /** Whether the log on that disk was more up to date than the candidate's. */
+  readonly wasBehindDisk: boolean;
+  /** The voter's own clock when it arrived. */
+  readonly at: number;
+}
+
+export interface Grant {
+  readonly candidate: NodeId;
+  readonly term: Term;
+  readonly isPre: boolean;
+  /** The requests that it may answer, oldest first, up to one against which nothing stood. */
+  readonly requests: readonly Asked[];
+}
+
+/** A voter answers at once, or after the writes that are under way. Until then, all are kept. */
+const REQUESTS_KEPT = 32;
+
+export class Receivers {
+  private readonly world: World;
+  private readonly rules: RuleBook;
+  /** By voter and `campaignKey`, oldest first. A voter whose disk is never idle has thousands. */
+  private asked: (Map<string, Asked> | undefined)[] = [];
+  /** By node. */
+  private patience: Patience[];
+
+  constructor(world: World, rules: RuleBook) {
+    this.world = world;
+    this.rules = rules;
+    this.patience = world.nodes.map(() => freshPatience(0));
+  }
+
+  nodeAdded(id: NodeId): void {
+    this.patience[id] = freshPatience(0);
+  }
+
+  started({ id, options }: Server): void {
+    this.patience[id] = freshPatience(options.electionTimeoutTicksMin);
+    this.world.checker.orders.started(id);
+  }
+
+  faultNoted(endpoint: Endpoint, fault: Fault): void {
+    if (endpoint < 0 || endpoint >= this.patience.length) return;
+    const { world } = this;
+    const patience = this.patience[endpoint];
+    const { core, ownTicks, timeoutGiven } = world.nodes[endpoint];
+    const { kind } = fault;
+    if (kind === 'election-timeout') patience.timeout = Math.min(patience.timeout, timeoutGiven);
+    else if (kind === 'forget-leader' || (kind === 'unreachable' && fault.peer === core?.leaderId))
+      patience.suspectedAt = ownTicks;
+    else if (kind === 'campaign') {
+      // A library that has only one way to start an election may skip the pre-vote in it.
+      const skipsPreVote =
+        fault.force || fault.preVote === false || !world.raft.about.can.has('forced-campaigns');
+      const by = fault.force ? 'forced-campaign' : 'campaign';
+      world.checker.orders.give(world, {
+        to: endpoint,
+        by,
+        skipsPreVote,
+        term: core?.currentTerm ?? 0,
+      });
+    }
+  }
+
+  optionsChanged({ id, options }: Server): void {
+    const patience = this.patience[id];
+    patience.timeout = Math.min(patience.timeout, options.electionTimeoutTicksMin);
+  }
+
+  delivered(packet: Packet): void {
+    const { kind, to } = packet;
+    if (kind === 'timeout-now')
+      this.world.checker.orders.give(this.world, {
+        to,
+        by: kind,
+        skipsPreVote: true,
+        term: packet.term,
+      });
+    if (kind !== 'vote-request' && kind !== 'pre-vote-request') return;
+    const voter = this.world.nodes[to];
+    let objection: Asked['objection'] = isBehind(packet, voter) ? 'shorter-log' : 'none';
+    if (kind === 'vote-request' && packet.term < (voter.core?.currentTerm ?? 0))
+      objection = 'old-term';
+    const asked = (this.asked[to] ??= new Map<string, Asked>());
+    const key = campaignKey(kind, packet.from, packet.term);
+    const isPre = kind === 'pre-vote-request';
+    if (isPre && objection !== 'none') this.forgetAnswered(asked, voter, packet.from);
+    const same = asked.get(key);
+    if (same?.objection === 'none' && !(isPre && objection === 'none')) return;
+    asked.delete(key);
+    for (const oldest of asked.keys()) {
+      if (asked.size < REQUESTS_KEPT || voter.disk.pending.length > 0) break;
+      asked.delete(oldest);
+    }
+    const isStored = voter.disk.term === packet.term && voter.disk.votedFor === packet.from;
+    const wasStored = same?.wasStored ?? isStored;
+    const { readableIndex, readableTerm } = voter.disk;
+    const wasBehindDisk =
+      same?.wasBehindDisk !== false &&
+      isNewer(readableIndex, readableTerm, packet.lastLogIndex, packet.lastLogTerm);
+    asked.set(key, { request: packet, objection, wasStored, wasBehindDisk, at: voter.ownTicks });
+  }
+
+  /** A pre-vote does not name its request, so one from long ago must not justify it. */
+  private forgetAnswered(asked: Map<string, Asked>, voter: Server, candidate: NodeId): void {
+    const { ownTicks, options } = voter;
+    if (isHeldUp(this.world, voter, UNFINISHED)) return;
+    for (const [key, { request, at }] of asked) {
+      const isOld = ownTicks - at >= options.electionTimeoutTicksMin;
+      if (isOld && request.kind === 'pre-vote-request' && request.from === candidate)
+        asked.delete(key);
+    }
+  }
+
+  sent(packet: Packet): void {
+    const { kind } = packet;
+    const { orders } = this.world.checker;
+    if ((kind === 'vote-response' || kind === 'pre-vote-response') && packet.granted)
+      this.noteGrant(packet);
+    else if (kind === 'pre-vote-request') orders.campaigned(packet.from, packet.term, true);
+    else if (kind === 'vote-request' && orders.wasForced(packet))
+      orders.noteForced(packet.from, packet.term);
+  }
+
+  private noteGrant({ kind, from, to: candidate, term }: Response): void {
+    const server = this.world.nodes[from];
+    const isPre = kind === 'pre-vote-response';
+    // The answer to a pre-vote may carry the term of the voter.
+    const requests = isPre
+      ? this.preVoteRequests(from, candidate)
+      : this.voteRequests(from, candidate, term);
+    const granted = requests.find(({ objection }) => objection === 'none');
+    if (!isPre) this.patience[from].votedAt = granted?.at ?? LONG_AGO;
+    if (this.isChecked(server)) this.rules.granted(server, { candidate, term, isPre, requests });
+  }
+
+  private voteRequests(voter: NodeId, candidate: NodeId, term: Term): Asked[] {
+    const asked = this.asked[voter]?.get(campaignKey('vote-request', candidate, term));
+    return asked === undefined ? [] : [asked];
+  }
+
+  private preVoteRequests(voter: NodeId, candidate: NodeId): Asked[] {
+    const requests: Asked[] = [];
+    for (const asked of this.asked[voter]?.values() ?? []) {
+      if (asked.request.kind === 'vote-request' || asked.request.from !== candidate) continue;
+      requests.push(asked);
+      if (asked.objection === 'none') break;
+    }
+    return requests;
+  }
+
+  heardLeader(server: Server, node: NodeView, term: Term): void {
+    const { before } = this.world;
+    if (term < before.term && this.isChecked(server)) this.rules.readOldRequest(server, node, term);
+    if (term !== node.currentTerm) return;
+    const patience = this.patience[server.id];
+    const hearing = node.isMirror === true ? hearingOf(this.world, server, node) : 'heard';
+    patience.term = term;
+    if (hearing === 'heard') patience.heardAt = server.ownTicks;
+    else if (hearing === 'rejected') patience.rejectedAt = server.ownTicks;
+    else patience.unreadAt = server.ownTicks;
+    if (node.role.kind === 'candidate' && acknowledges(this.world, 0) && this.isChecked(server))
+      this.rules.candidateAccepted(server, node);
+  }
+
+  timedOut(server: Server): void {
+    const { id, core, options } = server;
+    const patience = this.patience[id];
+    const hasFollowed = core !== null && this.world.before.role === 'follower';
+    const timeout = hasFollowed ? options.electionTimeoutTicksMin : patience.timeout;
+    this.patience[id] = freshPatience(timeout);
+    if (hasFollowed && this.isChecked(server)) this.rules.followerTimedOut(server, core, patience);
+  }
+
+  advanced(server: Server, node: NodeView, before: Before): void {
+    const { kind } = node.role;
+    if (before.role === 'pre-candidate' && kind === 'candidate' && this.isChecked(server))
+      this.rules.preVoteEnded(server, node);
+    // A status may show the term of a campaign before the role.
+    const isNew =
+      node.currentTerm > before.term ||
+      (kind === 'candidate' && before.role === 'follower' && node.votedFor === server.id);
+    if ((kind === 'candidate' || kind === 'leader') && isNew)
+      this.world.checker.orders.campaigned(server.id, node.currentTerm, false);
+  }
+
+  private isChecked({ generation }: Server): boolean {
+    return generation === this.world.generation;
+  }
+
+  copy(world: World, rules: RuleBook): Receivers {
+    const copy = new Receivers(world, rules);
+    copy.asked = this.asked.map((asked) => asked && new Map(asked));
+    copy.patience = this.patience.map((one) => ({ ...one }));
+    return copy;
+  }
+}
+
+/** Whether the present call acknowledges the log up to `index` or beyond. */
+function acknowledges({ out }: World, index: LogIndex): boolean {
+  return (
+    hasAcknowledgement(out.messagesAfterWrite, index) || hasAcknowledgement(out.messages, index)
+  );
+}
+
+function hasAcknowledgement({ items, count }: World['out']['messages'], index: LogIndex): boolean {
+  for (let at = 0; at < count; at++) {
+    const message = items[at];
+    if (message.kind === 'append-response' && message.success && message.matchIndex >= index)
+      return true;
+  }
+  return false;
+}
+
+function campaignKey(kind: Request['kind'], candidate: NodeId, term: Term): string {
+  return `${kind} ${candidate} ${term}`;
+}
+
+/** Whether a voter's log is more up to date than a candidate's. */
+export function isBehind({ lastLogIndex, lastLogTerm }: Request, { core }: Server): boolean {
+  return core !== null && isNewer(core.log.lastIndex, core.log.lastTerm, lastLogIndex, lastLogTerm);
+}
+
+export function isNewer(
+  index: LogIndex,
+  term: Term,
+  otherIndex: LogIndex,
+  otherTerm: Term,
+): boolean {
+  return term > otherTerm || (term === otherTerm && index > otherIndex);
+}

@@ -1,0 +1,45 @@
+// Which nodes could still be elected without an entry, by what is on the disks.
+
+import type { Configuration, ConfigurationAt, NodeId } from '../../../../core/index.ts';
+import { hasMajority, mayVote } from '../../../common/majority.ts';
+import type { Server } from '../../../server/server.ts';
+
+export interface Rival {
+  readonly server: Server;
+  readonly configuration: Configuration;
+  /** The nodes that would vote for it. */
+  readonly voters: readonly NodeId[];
+}
+
+/** With `amongAll`, nodes that have the entry may vote too, as they do for a log that ends in a later term. */
+export function rivalsWithout(
+  nodes: readonly Server[],
+  isStored: (id: NodeId) => boolean,
+  amongAll = false,
+): readonly Rival[] {
+  // A disk that the test has damaged no longer shows what its node has acknowledged.
+  const intact = nodes.filter(({ disk }) => !disk.wiped && !disk.isSpoilt);
+  const others = intact.filter(({ id }) => !isStored(id));
+  return others.flatMap((server) => {
+    const members = server.configurations.findLast(({ index }) => index <= server.disk.lastIndex);
+    if (members === undefined || !mayVote(members.configuration, server.id)) return [];
+    const voters = (amongAll ? intact : others)
+      .filter((voter) => wouldVote(voter, server, members))
+      .map(({ id }) => id);
+    const { configuration } = members;
+    const wins =
+      voters.includes(server.id) && hasMajority(configuration, (id) => voters.includes(id));
+    return wins ? [{ server, configuration, voters }] : [];
+  });
+}
+
+/** Whether a candidate's log is as up to date as a voter's (5.4.1), and its members mean that voter. */
+function wouldVote(
+  { disk, options }: Server,
+  candidate: Server,
+  members: ConfigurationAt,
+): boolean {
+  if (options.memberAfterIndex > 0 && members.index <= options.memberAfterIndex) return false;
+  const lead = candidate.disk.readableTerm - disk.readableTerm;
+  return lead > 0 || (lead === 0 && candidate.disk.lastIndex >= disk.lastIndex);
+}

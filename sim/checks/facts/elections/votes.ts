@@ -1,0 +1,112 @@
+// Notes terms and votes in the ledger. A vote binds a node once it was sent, or has counted for the
+// node itself.
+
+import {
+  type LogIndex,
+  type Message,
+  NOBODY,
+  type NodeId,
+  type Term,
+  type VoteResponse,
+} from '../../../../core/index.ts';
+import { endpointName } from '../../../common/endpoint.ts';
+import { mayVote } from '../../../common/majority.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import type { Before } from '../../../server/before.ts';
+import type { Server } from '../../../server/server.ts';
+import type { SafetyChecker } from '../checker.ts';
+import type { Ledger } from '../ledger.ts';
+import { isHeldUp } from '../../hold-ups.ts';
+
+/** A term and the vote in it, in memory or on a disk. */
+export type Vote = Pick<Before, 'term' | 'votedFor'>;
+
+export type TermMessage = Extract<Message, { term: Term }>;
+
+/** The vote of the highest term that a node has sent, and the end of its log then. */
+export interface SentVote {
+  readonly term: Term;
+  readonly lastIndex: LogIndex;
+  readonly lastTerm: Term;
+  readonly hasRestarted: boolean;
+}
+
+export function noteVote(
+  checker: SafetyChecker,
+  voter: NodeId,
+  term: Term,
+  candidate: NodeId,
+): void {
+  const first = checker.votes[voter].get(term) ?? candidate;
+  checker.votes[voter].set(term, first);
+  checker.rules.voted(voter, term, candidate, first);
+}
+
+/** A node sends its vote. */
+export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteResponse): void {
+  const { from, to, term } = vote;
+  const { core } = sender;
+  // As long as a voter stands for election, it counts on its own vote. But only its status says so.
+  const stands =
+    core?.currentTerm === term &&
+    core.role.kind === 'candidate' &&
+    mayVote(core.configuration, from) &&
+    !checker.votes[from].has(term);
+  // After an error, an own vote on the disk proves nothing: it may be a failed write, or half of this vote.
+  if (stands && isHeldUp(checker.world, sender, ['error-in-term'])) {
+    if (!checker.wasElected(to, term)) checker.rules.waive('two-votes/own-vote-not-stored');
+    noteVote(checker, from, term, to);
+  } else if (stands) {
+    checker.rules.votedAsCandidate(from, term, to);
+    checker.votes[from].set(term, checker.claim.isTrusted ? from : to);
+  } else noteVote(checker, from, term, to);
+  checker.rules.reliesOnVote(sender, term, to);
+  const last = checker.lastVote[from];
+  if (term < last.term) checker.rules.answersBelowVote(sender, vote, last);
+  // A vote for the winner decides nothing, so it need not be durable.
+  else if (term > last.term && core !== null && !checker.wasElected(to, term)) {
+    const { lastIndex, lastTerm } = core.log;
+    checker.lastVote[from] = { term, lastIndex, lastTerm, hasRestarted: false };
+  }
+}
+
+/** A write became durable. */
+export function noteStored(checker: SafetyChecker, server: Server): void {
+  const { id, disk } = server;
+  const { term, votedFor, state } = disk;
+  const known = checker.durable[id];
+  if (known.term === term && known.votedFor === votedFor) return;
+  const left =
+    known.term < term
+      ? { term: known.term, lastIndex: disk.lastIndex, before: known.left }
+      : known.left;
+  const ownVoteTerm = votedFor === id ? term : known.ownVoteTerm;
+  checker.durable[id] = { term, votedFor, state, left, ownVoteTerm };
+  checker.rules.termOrVoteChanged(server, known, disk);
+  if (term === known.term && votedFor === NOBODY && state === known.state)
+    checker.rules.voteErased(server, known);
+}
+
+export function noteRestart(checker: SafetyChecker, server: Server, node: NodeView): void {
+  const known = checker.durable[server.id];
+  checker.rules.restarted(server, node, known);
+  checker.lastVote[server.id] = { ...checker.lastVote[server.id], hasRestarted: true };
+  // A run that goes on reports the loss only once.
+  if (node.currentTerm < known.term || hasLostVote(node, known))
+    checker.durable[server.id] = { term: node.currentTerm, votedFor: node.votedFor };
+}
+
+export function hasLostVote({ currentTerm, votedFor }: NodeView, durable: Vote): boolean {
+  return (
+    currentTerm === durable.term && durable.votedFor !== NOBODY && votedFor !== durable.votedFor
+  );
+}
+
+/** Whether this is the vote for `given`, or the winner's name, which keeps out all others as well. */
+export function standsFor(ledger: Ledger, given: NodeId, { term, votedFor }: Vote): boolean {
+  return votedFor === given || ledger.wasElected(votedFor, term);
+}
+
+export function voteText(votedFor: NodeId): string {
+  return votedFor === NOBODY ? 'no vote' : `a vote for ${endpointName(votedFor)}`;
+}

@@ -1,0 +1,79 @@
+// The record that `Contacts` keeps for each node.
+
+import type { Term } from '../../../../core/index.ts';
+import { NEVER } from '../../../common/latency.ts';
+
+/** Why a node that has got a request of its leader may listen to candidates all the same. */
+export type Lapse = 'rejected-request' | 'unread-request' | 'hurried';
+
+/** What the test did, after which a leader may step down although it has had answers. */
+export type Interference = 'ordered-campaign' | 'new-options';
+
+/** When a node began to request pre-votes, and for which term. */
+interface Asked {
+  readonly at: number;
+  readonly term: Term;
+}
+
+/** What is known of the contact between a node and the leader. */
+export interface Contact {
+  /** The first tick of the present contact; `NEVER` without contact. */
+  since: number;
+  /** The node's own clock when it last heard from the leader; -1 for never. */
+  heardAt: number;
+  /**
+   * The node's own clock at the last request that `hearingOf` found `rejected` or `unread`, and at
+   * the last request before `interrupt`.
+   */
+  rejectedAt: number;
+  unreadAt: number;
+  interruptedAt: number;
+  /** If the leader has sent it a TimeoutNow: the term of its next campaign, or 0 before that. Otherwise -1. */
+  transferTerm: Term;
+  /** The leader's own clock when the node last answered it; -1 for never. */
+  answeredAt: number;
+  /** An interference resets `answeredAt`. This is its value before that. */
+  voidedAnswer: { readonly at: number; readonly by: Interference } | null;
+  /** The leader's unanswered requests to the node, and its own clock then. Only where they time out. */
+  requests: readonly { readonly id: number; readonly at: number }[];
+  asked: Asked | null;
+  /** An earlier request whose pre-votes may still count, such as one from before a restart. */
+  askedEarlier: Asked | null;
+  /** Whether its timer may run out earlier than its options allow. */
+  hasShortTimer: boolean;
+}
+
+/** A copy of a contact, or the contact of a new node. */
+export function contactLike(other?: Contact): Contact {
+  return {
+    since: other?.since ?? NEVER,
+    heardAt: other?.heardAt ?? -1,
+    rejectedAt: other?.rejectedAt ?? -1,
+    unreadAt: other?.unreadAt ?? -1,
+    interruptedAt: other?.interruptedAt ?? -1,
+    transferTerm: other?.transferTerm ?? -1,
+    answeredAt: other?.answeredAt ?? -1,
+    voidedAnswer: other?.voidedAnswer ?? null,
+    requests: other?.requests ?? [],
+    asked: other?.asked ?? null,
+    askedEarlier: other?.askedEarlier ?? null,
+    hasShortTimer: other?.hasShortTimer ?? false,
+  };
+}
+
+export function loseContact(contact: Contact): void {
+  contact.since = NEVER;
+  contact.heardAt = contact.rejectedAt = contact.unreadAt = contact.interruptedAt = -1;
+}
+
+export function voidAnswer(contact: Contact, by: Interference): void {
+  if (contact.answeredAt >= 0) contact.voidedAnswer = { at: contact.answeredAt, by };
+  contact.answeredAt = -1;
+}
+
+/** The test or a TimeoutNow makes a node give up its leader. */
+export function interrupt(contact: Contact): void {
+  const at = Math.max(contact.heardAt, contact.rejectedAt, contact.interruptedAt);
+  loseContact(contact);
+  contact.interruptedAt = at;
+}

@@ -1,0 +1,429 @@
+// Which nodes are in contact with the leader. With pre-vote and check-quorum, a leader in contact with a
+// quorum keeps its term: a candidate must first get pre-votes, and nodes reject those while they are in
+// contact with the leader.
+
+import { NOBODY, type NodeId, type Term, type VoteRequest } from '../../../../core/index.ts';
+import { designOf } from '../../../common/design.ts';
+import { type Endpoint, endpointName } from '../../../common/endpoint.ts';
+import type { Fault } from '../../../common/fault.ts';
+import { NEVER } from '../../../common/latency.ts';
+import { mayVote } from '../../../common/majority.ts';
+import { insideOf, type NodeView } from '../../../common/node-view.ts';
+import type { Packet } from '../../../common/packet.ts';
+import type { PeerResponse } from '../../../listener.ts';
+import type { Before } from '../../../server/before.ts';
+import type { Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+import type { RuleBook } from '../../rule-book.ts';
+import { blocksOnWrites, rpcTicksOf } from '../../design.ts';
+import {
+  type Contact,
+  contactLike,
+  interrupt,
+  type Lapse,
+  loseContact,
+  voidAnswer,
+} from './contact-record.ts';
+import { hearingOf } from './request-was-read.ts';
+import { isBlockedByWrite, isHeldUp } from '../../hold-ups.ts';
+
+/** How a node came to a new term. */
+export interface NewTerm {
+  readonly by: 'no-campaign' | 'no-pre-votes' | 'pre-votes';
+  /** The tick in which it requested the pre-votes, or else the present one. */
+  readonly since: number;
+}
+
+/** A node that hears the leader adopts the term of a candidate. */
+export interface Heeding {
+  readonly candidate: NodeId;
+  readonly term: Term;
+  readonly hearing: Lapse | 'heard';
+}
+
+/** Remembers which nodes are in contact with the leader. Plain data; copied with the world. */
+export class Contacts {
+  private readonly world: World;
+  private readonly rules: RuleBook;
+  /** By node. */
+  private contacts: Contact[];
+  /** The newest leader and its term. `NOBODY` once it was made to step down. */
+  leader: NodeId = NOBODY;
+  term: Term = 0;
+  /** Whether the leader got a response of a later term. */
+  isOutdated = false;
+  /** The highest term that any node campaigned for. */
+  private campaignedTerm: Term = 0;
+  /** The last term that a node has stored for a campaign without showing itself as a candidate. */
+  unfinishedTerm: Term = 0;
+  /** The index of the leader's newest configuration, and its own clock when that was noticed. */
+  private configurationIndex = 0;
+  configuredAt = 0;
+  /** Whether the leader has sent a TimeoutNow. */
+  hasHandedOver = false;
+  /** How the node that is reading an unforced vote request hears the leader, if it does. */
+  private hearing: Lapse | 'heard' | undefined = undefined;
+  /** Whether a leader ignores responses to requests that have timed out. */
+  readonly hasRpcs: boolean;
+
+  constructor(world: World, rules: RuleBook) {
+    this.world = world;
+    this.rules = rules;
+    this.hasRpcs = designOf(world.raft.about).rpcTimeout > 0;
+    this.contacts = world.nodes.map(() => contactLike());
+  }
+
+  nodeAdded(): void {
+    this.contacts.push(contactLike());
+  }
+
+  voteRequested(server: Server, node: NodeView, request: VoteRequest): void {
+    const isFollowing = node.role.kind === 'follower' || server.id === this.leader;
+    const hasLeft = (server.disk.pending.at(-1) ?? server.disk).term > this.term;
+    this.hearing =
+      isFollowing && !hasLeft && !this.isForced(request) ? this.stateOf(server) : undefined;
+  }
+
+  /** Voters accept a forced campaign even while they are in contact with their leader. */
+  private isForced(request: VoteRequest): boolean {
+    const { from, term, force } = request;
+    const { orders } = this.world.checker;
+    const { transferTerm } = this.contacts[from];
+    // Not every adapter reports `force`.
+    return orders.wasForced(request) || term === transferTerm || (force && transferTerm >= 0);
+  }
+
+  voteConsidered(server: Server, node: NodeView, request: VoteRequest, before: Before): void {
+    const { hearing, world } = this;
+    const { from } = request;
+    // A forced campaign has taken the node out of the leader's term, and it may grant a pre-vote in the same tick.
+    if (node.currentTerm > this.term && this.isForced(request))
+      this.contacts[server.id].since = NEVER;
+    if (hearing === undefined || server.core === null) return;
+    const stored = world.out.write.needed ? world.raft.library?.stored(server.core) : undefined;
+    const term = Math.max(node.currentTerm, stored?.currentTerm ?? 0);
+    if (term > before.term)
+      this.rules.heedsCandidate(server, node, { candidate: from, term, hearing }, this);
+  }
+
+  /** Undefined for a node that does not exist. */
+  of(id: NodeId): Readonly<Contact> | undefined {
+    return this.contacts.at(id);
+  }
+
+  heardLeader(server: Server, node: NodeView, term: Term): void {
+    if (term !== this.term || term !== node.currentTerm) return;
+    const contact = this.contacts[server.id];
+    const isPlain = !this.hasRpcs && !isBlockedByWrite(this.world, server);
+    const hearing = isPlain ? 'heard' : hearingOf(this.world, server, node);
+    if (hearing === 'heard') contact.heardAt = server.ownTicks;
+    else if (hearing === 'rejected') contact.rejectedAt = server.ownTicks;
+    else contact.unreadAt = server.ownTicks;
+  }
+
+  delivered(packet: Packet): void {
+    if (packet.kind === 'timeout-now' && packet.term >= this.term)
+      interrupt(this.contacts[packet.to]);
+  }
+
+  answered(server: Server, _node: NodeView, by: NodeId, term: Term, response?: PeerResponse): void {
+    // A leader that learns of a later term may step down without entering it.
+    if (term > this.term && server.id === this.leader) this.isOutdated = true;
+    if (term !== this.term || server.id !== this.leader) return;
+    if (this.hasRpcs) this.noteResponse(server, this.contacts[by], response);
+    else if (!isBlockedByWrite(this.world, server)) this.contacts[by].answeredAt = server.ownTicks;
+  }
+
+  private noteResponse(server: Server, contact: Contact, response?: PeerResponse): void {
+    const { requests } = contact;
+    contact.requests = requests.filter(({ id }) => id !== response?.id);
+    // A later request may have replaced this one, and a response may wait behind an earlier one.
+    if (
+      requests.length === 1 &&
+      contact.requests.length === 0 &&
+      !isBlockedByWrite(this.world, server)
+    )
+      contact.answeredAt = requests[0].at;
+  }
+
+  sent(packet: Packet): void {
+    if (packet.kind === 'pre-vote-request') {
+      // Not every status tells a pre-candidate from a follower or a candidate.
+      const { from, term } = packet;
+      if (this.contacts[from].asked?.term !== term) this.noteAsking(from, term);
+    } else if (packet.kind === 'timeout-now') {
+      this.hasHandedOver ||= packet.term >= this.term;
+      const target = this.contacts.at(packet.to);
+      if (target !== undefined && packet.term >= this.term)
+        target.transferTerm = Math.max(target.transferTerm, 0);
+    } else if (packet.kind === 'vote-request') {
+      const contact = this.contacts[packet.from];
+      if (contact.transferTerm === 0 && packet.term > this.term) contact.transferTerm = packet.term;
+    } else if (this.hasRpcs && packet.kind === 'pre-vote-response') {
+      // A node that has only rejected requests may have timed out in this tick.
+      this.timerDue(this.world.nodes[packet.from]);
+    } else if (this.hasRpcs && packet.kind === 'append-request' && packet.from === this.leader) {
+      const contact = this.contacts.at(packet.to);
+      if (contact === undefined) return;
+      const { ownTicks, options } = this.world.nodes[packet.from];
+      const wait = rpcTicksOf(this.world, options);
+      const open = contact.requests.filter(({ at }) => ownTicks - at <= wait);
+      contact.requests = [...open, { id: packet.id, at: ownTicks }];
+    }
+  }
+
+  /** The contact may end with this tick, and the node may vote in the same tick. */
+  timerDue(server: Server): void {
+    const contact = this.contacts[server.id];
+    if (contact.since !== NEVER && !this.refusesAll(server)) contact.since = NEVER;
+  }
+
+  crashing(server: Server): void {
+    const { id, core, disk } = server;
+    const { term } = disk.pending.at(-1) ?? disk;
+    const isUnshown = core !== null && term > core.currentTerm;
+    if (isUnshown && (this.contacts[id].asked?.term === term || this.maySkipPreVote(id)))
+      this.unfinishedTerm = term;
+    this.started(server);
+  }
+
+  started({ id }: Server): void {
+    const contact = this.contacts[id];
+    if (contact.asked !== null && contact.asked.term !== contact.askedEarlier?.term)
+      contact.askedEarlier = contact.asked;
+    contact.asked = null;
+    loseContact(contact);
+    if (id === this.leader) this.forget();
+  }
+
+  /** Some statements of a scenario interfere with leadership. */
+  faultNoted(endpoint: Endpoint, fault: Fault): void {
+    const { kind } = fault;
+    if (kind === 'step-down') this.forgetLeader();
+    else if (kind === 'election-timeout') this.optionsChanged(this.world.nodes[endpoint]);
+    else if (
+      kind === 'campaign' ||
+      kind === 'forget-leader' ||
+      (kind === 'unreachable' && fault.peer === this.leader)
+    )
+      interrupt(this.contacts[endpoint]);
+    // A leader may step down for that campaign before it shows the new term.
+    if (kind === 'campaign') for (const one of this.contacts) voidAnswer(one, 'ordered-campaign');
+  }
+
+  optionsChanged({ id, core, timeoutGiven }: Server): void {
+    const timeout = insideOf(core)?.electionTimeout ?? timeoutGiven;
+    if (core !== null && timeout >= 0 && timeout < core.options.electionTimeoutTicksMin) {
+      this.contacts[id].hasShortTimer = true;
+    }
+    interrupt(this.contacts[id]);
+    if (id === this.leader) for (const one of this.contacts) voidAnswer(one, 'new-options');
+  }
+
+  /** The new generation may repeat terms of the old one, which is no longer checked. */
+  recovered(): void {
+    this.forgetLeader();
+    this.term = 0;
+  }
+
+  /**
+   * Stops checking the present term. Only users' programs call this, through
+   * `listeners.disruption`.
+   */
+  handedOver(): void {
+    this.forgetLeader();
+  }
+
+  /** Checks nothing until a quorum has been in contact with a leader again. */
+  private forget(): void {
+    for (const contact of this.contacts) {
+      loseContact(contact);
+      contact.answeredAt = -1;
+      contact.voidedAnswer = null;
+    }
+  }
+
+  /** Stops checking the present term, because its leader was made to step down. */
+  private forgetLeader(): void {
+    this.forget();
+    this.leader = NOBODY;
+  }
+
+  advanced(server: Server, node: NodeView, before: Before): void {
+    if (server.generation !== this.world.generation) return;
+    const { id, ownTicks } = server;
+    const { role, currentTerm, configurationIndex } = node;
+    if (id === this.leader && configurationIndex !== this.configurationIndex) {
+      this.configurationIndex = configurationIndex;
+      this.configuredAt = ownTicks;
+    }
+    if (role.kind === 'pre-candidate' && before.role !== 'pre-candidate') {
+      this.noteAsking(id, currentTerm + 1);
+      this.noteTimeout(id);
+    }
+    if (role.kind === 'leader' && currentTerm > this.term) {
+      this.leader = id;
+      this.term = currentTerm;
+      this.configurationIndex = -1;
+      if (this.hasRpcs) for (const contact of this.contacts) contact.requests = [];
+      for (const contact of this.contacts) contact.transferTerm = -1;
+      this.isOutdated = this.hasHandedOver = false;
+      this.forget();
+    }
+    if (role.kind !== 'leader' && before.role === 'leader' && before.term === currentTerm) {
+      // It may grant a pre-vote before this tick ends.
+      loseContact(this.contacts[id]);
+      this.rules.steppedDown(server, node, this);
+      if (this.hasHandedOver && id === this.leader) this.forgetLeader();
+      if (reasonToMakeWay(this.world, server, node) !== undefined) this.forgetLeader();
+    }
+    if (currentTerm <= before.term) {
+      if (role.kind === 'candidate')
+        this.campaignedTerm = Math.max(this.campaignedTerm, currentTerm);
+      return;
+    }
+    if (role.kind === 'candidate' || this.hasCampaigned(server, node)) {
+      // A node that needs only its own vote requests no pre-votes.
+      if (before.role === 'follower') this.noteTimeout(id);
+      this.noteCampaign(server, node);
+      this.campaignedTerm = Math.max(this.campaignedTerm, currentTerm);
+    } else if (currentTerm > this.campaignedTerm) {
+      this.rules.termRaised(server, node, { by: 'no-campaign', since: this.world.now }, this);
+      if (this.maySkipPreVote(id)) this.unfinishedTerm = currentTerm;
+    }
+  }
+
+  private maySkipPreVote(id: NodeId): boolean {
+    return this.world.checker.orders.openTo(id, this.term).some(({ skipsPreVote }) => skipsPreVote);
+  }
+
+  /** Where late pre-votes count, the first request for a term may be the one that was granted. */
+  private noteAsking(id: NodeId, term: Term): void {
+    const contact = this.contacts[id];
+    contact.asked = { at: this.world.now, term };
+    if (this.world.raft.about.can.has('late-pre-votes')) return;
+    if (contact.askedEarlier?.term !== term) contact.askedEarlier = contact.asked;
+  }
+
+  /** Whether a node has entered its term as a candidate, although no status has shown that. */
+  private hasCampaigned({ id }: Server, { votedFor, currentTerm }: NodeView): boolean {
+    return (
+      votedFor === id ||
+      (blocksOnWrites(this.world) &&
+        currentTerm > this.campaignedTerm &&
+        this.contacts[id].asked?.term === currentTerm)
+    );
+  }
+
+  /** A node with a short timer or an order may have given up its leader before others would. */
+  private noteTimeout(id: NodeId): void {
+    const contact = this.contacts[id];
+    const isOrdered = this.world.checker.orders.openTo(id, this.term).length > 0;
+    if (contact.hasShortTimer || isOrdered) interrupt(contact);
+    else if (contact.rejectedAt >= 0) this.timerDue(this.world.nodes[id]);
+    contact.hasShortTimer = false;
+  }
+
+  private noteCampaign(server: Server, node: NodeView): void {
+    const { now } = this.world;
+    const contact = this.contacts[server.id];
+    const { asked, askedEarlier } = contact;
+    contact.asked = null;
+    // A node that needs pre-votes but requested none is checked as if it had requested them now.
+    const own = asked?.at ?? (node.options.preVote ? now : NEVER);
+    if (own === NEVER) return;
+    const isLate = askedEarlier?.term === node.currentTerm;
+    const askedAt = isLate ? Math.min(own, askedEarlier.at) : own;
+    const by = asked === null ? 'no-pre-votes' : 'pre-votes';
+    this.rules.termRaised(server, node, { by, since: askedAt }, this);
+  }
+
+  /** A TimeoutNow that reached a node after its sender was replaced may explain a disruption. */
+  factsOf(...servers: readonly Server[]): string[] {
+    const { orders } = this.world.checker;
+    return servers.some(({ id }) => orders.of(id).oldOrderInTerm === this.term)
+      ? ['old-order']
+      : [];
+  }
+
+  /** `is in contact with n0, leader of term 1`. A contact outlasts a leader that steps down unnoticed. */
+  text(): string {
+    const { leader, term } = this;
+    const core = this.world.nodes.at(leader)?.core;
+    return core?.role.kind === 'leader' && core.currentTerm === term
+      ? `is in contact with ${endpointName(leader)}, leader of term ${term}`
+      : `has recently heard from ${endpointName(leader)}, the former leader of term ${term}`;
+  }
+
+  tickEnded(): void {
+    if (this.leader === NOBODY) return;
+    const { nodes, now } = this.world;
+    for (const server of nodes) {
+      const contact = this.contacts[server.id];
+      contact.since = this.refusesAll(server) ? Math.min(contact.since, now) : NEVER;
+    }
+  }
+
+  /** Whether a node would refuse its vote and pre-vote to every candidate now. */
+  private refusesAll(server: Server): boolean {
+    const { core, pausedSince } = server;
+    return (
+      core !== null &&
+      pausedSince < 0 &&
+      core.options.preVote &&
+      this.stateOf(server) === 'heard' &&
+      !isBlockedByWrite(this.world, server)
+    );
+  }
+
+  /** `heard` if a node must ignore candidates. Undefined if it has got no recent request of the leader. */
+  stateOf({ id, core, ownTicks, generation }: Server): Lapse | 'heard' | undefined {
+    if (core === null || generation !== this.world.generation) return undefined;
+    const { currentTerm, options, role } = core;
+    if (!options.checkQuorum || currentTerm !== this.term || this.leader === NOBODY)
+      return undefined;
+    if (id === this.leader) return role.kind === 'leader' ? 'heard' : undefined;
+    const contact = this.contacts[id];
+    const after = Math.max(-1, ownTicks - options.electionTimeoutTicksMin);
+    if (contact.heardAt > after) return 'heard';
+    if (contact.rejectedAt > after)
+      return role.kind === 'follower' && core.leaderId === this.leader
+        ? 'heard'
+        : 'rejected-request';
+    if (contact.interruptedAt > after) return 'hurried';
+    return contact.unreadAt > after ? 'unread-request' : undefined;
+  }
+
+  /** Whether a node's new term is the first after the leader's. Terms need not be consecutive. */
+  isNextTerm({ id, currentTerm }: NodeView): boolean {
+    const { term, world } = this;
+    if (currentTerm === term + 1) return true;
+    if (world.before.term !== term || this.campaignedTerm > term) return false;
+    return world.nodes.every(
+      (one) => one.id === id || (one.core?.currentTerm ?? one.disk.term) <= term,
+    );
+  }
+
+  copy(world: World, rules: RuleBook): Contacts {
+    const contacts = this.contacts.map(contactLike);
+    return Object.assign(new Contacts(world, rules), this, { world, rules, contacts });
+  }
+}
+
+/** Why a leader that steps down in this call lets another be elected; undefined if it has no reason. */
+export function reasonToMakeWay(
+  world: World,
+  server: Server,
+  { configuration }: NodeView,
+): 'removed' | 'transfer' | 'storage-error' | 'stalled-disk' | 'shutdown' | undefined {
+  const { out } = world;
+  if (isHeldUp(world, server, ['shutdown'])) return 'shutdown';
+  if (!mayVote(configuration, server.id)) return 'removed';
+  if ([...out.messages, ...out.messagesAfterWrite].some(({ kind }) => kind === 'timeout-now'))
+    return 'transfer';
+  if (isHeldUp(world, server, ['earlier-error'])) return 'storage-error';
+  const givesOtherReason = [...out.events].some(
+    (event) => event.kind === 'stepped-down' && !['stalled-disk', 'unknown'].includes(event.reason),
+  );
+  return isHeldUp(world, server, ['write']) && !givesOtherReason ? 'stalled-disk' : undefined;
+}

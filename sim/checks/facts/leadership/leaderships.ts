@@ -1,0 +1,241 @@
+// Which nodes have answered each leader, and since when it has checked its quorum (thesis 6.2).
+
+import type { Configuration, CoreEvent, MessageId, NodeId, Term } from '../../../../core/index.ts';
+import { haveSameMembers, quorumOf } from '../../../common/majority.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import type { Packet } from '../../../common/packet.ts';
+import type { Before } from '../../../server/before.ts';
+import type { Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+import { blocksOnWrites } from '../../design.ts';
+import type { RuleBook } from '../../rule-book.ts';
+import { isHeldUp } from '../../hold-ups.ts';
+
+/** What keeps the leader of a library that blocks from reading its peers' answers. */
+const READS_NO_ANSWERS = ['write', 'unapplied-entries'] as const;
+
+/** A period in which one leader checks its quorum with an unchanged election timeout. */
+export interface Leadership {
+  readonly term: Term;
+  readonly configuration: Configuration;
+  readonly timeout: number;
+  /** Its own clock when this began. */
+  readonly since: number;
+  /** Its own clock at its last new configuration, and at the last transfer that may have reset its check. */
+  readonly configuredAt: number;
+  readonly transferAt: number;
+  /** When it was blocked since it last had a quorum, oldest first. */
+  readonly waits: readonly { readonly from: number; readonly to: number }[];
+  /** Its own clock when it may first have been without a quorum for too long. */
+  readonly dueAt: number;
+}
+
+/** A leader's own clock at the end of the last tick in which something was so. */
+interface Seen {
+  leads: number;
+  hasIdleDisk: number;
+  isBlocked: number;
+}
+
+export class Leaderships {
+  private readonly world: World;
+  private readonly rules: RuleBook;
+  private leaderships: (Leadership | undefined)[] = [];
+  /** By leader and node: the leader's own clock when that node last answered it. */
+  private answeredAt: number[][] = [];
+  /** The same, only for requests of its present leadership. Only for libraries. */
+  private confirmedAt: number[][] = [];
+  /** By leader: the last request of any node before it took office. */
+  private lastEarlier: (MessageId | undefined)[] = [];
+  /** By node: its last request that arrived with an earlier term than it had by then. Only for libraries. */
+  private lastStale: (MessageId | undefined)[] = [];
+  /** By leader: its own clock when it last got an answer to a request of an earlier term. */
+  private answeredLateAt: number[] = [];
+  /** `confirmedAt`, without the answers that arrived while it was blocked. Only where writes block. */
+  private takenAt: number[][] = [];
+  /** By leader: its own clock when it last got a response of a later term, or waited to read that. */
+  private outdatedAt: number[] = [];
+  private seen: (Seen | undefined)[] = [];
+  private readonly blocks: boolean;
+  private readonly isLibrary: boolean;
+
+  constructor(world: World, rules: RuleBook) {
+    this.world = world;
+    this.rules = rules;
+    this.blocks = blocksOnWrites(world);
+    this.isLibrary = world.raft.library !== undefined;
+  }
+
+  /** Undefined unless the node leads with check-quorum. */
+  of(id: NodeId): Leadership | undefined {
+    return this.leaderships[id];
+  }
+
+  /** Gives a leader its full time again. */
+  restart(id: NodeId): void {
+    this.leaderships[id] = undefined;
+  }
+
+  /** Says of a node whether it is the leader, or has answered it after a tick of the leader's clock. */
+  heardBy(leader: NodeId, after: number): (id: NodeId) => boolean {
+    const answeredAt = this.answeredAt.at(leader) ?? [];
+    return (id) => id === leader || answeredAt[id] > after;
+  }
+
+  /** `heardBy`, without the answers to requests from before a library's node took office. */
+  confirmedBy(leader: NodeId, after: number): (id: NodeId) => boolean {
+    if (!this.isLibrary) return this.heardBy(leader, after);
+    const confirmedAt = this.confirmedAt.at(leader) ?? [];
+    return (id) => id === leader || confirmedAt[id] > after;
+  }
+
+  /** `confirmedBy`, without the answers that a leader which was blocked until now may not have read. */
+  readBy(leader: NodeId, after: number): (id: NodeId) => boolean {
+    const seen = this.seen[leader];
+    if (seen === undefined || seen.isBlocked < seen.leads) return this.confirmedBy(leader, after);
+    const takenAt = this.takenAt.at(leader) ?? [];
+    return (id) => id === leader || takenAt[id] > after;
+  }
+
+  /** Whether a leader has been writing for half an election timeout. */
+  hasStalledDisk({ id, disk, ownTicks, options }: Server): boolean {
+    const ticks = ownTicks - (this.seen[id]?.hasIdleDisk ?? 0);
+    return disk.pending.length > 0 && 2 * ticks >= options.electionTimeoutTicksMin;
+  }
+
+  /** Whether a leader has learnt of a later term within an election timeout. */
+  isOutdated({ id, ownTicks, options }: Server): boolean {
+    return ownTicks - this.outdatedAt[id] <= options.electionTimeoutTicksMin;
+  }
+
+  /** Whether a library's leader got an answer to a request of an earlier term since its disk was last idle. */
+  hasLateAnswer({ id, ownTicks }: Server): boolean {
+    const idleAt = this.seen[id]?.hasIdleDisk ?? ownTicks;
+    return this.answeredLateAt[id] >= Math.min(idleAt, ownTicks);
+  }
+
+  delivered(packet: Packet): void {
+    if (!this.isLibrary || (packet.kind !== 'append-request' && packet.kind !== 'snapshot-request'))
+      return;
+    const { id, from, term } = packet;
+    if (term < (this.world.nodes[from].core?.currentTerm ?? 0))
+      this.lastStale[from] = Math.max(this.lastStale[from] ?? 0, id);
+  }
+
+  answered(server: Server, core: NodeView, by: NodeId, term: Term, request: MessageId): void {
+    const { id, ownTicks } = server;
+    if (term > core.currentTerm) this.outdatedAt[id] = ownTicks;
+    if (term !== core.currentTerm) return;
+    (this.answeredAt[id] ??= [])[by] = ownTicks;
+    if (this.isLibrary) {
+      const lastEarlier = this.lastEarlier[id] ?? 0;
+      if (request <= Math.max(lastEarlier, this.lastStale[id] ?? 0))
+        this.answeredLateAt[id] = ownTicks;
+      if (request <= lastEarlier) return;
+      (this.confirmedAt[id] ??= [])[by] = ownTicks;
+    }
+    if (this.blocks && !isHeldUp(this.world, server, READS_NO_ANSWERS))
+      (this.takenAt[id] ??= [])[by] = ownTicks;
+  }
+
+  /** The quorum check may share its timer with a transfer. */
+  coreEvent({ id, ownTicks }: Server, { kind }: CoreEvent): void {
+    if (kind !== 'transfer-started' || this.world.raft.about.can.has('steady-quorum-checks'))
+      return;
+    const known = this.leaderships[id];
+    // The timer may start again only with the next tick.
+    if (known !== undefined) this.leaderships[id] = { ...known, transferAt: ownTicks + 1 };
+  }
+
+  changed(server: Server, core: NodeView, before: Before): void {
+    if (this.isLibrary && before.role !== 'leader' && core.role.kind === 'leader')
+      this.lastEarlier[server.id] = this.world.lastMessageId;
+    if (before.role !== 'leader' || core.role.kind === 'leader') return;
+    if (core.currentTerm === before.term && server.generation === this.world.generation)
+      this.rules.leadershipEnded(server, core, this);
+  }
+
+  tickEnded(): void {
+    for (const server of this.world.nodes) {
+      const { core, id } = server;
+      const leads = core?.role.kind === 'leader';
+      if (leads) this.noteDisk(server);
+      if (leads && core.options.checkQuorum && server.isLive) this.look(server, core);
+      else this.leaderships[id] = undefined;
+    }
+  }
+
+  private noteDisk(server: Server): void {
+    const { id, ownTicks, disk } = server;
+    const seen = (this.seen[id] ??= { leads: 0, hasIdleDisk: 0, isBlocked: -1 });
+    const { leads: from } = seen;
+    const wasBlocked = seen.isBlocked === from;
+    seen.leads = ownTicks;
+    if (disk.pending.length === 0) seen.hasIdleDisk = ownTicks;
+    else if (this.isOutdated(server)) this.outdatedAt[id] = ownTicks;
+    if (this.blocks && isHeldUp(this.world, server, READS_NO_ANSWERS)) seen.isBlocked = ownTicks;
+    else if (!wasBlocked) return;
+    const known = this.leaderships[id];
+    if (known === undefined) return;
+    const last = known.waits.at(-1);
+    const waits =
+      last?.to === from
+        ? [...known.waits.slice(0, -1), { from: last.from, to: ownTicks }]
+        : [...known.waits, { from, to: ownTicks }];
+    this.leaderships[id] = { ...known, waits };
+  }
+
+  private look(server: Server, { configuration, currentTerm: term, options }: NodeView): void {
+    const { id, ownTicks: now } = server;
+    const timeout = options.electionTimeoutTicksMin;
+    const known = this.leaderships[id];
+    if (known?.term !== term || known.timeout !== timeout) {
+      this.leaderships[id] = {
+        term,
+        configuration,
+        timeout,
+        since: now,
+        configuredAt: now,
+        transferAt: now,
+        waits: [],
+        dueAt: now + 2 * timeout,
+      };
+    } else if (known.configuration !== configuration) {
+      const isNew = !haveSameMembers(known.configuration, configuration);
+      this.leaderships[id] = {
+        ...known,
+        configuration,
+        configuredAt: isNew ? now : known.configuredAt,
+      };
+    } else if (now < known.dueAt) return;
+    else if (quorumOf(this.world.raft.about)(configuration, this.heardBy(id, now - timeout))) {
+      // A quorum that answered within one timeout is good for another.
+      const waits = known.waits.filter(({ to }) => to > now - timeout);
+      this.leaderships[id] = { ...known, waits, dueAt: now + timeout };
+    } else this.rules.quorumSilent(server, known, this);
+  }
+
+  copy(world: World, rules: RuleBook): Leaderships {
+    const copy = new Leaderships(world, rules);
+    copy.leaderships = this.leaderships.slice();
+    copy.answeredAt = this.answeredAt.map((answered) => answered.slice());
+    copy.confirmedAt = this.confirmedAt.map((confirmed) => confirmed.slice());
+    copy.lastEarlier = this.lastEarlier.slice();
+    copy.answeredLateAt = this.answeredLateAt.slice();
+    copy.lastStale = this.lastStale.slice();
+    copy.takenAt = this.takenAt.map((taken) => taken.slice());
+    copy.outdatedAt = this.outdatedAt.slice();
+    copy.seen = this.seen.map((seen) => seen && { ...seen });
+    return copy;
+  }
+}
+
+/** Whether there has been no fault since a tick. Links may differ in their latency. */
+export function isUndisturbedSince(world: World, tick: number): boolean {
+  return (
+    world.lastFaultAt <= tick &&
+    world.chaos === null &&
+    world.network.isReliable &&
+    world.nodes.every((server) => server.isHealthySince(tick))
+  );
+}

@@ -1,0 +1,33 @@
+// Whether a library has taken note of a request of its leader, by what it does in the same call.
+
+import { designOf } from '../../../common/design.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import type { Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+import { isBlockedByWrite } from '../../hold-ups.ts';
+
+/**
+ * `unread`: the request may wait behind a write, or on its connection behind one that was lost.
+ * `rejected`: a library with RPCs may reset its timer only for a request that it accepts, as hashicorp/raft does.
+ * That would be unsafe with leases, which a rejection extends too.
+ */
+export function hearingOf(
+  world: World,
+  server: Server,
+  node: NodeView,
+): 'heard' | 'rejected' | 'unread' {
+  if (isBlockedByWrite(world, server)) return 'unread';
+  const { out, before, raft } = world;
+  if (node.log.lastIndex > before.lastIndex && out.install === null && !server.hasStorageError)
+    return 'heard';
+  let hasAnswered = false;
+  for (const { items, count } of [out.messages, out.messagesAfterWrite]) {
+    for (let at = 0; at < count; at++) {
+      const sent = items[at];
+      if (sent.kind === 'append-response' && sent.success) return 'heard';
+      hasAnswered ||= sent.kind === 'append-response' || sent.kind === 'snapshot-response';
+    }
+  }
+  if (!hasAnswered) return 'unread';
+  return designOf(raft.about).rpcTimeout > 0 && !node.options.leaseReads ? 'rejected' : 'heard';
+}

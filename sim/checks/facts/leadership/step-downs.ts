@@ -1,0 +1,44 @@
+// The reasons for which any leader may step down, whether or not it is being removed.
+
+import type { Endpoint } from '../../../common/endpoint.ts';
+import type { Fault } from '../../../common/fault.ts';
+import type { Server } from '../../../server/server.ts';
+
+/**
+ * A follower's rejection of a request from an earlier term carries the follower's own term. So it
+ * looks like any other response to the leader, although the library may ignore it.
+ */
+export const EARLIER_REQUEST = {
+  when: 'a library may have ignored answers to requests that its leader sent before it took office',
+  still: 'the recent answers to its later requests are no quorum',
+};
+
+export const LATER_TERM = {
+  when: 'a response has shown the leader a later term, which it need not enter',
+  still: 'that was within an election timeout, apart from its writes',
+};
+
+export const DISK_EXEMPTIONS = {
+  'stalled-disk': {
+    when: 'the leader’s disk has stalled',
+    still: 'it has been writing for half an election timeout',
+  },
+  'storage-error': {
+    when: 'the test injected a storage error on the leader, which the library may hit at any time',
+    still: 'it steps down at most once for each error',
+  },
+};
+
+/** By node: the storage errors for which it has not stepped down yet. */
+type Errors = (number | undefined)[];
+
+export function noteError(errors: Errors, endpoint: Endpoint, { kind }: Fault): void {
+  if (kind === 'storage-error') errors[endpoint] = (errors[endpoint] ?? 0) + 1;
+}
+
+/** Returns whether an error was left that explains a step-down. */
+export function useError(errors: Errors, { id, hasStorageError }: Server): boolean {
+  const left = hasStorageError ? (errors[id] ?? 0) : 0;
+  errors[id] = Math.max(0, left - 1);
+  return left > 0;
+}

@@ -1,0 +1,89 @@
+// What stands in the way of a leadership transfer as it begins, although nothing fails.
+
+import type { Configuration, NodeId } from '../../../../core/index.ts';
+import { isJoint, isMember, mayVote } from '../../../common/majority.ts';
+import { insideOf, type NodeView } from '../../../common/node-view.ts';
+import { isRunning, type RunningServer, type Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+import { blocksOnWrites, hasUnknownChange } from '../../design.ts';
+
+export interface Obstacles {
+  readonly configuration: Configuration;
+  /** A membership change is in progress, or has taken the leader's vote. */
+  readonly hasOpenChange: boolean;
+  /** Messages and writes may take longer than an election timeout. */
+  readonly isSlow: boolean;
+  /** The running nodes that are no members, or do not follow the leader. */
+  readonly strays: readonly NodeId[];
+  /** The nodes with a write that leaves no time for the election. */
+  readonly writers: readonly NodeId[];
+  /** How long the election may take with these writes, in ticks. */
+  readonly ticks: number;
+}
+
+/** `isOrdered`: the TimeoutNow is on its way, so only the election remains. */
+export function obstaclesOf(world: World, leader: NodeView, isOrdered: boolean): Obstacles {
+  const { id, configuration, configurationIndex, currentTerm, options } = leader;
+  const { latencyMax } = world.network;
+  const { max: writeTicks } = world.settings.diskLatency;
+  // An implementation that waits for its disk may have to finish another write first, and may
+  // write its term and its vote one after the other.
+  const writes = blocksOnWrites(world) ? 8 : 2;
+  const needed = 2 * latencyMax + Math.max(options.heartbeatTicks, writes * writeTicks);
+  const running = world.nodes.filter(isRunning);
+  const follows = ({ core }: RunningServer): boolean =>
+    core.role.kind === 'follower' &&
+    core.leaderId === id &&
+    core.currentTerm === currentTerm &&
+    isMember(configuration, core.id);
+  const ticksOf = (server: Server): number => needed + backlogOf(world, server);
+  return {
+    configuration,
+    hasOpenChange:
+      isJoint(configuration) ||
+      configurationIndex > leader.commitIndex ||
+      !mayVote(configuration, id) ||
+      running.some(
+        (server) => isMember(configuration, server.id) && hasUnknownChange(world, server),
+      ),
+    isSlow:
+      running.some((server) => needed >= server.options.electionTimeoutTicksMin) ||
+      (!isOrdered && 5 * latencyMax + 3 * writeTicks >= options.electionTimeoutTicksMin),
+    strays: running.filter((server) => server.id !== id && !follows(server)).map((one) => one.id),
+    writers: running
+      .filter((server) => ticksOf(server) >= server.options.electionTimeoutTicksMin)
+      .map((one) => one.id),
+    ticks: Math.max(...running.map(ticksOf)),
+  };
+}
+
+export function isUnopposed({ hasOpenChange, isSlow, strays, writers }: Obstacles): boolean {
+  return !hasOpenChange && !isSlow && strays.length === 0 && writers.length === 0;
+}
+
+/** Whether a target was sent the whole log, and will not reject a part of it. */
+export function isUpToDate(world: World, leader: NodeView, target: NodeId): boolean {
+  const { min, max } = world.network.latencyOf(leader.id, target);
+  return (
+    hasSentAll(world, leader, target) &&
+    (min === max || world.nodes[target].core?.log.lastIndex === leader.log.lastIndex)
+  );
+}
+
+function hasSentAll({ evidence, nodes }: World, leader: NodeView, target: NodeId): boolean {
+  const { id, log } = leader;
+  const role = insideOf(leader)?.role;
+  if (role?.kind === 'leader') {
+    return role.peers[target]?.flow === 'replicate' && role.nextIndex[target] === log.lastIndex + 1;
+  }
+  // During a write, a leader may have entries that it has not shown yet.
+  if (leader.role.kind !== 'leader' || nodes[id].disk.pending.length > 0) return false;
+  const acknowledged = evidence.acknowledged(leader, target);
+  const isSent = acknowledged > 0 && leader.role.nextIndex[target] === log.lastIndex + 1;
+  return isSent || acknowledged === log.lastIndex;
+}
+
+/** The ticks that a write still takes beyond the usual latency, because it began while the disk was slow. */
+function backlogOf({ now, settings }: World, { disk }: Server): number {
+  return Math.max(0, (disk.pending.at(-1)?.due ?? 0) - now - settings.diskLatency.max);
+}

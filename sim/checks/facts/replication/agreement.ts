@@ -1,0 +1,24 @@
+// How far a node's log agrees with the committed one.
+
+import type { LogIndex } from '../../../../core/index.ts';
+import type { Server } from '../../../server/server.ts';
+import type { Ledger } from '../ledger.ts';
+
+/** The last committed entry of a log, up to `upTo`. A replaced leader can have other entries at committed indexes. */
+export function committedIn(ledger: Ledger, server: Server, upTo: LogIndex): LogIndex {
+  const last = Math.min(ledger.committedIndex, upTo);
+  if (server.chain[last] === ledger.committed.chain[last]) return last;
+  return firstDifference(ledger, server, last) - 1;
+}
+
+/** Where a log first differs from the committed one. All hashes differ from there on. */
+export function firstDifference({ committed }: Ledger, server: Server, upTo: LogIndex): LogIndex {
+  let low = 1;
+  let high = upTo;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (server.chain[middle] === committed.chain[middle]) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

@@ -1,0 +1,71 @@
+// Where an adapter does not report its log, the order in which nodes apply commands stands for it.
+
+import type { Entry, NodeId, RequestId } from '../../../../core/index.ts';
+import { readCommand } from '../../../common/command.ts';
+import { isSameRequest } from '../../../common/packet.ts';
+import type { Request } from '../../../listener.ts';
+import type { Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+import type { RuleBook } from '../../rule-book.ts';
+
+/** A command, with the node that applied it first. The index of its entry counts only commands. */
+export interface AppliedCommand {
+  readonly entry: Entry;
+  readonly by: NodeId;
+  readonly tick: number;
+}
+
+/** A command that a node applies, or finds in a snapshot. */
+export interface Application {
+  readonly entry: Entry;
+  readonly isRestored: boolean;
+  readonly wasProposed: boolean;
+  /** What was applied at its place before, if anything. */
+  readonly first: AppliedCommand | undefined;
+}
+
+export class AppliedCommands {
+  /** In their order. */
+  all: AppliedCommand[] = [];
+  private proposed = new Set<string>();
+  private readonly world: World;
+  private readonly rules: RuleBook;
+
+  constructor(world: World, rules: RuleBook) {
+    this.world = world;
+    this.rules = rules;
+  }
+
+  /** How many different commands have reached a node. */
+  get proposedCount(): number {
+    return this.proposed.size;
+  }
+
+  requested(packet: Request): void {
+    if (packet.kind !== 'client-request') return;
+    const { ask, request } = packet;
+    if (ask.kind === 'command') this.proposed.add(keyOf(request, ask.command));
+    else if (ask.kind === 'read') this.proposed.add(keyOf(request, readCommand(ask.query)));
+  }
+
+  applying(server: Server, entry: Entry, isRestored: boolean): void {
+    const { index, request, command } = entry;
+    const first = this.all.at(index - 1);
+    if (first?.entry.command === command && isSameRequest(first.entry.request, request)) return;
+    const wasProposed = this.proposed.has(keyOf(request, command));
+    if (first === undefined) this.all.push({ entry, by: server.id, tick: this.world.now });
+    if (first !== undefined || !wasProposed)
+      this.rules.commandInDoubt(server, { entry, isRestored, wasProposed, first });
+  }
+
+  copy(world: World, rules: RuleBook): AppliedCommands {
+    const copy = new AppliedCommands(world, rules);
+    copy.all = this.all.slice();
+    copy.proposed = new Set(this.proposed);
+    return copy;
+  }
+}
+
+function keyOf({ client, sequence }: RequestId, command: string): string {
+  return `${client}.${sequence} ${command}`;
+}

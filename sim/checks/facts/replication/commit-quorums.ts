@@ -1,0 +1,129 @@
+// The quorums by which a leader may commit, besides a majority of its configuration.
+
+import type { Configuration, ConfigurationAt, LogIndex, NodeId } from '../../../../core/index.ts';
+import { hasMajority, isJoint, quorumOf } from '../../../common/majority.ts';
+import { isReported } from '../../../common/model.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import type { Server } from '../../../server/server.ts';
+import type { Check } from '../../rule.ts';
+import type { DoubtfulCommit } from './commits.ts';
+import { stores } from './disks.ts';
+import type { Ledger } from '../ledger.ts';
+
+export const OTHER_QUORUMS = {
+  'half-quorum': {
+    when: 'the library declares `commitQuorum: half`',
+    still: 'half of the voters count, rounded up',
+  },
+  'previous-configuration': {
+    when: 'the entry precedes the newest membership change, or is a change of one voter',
+    still: 'a quorum of the previous configuration counts',
+  },
+  'next-configuration': {
+    when: 'another configuration takes effect in the same call',
+    still: 'its quorum counts, but not for a change that takes effect only when applied',
+  },
+} as const;
+
+/** Records the exemptions that are needed for the nodes that `counts` accepts to be a quorum. */
+export function waiveOtherQuorum(
+  check: Check<unknown, keyof typeof OTHER_QUORUMS>,
+  server: Server,
+  { configurations }: DoubtfulCommit,
+  counts: (id: NodeId) => boolean,
+): void {
+  const [own] = configurations;
+  const used = configurations.find((one) => quorumOf(check.world.raft.about)(one, counts));
+  if (used === undefined) return;
+  if (!hasMajority(used, counts)) check.waive('half-quorum');
+  if (used === own) return;
+  const known = server.configurations.map(({ configuration }) => configuration);
+  const isPrevious = known.includes(used) && known.lastIndexOf(used) < known.lastIndexOf(own);
+  check.waive(isPrevious ? 'previous-configuration' : 'next-configuration');
+}
+
+/** The configurations by which a node whose log ended at `lastIndex` may have counted `index`. */
+export function configurationsFor(
+  ledger: Ledger,
+  server: Server,
+  node: NodeView,
+  index: LogIndex,
+  lastIndex: LogIndex,
+): Configuration[] {
+  const bypassed = bypassedConfiguration(ledger, server, node);
+  if (bypassed !== undefined) return [bypassed];
+  // The commit may have created the next configuration, so the one from before the call counts.
+  const offset = server.configurations.findLastIndex((at) => at.index <= lastIndex);
+  return [
+    server.configurations[offset]?.configuration ?? node.configuration,
+    ...neighbours(ledger, server, node, offset, index),
+  ];
+}
+
+/**
+ * Where a membership change takes effect when it is applied, the old configuration must commit it.
+ * Returns the old configuration if a node has applied a change that no quorum of that configuration
+ * has acknowledged.
+ */
+function bypassedConfiguration(
+  { world: { raft, nodes, evidence }, committedIndex, generation }: Ledger,
+  { id, configurations }: Server,
+  { log, configurationIndex }: NodeView,
+): Configuration | undefined {
+  if (
+    raft.about.membersCountOn !== 'apply' ||
+    configurationIndex <= committedIndex ||
+    generation > 0
+  )
+    return undefined;
+  const old = configurations.findLast(({ index }) => index <= committedIndex);
+  if (old === undefined) return undefined;
+  const change = log
+    .entriesFrom(Math.max(old.index, log.baseIndex) + 1)
+    .find(({ kind }) => kind === 'configuration');
+  if (change === undefined || change.index <= committedIndex) return undefined;
+  const isHeard = (voter: NodeId): boolean =>
+    evidence === undefined ||
+    !isReported(raft.about, 'messages') ||
+    evidence.termsOf(id).some((term) => evidence.acknowledgedIn(id, term, voter) >= change.index);
+  const has = (voter: NodeId): boolean =>
+    voter === id || (stores(nodes[voter], change) && isHeard(voter));
+  return quorumOf(raft.about)(old.configuration, has) ? undefined : old.configuration;
+}
+
+/** The configurations next to the one at `offset` by which the leader may have counted `index`. */
+function neighbours(
+  ledger: Ledger,
+  { configurations }: Server,
+  node: NodeView,
+  offset: number,
+  index: LogIndex,
+): Configuration[] {
+  // Applied in the same call, the next one may already have counted.
+  if (ledger.world.raft.about.membersCountOn === 'apply') return [node.configuration];
+  if (offset < 0) return [];
+  const own = configurations[offset];
+  const previous = configurations[offset - 1] as ConfigurationAt | undefined;
+  // The same call may have appended others. What follows a joint one counts once a quorum has that.
+  const found: Configuration[] = [];
+  for (let at = offset; at + 1 < configurations.length; at++) {
+    if (isOpenJoint(ledger, node, configurations[at])) break;
+    found.push(configurations[at + 1].configuration);
+  }
+  if (previous === undefined || index > own.index) return found;
+  // The old members may commit what precedes a change. If only one voter changes, they may also commit
+  // the change itself, because each of their majorities meets each new one (thesis 4.1).
+  const isSingle = !isJoint(own.configuration) && !isJoint(previous.configuration);
+  return index < own.index || isSingle ? [...found, previous.configuration] : found;
+}
+
+function isOpenJoint(
+  ledger: Ledger,
+  { log }: NodeView,
+  { index, configuration }: ConfigurationAt,
+): boolean {
+  const entry = log.entryAt(index);
+  if (entry === undefined || index <= ledger.committedIndex || !isJoint(configuration))
+    return false;
+  return !hasMajority(configuration, (id) => stores(ledger.world.nodes[id], entry));
+}

@@ -1,0 +1,153 @@
+// Which leaders do not commit, and what their peers answer meanwhile. It counts round trips that did
+// happen, so it needs no assumptions about latency or loss.
+
+import type { Configuration, LogIndex, NodeId, Term } from '../../../../core/index.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import type { PeerResponse } from '../../../listener.ts';
+import type { Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+import type { RuleBook } from '../../rule-book.ts';
+import { INTERVAL } from './clear-link.ts';
+import { isHeldUp } from '../../hold-ups.ts';
+
+/** A time in which a leader has entries of its own term to commit, and commits none. */
+export interface CommitStall {
+  readonly term: Term;
+  readonly commitIndex: LogIndex;
+  readonly configuration: Configuration;
+  /** Whether a goroutine of the leader waits. What it has heard meanwhile may be out of date afterwards. */
+  readonly isPaused: boolean;
+  /** The end of the leader's log when this began. */
+  readonly lastIndex: LogIndex;
+  /** The world's clock then. */
+  readonly since: number;
+  /** By peer. */
+  readonly trips: (Trips | undefined)[];
+  /** By peer: the last tick in which it refused entries, or took some that are not enough. */
+  readonly busyAt: (number | undefined)[];
+  /** The leader's own clock when a quorum was first seen to be ready; null while none is. */
+  readySince: number | null;
+  /** The same for the world's clock, and a quorum whose links are clear. */
+  clearSince: number | null;
+  /** The id of the last message that was sent before the last look. */
+  sent: number;
+  /** The same as `readySince` for entries that wait for room on its disk. */
+  blockedSince: number | null;
+}
+
+/** Consecutive round trips in which a peer accepted the request and had nothing to write. */
+export interface Trips {
+  readonly count: number;
+  readonly matchIndex: LogIndex;
+  /** The next one starts with a message whose id is above this. */
+  readonly after: number;
+}
+
+/** After so many such round trips, a peer has the entries, or the leader does not send them. */
+export const IDLE_TRIPS = 3;
+
+export class CommitStalls {
+  private readonly world: World;
+  private readonly rules: RuleBook;
+  /** By leader. */
+  private stalls: (CommitStall | undefined)[];
+
+  constructor(world: World, rules: RuleBook) {
+    this.world = world;
+    this.rules = rules;
+    this.stalls = world.nodes.map(() => undefined);
+  }
+
+  answered(server: Server, core: NodeView, from: NodeId, term: Term, response: PeerResponse): void {
+    const stall = this.stalls[server.id];
+    if (stall?.term === term && stall.commitIndex === core.commitIndex)
+      this.noteTrip(stall, from, response);
+  }
+
+  private noteTrip(stall: CommitStall, from: NodeId, response: PeerResponse): void {
+    if (response.kind !== 'append-response' || !response.success) {
+      // The leader is still looking for the last common entry, or sending a snapshot.
+      stall.busyAt[from] = this.world.now;
+      return;
+    }
+    const { id, matchIndex } = response;
+    const known = stall.trips[from];
+    if (matchIndex > (known?.matchIndex ?? 0) && matchIndex < stall.lastIndex)
+      stall.busyAt[from] = this.world.now;
+    if (known !== undefined && id <= known.after) return;
+    const { nodes, lastMessageId: after } = this.world;
+    const isIdle = known?.matchIndex === matchIndex && nodes[from].disk.pending.length === 0;
+    const count = matchIndex >= stall.lastIndex ? IDLE_TRIPS : isIdle ? known.count + 1 : 0;
+    stall.trips[from] = { count, matchIndex, after };
+  }
+
+  /** A peer that crashes may lose what it was writing, so it only seems to have been idle. */
+  crashing({ id }: Server): void {
+    for (const stall of this.stalls) if (stall !== undefined) stall.trips[id] = undefined;
+  }
+
+  optionsChanged({ id }: Server): void {
+    this.restart(id);
+  }
+
+  /** Gives a leader its full time again. */
+  restart(id: NodeId): void {
+    this.stalls[id] = undefined;
+  }
+
+  tickEnded(): void {
+    if (this.world.now % INTERVAL !== 0) return;
+    for (const server of this.world.nodes) {
+      const { core, id } = server;
+      if (core === null || !hasUncommitted(core)) {
+        this.stalls[id] = undefined;
+        continue;
+      }
+      const isPaused = isHeldUp(this.world, server, ['pause']);
+      const { currentTerm: term, commitIndex, configuration, log } = core;
+      const stall = this.stalls[id];
+      const isSame =
+        stall?.term === term &&
+        stall.commitIndex === commitIndex &&
+        stall.configuration === configuration &&
+        stall.isPaused === isPaused;
+      if (isSame) {
+        this.rules.commitStalls(server, core, stall);
+        continue;
+      }
+      this.stalls[id] = {
+        term,
+        commitIndex,
+        configuration,
+        isPaused,
+        lastIndex: log.lastIndex,
+        since: this.world.now,
+        trips: [],
+        busyAt: [],
+        readySince: null,
+        clearSince: null,
+        sent: this.world.lastMessageId,
+        blockedSince: null,
+      };
+    }
+  }
+
+  /** A disk that completes a write is not blocked, even if it is full again in the same tick. */
+  written({ id }: Server): void {
+    const stall = this.stalls[id];
+    if (stall !== undefined) stall.blockedSince = null;
+  }
+
+  copy(world: World, rules: RuleBook): CommitStalls {
+    const copy = new CommitStalls(world, rules);
+    copy.stalls = this.stalls.map(
+      (stall) => stall && { ...stall, trips: stall.trips.slice(), busyAt: stall.busyAt.slice() },
+    );
+    return copy;
+  }
+}
+
+/** Entries of earlier terms do not count, because a leader may not commit them alone (5.4.2). */
+function hasUncommitted({ role, log, commitIndex, currentTerm }: NodeView): boolean {
+  return role.kind === 'leader' && commitIndex < log.lastIndex && log.lastTerm === currentTerm;
+}

@@ -1,0 +1,212 @@
+// Notes in the ledger what is committed.
+
+import type { Configuration, Entry, LogIndex, NodeId } from '../../../../core/index.ts';
+import { isJoint, isMember, quorumOf } from '../../../common/majority.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import { writtenMembersOf } from '../../../common/written-members.ts';
+import type { Before } from '../../../server/before.ts';
+import type { Server } from '../../../server/server.ts';
+import type { SafetyChecker } from '../checker.ts';
+import { configurationsFor } from './commit-quorums.ts';
+import { stores } from './disks.ts';
+import type { Ledger } from '../ledger.ts';
+
+export interface DoubtfulCommit {
+  readonly entry: Entry;
+  /** By any of which the leader may have counted. The first is the most likely one. */
+  readonly configurations: readonly Configuration[];
+  readonly isStored: (id: NodeId) => boolean;
+  /** Whether a quorum of one of them has the entry on disk. */
+  readonly isDurable: boolean;
+  /** Otherwise a follower applies it, although no leader is known to have committed it. */
+  readonly byLeader: boolean;
+}
+
+/** A status shows another commitIndex. */
+export function noteCommit(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  before: Before,
+): void {
+  const { claim, rules } = checker;
+  rules.commitIndexChanged(server, node, before);
+  const { commitIndex, role, log } = node;
+  if (commitIndex < before.commitIndex || commitIndex <= checker.committedIndex) return;
+  if (!claim.isTrusted && !followsCommitted(checker, server)) return;
+  const to = Math.min(commitIndex, log.lastIndex);
+  const entry = log.entryAt(to);
+  if (entry === undefined) return record(checker, server, node, to);
+  if (isGiven(checker, node, entry)) {
+    rules.waive('no-leader-committed/first-entries');
+    return record(checker, server, node, to);
+  }
+  // A leader may have stepped down in the same call, or before its write let the commit show.
+  const asLeader =
+    role.kind === 'leader' || before.role === 'leader' || checker.wasElected(server.id, entry.term);
+  claim.begin(server, to);
+  rules.committing(server, node, entry, asLeader);
+  if (asLeader) weigh(checker, server, node, entry, before.lastIndex);
+  if (claim.end() || claim.isTrusted) return record(checker, server, node, to);
+  const by = configurationsFor(checker, server, node, to, before.lastIndex);
+  checker.doubtedCommit[server.id] = { index: to, lastIndex: before.lastIndex, by };
+}
+
+/** A leader tells a peer of a commit that the ledger does not have. */
+export function noteAnnounced(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  index: LogIndex,
+): void {
+  const entry = node.log.entryAt(index);
+  if (entry === undefined || !followsCommitted(checker, server)) return;
+  if (index > checker.givenIndex) {
+    checker.rules.committing(server, node, entry, true);
+    if (checker.claim.isTrusted) weigh(checker, server, node, entry, node.log.lastIndex);
+    else weighAct(checker, server, node, entry, true);
+  }
+  record(checker, server, node, index);
+}
+
+/** A node applies an entry that the ledger does not have as committed. */
+export function noteApplied(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  entry: Entry,
+): void {
+  const { index, term } = entry;
+  if (!followsCommitted(checker, server)) return;
+  const byLeader = node.role.kind === 'leader' || checker.wasElected(server.id, term);
+  if (!isGiven(checker, node, entry)) weighAct(checker, server, node, entry, byLeader);
+  if (node.log.termAt(index) === term) record(checker, server, node, index);
+}
+
+/** A log that differs from the committed one is reported when its node commits or applies the difference. */
+function followsCommitted({ committedIndex, committed }: Ledger, { chain }: Server): boolean {
+  return chain[committedIndex] === committed.chain[committedIndex];
+}
+
+/** Whether all first members begin with an entry. A library may bootstrap with one configuration for each. */
+function isGiven(ledger: Ledger, { isMirror, role, log }: NodeView, entry: Entry): boolean {
+  const { index, kind } = entry;
+  if (index <= ledger.givenIndex) return true;
+  if (
+    isMirror !== true ||
+    kind !== 'configuration' ||
+    role.kind === 'leader' ||
+    ledger.elections > 0
+  )
+    return false;
+  // The statement `recover` writes its configuration at the end of the log.
+  if (ledger.generation > 0) return true;
+  const first = ledger.world.nodes[0].initialConfiguration;
+  const voters = votersIn(entry);
+  if (voters === undefined)
+    return index <= ledger.givenIndex + first.voters.length + first.learners.length;
+  const earlier = votersIn(log.entryAt(index - 1)) ?? [];
+  return voters.every((id) => isMember(first, id)) && earlier.every((id) => voters.includes(id));
+}
+
+function votersIn(entry: Entry | undefined): readonly NodeId[] | undefined {
+  return entry && (entry.configuration ?? writtenMembersOf(entry))?.voters;
+}
+
+/** Adds a node's entries up to `to` to those that are committed. */
+function record(
+  checker: SafetyChecker,
+  server: Server,
+  { log, currentTerm }: NodeView,
+  to: LogIndex,
+): void {
+  for (let index = checker.committedIndex + 1; index <= to; index++) {
+    const entry = log.entryAt(index);
+    checker.committed.push({
+      term: entry?.term ?? 0,
+      chain: server.chain[index],
+      by: server.id,
+      inTerm: currentTerm,
+      tick: checker.world.now,
+    });
+    const configuration = entry?.configuration ?? null;
+    if (configuration !== null) checker.configurations.push({ index, configuration });
+  }
+  checker.rules.committed(to, currentTerm);
+}
+
+/** `lastIndex`: the end of the leader's log before the call. */
+function weigh(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  entry: Entry,
+  lastIndex: LogIndex,
+): void {
+  const newest = server.configurations.at(-1);
+  const isPlain =
+    newest !== undefined && newest.index <= lastIndex && !isJoint(newest.configuration);
+  if (isPlain && isConfirmedByMost(checker.world, node, newest.configuration.voters, entry)) return;
+  const configurations = configurationsFor(checker, server, node, entry.index, lastIndex);
+  checker.rules.commitInDoubt(server, node, doubtfulCommit(checker, entry, configurations, true));
+}
+
+/** The node may have counted some time ago, by the configurations that it had then. */
+function weighAct(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  entry: Entry,
+  byLeader: boolean,
+): void {
+  const doubted = checker.doubtedCommit[server.id];
+  const { index } = entry;
+  const isDoubted = doubted !== undefined && index <= doubted.index;
+  const lastIndex = isDoubted ? doubted.lastIndex : node.log.lastIndex;
+  const configurations = [
+    ...(isDoubted ? doubted.by : []),
+    ...configurationsFor(checker, server, node, index, lastIndex),
+  ];
+  // Without a status, it is unknown when that was. The entry itself may be what changes the members.
+  if (!byLeader || index > node.commitIndex)
+    configurations.push(...configurationsFor(checker, server, node, index, index - 1));
+  checker.rules.commitInDoubt(
+    server,
+    node,
+    doubtfulCommit(checker, entry, configurations, byLeader),
+  );
+}
+
+/** The usual case, in a plain loop, because it runs for every commit. */
+function isConfirmedByMost(
+  { nodes, evidence }: Ledger['world'],
+  leader: NodeView,
+  voters: readonly NodeId[],
+  entry: Entry,
+): boolean {
+  if (entry.term !== leader.currentTerm || evidence === undefined) return false;
+  let count = 0;
+  for (const id of voters) {
+    if (id !== leader.id && evidence.acknowledged(leader, id) < entry.index) continue;
+    if (stores(nodes[id], entry) && !nodes[id].disk.wiped && 2 * ++count > voters.length)
+      return true;
+  }
+  return false;
+}
+
+function doubtfulCommit(
+  { world: { nodes, raft } }: Ledger,
+  entry: Entry,
+  configurations: readonly Configuration[],
+  byLeader: boolean,
+): DoubtfulCommit {
+  const isStored = (id: NodeId): boolean => stores(nodes[id], entry);
+  const isDurable = configurations.some((one) => quorumOf(raft.about)(one, isStored));
+  return { entry, configurations, isStored, isDurable, byLeader };
+}
+
+/** What may have misled a leader for which these nodes were enough. */
+export function quorumFacts(configuration: Configuration, ids: readonly NodeId[]): string[] {
+  if (isJoint(configuration)) return ['joint'];
+  return 2 * ids.length > configuration.voters.length ? ['enough-with-non-voters'] : [];
+}

@@ -1,0 +1,185 @@
+// Keeps the simulator's own list of the configurations in each log.
+
+import { type MemberChange, membersAfter } from '../../../../core/client/index.ts';
+import type {
+  Configuration,
+  ConfigurationAt,
+  Entry,
+  LogIndex,
+  NodeId,
+} from '../../../../core/index.ts';
+import { designOf } from '../../../common/design.ts';
+import { haveSameMembers, isJoint, mayVote } from '../../../common/majority.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import { writtenMembersOf } from '../../../common/written-members.ts';
+import type { Server } from '../../../server/server.ts';
+import { blockedCommit, mayBeAcknowledged } from '../../design.ts';
+import { committedIn } from './agreement.ts';
+import type { SafetyChecker } from '../checker.ts';
+import type { Ledger } from '../ledger.ts';
+
+export interface AppendedChange {
+  /** Where configurations take effect when they are applied, it does not name the members. */
+  readonly entry: Entry;
+  readonly before: ConfigurationAt;
+  /** The index of the change before this one; 0 if that is applied. */
+  readonly earlierIndex: LogIndex;
+  /** How much of the leader's log is known to be committed. */
+  readonly commitIndex: LogIndex;
+  /** The same with what the leader may have committed, but shows only after its write. */
+  readonly hiddenCommit: LogIndex;
+  /** Whether it has the same members as the configuration before it. */
+  readonly isRepeat: boolean;
+}
+
+const REQUESTS_KEPT = 16;
+
+/** An operator asks a node for a change. */
+export function noteRequest(ledger: Ledger, node: NodeView, change: MemberChange): void {
+  const { voters } = membersAfter(node.configuration, change);
+  // Operators ask again and again, which must not push out a request that still waits in the library.
+  const ended = isSettledLeader(ledger, node) ? [voters, node.configuration.voters] : [voters];
+  const others = ledger.askedVoters.filter((asked) =>
+    ended.every((one) => countChanged(asked, one) > 0),
+  );
+  ledger.askedVoters = [...others.slice(1 - REQUESTS_KEPT), voters];
+}
+
+/** Whether a leader has finished all changes, so that the requests for its voters are fulfilled. */
+export function isSettledLeader(ledger: Ledger, node: NodeView): boolean {
+  const { id, role, configuration, configurationIndex, lastApplied } = node;
+  return (
+    role.kind === 'leader' &&
+    mayVote(configuration, id) &&
+    !isJoint(configuration) &&
+    lastApplied >= configurationIndex &&
+    configurationIndex >= ledger.committedConfiguration.index &&
+    ledger.world.nodes[id].disk.pending.length === 0
+  );
+}
+
+/** Begins the list with the configuration of the snapshot or of the cluster's start. */
+export function startConfigurations(
+  ledger: Ledger,
+  server: Server,
+  { snapshot, configurations }: NodeView,
+): void {
+  const { about } = ledger.world.raft;
+  if (about.membersCountOn === 'apply') {
+    server.configurations = configurations.slice(-1);
+    // A node may apply changes as it starts, even before any other has.
+    const newest = Math.max(snapshot?.index ?? 0, ledger.configurations.at(-1)?.index ?? 0);
+    ledger.configurations.push(...configurations.filter(({ index }) => index > newest));
+  } else if (snapshot !== null) {
+    const { configuration, configurationIndex: index } = snapshot;
+    server.configurations = [{ index, configuration }];
+  } else if (designOf(about).joiners === 'first-members')
+    server.configurations = configurations.slice(0, 1);
+  else server.configurations = [{ index: 0, configuration: server.initialConfiguration }];
+}
+
+/** Takes over the configurations that a node has applied, where they take effect only then. */
+export function adoptApplied(checker: SafetyChecker, server: Server, node: NodeView): void {
+  if (checker.world.raft.about.membersCountOn !== 'apply') return;
+  for (const known of node.configurations) {
+    const before = server.configurations.at(-1);
+    if (known.index > (checker.configurations.at(-1)?.index ?? 0))
+      checker.configurations.push(known);
+    if (known.index <= (before?.index ?? 0)) continue;
+    server.configurations.push(known);
+    // A node that joined without members knows only a part of them until it has caught up.
+    const previous = checker.configurationAt(known.index - 1)?.configuration;
+    if (before === undefined || previous === undefined || repeats(before, known)) continue;
+    if (haveSameMembers(before.configuration, previous))
+      checker.rules.configurationFollows(server, node, before, known);
+  }
+}
+
+/** A log has a configuration entry. `isNew`: no other log has had it. */
+export function noteConfiguration(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  entry: Entry,
+  isNew: boolean,
+): void {
+  const { index, configuration } = entry;
+  const { configurations } = server;
+  if (index <= (configurations.at(-1)?.index ?? Infinity)) return;
+  const before =
+    configurations.findLast((one, at) => at > 0 && !repeats(configurations[at - 1], one)) ??
+    configurations[0];
+  if (configuration !== null) configurations.push({ index, configuration });
+  if (!isNew || node.role.kind !== 'leader' || index <= checker.givenIndex) return;
+  const unapplied = configuration === null ? changesUpTo(node, before, index) : undefined;
+  const isRepeat = configuration
+    ? haveSameMembers(before.configuration, configuration)
+    : unapplied?.at(-1) !== index;
+  // The call that appended the entry may also have committed others, which is checked later.
+  const commitIndex = Math.max(
+    committedIn(checker, server, index),
+    checker.givenIndex,
+    node.commitIndex,
+  );
+  const hiddenCommit = Math.max(
+    commitIndex,
+    waitingCommitOf(checker, server, node, index),
+    isJoint(before.configuration) ? blockedCommit(checker.world, node, before, index - 1) : 0,
+  );
+  const earlierIndex = unapplied ? (unapplied.findLast((one) => one < index) ?? 0) : before.index;
+  if (earlierIndex <= hiddenCommit && configuration !== null && !isRepeat)
+    checker.rules.configurationFollows(server, node, before, { index, configuration });
+  checker.rules.changeAppended(server, node, {
+    entry,
+    before,
+    earlierIndex,
+    commitIndex,
+    hiddenCommit,
+    isRepeat,
+  });
+}
+
+/**
+ * The commit index, below entry `next`, that a leader will have once its pending write ends. It is
+ * 0 unless a quorum may have acknowledged that index.
+ */
+function waitingCommitOf(
+  { world }: Ledger,
+  { configurations }: Server,
+  node: NodeView,
+  next: LogIndex,
+): LogIndex {
+  const index = Math.min(node.waitingCommit ?? 0, next - 1);
+  if (index <= node.commitIndex) return 0;
+  const earlier = configurations.filter((one) => one.index < next).slice(-2);
+  // The old voters may commit a change of one voter (thesis 4.1).
+  const isSingle =
+    earlier.at(-1)?.index === index && !earlier.some((one) => isJoint(one.configuration));
+  const counting = isSingle ? earlier : earlier.slice(-1);
+  return counting.some((one) => mayBeAcknowledged(world, node, one, index)) ? index : 0;
+}
+
+/** Some new leaders append the configuration again, in place of a no-op. That changes no quorum. */
+function repeats(before: ConfigurationAt, next: ConfigurationAt): boolean {
+  return haveSameMembers(before.configuration, next.configuration);
+}
+
+/** The entries after an applied configuration that change it, or may, because they do not name their members. */
+function changesUpTo({ log }: NodeView, applied: ConfigurationAt, last: LogIndex): LogIndex[] {
+  const changes: LogIndex[] = [];
+  let members: Configuration | undefined = applied.configuration;
+  for (let index = Math.max(applied.index, log.baseIndex) + 1; index <= last; index++) {
+    const entry = log.entryAt(index);
+    if (entry?.kind !== 'configuration') continue;
+    const next = writtenMembersOf(entry);
+    if (!members || !next || !haveSameMembers(members, next)) changes.push(index);
+    members = next;
+  }
+  return changes;
+}
+
+/** How many nodes are in only one of two lists. */
+export function countChanged(one: readonly NodeId[], other: readonly NodeId[]): number {
+  const removed = one.filter((id) => !other.includes(id));
+  return removed.length + other.filter((id) => !one.includes(id)).length;
+}

@@ -1,0 +1,41 @@
+// What a member lacks of its leader's log, as facts that tell the causes of stalls apart.
+
+import type { LogIndex, NodeId } from '../../../../core/index.ts';
+import { hasMajority, isMember, mayVote } from '../../../common/majority.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import type { Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+
+/** The facts of a leader that does not commit `index`, sorted. */
+export function commitFacts(
+  { nodes }: World,
+  { core: leader }: Server,
+  index: LogIndex,
+): readonly string[] {
+  if (leader === null) return [];
+  const { configuration, currentTerm } = leader;
+  const holds = (id: NodeId): boolean => nodes.at(id)?.core?.log.holds(index, currentTerm) === true;
+  if (hasMajority(configuration, holds)) return ['quorum-has-entry'];
+  const lacking = nodes.flatMap(({ id, core }) =>
+    core?.currentTerm === currentTerm && mayVote(configuration, id) && !holds(id) ? core : [],
+  );
+  return [...new Set(lacking.flatMap((voter) => lagOf(voter, leader, index) || []))].sort();
+}
+
+/** The first thing that a member lacks. */
+export function lagOf(member: NodeView, leader: NodeView, target: LogIndex): string | false {
+  const { log, currentTerm, commitIndex } = member;
+  if (currentTerm > leader.currentTerm) return 'member-in-later-term';
+  if (currentTerm < leader.currentTerm) return 'member-in-earlier-term';
+  if (commitIndex >= target) {
+    if (member.lastApplied < target) return 'member-does-not-apply';
+    return member.leaderId !== leader.id && 'member-names-other-leader';
+  }
+  const { baseIndex, baseTerm } = leader.log;
+  if (commitIndex < baseIndex && !log.holds(baseIndex, baseTerm)) {
+    const members = leader.snapshot?.configuration ?? leader.configuration;
+    return isMember(members, member.id) ? 'member-needs-snapshot' : 'member-not-in-snapshot';
+  }
+  if (!leader.log.holds(log.lastIndex, log.lastTerm)) return 'member-log-conflicts';
+  return log.lastIndex < target ? 'member-lacks-entries' : 'member-lacks-commit';
+}

@@ -1,0 +1,62 @@
+// What each leader has last sent to each peer. It tells a leader that is idle from a peer that is deaf.
+
+import type { LogIndex, NodeId, Term } from '../../../../core/index.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import type { Packet } from '../../../common/packet.ts';
+
+/** Ticks are -1 for never. */
+export interface Offer {
+  term: Term;
+  /** The last AppendEntries, and the last that had entries. */
+  appendAt: number;
+  entriesAt: number;
+  snapshotAt: number;
+  /** The last commit index in them, and its tick. Some heartbeats and adapters leave it out, as 0. */
+  commitIndex: LogIndex;
+  commitAt: number;
+}
+
+type Request = Extract<Packet, { kind: 'append-request' | 'snapshot-request' }>;
+
+export class Offers {
+  /** By leader and peer. */
+  private offers: ((Offer | undefined)[] | undefined)[] = [];
+
+  /** What a leader has sent to a peer in its term. */
+  of({ id, currentTerm }: NodeView, peer: NodeId): Readonly<Offer> {
+    const offer = this.offers[id]?.[peer];
+    return offer?.term === currentTerm ? offer : nothingIn(currentTerm);
+  }
+
+  /** The last tick in which any leader sent a node AppendEntries or a snapshot; -1 for never. */
+  lastTo(peer: NodeId): number {
+    const offers = this.offers.flatMap((byPeer) => byPeer?.[peer] ?? []);
+    return Math.max(-1, ...offers.flatMap(({ appendAt, snapshotAt }) => [appendAt, snapshotAt]));
+  }
+
+  sent(request: Request, now: number): void {
+    const byPeer = (this.offers[request.from] ??= []);
+    let offer = byPeer[request.to];
+    if (offer === undefined || offer.term < request.term)
+      offer = byPeer[request.to] = nothingIn(request.term);
+    if (request.kind === 'snapshot-request') {
+      offer.snapshotAt = now;
+      return;
+    }
+    offer.appendAt = now;
+    if (request.entries.length > 0) offer.entriesAt = now;
+    if (request.leaderCommit === 0) return;
+    offer.commitIndex = request.leaderCommit;
+    offer.commitAt = now;
+  }
+
+  copy(): Offers {
+    const copy = new Offers();
+    copy.offers = this.offers.map((byPeer) => byPeer?.map((offer) => offer && { ...offer }));
+    return copy;
+  }
+}
+
+function nothingIn(term: Term): Offer {
+  return { term, appendAt: -1, entriesAt: -1, snapshotAt: -1, commitIndex: 0, commitAt: -1 };
+}

@@ -1,0 +1,114 @@
+// The snapshots that were taken, and the logs that are longer than the snapshot policy allows.
+
+import type { LogBase, LogIndex, Snapshot } from '../../../../core/index.ts';
+import { foldText } from '../../../common/hash.ts';
+import type { NodeView } from '../../../common/node-view.ts';
+import type { Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+import type { RuleBook } from '../../rule-book.ts';
+
+/** The state that a node took a snapshot of. The hash is ours, because checksums are under test. */
+interface Taken {
+  readonly by: Server['id'];
+  readonly length: number;
+  readonly hash: number;
+}
+
+export interface SnapshotUse {
+  readonly verb: 'loads' | 'stores';
+  /** What nodes took at its index. */
+  readonly taken: readonly Taken[];
+}
+
+export class Snapshots {
+  private readonly world: World;
+  private readonly rules: RuleBook;
+  /** By last index. After a recovery, there may be several states for one index. */
+  private taken = new Map<LogIndex, readonly Taken[]>();
+  /** By node whose log is too long: its lastApplied when that began, and the limit then. */
+  private excess: ({ readonly from: LogIndex; readonly limit: number } | undefined)[] = [];
+
+  constructor(world: World, rules: RuleBook) {
+    this.world = world;
+    this.rules = rules;
+  }
+
+  snapshotTaken(server: Server, _core: NodeView, snapshot: Snapshot, state: string): void {
+    const index = server.machine.lastApplied;
+    const known = this.taken.get(index) ?? [];
+    const hash = foldText(0, state);
+    if (!known.some((taken) => taken.hash === hash)) {
+      this.taken.set(index, [...known, { by: server.id, length: state.length, hash }]);
+    }
+    if (snapshot.data !== state || snapshot.index !== index)
+      this.compare(server, snapshot, 'stores');
+  }
+
+  restoring(server: Server, snapshot: Snapshot): void {
+    // A library that stores a snapshot of its own keeps its state machine.
+    const loads = snapshot === this.world.out.install || server.machine.lastApplied === 0;
+    this.compare(server, snapshot, loads ? 'loads' : 'stores');
+  }
+
+  private compare(server: Server, snapshot: Snapshot, verb: SnapshotUse['verb']): void {
+    this.rules.usesSnapshot(server, snapshot, {
+      verb,
+      taken: this.taken.get(snapshot.index) ?? [],
+    });
+  }
+
+  tickEnded(): void {
+    const { nodes, settings, generation } = this.world;
+    if (settings.snapshotEvery === 0) {
+      if (this.excess.length > 0) this.excess = [];
+      return;
+    }
+    for (const server of nodes) {
+      if (server.core === null || server.generation !== generation)
+        this.excess[server.id] = undefined;
+      else this.measure(server, server.core);
+    }
+  }
+
+  /** A log may be too long after a restart or a new policy, but only until the next snapshot is due. */
+  private measure(server: Server, node: NodeView): void {
+    const { id, disk } = server;
+    const { lastApplied, log } = node;
+    const { snapshotEvery, snapshotKeep } = this.world.settings;
+    const limit = snapshotEvery + snapshotKeep;
+    const stored = newestBase(disk);
+    const length = lastApplied - Math.min(log.baseIndex, stored.index);
+    if (length <= limit || disk.isSpoilt) {
+      this.excess[id] = undefined;
+      return;
+    }
+    const excess = this.excess[id];
+    if (excess?.limit !== limit) this.excess[id] = { from: lastApplied, limit };
+    else if (lastApplied - excess.from < snapshotEvery) return;
+    else if (knowsMembers(server, excess.from)) this.rules.logStaysLong(server, node, limit);
+    else {
+      this.rules.waive('log-grows/unknown-configuration');
+      this.excess[id] = { from: lastApplied, limit };
+    }
+  }
+
+  copy(world: World, rules: RuleBook): Snapshots {
+    const copy = new Snapshots(world, rules);
+    copy.taken = new Map(this.taken);
+    copy.excess = this.excess.slice();
+    return copy;
+  }
+}
+
+/** A snapshot names the members. A node that joined later does not know the initial ones. */
+function knowsMembers({ configurations }: Server, upTo: LogIndex): boolean {
+  return configurations.some(
+    ({ index, configuration }) => index <= upTo && configuration.voters.length > 0,
+  );
+}
+
+/** Where the log of a disk begins once its writes are complete. */
+export function newestBase({ pending, base }: Server['disk']): LogBase {
+  if (pending.length === 0) return base;
+  return pending.findLast((write) => write.base !== null)?.base ?? base;
+}
