@@ -10,7 +10,7 @@ import { isMember } from '../common/majority.ts';
 import { silenceOperators } from '../clients/operators.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { runUntil, takeOutcome } from './trials.ts';
+import { patientCopy, runUntil, takeOutcome } from './trials.ts';
 
 /** The most members that get a read, besides the leader. */
 const MEMBERS_MAX = READS_LAST - PROBES_FIRST - 1;
@@ -36,7 +36,7 @@ export interface MissingRead {
 export function missingReads(
   world: World,
   ticks: number,
-  makeCopy: () => World,
+  makeCopy = (): World => patientCopy(world),
 ): MissingRead | undefined {
   const leader = world.leader();
   if (leader === undefined || !world.raft.about.can.has('reads')) return undefined;
