@@ -74,13 +74,8 @@ export const clientReads = statement({
   act: (said, run) => {
     const manner = said.how?.kind === 'by' ? said.how.manner : (said.how?.kind ?? 'index');
     const answer = nextAnswer(numberOf(said.client, run), run.world);
-    // The reads of random runs expect no value, and move on as in earlier editions, also once they are recorded.
-    const isDrawn = said.expecting === null && (run.state.isPlan || run.place.isGenerated === true);
     const isPinned =
-      manner === 'stale' &&
-      said.to !== null &&
-      !isDrawn &&
-      run.world.edition.pinsStaleReads === true;
+      manner === 'stale' && said.to !== null && run.world.edition.pinsStaleReads === true;
     const problem = ask(
       said,
       run,

@@ -110,7 +110,7 @@ export interface Edition {
   readonly awaitsUncommittedBacklog?: boolean;
   /** A torn write that is atomic and changes the adapter's `state` leaves no intact entry. */
   readonly keepsEntriesWithState?: boolean;
-  /** A written `stale` read with `from` asks only that node. Otherwise it moves on if the node is silent. */
+  /** A `stale` read with `from` asks only that node. Otherwise it moves on if the node is silent. */
   readonly pinsStaleReads?: boolean;
   /** A strict run fails on a line that got another node or method than it names. Otherwise the line only gets a note. */
   readonly failsOnSubstitutes?: boolean;

@@ -160,10 +160,11 @@ describe('a stale read', () => {
     expect(substitutesIn(`${MISSED}; ${lines}`)).toEqual([]);
   });
 
-  test('of a recorded random run is the same as in edition 0.9', () => {
-    const hashIn = (edition: string) =>
-      run(edition, `crash 2; ${READ}; tick 50`, { plan: true }).hash;
-    expect(hashIn('1.0')).toBe(hashIn('0.9'));
+  test('stays at its node in a recorded run too', () => {
+    const hashIn = (edition: string, plan = true) =>
+      run(edition, `crash 2; ${READ}; tick 50`, { plan }).hash;
+    expect(hashIn('1.0')).toBe(hashIn('1.0', false));
+    expect(hashIn('1.0')).not.toBe(hashIn('0.9'));
   });
 
   test('returns the node’s own state in a black box', () => {
