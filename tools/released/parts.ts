@@ -167,21 +167,17 @@ export const PARTS: Record<string, Part> = {
     }
   },
   'with-adapter'(user) {
-    const continued = user.whitewater(ADAPTER_SESSION, ADAPTER);
-    user.gives(
-      'continued session: runs that are not repeated',
-      continued.of('campaign')[0]?.resumed,
-    );
-    totals(user, 'continued session', continued);
-    if (!existsSync(user.path('shards'))) return;
-    const merge = (folder: string, ...more: string[]): void =>
-      totals(
-        user,
-        folder,
-        user.whitewater(`merge ${folder} --no-cause --out merged/${folder}`, ...more),
-      );
-    merge('shards/failing', '--adapter', FORGETFUL);
+    const merge = (folder: string, ...more: string[]): void => {
+      const line = `merge ${folder} --no-cause --out merged/${folder}`;
+      if (existsSync(user.path(folder))) totals(user, folder, user.whitewater(line, ...more));
+    };
     merge('with-adapter/shards', ...LISTED);
+    const name = 'continued session';
+    if (user.leavesToNewest(name, ADAPTER_SESSION, 'shards/failing', 'JSON field of')) return;
+    merge('shards/failing', '--adapter', FORGETFUL);
+    const continued = user.whitewater(ADAPTER_SESSION, ADAPTER);
+    user.gives(`${name}: runs that are not repeated`, continued.of('campaign')[0]?.resumed);
+    totals(user, name, continued);
   },
   etcd(user) {
     buildEtcd(user);
