@@ -10,6 +10,8 @@ import { tier } from '../setup/tier.ts';
 import { start } from './built-command.ts';
 import { folderWith } from './surroundings.ts';
 
+tier('slow');
+
 describe.runIf(existsSync('/bin/sh'))('an adapter that needs a second to exit', () => {
   const WORKS = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
   const NEVER_ANSWERS = 'cat >/dev/null';

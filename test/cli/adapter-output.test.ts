@@ -13,6 +13,8 @@ import { folderWith, hostIn, whitewater } from './surroundings.ts';
 import { tier } from '../setup/tier.ts';
 import { lastLines, linesWith } from '../excerpts.ts';
 
+tier('slow');
+
 const LOG = 'a line of the log\n'.repeat(200_000);
 const PANIC = `panic: no entry 7\n${'a frame\n'.repeat(300)}`;
 const ADAPTER = `

@@ -1,4 +1,5 @@
 // Bundles the command from the current sources, as it would be installed, and runs it as a process.
+// A test that does so is in the tier `slow`.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -7,6 +8,7 @@ import { archiveOf } from '../../apps/system/page/archive.ts';
 import { buildCommand } from '../../tools/build/index.ts';
 import { playgroundHtml, viewerHtml } from '../../apps/web/build/shell.ts';
 import { TEST_V8_FLAGS } from '../../tools/build/v8-flags.ts';
+import { tier } from '../setup/tier.ts';
 import type { Ended } from './surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
 
@@ -67,6 +69,7 @@ export function startWriting(
   words: readonly string[],
   output: number,
 ): { readonly ended: Promise<Ended> } {
+  tier('slow');
   const child = spawn(process.execPath, [...TEST_V8_FLAGS, main(), ...words], {
     cwd: folder,
     env: environment(),
@@ -88,7 +91,13 @@ export function asNobody(folder: string, words: readonly string[]): Promise<Ende
 }
 
 /** Starts the command with some arguments. */
-export function start(
+export function start(...given: Parameters<typeof startShared>): Started {
+  tier('slow');
+  return startShared(...given);
+}
+
+/** Starts a process that serves all tests of a file, which is cheap enough for any tier. */
+export function startShared(
   folder: string,
   words: readonly string[],
   env: NodeJS.ProcessEnv = {},

@@ -9,6 +9,8 @@ import { withoutThreads } from './fuzz/local-workers.ts';
 import { type Ended, folderWith, whitewater } from './surroundings.ts';
 import { tier } from '../setup/tier.ts';
 
+tier('slow');
+
 const TICK = { call: 'tick' as const, nodes: [0], count: 1 };
 const NEVER = 1e9;
 

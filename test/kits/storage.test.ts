@@ -12,6 +12,8 @@ import { Adapter, checkConformance } from '../../sim/protocol/index.ts';
 import { folderWith } from '../cli/surroundings.ts';
 import { tier } from '../setup/tier.ts';
 
+tier('slow');
+
 type Edit = readonly [before: string, after: string];
 
 const ADAPTERS = new URL('../../adapters/', import.meta.url).href;

@@ -10,6 +10,8 @@ import { CAN_LINK } from '../platform.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
 import { tier } from '../setup/tier.ts';
 
+tier('slow');
+
 const { client, folder, open, save } = editorFor();
 
 const ENDLESS = 'cluster of 5\nrepeat 999999 times\n  tick 9999\nend\n';

@@ -3,6 +3,9 @@
 import { expect, test } from 'vitest';
 import type { AdapterFailure } from '../../sim/protocol/index.ts';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
+import { tier } from '../setup/tier.ts';
+
+tier('slow');
 
 const HELLO = '{"protocol":1,"name":"x","version":"1","can":[],"options":[]}';
 

@@ -9,6 +9,8 @@ import { templateAfter } from '../kits/typescript-template.ts';
 import { tier } from '../setup/tier.ts';
 import { partialAnswerer } from './partial-adapter.ts';
 
+tier('slow');
+
 function fuzz(open: () => Connection, seeds: readonly string[]) {
   const { adapter: raft, counts } = countingAdapter(open);
   onTestFinished(() => void raft.end());

@@ -11,6 +11,8 @@ import { campaign } from './local-workers.ts';
 import { tier } from '../../setup/tier.ts';
 import { lastLines } from '../../excerpts.ts';
 
+tier('slow');
+
 const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
 const FAILS = 'cluster of 3\ntick 5\nclient 1 writes x = 1\ntick 20\ncheck 0.term is 77\ntick 5\n';
 

@@ -6,6 +6,8 @@ import { WorkerPool, workerFile } from '../../../apps/system/workers/index.ts';
 import type { Order } from './answering-worker.ts';
 import { tier } from '../../setup/tier.ts';
 
+tier('slow');
+
 // The pool checks its threads only when a test asks for it.
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }));
 afterEach(() => void vi.useRealTimers());
