@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { runProcess } from './built-command.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
@@ -87,9 +88,10 @@ test('every summary names the stage, and what it leaves out', async () => {
 });
 
 test('the HTML report names the stage', async () => {
-  useYoungRaft();
-  const { folder, ww } = projectAt('elections');
-  await ww('run --html pages');
+  // In this process, `--html` would download the viewer's libraries and build it.
+  const project = JSON.stringify({ stage: 'elections' });
+  const folder = folderWith({ 'whitewater.config.json': project, 'a.raft': ELECTION });
+  await runProcess(folder, ['run', '--html', 'pages']);
   expect(readFileSync(join(folder, 'pages/index.html'), 'utf8')).toContain('stage elections');
 });
 

@@ -8,6 +8,7 @@ import { explain } from '../../apps/web/model/explanation.ts';
 import { parseFile, type RunOptions, runTest } from '../../dsl/index.ts';
 import { ADAPTER_RULE, RULES } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
+import { withoutThreads } from '../cli/fuzz/local-workers.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { answerer } from './core-adapter.ts';
 
@@ -143,6 +144,7 @@ test.each([
   ['run', 'a.raft'],
   ['fuzz', '--runs', '1', '--ticks', '20', '--jobs', '1', '--no-shrink'],
 ])('`%s` says that a misspelt waiver was never used', async (...words) => {
+  withoutThreads();
   const waivers = ['adapter-keeps-few', 'adapter-keep-few'].flatMap((rule) => ['--waive', rule]);
   const { status, out } = await project().type(...words, ...waivers);
   expect(status).toBe(0);
