@@ -15,6 +15,7 @@ import {
 } from '../../index.ts';
 import { expectFile, runFile } from '../../integrations/node/index.ts';
 import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { linesWith } from '../excerpts.ts';
 
 /** A cluster that n0 leads. */
@@ -38,6 +39,7 @@ function thrownBy(call: () => unknown): RaftFailure {
 
 describe('a cluster', () => {
   it('has timed faults and message filters like the language', () => {
+    tier('slow');
     const [called, written] = [led(), led()];
     called.forTicks(5, 'isolate 1');
     called.atTick(20, 'crash 2');
@@ -147,6 +149,7 @@ describe('a cluster', () => {
   });
 
   it('has a method for every action', () => {
+    tier('slow');
     const cluster = led({ nodes: 4 });
     cluster.settle();
     cluster.settle(0, 1);

@@ -4,6 +4,9 @@ import * as fuzz from '../../fuzz/index.ts';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import { runText } from './planted.ts';
 import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
+
+tier('slow');
 
 function* verdictsOf(engine: Parameters<typeof runText>[0], seeds: number): Generator<string> {
   const random = engine.createRandomPort();

@@ -11,6 +11,7 @@ import type { TestResult } from '../../dsl/index.ts';
 import { campaign } from '../cli/fuzz/local-workers.ts';
 import { merge, shards } from '../cli/shards/sharded.ts';
 import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';
+import { tier } from '../setup/tier.ts';
 import { LED } from './bugs.ts';
 import { runCase } from './case.ts';
 
@@ -91,6 +92,7 @@ it.each([
   ['run', ['run', 'a.raft']],
   ['suite', ['suite', 'transfer']],
 ])('`%s --coverage` lists every rule', async (_name, words) => {
+  tier('slow');
   const folder = folderWith({ 'a.raft': HURRIED });
   const [plain, listing] = [
     await whitewater(folder, words),
@@ -108,6 +110,7 @@ it('`fuzz --coverage` lists every rule', async () => {
 });
 
 it('shards add up to the rules of one session', async () => {
+  tier('slow');
   const folder = folderWith({});
   const { rules } = summaryIn(await campaign(hostIn(folder), { ...FUZZ, json: true }));
   expect(having(rules, 'waived')).not.toEqual([]);

@@ -2,12 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { step } from '../../core/index.ts';
+import { tier } from '../setup/tier.ts';
 import { ignores, instead, LED as CORE_LED } from './bugs.ts';
 import { outcomeOf, runCase } from './case.ts';
 import { before, LED, onInput, paper } from './exemptions/progress/edits.ts';
 import { runTrial } from './exemptions/trial.ts';
 
 test('a backlog extends the deadline of the final check only while it shrinks', () => {
+  tier('slow');
   const given = `cluster of 3 with snapshotChunk 1; campaign 0; settle; isolate 2; client 1 writes x = ${'a'.repeat(400)} to 0; settle; compact 0 to 2`;
   const slow = runCase({ given });
   expect([outcomeOf(slow), slow.ticks > 800]).toEqual(['passed', true]);

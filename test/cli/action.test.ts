@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Cache, Job } from '../install/runner.ts';
 import { Shell } from '../install/shell.ts';
+import { tier } from '../setup/tier.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
 const SCRIPT = 'integrations/github/test-adapter.sh';
@@ -49,6 +50,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
   });
 
   test('keeps its cache after an edit, and shares none within a matrix', async () => {
+    tier('slow');
     const shell = repository();
     const { caches } = await ran(shell);
     const edited = await ran(shell, { build: ': b' }, caches);

@@ -9,6 +9,7 @@ import { CORE } from '../../sim/index.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { wordsOf } from '../../apps/system/adapter/command.ts';
 import { executeTest } from '../../apps/system/execute.ts';
+import { tier } from '../setup/tier.ts';
 import { engineWith, failureOf, folderWith, hostIn, whitewater } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
 
@@ -75,6 +76,7 @@ test('a run in which everything was skipped does not pass', async () => {
 });
 
 test('an implementation that ends is a finding with its last output', async () => {
+  tier('slow');
   const { out, status } = await tested(['run', 'a.raft'], `${COMMAND} 1.2 4`);
   expect(status).toBe(1);
   expect(out).toContain('violated  quiet');
@@ -82,6 +84,7 @@ test('an implementation that ends is a finding with its last output', async () =
 });
 
 test('an adapter that does not work is a mistake in the command', async () => {
+  tier('slow');
   const folder = folderWith(FILES);
   const missing = await whitewater(folder, ['run', '--adapter', './none --fast']);
   expect(missing).toMatchObject({ status: 2, out: '' });
@@ -99,6 +102,7 @@ test('an adapter that does not work is a mistake in the command', async () => {
 });
 
 test('a ticket records the implementation, and another one causes a warning', async () => {
+  tier('slow');
   const ticket = '0.5.0:clients:1:ticks=5:on=still-raft-1.1';
   const refused = await whitewater(folderWith({}), ['replay', `${ticket}:0000`]);
   expect(refused.err).toMatchInlineSnapshot(`
@@ -162,6 +166,7 @@ test.each([
   [['run', 'd.raft'], 'd.raft:3: check 0.term is 9'],
   [['replay', '1.1', '--nodes', '1', '--ticks', '3'], '.plan.raft:'],
 ])('%j names a failure before it searches for the cause', async (words, place) => {
+  tier('slow');
   const host = hostIn(
     folderWith({ ...FILES, 'd.raft': 'cluster of 1\ntick 3\ncheck 0.term is 9' }),
   );

@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
+import { tier } from '../setup/tier.ts';
 import { runProcess } from './built-command.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 
@@ -37,6 +38,7 @@ test('a file outside the repository is named in the text', async () => {
 });
 
 test('there is none elsewhere, for a pass, or for a known finding', async () => {
+  tier('slow');
   expect(await annotations('run a,b.raft', null)).toEqual([]);
   expect(await annotations('run good.raft')).toEqual([]);
   const root = folderWith(FILES);

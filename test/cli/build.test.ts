@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { ADAPTERS } from '../../apps/system/engine-loader.ts';
+import { tier } from '../setup/tier.ts';
 import { buildsIn, builtProject, edit } from './built-project.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from './odd-library.ts';
 import { hostIn, until, whitewater } from './surroundings.ts';
@@ -16,6 +17,7 @@ beforeEach(() => useOddLibrary('no-entry'));
 
 describe('a command builds', () => {
   test('once, and says so only if a source has changed', async () => {
+    tier('slow');
     const folder = builtProject({ sources: ['src', '!src/*.md'] });
     await run(folder);
     for (const file of ['notes.md', 'node_modules/a.txt', '.raft.txt.swp'])
@@ -26,6 +28,7 @@ describe('a command builds', () => {
   });
 
   test('after it has touched the sources whose dates could hide a change', async () => {
+    tier('slow');
     const folder = builtProject();
     const source = join(folder, 'src/raft.txt');
     const isTouched = async (): Promise<boolean> => {
@@ -46,6 +49,7 @@ describe('a command builds', () => {
   });
 
   test('and warns while the product of a removed source is left', async () => {
+    tier('slow');
     const folder = builtProject({ sources: ['src'] });
     for (const file of ['src/index.ts', 'src/log/index.ts', 'out/index.js', 'out/log/index.js'])
       edit(folder, file, '');
@@ -60,6 +64,7 @@ describe('a command builds', () => {
   test.each(['stashed', 'generated'])(
     'twice, and then once, if a source is %s meanwhile',
     async (text) => {
+      tier('slow');
       const folder = builtProject();
       edit(folder, 'src/raft.txt', text);
       const { status, err } = await run(folder);
@@ -95,6 +100,7 @@ describe('a command builds', () => {
   });
 
   test('for other commands too, if they were started before the build', async () => {
+    tier('slow');
     const folder = builtProject();
     const startedMs = Date.now() - 1;
     const start = () => runCommandLine(RUN, { ...hostIn(folder), startedMs });
@@ -111,6 +117,7 @@ describe('a command builds', () => {
   });
 
   test('again after an edit during the build, which make would take for older', async () => {
+    tier('slow');
     const folder = builtProject();
     edit(folder, 'src/raft.txt', 'edited meanwhile');
     expect((await run(folder)).status).toBe(0);
@@ -122,6 +129,7 @@ describe('a command builds', () => {
   });
 
   test('again after an interruption, even for the sources of the last good build', async () => {
+    tier('slow');
     const folder = builtProject();
     await run(folder);
     edit(folder, 'src/raft.txt', 'endless');
@@ -177,6 +185,7 @@ describe('a failed build', () => {
   });
 
   test('shows the compiler’s output each time, and never starts the old program', async () => {
+    tier('slow');
     const folder = builtProject();
     await run(folder);
     edit(folder, 'src/raft.txt', 'wrong');

@@ -5,6 +5,8 @@ import { tier } from '../setup/tier.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
+tier('slow');
+
 const TOP_LINES = 12;
 const RUN = ['run', '--adapter', 'odd'];
 

@@ -5,6 +5,8 @@ import { folderWith, whitewater } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
 import { tier } from '../setup/tier.ts';
 
+tier('slow');
+
 const ADAPTER = new URL('../../adapters/javascript/', import.meta.url).href;
 
 /** The command of an adapter that is correct but for some lines before and after each answer. */

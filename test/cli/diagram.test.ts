@@ -8,6 +8,7 @@ import { packageVersion } from '../../apps/system/version.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const ELECTION =
   'test "an election"\ncluster of 2\nset 0.leaderTimeout to 0\ntick until one leader\n';
@@ -170,6 +171,7 @@ describe('whitewater diagram', () => {
   test.each(sampleOf(['mermaid', 'svg', 'plantuml'], 1))(
     '%s suggests a part of a long run that fits',
     async (format) => {
+      tier('slow');
       const words = ['long.raft', '--heartbeats', '--format', format];
       const { status, out, err } = await draw({ 'long.raft': LONG }, words);
       expect({ status, out }).toEqual({ status: 2, out: '' });

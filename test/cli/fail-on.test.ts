@@ -37,6 +37,7 @@ test.each([
 });
 
 test('a weaker finding warns, and the command of the summary makes it fail', async () => {
+  tier('slow');
   useOddLibrary('hides-vote', NEW);
   const { ww } = commandsIn({ 'a.raft': ELECTION, 'b.raft': ELECTION });
   const summary = objectsOf(await ww('run --adapter odd --json')).at(-1);

@@ -3,6 +3,7 @@
 import { chmodSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { tier } from '../setup/tier.ts';
 import { asNobody } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
@@ -102,6 +103,7 @@ describe('unreadable or misleading files', () => {
 
 describe('which tests run', () => {
   test('ignored files in a folder run only if they are named explicitly', async () => {
+    tier('slow');
     const folder = folderWith({
       'a.raft': GOOD,
       'bugs/b.raft': BAD,

@@ -43,6 +43,7 @@ describe('run --seeds', () => {
   });
 
   it('prints the shrunk test if it cannot be saved', async () => {
+    tier('slow');
     const folder = folderWith({
       'a.raft': 'cluster of 1\nno convergence\ncrash leader',
       'whitewater-out': '',

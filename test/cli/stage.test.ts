@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { tier } from '../setup/tier.ts';
 import { runProcess } from './built-command.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf } from './odd-library.ts';
@@ -42,6 +43,7 @@ test.each([
   ['elections', {}, 'cluster of 3\nclient a\neventually all has applied a within 100\n'],
   ['replication', { replicates: true }, RESTART],
 ])('a failure suggests the stage %s, with a command that passes', async (stage, youth, text) => {
+  tier('slow');
   useYoungRaft(youth);
   const { ww, summaryOf } = projectAt(undefined, { 'a.raft': text, 'b.raft': ELECTION });
   const command = `whitewater run . --stage ${stage}`;
@@ -104,6 +106,7 @@ test('a `stage` line is named too, and is skipped at an earlier stage', async ()
 });
 
 test('a saved failure and a replay id keep their stage', async () => {
+  tier('slow');
   useYoungRaft({ replicates: true, bug: 'commits-alone' });
   const { folder, ww, summaryOf } = projectAt('elections');
   const found = objectsOf(await ww(`${FUZZ} --runs 30 --bail --stage replication --json`));
@@ -127,6 +130,7 @@ test('a saved failure and a replay id keep their stage', async () => {
 });
 
 test('a failure that was found without a stage does not fail the suggested session', async () => {
+  tier('slow');
   useYoungRaft();
   const { folder, summaryOf } = projectAt();
   const { suggestedStage } = await summaryOf(`${FUZZ} --runs 1`);
@@ -136,6 +140,7 @@ test('a failure that was found without a stage does not fail the suggested sessi
 });
 
 test('a stage neither changes a list of known bugs nor calls one fixed', async () => {
+  tier('slow');
   useYoungRaft({ replicates: true });
   const { folder, ww, summaryOf } = projectAt(undefined, { 'a.raft': RESTART });
   await ww('run a.raft --no-cause --known known.json --update-known');
@@ -147,6 +152,7 @@ test('a stage neither changes a list of known bugs nor calls one fixed', async (
 });
 
 test('shards keep their stage, and merge only with the same', async () => {
+  tier('slow');
   useYoungRaft({ replicates: true });
   const { ww, summaryOf } = projectAt('elections');
   const session = `${FUZZ} --runs 4 --stage replication`;

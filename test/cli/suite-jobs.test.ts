@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { THREADS } from '../../apps/cli/fuzz/workers.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
+import { tier } from '../setup/tier.ts';
 import { type Before, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 
@@ -39,12 +40,14 @@ test.each([[[]], [['--seeds', '3..5']], [['--strict']]])('passes with %j', async
 });
 
 test('failures with their causes', async () => {
+  tier('slow');
   spyOnWorkers();
   const { status, out } = await withBoth([FILES[0], ...BUG, '--json']);
   expect([status, out.includes('"cause":')]).toEqual([1, true]);
 });
 
 test('a list is written, and verified by the threads', async () => {
+  tier('slow');
   const tasks = spyOnWorkers();
   const folder = folderWith({ 'own.raft': 'cluster of 1\ncheck 0.term is 9\n' });
   const known = [...BUG, '--known', 'k.json'];

@@ -52,6 +52,7 @@ test('it takes the options of run', async () => {
 });
 
 test('it leaves out the tests of the core', async () => {
+  tier('slow');
   const { out } = await whitewater(folderWith({}), ['suite', 'commit', '--json']);
   const names = objectsIn(out).map(({ scenario }) => scenario);
   expect(names).toContain('commit/figure-8.raft');
@@ -66,6 +67,7 @@ test('it takes one test, as a report names it', async () => {
 });
 
 test('it names what would unlock skipped tests, and a state that was not reached', async () => {
+  tier('slow');
   const { status, out } = await library('required-calls').suite('commit', 'requirements');
   expect(out).toMatchSnapshot();
   expect(status).toBe(0);
@@ -88,6 +90,7 @@ test.each([
 });
 
 test('it says what is fixed even if all chosen tests are skipped', async () => {
+  tier('slow');
   const { folder, suite } = library('required-calls');
   const alone = ['requirements/alone.raft', '--known', 'known.json'];
   await suite(...alone, '--update-known');
@@ -102,6 +105,7 @@ test('it says what is fixed even if all chosen tests are skipped', async () => {
 
 describe('a defect', () => {
   test('has its topic, its section and its level', async () => {
+    tier('slow');
     const { status, out } = await withBug().suite(...FIGURE_8);
     expect(out).toMatch(/^ {2}source +paper 5\.4\.2, Figure 8$/m);
     expect(lastLines(out, 4)).toMatchInlineSnapshot(`
@@ -124,6 +128,7 @@ describe('a defect', () => {
       1,
     ),
   )('is in the report for %s', async (reporter, pattern) => {
+    tier('slow');
     const { status, out } = await withBug().suite(...FIGURE_8, '--reporter', reporter);
     expect(out).toMatch(pattern);
     expect(status).toBe(1);

@@ -115,7 +115,10 @@ async function expectSameInColour(say: Say): Promise<void> {
 describe('colour does not change the text, and names cannot add lines', () => {
   test.each(sampleOf(COMMANDS, 11).map((words) => [words.join(' '), words] as const))(
     '%s',
-    (_line, words) => expectSameInColour((host) => runCommandLine(words, host)),
+    (_line, words) => {
+      tier('slow');
+      return expectSameInColour((host) => runCommandLine(words, host));
+    },
   );
 
   test('fuzz', () => {

@@ -12,6 +12,7 @@ import { collectFiles } from '../../apps/system/files/collect.ts';
 import { start } from './built-command.ts';
 import { type CapturedHost, folderWith, hostIn, until, whitewater } from './surroundings.ts';
 import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 async function run(
   host: CapturedHost,
@@ -41,6 +42,7 @@ const led = (out: string): string => /✗[\s\S]*reproduce/.exec(out)?.[0] ?? '';
 
 describe('a trace', () => {
   test('is written completely, before the line of its test', async () => {
+    tier('slow');
     const { status, out } = await run(hostIn(folderWith({ 'a.raft': LONG })), { trace: true });
     expect(status).toBe(0);
     const lines = out.split('\n');
@@ -77,6 +79,7 @@ describe('a trace', () => {
   });
 
   test('does not change the report of a failure', async () => {
+    tier('slow');
     const plain = await run(hostIn(folderWith({ 'a.raft': FAILS })), {});
     const traced = await run(hostIn(folderWith({ 'a.raft': FAILS })), { trace: true });
     expect(led(plain.out)).toContain('\n  tick ');

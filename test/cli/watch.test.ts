@@ -8,6 +8,7 @@ import { runCommandLine } from '../../apps/cli/program.ts';
 import { ADAPTERS } from '../../apps/system/engine-loader.ts';
 import { withSlashes } from '../../apps/system/files/port.ts';
 import { PROJECT_FILE } from '../../apps/system/project-file.ts';
+import { tier } from '../setup/tier.ts';
 import { buildsIn, builtProject, edit, PROJECT } from './built-project.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';
 import { folderWith, hostIn, until, whitewater } from './surroundings.ts';
@@ -39,6 +40,7 @@ function watching(folder: string, ...words: string[]) {
 const adapters = (): unknown[] => vi.spyOn(ADAPTERS, 'open').mock.calls.map(([one]) => one.adapter);
 
 test('it builds and starts the adapter again for an edited, a new and a deleted source', async () => {
+  tier('slow');
   const folder = builtProject();
   const { next } = watching(folder, 'run');
   await next();
@@ -93,6 +95,7 @@ test('it ends with the reason if the system has no watchers left', async () => {
 });
 
 test('it waits after a failed build, also the first', async () => {
+  tier('slow');
   const folder = builtProject();
   edit(folder, 'src/raft.txt', 'wrong');
   const { next } = watching(
@@ -153,6 +156,7 @@ test('the last failures run first, until they pass', async () => {
 });
 
 test('every verdict comes before the search for causes, which an edit cancels', async () => {
+  tier('slow');
   // Each of these lines is a suspect, so the search needs thousands of turns of the event loop.
   const suspects = 'crash 0\nrestart 0\ntick 50\n'.repeat(30);
   const folder = builtProject({ build: undefined });

@@ -4,6 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { type Message, MESSAGE_KINDS, messageText, readMessage } from '../../core/index.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
+
+tier('slow');
 
 /** Messages of every kind, as scenarios send them, a few hundred of each at most. */
 const messages = messagesOf(

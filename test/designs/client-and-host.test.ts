@@ -67,6 +67,7 @@ function polls(target: number, hops: number, when: Call['call']): Habit {
 }
 
 test('votes that may come after the deadline of an RPC excuse a stall, but only if a fast disk ends it', async () => {
+  tier('slow');
   const endWith = async (ticks: number, deadline: number) => {
     const create = await edited('blocking+rpc', [
       ['switches.ts', 'RPC_TIMEOUT = 2', 'RPC_TIMEOUT = 1'],
@@ -172,6 +173,7 @@ describe('a request without an answer', () => {
   });
 
   test('is an outcome after the recovery', () => {
+    tier('slow');
     const { finding, evidence } = run(READ, keepsRead, [], { failOn: 'outcome' }).failure ?? {};
     expect([finding?.rule, evidence]).toEqual(['unanswered-read', 'outcome']);
   });
@@ -193,6 +195,7 @@ describe('a node that stops', () => {
   });
 
   test('counts as rejecting clients after its removal, but a crashed node does not', () => {
+    tier('slow');
     const asks = 'expect error not-leader: client 1 sends a to 2 without redirects';
     const endAfter = (lines: string) =>
       endOf(
@@ -257,6 +260,7 @@ describe('a removed leader that forgets its commit index, and is the first to ti
   });
 
   test('stalls in an older edition, and the report names the host', async () => {
+    tier('slow');
     const { failure } = await outcomeIn('0.8');
     expect(failure?.reasons?.[0][0]).toMatchObject({ code: 'stopped-again', nodes: [0] });
   });

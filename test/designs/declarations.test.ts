@@ -11,6 +11,7 @@ import { HelloAnswerSchema } from '../../sim/protocol/messages.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { answering } from '../protocol/mistakes.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 type Value = string | number | boolean | undefined;
 
@@ -109,6 +110,7 @@ test.each([
 });
 
 test('the order of keys means nothing', () => {
+  tier('slow');
   let answers = 0;
   const reversed = <T extends object>(value: T): T =>
     Object.fromEntries(Object.entries(value).reverse()) as T;

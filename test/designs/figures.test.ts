@@ -6,6 +6,7 @@ import { createDesign } from '../../tools/designs/designs.ts';
 import { failureLine, runSuite, suiteTests } from '../../tools/designs/suite.ts';
 import { loadBug, plantBug, plantInCore } from '../../tools/planting/index.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
+import { tier } from '../setup/tier.ts';
 import { planted } from './planted.ts';
 
 const figures = suiteTests(/figure-[78](-e)?\.raft/);
@@ -15,6 +16,7 @@ const bug = loadBug('fixtures/bugs/commit-old-term-by-count');
 test.each(['required-calls', 'like-hashicorp', 'like-openraft', 'like-microraft'])(
   'the figures pass on %s',
   (design) => {
+    tier('slow');
     const results = runSuite(() => createDesign(design), figures);
     expect(results.map((result) => failureLine(result) ?? result.verdict)).toEqual(
       Array(3).fill('passed'),

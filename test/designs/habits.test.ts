@@ -9,6 +9,7 @@ import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/inde
 import type { Switch } from '../../tools/designs/raft/index.ts';
 import { failedConformanceChecks, randomRun } from '../../tools/designs/trial.ts';
 import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import {
   changing,
   type Habit,
@@ -174,6 +175,7 @@ describe('a disk thread', () => {
   });
 
   test('a crash may come between a snapshot and the reset of the log', () => {
+    tier('slow');
     const starts: string[] = [];
     const watch: Habit = (inner, { snapshot, entries }) => {
       if (snapshot) starts.push(`${snapshot.term} ${entries.at(-1)?.term ?? 0}`);
@@ -212,6 +214,7 @@ describe('a disk thread', () => {
   });
 
   test('passes `check-adapter`', () => {
+    tier('slow');
     expect(failedConformanceChecks(() => libraryWith([hasDiskThread]))).toEqual([]);
   });
 

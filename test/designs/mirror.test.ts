@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { outcomeOf } from '../checks/case.ts';
 import { atTick, bootstraps, stopping } from '../checks/exemptions/protocol.ts';
 import { runTrial, type Trial } from '../checks/exemptions/trial.ts';
+import { tier } from '../setup/tier.ts';
 import { changing, type Habit, libraryWith } from './habits.ts';
 
 /**
@@ -68,6 +69,7 @@ describe('a snapshot', () => {
 });
 
 test('a key that the check has no model of hides no stale read of another key', async () => {
+  tier('slow');
   const readsAtOnce = changing((output, call) => {
     if (call.call === 'read') output.reads = [{ request: call.request, index: 1 }];
   });

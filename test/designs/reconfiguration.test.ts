@@ -7,7 +7,10 @@ import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { failureLine, runSuite, suiteTests } from '../../tools/designs/suite.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { edited } from './planted.ts';
+
+tier('slow');
 
 /** Each requirement, and the test of it that needs no more than changes of one voter. */
 const REQUIRED = {

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { createDesign } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { failedConformanceChecks } from '../../tools/designs/trial.ts';
+import { tier } from '../setup/tier.ts';
 import { planted } from './planted.ts';
 import { runText } from './run-text.ts';
 
@@ -44,6 +45,7 @@ function waitsForContact(): Answerer {
 }
 
 test('`check-adapter` lets a leader refuse commands until it has heard from its followers', () => {
+  tier('slow');
   expect(failedConformanceChecks(waitsForContact)).toEqual([]);
 });
 

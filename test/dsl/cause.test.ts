@@ -16,6 +16,7 @@ import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import { BUGS, cleanTwin, scenarioOf } from '../bugs/planted.ts';
 import { parse, run } from './helpers.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const CAUSES = join(import.meta.dirname, '../../fixtures/causes');
 const ELECTED = 'cluster of 3\ncampaign 0\nsettle\n';
@@ -32,6 +33,7 @@ describe.each(readdirSync(CAUSES))('%s', (file) => {
     .split(/^(?=test )/m)
     .slice(1);
   test.each(sampleOf(texts, 1).map((text) => [text.split('\n')[0], text]))('%s', (_name, text) => {
+    tier('slow');
     const lines = text.split('\n');
     const marked = lines.flatMap((line, at) => (line.endsWith('# cause') ? at + 1 : []));
     const cause = causeOf(text);
@@ -66,6 +68,7 @@ test('the steps lead from the line to the failure, and repeated events are count
 });
 
 test('a leader of an old term is named as such', () => {
+  tier('slow');
   const text = `cluster of 3 with checkQuorum off, preVote off\ncampaign 0\nsettle\nisolate 0
     tick until 1.state is leader or 2.state is leader\ncrash leader\nheal\nclient foo\ntick 2\ncheck 0 has committed foo`;
   expect(causeOf(text).sentence).toMatchInlineSnapshot(
@@ -81,6 +84,7 @@ test('a refusal names its own line, and the operation that was in the way', () =
 });
 
 test('a search that runs out of budget says what it has not tried, and blames no line', () => {
+  tier('slow');
   const text = `${ELECTED}duplicate 5%\nclient a\nclient b\neventually leader.term is 9`;
   const cause = causeOf(text, { budget: 4_000 });
   expect(cause.sentence).toMatchInlineSnapshot(
@@ -119,6 +123,7 @@ describe('with a planted bug', () => {
   };
 
   test('the first wrong decision is named', async () => {
+    tier('slow');
     const divergence = (await plantedCause('up-to-date-uses-wrong-term'))?.reference?.divergence;
     expect(divergence?.failing).toMatchInlineSnapshot(`"n0 votes for n2 in term 2"`);
     expect(divergence?.passing).toMatchInlineSnapshot(
@@ -127,6 +132,7 @@ describe('with a planted bug', () => {
   });
 
   test('the steps to a wrong answer end with that answer', async () => {
+    tier('slow');
     const cause = await plantedCause('uncommitted-visible');
     expect(cause?.steps.at(-1)?.text).toMatchInlineSnapshot(
       `"n0 answers c2.1: the value is 1 as of entry 1"`,

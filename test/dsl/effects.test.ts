@@ -8,6 +8,7 @@ import { runScenario, type ScenarioOptions } from '../../index.ts';
 import { faults } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
+import { tier } from '../setup/tier.ts';
 import { parse } from './helpers.ts';
 
 const LED = 'cluster of 3; elect 0; client a; tick until all has applied a';
@@ -112,6 +113,7 @@ test.each([
 });
 
 test('a load says that it overwrites a key of the test', () => {
+  tier('slow');
   const load = 'keep 3 clients busy';
   const using = (key: string) =>
     run('0.9', `${load}; client 1 writes ${key} = 5; tick 20; client 1 reads ${key} expecting 5`);

@@ -14,6 +14,7 @@ describe('garbage', () => {
   });
 
   it('made of damaged files is refused or runs', () => {
+    tier('slow');
     let ran = 0;
     for (let seed = 0; seed < 20; seed += 1) ran += exercise(mutation(seed), `mutation ${seed}`);
     expect(ran).toBeGreaterThan(3);
@@ -55,6 +56,7 @@ describe('huge input', () => {
   });
 
   it('with many blocks, definitions and tests is read in time', () => {
+    tier('slow');
     const many = sweep(20_000, 1_000);
     expect(within(`cluster of 3\n${'repeat 1 times\n'.repeat(5 * many)}`)[0]).toContain('no `end`');
     expect(within('define a\nend\ncluster of 1\n'.repeat(many))).toEqual([]);

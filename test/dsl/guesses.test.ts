@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { fateOfLine, GUESSED_LINES } from './guessed-lines.ts';
 import { fateOf } from './guesses.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const FOLDER = 'fixtures/guesses';
 
@@ -14,6 +15,7 @@ it.each(
     1,
   ),
 )('%s', async (round) => {
+  tier('slow');
   const fates = readdirSync(`${FOLDER}/${round}`)
     .filter((name) => name.endsWith('.raft'))
     .map((name) => `${name}: ${fateOf(readFileSync(`${FOLDER}/${round}/${name}`, 'utf8'))}\n`);

@@ -8,6 +8,7 @@ import { checkConformance } from '../../sim/protocol/conformance/index.ts';
 import { canLeave } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { answerer, coreAdapter } from '../protocol/core-adapter.ts';
+import { tier } from '../setup/tier.ts';
 import { NO_FILES, run } from './helpers.ts';
 
 const LED = 'cluster of 3\nelect 0\nclient a\ntick until all has applied a\n';
@@ -191,6 +192,7 @@ describe('settings', () => {
   });
 
   test('vary in random runs of edition 0.6 only, and are in their recordings', () => {
+    tier('slow');
     const { raft } = twisted({ settings });
     const runsOf = (edition: '0.5' | '0.6') =>
       ['1', '2', '3', '4', '5', '6'].map((seed) => {

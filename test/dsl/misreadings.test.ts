@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { createCluster, runScenario } from '../../index.ts';
+import { tier } from '../setup/tier.ts';
 import { parse, problems } from './helpers.ts';
 import { filled } from './wording-families.ts';
 import { fixed } from './wordings.ts';
@@ -36,6 +37,7 @@ it.each([
   ['check 0.preVote is not true', '_', false],
   ['check 2 is follower for 9 ticks', 'after 5 ticks: crash 2; after 5 ticks: restart 2; _', false],
 ])('`%s` in `%s`', (words, scenario, isTrue) => {
+  tier('slow');
   const old = runScenario(filled(scenario, words, '0.9').text);
   expect(old.tests.map(({ verdict }) => verdict)).toEqual([isTrue ? 'failed' : 'passed']);
   expect(old.report).toContain('this line is read as');

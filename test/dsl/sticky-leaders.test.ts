@@ -5,6 +5,7 @@ import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 import type { ExcludableFault } from '../../sim/index.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { edited } from '../designs/planted.ts';
+import { tier } from '../setup/tier.ts';
 
 const TAKEOVER = 'elect 0; tick 5; crash 2; elect 1';
 /** It has stickiness without check-quorum, so silence does not end a leader's term. */
@@ -41,12 +42,14 @@ test.each([
   ['model', '', ['crashes']],
   ['stage', 'stage elections; ', []],
 ] as const)('a Raft whose %s has no restarts is not restarted', (_, stage, excludes) => {
+  tier('slow');
   const lines = `${stage}cluster of 3 with preVote on; ${TAKEOVER}`;
   const { failure } = run('0.9', lines, sticky([...excludes]));
   expect(failure?.why).toContainEqual(expect.stringContaining('nor restart it'));
 });
 
 test('only edition 0.9 deposes it within a bound, or in a recorded run', () => {
+  tier('slow');
   const lines = `cluster of 3 with preVote off; ${TAKEOVER}`;
   const verdicts = (text: string) => ['0.8', '0.9'].map((one) => run(one, text, sticky()).verdict);
   expect(verdicts(`${lines} within 5 timeouts`)).toEqual(['failed', 'passed']);

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { runScenario, type ScenarioOptions } from '../../index.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const LED = 'cluster of 3 with 1 learners; campaign 0; settle';
 
@@ -137,6 +138,7 @@ describe('a doubt', () => {
       2,
     ),
   )('of kind %s is found by reruns: %s', (kind, text) => {
+    tier('slow');
     const [statement, lines] = marked(text);
     expect(run(lines).doubts).toBeUndefined();
     expect(run(lines, { strict: true })).toMatchObject({

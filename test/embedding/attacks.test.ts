@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Answer, Applied, Ask } from '../../core/client/index.ts';
 import * as core from '../../core/index.ts';
+import { tier } from '../setup/tier.ts';
 import {
   DEEP,
   exchange,
@@ -62,6 +63,7 @@ describe('a server', () => {
   });
 
   it('keeps its folder while it is paused, but not after it is killed', async () => {
+    tier('slow');
     server.child.kill('SIGSTOP');
     expect((await start(0, folder)).output).toContain(
       'n0 does not start: another process is using',

@@ -9,6 +9,7 @@ import type { RaftFactory } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
+import { tier } from '../setup/tier.ts';
 import { failed, judge } from './failing-runs.ts';
 
 /** The reasons for the failure of some lines, which the oracle must agree with. */
@@ -119,6 +120,7 @@ test('a trace has no hints, sizes or reasons that an adapter does not give', () 
 });
 
 test('the replay of a ticket has steps and a cause, in the lines of a file that it saves', async () => {
+  tier('slow');
   const folder = folderWith({});
   const ticket = ticketOf('0.5.0', { seed: '1.2', profile: 'network', overrides: { ticks: 40 } });
   const { out } = await whitewater(folder, [

@@ -40,6 +40,7 @@ describe('a search', () => {
       1,
     ),
   )('counts the same over the core and over whole worlds: %s', (text) => {
+    tier('slow');
     const [core, worlds] = bothWays(text);
     expect(worlds.over).toBe('whole worlds');
     expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted', abandoned: 0 });
@@ -82,6 +83,7 @@ describe('a search', () => {
   });
 
   it('lets a partition strike while a line settles', () => {
+    tier('slow');
     const text = `${PLAIN}; never 0.commitIndex is 1 and 1.votedFor is 0 and 1.lastIndex is 0; explore 1 term, 1 partition`;
     expect(explored(text).search.finding).toEqual([
       'campaign 0',
@@ -122,6 +124,7 @@ describe('a search', () => {
   });
 
   it('works behind an adapter, which does not keep the nodes of every state', () => {
+    tier('slow');
     const raft = new Adapter(() => connectionTo(createAdapter));
     expect(explored(TWO_LEADERS, { raft }).search).toMatchObject({ status: 'found', depth: 3 });
     const { search, result } = explored(`${PLAIN}; explore 1 term, 1 command, 1 crash`, { raft });
@@ -152,6 +155,7 @@ describe('a search', () => {
 
 describe('the command', () => {
   it('saves a finding that `run` repeats', async () => {
+    tier('slow');
     const folder = folderWith({ 'a.raft': TWO_LEADERS.replaceAll('; ', '\n') });
     const { status, out } = await whitewater(folder, ['explore', 'a.raft', '--json']);
     const found = JSON.parse(out) as { file: string; hash: string };
@@ -192,6 +196,7 @@ describe('the command', () => {
   });
 
   it('says what it has covered when it is interrupted', async () => {
+    tier('slow');
     const host = hostIn(folderWith({}));
     const ending = runCommandLine(['explore', '--scope', '3 terms, 2 commands, partitions'], host);
     await until(() => host.out.text().includes('Searching'));

@@ -5,6 +5,7 @@ import { parseFile, printStatements, runTest, TestRun } from '../../dsl/index.ts
 import { createRandomPort } from '../../fuzz/index.ts';
 import { HOST_EVENT_KINDS, type Packet } from '../../sim/index.ts';
 import { NO_FILES } from '../dsl/helpers.ts';
+import { tier } from '../setup/tier.ts';
 
 function testOf(...lines: string[]) {
   const { tests, diagnostics } = parseFile('aimed.raft', lines.join('\n'), NO_FILES);
@@ -63,6 +64,7 @@ describe('aimed faults', () => {
   const SEEDS = [1, 2, 3, 4];
 
   it('are recorded as `when` lines that repeat the run', () => {
+    tier('slow');
     const events = SEEDS.flatMap((seed) => {
       const run = start('aimed-faults, crossed-operations', 400, seed);
       const lines = finish(run);
@@ -74,6 +76,7 @@ describe('aimed faults', () => {
   });
 
   it('go on alike in a copy that is made during a wait', () => {
+    tier('slow');
     const run = start('aimed-faults', 300, 1);
     const copies = [30, 7, 31, 13].map((ticks) => (run.advance(ticks), run.copy()));
     const lines = finish(run);
@@ -83,6 +86,7 @@ describe('aimed faults', () => {
 
 describe('overdue messages', () => {
   it('arrive more than two timeouts after later ones on their link', () => {
+    tier('slow');
     const run = start('overdue-messages', 1_500, 1);
     const { world } = run.scope;
     const arrivals: { packet: Packet; tick: number }[] = [];

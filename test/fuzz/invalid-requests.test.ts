@@ -6,6 +6,9 @@ import { avoidsInvalidRequests, validPartOf } from '../../fuzz/generate/invalid-
 import { RandomRun } from '../../fuzz/index.ts';
 import { type EditionName, EDITIONS, followsInvalidRequest, type World } from '../../sim/index.ts';
 import { parse } from '../dsl/helpers.ts';
+import { tier } from '../setup/tier.ts';
+
+tier('slow');
 
 function worldAfter(lines: string): World {
   const run = new TestRun(parse(lines.replaceAll('; ', '\n')).tests[0], { open: true });

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { parseFile, TestRun } from '../../dsl/index.ts';
 import { editedScenarios, type Neighbour, relatedRuns, SurveyRun } from '../../fuzz/index.ts';
 import { CORE } from '../../sim/index.ts';
+import { tier } from '../setup/tier.ts';
 
 const SCENARIO = 'cluster of 3\nelect 0\ncrash 2\nremove 1\ntick 8\nrestart 2\ntick 5\n';
 
@@ -18,6 +19,7 @@ function first(count: number, sequence: typeof editedScenarios, about = CORE.abo
 }
 
 test('the edits of a scenario all differ, are the same each time, and include each kind of sibling', () => {
+  tier('slow');
   const texts = first(120, editedScenarios);
   expect(new Set(texts).size).toBe(120);
   expect(first(20, editedScenarios)).toEqual(texts.slice(0, 20));

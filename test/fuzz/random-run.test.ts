@@ -14,6 +14,7 @@ import { createRandomPort, RandomRun, type RunSpec, specText } from '../../fuzz/
 import type { RunOptions } from '../../dsl/index.ts';
 import { NO_FILES } from '../dsl/helpers.ts';
 import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 function specOf(seed: string, more: Partial<RunSpec> = {}): RunSpec {
   return { seed, profile: 'everything', overrides: {}, ...more };
@@ -147,6 +148,7 @@ describe('run random in a scenario', () => {
   });
 
   it.each(RANDOM_FAULTS)('runs with %s alone', (name) => {
+    tier('slow');
     const text = `cluster of 3\nset snapshot.every to 4\nrun random ${sweep(150, 40)} ticks with ${name}`;
     const { tests } = parseFile('kind.raft', text, NO_FILES);
     const result = runTest(tests[0], { random: createRandomPort() });

@@ -130,6 +130,7 @@ describe('a random run', async () => {
   });
 
   it('has a result that fails at any time', () => {
+    tier('slow');
     const shrinker = new Shrinker(engine, RANDOM_RUN, options);
     let statements = statementsOf(RANDOM_RUN).length;
     for (let round = 0; round < sweep(12, 4); round += 1) {
@@ -291,6 +292,7 @@ check 2.term is 50
   );
 
   it('keeps the seed if it needs one', () => {
+    tier('slow');
     const text =
       'cluster of 5\ntick until 3.state is leader within 30\ntick 5\ncheck 3.term is 2\n';
     const fails = sweep(['1', '2', '3'], ['1']).map((seed) => {

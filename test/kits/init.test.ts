@@ -10,6 +10,7 @@ import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { workflowIn } from '../install/runner.ts';
 import { afterStep } from '../install/steps.ts';
 import { lastLines } from '../excerpts.ts';
+import { tier } from '../setup/tier.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -77,6 +78,7 @@ test('without a language, it writes a first test that passes, and never replaces
 });
 
 test('the project for TypeScript has an adapter that passes its first test without a build', async () => {
+  tier('slow');
   const folder = folderWith({});
   expect((await whitewater(folder, ['init', 'TS', '.'])).status).toBe(0);
   const adapter = ['--adapter', `node ${folder}/main.mjs`];

@@ -6,6 +6,7 @@ import { parseFile } from '../../dsl/index.ts';
 import { lossOf, type Outcome } from '../../tools/mutants/catches.ts';
 import { loadMutant } from '../../tools/mutants/mutant.ts';
 import { testOf } from '../../tools/mutants/replay.ts';
+import { tier } from '../setup/tier.ts';
 
 const BUGS = globSync('fixtures/mutants/*/*.json').map(loadMutant);
 const CATCHES = BUGS.flatMap(({ caught }) => caught ?? []);
@@ -29,6 +30,7 @@ test('a bug without a scenario is declared as never caught', () => {
 });
 
 test('each catch names one test, and each scenario has a bug', () => {
+  tier('slow');
   const tests = CATCHES.map((caught) => testOf(caught, { parseFile }, process.cwd()));
   expect(tests.filter((one) => typeof one === 'string')).toEqual([]);
   const used = CATCHES.map(({ scenario }) => scenario);

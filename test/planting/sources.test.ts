@@ -10,6 +10,7 @@ import {
 } from '../../tools/planting/index.ts';
 import * as dsl from '../../dsl/index.ts';
 import * as fuzz from '../../fuzz/index.ts';
+import { tier } from '../setup/tier.ts';
 
 // The same as in planting.test.ts, on the sources that ship. What is edited here is the name of a
 // property, which the language looks up in sim/: the least code that shows whose sources run.
@@ -48,6 +49,7 @@ test('the clean engine has the exports of dsl/index.ts and fuzz/index.ts, but it
 });
 
 test('two bugs affect neither each other nor the clean engine', async () => {
+  tier('slow');
   const [one, other, clean] = await Promise.all([
     plantBug(rename('election safety', 'election harmony')),
     plantBug(rename('log matching', 'log harmony')),

@@ -9,6 +9,7 @@ import { accept, outcomesOf } from '../../tools/released/corpus.ts';
 import { contentsOf } from '../../tools/released/junit.ts';
 import { compareSignatures } from '../../tools/released/signatures.ts';
 import { type Observed, Workspace } from '../../tools/released/workspace.ts';
+import { tier } from '../setup/tier.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -44,6 +45,7 @@ function packageOf(column: number): string {
 }
 
 test('signatures that no longer fit are breaks, and additions are not', () => {
+  tier('slow');
   const breaks = [...compareSignatures(packageOf(0), packageOf(1))].filter(
     ([, is]) => is !== 'kept',
   );

@@ -10,6 +10,7 @@ import { ADAPTER_RULE, RULES } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { withoutThreads } from '../cli/fuzz/local-workers.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { tier } from '../setup/tier.ts';
 import { answerer } from './core-adapter.ts';
 
 const FRAMES = [{ function: 'check', file: 'src/machine.go', line: 7 }];
@@ -144,6 +145,7 @@ test.each([
   ['run', 'a.raft'],
   ['fuzz', '--runs', '1', '--ticks', '20', '--jobs', '1', '--no-shrink'],
 ])('`%s` says that a misspelt waiver was never used', async (...words) => {
+  tier('slow');
   withoutThreads();
   const waivers = ['adapter-keeps-few', 'adapter-keep-few'].flatMap((rule) => ['--waive', rule]);
   const { status, out } = await project().type(...words, ...waivers);
@@ -163,6 +165,7 @@ test.each([
 });
 
 test('a failure shrinks to its call, with the lowest number that fails', async () => {
+  tier('slow');
   const { folder, type } = project();
   await type('shrink', 'a.raft');
   const text = readFileSync(join(folder, 'a.shrunk.raft'), 'utf8');
@@ -170,6 +173,7 @@ test('a failure shrinks to its call, with the lowest number that fails', async (
 });
 
 test('`fuzz` finds it by a call, and a shard can hold its waiver', async () => {
+  tier('slow');
   const { folder, type } = project();
   const fuzz = ['fuzz', '--jobs', '1', '--ticks', '40', '--no-shrink', '--no-cause'];
   const found = await type(...fuzz, '--runs', '50', '--bail');

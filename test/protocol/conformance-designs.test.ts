@@ -15,6 +15,7 @@ import {
 import type { AdapterMessage, Status } from '../../sim/protocol/messages.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { type Answer, answering, type Mistake, starting } from './mistakes.ts';
 
 type Reports = NonNullable<HelloAnswer['reports']>;
@@ -186,6 +187,7 @@ const pulling: Mistake = (answer) => {
 };
 
 test('a library whose followers pull', () => {
+  tier('slow');
   const results = resultsOf('always-pre-vote', [pulling], 'rpcTimeout');
   expect(results).toMatchObject([{ outcome: 'passed' }]);
 });
@@ -211,6 +213,7 @@ test('the planted fault is noticed if members count only once they are committed
 });
 
 test('a step that many checks need fails only the first of them', () => {
+  tier('slow');
   const appliesNothing = answering((output) => delete output.committed);
   const [first, ...others] = resultsOf('no-no-op', [appliesNothing]).filter(
     ({ required, waitsFor }) => waitsFor ?? required.startsWith('this check needs'),

@@ -6,6 +6,7 @@ import type { AdapterOutput, Call, TickAnswer } from '../../sim/protocol/index.t
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import { type Answer, answering, failuresOf, type Mistake, starting } from './mistakes.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 let starts = 0;
 
@@ -143,6 +144,7 @@ function keepingStateMachine(answer: Answer): Answer {
 }
 
 test('a correct adapter passes', () => {
+  tier('slow');
   expect(failuresOf(createAdapter)).toEqual([]);
 });
 

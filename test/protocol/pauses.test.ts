@@ -6,6 +6,7 @@ import { pauseScenario, RandomRun } from '../../fuzz/index.ts';
 import type { EditionName } from '../../sim/index.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
+import { tier } from '../setup/tier.ts';
 
 const PLACES = [
   { name: 'Start/1', where: 'raft.go:70' },
@@ -102,6 +103,7 @@ test('a command that waits in a paused goroutine is not unanswered', () => {
 });
 
 test('random runs pause goroutines only from edition 0.8 on, and only with places', () => {
+  tier('slow');
   const pauses = (edition: EditionName, hello?: object): boolean => {
     const { calls, raft } = adapterWith(hello);
     for (const seed of '123456') {

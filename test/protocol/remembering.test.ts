@@ -14,6 +14,8 @@ import type { Answer } from './mistakes.ts';
 import { sweep } from '../setup/sweep.ts';
 import { tier } from '../setup/tier.ts';
 
+tier('slow');
+
 /** An adapter that passes for a process, in which each answer has so many characters. */
 function distant(create: () => Answer, length = 100) {
   const made: Call[] = [];

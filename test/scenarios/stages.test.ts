@@ -20,6 +20,7 @@ import { Abilities, checkConformance, connectionTo } from '../../sim/protocol/in
 import { CAPABILITIES as DECLARABLE } from '../../sim/protocol/schema/hello.ts';
 import { type Youth, youngAnswerer, youngRaft } from '../cli/young-raft.ts';
 import { partialAdapter } from '../protocol/partial-adapter.ts';
+import { tier } from '../setup/tier.ts';
 import { scenarios } from './scenarios.ts';
 
 const SUITE = scenarios.flatMap(({ tests }) => tests).filter(isInSuite);
@@ -40,6 +41,7 @@ function inSuite(test: TestCase, stage: Stage, raft: RaftFactory): TestResult {
 
 describe('the suite', () => {
   it('has at least 20 tests for a Raft that only elects, and reports only its status', () => {
+    tier('slow');
     const raft = youngRaft();
     const results = SUITE.map((test) => inSuite(test, 'elections', raft));
     expect(results.filter(({ failure }) => failure).map(({ test }) => test)).toEqual([]);
@@ -58,6 +60,7 @@ describe('the suite', () => {
     ['elections', 'obeys-old-leaders', 'a follower ignores the leader of an earlier term'],
     ['elections', 'campaigns-once', 'a candidate tries again after its requests are lost'],
   ] as const)('at the stage %s, fails with the bug %s', (stage, bug, name) => {
+    tier('slow');
     const test = SUITE.find((one) => one.name === name)!;
     expect(inSuite(test, stage, youngRaft({ bug })).failure).toBeDefined();
   });
@@ -76,6 +79,7 @@ describe('random runs', () => {
   const BEYOND = { elections: [LATER, DISK, /^(client|keep) /m], replication: [LATER, DISK] };
 
   it.each(STAGES)('stay within the stage %s', (stage) => {
+    tier('slow');
     const plans = Array.from({ length: 12 }, (_, index) => {
       const run = runOf(index, stage);
       expect(run.result().verdict).toBe('passed');
@@ -99,6 +103,7 @@ describe('random runs', () => {
     ['replication', { replicates: true, bug: 'ignores-logs' }],
     ['persistence', { replicates: true }],
   ] as const)('at the stage %s, fail with %o', (stage, youth) => {
+    tier('slow');
     const raft = youngRaft(youth);
     const indexes = Array.from({ length: 60 }, (_, index) => index);
     expect(indexes.some((index) => runOf(index, stage, raft).result().failure)).toBe(true);

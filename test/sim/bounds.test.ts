@@ -182,6 +182,7 @@ describe('in edition 0.6', () => {
   });
 
   it('a program may propose any number of entries at once', () => {
+    tier('slow');
     const world = new World({ nodes: 1, seed: '1', edition: '0.6' });
     while (world.leader() === undefined) world.tick();
     const leader = world.leader()!;

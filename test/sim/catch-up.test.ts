@@ -7,6 +7,7 @@ import { CORE, type Report } from '../../sim/index.ts';
 import { instead, LED, misreads } from '../checks/bugs.ts';
 import { type Case, outcomeOf, runCase } from '../checks/case.ts';
 import { CASES } from '../checks/cases/index.ts';
+import { tier } from '../setup/tier.ts';
 
 const STALL = CASES['idle-member-behind'];
 
@@ -83,6 +84,7 @@ describe('a follower that blocks on one write after another', () => {
   });
 
   it('fails if its log does not grow', () => {
+    tier('slow');
     expect(storing(0).verdict).toBe('stalled');
   });
 });

@@ -49,6 +49,7 @@ describe('recording coverage', () => {
   });
 
   it('continues independently in a copy of the world', () => {
+    tier('slow');
     const seed = 'storm-2';
     const world = runStorm(seed, 200, { coverage: true });
     const before = coverageOf(world).toJSON();

@@ -16,6 +16,7 @@ import {
   World,
 } from '../../sim/index.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 /** A vote-response that changes nothing, with a term that identifies it. */
 function packet(term: number, from = 0, to = 1): Packet {
@@ -256,6 +257,7 @@ describe('all link faults together', () => {
   it.each(sampleOf(['1', '2', '3', '4', '5', '6'], 1))(
     'cause no violation with seed %s, and a copy and a traced world have the same hash',
     (seed) => {
+      tier('slow');
       const world = new World({ nodes: 5, seed });
       const traced = new World({ nodes: 5, seed, trace: true });
       for (let count = 0; count < 300; count++) stormTick(world);

@@ -5,10 +5,12 @@ import { oddScenario } from '../../tools/false-alarms/odd-settings.ts';
 import { oddRun } from '../../tools/false-alarms/sweep.ts';
 import { run, runWithBrokenTimers } from '../dsl/helpers.ts';
 import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const NUMBERS = Array.from({ length: sweep(60, 8) }, (_, offset) => offset + 1);
 
 it('a healthy cluster passes with any settings', () => {
+  tier('slow');
   expect(NUMBERS.map(oddRun).filter(({ alarm }) => alarm !== null)).toEqual([]);
 });
 
@@ -50,6 +52,7 @@ it.each([
     'cluster of 3 with snapshotChunk 1; set client.timeout to 5000; set snapshot.every to 1; isolate 0; repeat 400 times; client 1 writes x = 5; end; tick 60',
   ],
 ])('convergence is checked and holds if %s', (_, statements) => {
+  tier('slow');
   const { verdict, gaps = [] } = run(statements.replaceAll('; ', '\n'));
   expect(verdict).toBe('passed');
   expect(gaps.filter(({ code }) => code.startsWith('convergence'))).toEqual([]);

@@ -3,6 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
+import { tier } from '../setup/tier.ts';
 
 function run(text: string): TestResult {
   const { tests, diagnostics } = parseFile('here', text, { read: () => undefined });
@@ -87,6 +88,7 @@ describe('not checked, because', () => {
       ].join('\n'),
     ],
   ])('%s', (_name, text) => {
+    tier('slow');
     const result = run(text);
     expect(result.verdict).toBe('passed');
     expect(result.notes).toMatchSnapshot();

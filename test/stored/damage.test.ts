@@ -69,6 +69,7 @@ test.each([1, 2])('a damaged campaign of format %d is refused, and kept', async 
 });
 
 test('a damaged saved failure never counts as fixed, and is kept', async () => {
+  tier('slow');
   const whole = sealed(
     'edition 0.6\nplan\ncluster of 3\ntick 30\ncrash 0\ncrash 1\ntick 50\ncheck one leader\n',
   );

@@ -20,6 +20,7 @@ import {
   TextDiagram,
   textLegend,
 } from '../../sim/view/index.ts';
+import { tier } from '../setup/tier.ts';
 
 const ALL: DiagramWindow = { from: 0, to: Infinity };
 
@@ -389,6 +390,7 @@ describe('SVG', () => {
   );
 
   test('everything is inside the picture, and no two notes of a lane overlap', () => {
+    tier('slow');
     const svg = renderSvg(diagramOf(file(SPLIT)));
     const [, width = 0, height = 0] = (/viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(svg) ?? []).map(
       Number,

@@ -7,6 +7,7 @@ import { switchesOf, toggleLine } from '../../apps/web/fork/switches.ts';
 import { scenarios } from '../scenarios/scenarios.ts';
 import { checkForks, eventsOf, forked, scenarioOf } from './forks.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const START = 'cluster of 3\ncampaign 0\n';
 const CRASH = { statement: 'crash 2' };
@@ -105,6 +106,7 @@ describe('a fork', () => {
       2,
     ).map((each) => ({ ...each, count: 4 })),
   ])('keeps the past of $name', ({ text, count }) => {
+    tier('slow');
     expect(checkForks(text, count)).toEqual([]);
   });
 });

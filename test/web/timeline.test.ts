@@ -23,6 +23,7 @@ import { statusOf } from '../../apps/web/model/status.ts';
 import { linkKey, type Timeline } from '../../apps/web/model/timeline.ts';
 import { resultOf } from './forks.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 function truthOf(world: World): string {
   const { nodes, network } = world;
@@ -121,17 +122,19 @@ describe('nodes, logs and links', () => {
     ({ path }) => void compared(readFileSync(path, 'utf8')),
   );
 
-  it.each(sampleOf([2, 5, 6], 1))(
-    'are right in random run %i',
-    (seed) => void compared(`seed ${seed}\ncluster of 5\nrun random 400 ticks`),
-  );
+  it.each(sampleOf([2, 5, 6], 1))('are right in random run %i', (seed) => {
+    tier('slow');
+    return void compared(`seed ${seed}\ncluster of 5\nrun random 400 ticks`);
+  });
 
   it.each(sampleOf([1, 2, 3, 4, 5, 6], 1))(
     'are right with learners and harsh hosts in random run %i',
-    (seed) =>
-      void compared(
+    (seed) => {
+      tier('slow');
+      return void compared(
         `edition 0.6\nseed ${seed}\ncluster of 3 with 2 learners\nrun random 400 ticks`,
-      ),
+      );
+    },
   );
 
   it('are right when a paused node goes on applying', () =>

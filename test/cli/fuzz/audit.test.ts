@@ -8,6 +8,8 @@ import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, localSetup, objectsIn } from './local-workers.ts';
 import { tier } from '../../setup/tier.ts';
 
+tier('slow');
+
 /** Every hundredth draw in a thread differs, so a run depends on those before it. */
 const LEAK = {
   id: 'leak',

@@ -11,6 +11,8 @@ import { campaign, type Done, localSetup, objectsIn } from './local-workers.ts';
 import { sampleOf, sweep } from '../../setup/sweep.ts';
 import { tier } from '../../setup/tier.ts';
 
+tier('slow');
+
 /** The number of calls that may change files before the process is killed or the disk is full. */
 const trouble = { after: Infinity, calls: 0, code: 'EKILLED' };
 const { renameSync, rmSync, writeFileSync } = fs;

@@ -56,6 +56,7 @@ describe('a campaign that finds bugs', () => {
   });
 
   test('shows each violation with its reason and commands, and first repeats saved failures', async () => {
+    tier('slow');
     const folder = folderWith({});
     const typed = relative(folder, BUG);
     const first = await campaign(hostIn(folder), { ...FINDS, bug: typed });
@@ -104,6 +105,7 @@ describe('a campaign that finds bugs', () => {
   });
 
   test('with --bail ends at the first failed run, and counts no later ones', async () => {
+    tier('slow');
     const one = await campaign(hostIn(folderWith({})), {
       ...FINDS,
       bail: true,

@@ -13,6 +13,7 @@ import { AdapterFailure } from '../../../sim/protocol/index.ts';
 import { partialAdapter } from '../../protocol/partial-adapter.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
+import { tier } from '../../setup/tier.ts';
 import { inject } from './injected.ts';
 
 const [VOTE, LACKS, EARLY] = [
@@ -68,6 +69,7 @@ test.each(['two.raft', 'seeded.raft'])(
 );
 
 test('an entry whose scenarios all need their seed stays undecided without a search', async () => {
+  tier('slow');
   const { run, isIntact, folder, words } = project([caseOf(VOTE, 'seeded.raft')]);
   expect(await run('one.raft', '--update-known')).toMatchObject({
     fixed: [],

@@ -11,6 +11,7 @@ import type { World } from '../../../sim/index.ts';
 import { withoutThreads } from '../fuzz/local-workers.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
+import { tier } from '../../setup/tier.ts';
 import { inject, type Injected } from './injected.ts';
 
 const [OWN, OTHER, CORRUPTING] = ['term-falls', 'commit-falls', 'vote-for-shorter-log'];
@@ -75,6 +76,7 @@ describe('an entry of a list', () => {
   });
 
   test('is undecided if one more fault leads to a failure that no entry has, which the command then shows', async () => {
+    tier('slow');
     breaks([OTHER]);
     withoutThreads();
     const { folder, summary } = project();
@@ -107,6 +109,7 @@ describe('an entry of a list', () => {
       [CORRUPTING],
     ],
   ])('is fixed in spite of a failure if %s', async (_, other, afterRestart, inPair) => {
+    tier('slow');
     breaks(afterRestart, inPair);
     expect((await project([other]).summary()).fixed).toMatchObject([{ entry: 0 }]);
   });
@@ -121,6 +124,7 @@ describe('an entry of a list', () => {
   });
 
   test('is not fixed if the scenario of another entry shows it with one more fault', async () => {
+    tier('slow');
     breaks([OTHER]);
     const summary = await project([caseOf(OTHER, 'pair.raft')]).summary('--update-known');
     const command = 'whitewater fuzz own.raft --known k.json';
@@ -128,6 +132,7 @@ describe('an entry of a list', () => {
   });
 
   test('is undecided, like another with its signature, if that shows although both seem fixed', async () => {
+    tier('slow');
     breaks([OWN]);
     const summary = await project([caseOf(OWN, 'pair.raft')]).summary('--update-known');
     expect(summary).toMatchObject({ fixed: [], undecided: [{ entry: 0 }, { entry: 1 }] });
@@ -173,6 +178,7 @@ describe('a saved failure', () => {
   });
 
   test('is undecided if one more fault leads to a failure that nothing explains', async () => {
+    tier('slow');
     breaks([OTHER]);
     const command = `whitewater fuzz ${join('out', 'bug.raft')}`;
     expect(await session()()).toMatchObject({ status: 0, answer: 'cannot-tell', command });

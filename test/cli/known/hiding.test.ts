@@ -16,6 +16,7 @@ import { PROBES_FIRST } from '../../../sim/common/endpoint.ts';
 import type { World } from '../../../sim/index.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
+import { tier } from '../../setup/tier.ts';
 import { inject, type Injected } from './injected.ts';
 
 /** Defects tell the scenarios apart by their sizes. */
@@ -106,6 +107,7 @@ describe('in the suite', () => {
   });
 
   test.each(['text', 'tap', 'junit', 'markdown'])('%s says once what is fixed', async (name) => {
+    tier('slow');
     const { runs } = BUDGETS.faults;
     BUDGETS.faults.runs = 3;
     onTestFinished(() => void (BUDGETS.faults.runs = runs));
@@ -136,6 +138,7 @@ describe('a finding in the reads of the final check, which run in a copy of the 
   });
 
   test('is not accepted by a case that is fixed', async () => {
+    tier('slow');
     inject(({ nodes }) => (nodes.length === 6 ? [VOTE] : []), isReading);
     const { out, status } = await project(2, entry('A', caseOf(VOTE))).type('run', 'six.raft');
     expect(status).toBe(1);
@@ -209,6 +212,7 @@ describe('a case is verified when a result relies on it', () => {
   const findings = [entry('A', caseOf(VOTE)), entry('B', caseOf(LACKS, 'four.raft'))];
 
   test.each([1, 2] as const)('by run, in version %i', async (version) => {
+    tier('slow');
     const { type } = project(version, ...findings);
     const sizes = new Set<number>();
     inject(({ nodes }) => (sizes.add(nodes.length), []));
@@ -224,6 +228,7 @@ describe('a case is verified when a result relies on it', () => {
   });
 
   test('by fuzz, with any number of threads', async () => {
+    tier('slow');
     const { folder } = project(2, ...findings);
     const setup = { ...localSetup(undefined, true), loadModules };
     const fuzz = async (jobs: number, out: string) => {

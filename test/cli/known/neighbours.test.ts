@@ -12,7 +12,10 @@ import type { TestResult } from '../../../dsl/index.ts';
 import { AMBIGUOUS, type Finding, likenessOf, type World } from '../../../sim/index.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
+import { tier } from '../../setup/tier.ts';
 import { inject } from './injected.ts';
+
+tier('slow');
 
 const CASE = { property: 'term-and-vote-monotone', rule: 'term-falls', scenario: 'own.raft' };
 

@@ -11,6 +11,7 @@ import { stillAdapter } from '../../fuzz/still-adapter.ts';
 import { withoutThreads } from '../fuzz/local-workers.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
+import { tier } from '../../setup/tier.ts';
 
 const CRASH = { property: 'assertion', rule: 'crash' };
 
@@ -162,6 +163,7 @@ describe.each([1, 2, 3])('a list of version %i', (version) => {
   }
 
   test.each(['run other.raft', FUZZ])('takes the line from its scenario, in `%s`', async (line) => {
+    tier('slow');
     const said = 'lost entry for heron';
     expect(await typed(line, [LISTED, 7])).toMatchObject({ status: 0, quoted: [] });
     expect(await typed(line, [said, 7])).toMatchObject({ status: 0, quoted: [said] });

@@ -20,6 +20,7 @@ import { blocksOf } from '../../../tools/docs/pages.ts';
 import { runProcess } from '../built-command.ts';
 import { type CapturedHost, folderWith, hostIn, until } from '../surroundings.ts';
 import { IS_WINDOWS } from '../../platform.ts';
+import { tier } from '../../setup/tier.ts';
 
 const ELECT = ['cluster of 3', 'set 0.leaderTimeout to 0', 'tick until 0.state is leader'];
 const engine = await loadModules();
@@ -121,6 +122,7 @@ describe('docs/debugging.md', () => {
   test.each(transcripts)(
     'shows the actual output of the prompt at line $line',
     async ({ text }) => {
+      tier('slow');
       expect(await played(text)).toMatch(patternOf(text));
     },
   );

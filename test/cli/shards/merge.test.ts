@@ -11,6 +11,8 @@ import { filesIn, merge, resultOf, shards } from './sharded.ts';
 import { sampleOf, sweep } from '../../setup/sweep.ts';
 import { tier } from '../../setup/tier.ts';
 
+tier('slow');
+
 const bug = resolve('fixtures/bugs/quorum-too-small');
 const FINDS = { runs: sweep(14, 7), ticks: '60', shrinkRuns: sweep(8, 1), bug, cause: false };
 const SAME = { bug, cause: false };

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { type ShardFile, shardFileText } from '../../../apps/cli/shards/format.ts';
 import { campaign } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
+import { tier } from '../../setup/tier.ts';
 import { filesIn, merge, type Options, shards } from './sharded.ts';
 
 const CLEAN = { edition: '0.8' as const, runs: 4, ticks: '10' };
@@ -54,6 +55,7 @@ test.each<[Options]>([
   [{ bail: true }],
   [{ bug, runs: 2, shrink: false }],
 ])('a shard with other options is of another campaign: %#', async (other) => {
+  tier('slow');
   const folder = folderWith({});
   await campaign(hostIn(folder), { ...CLEAN, shard: '1/2', out: 'a' });
   await campaign(hostIn(folder), { ...CLEAN, shard: '2/2', out: 'b', ...other });
@@ -109,6 +111,7 @@ test('a shard that is cut off or changed is refused, but not one that is only fo
 });
 
 test('a shard with a right checksum must still make sense, and cannot name a file or a program', async () => {
+  tier('slow');
   const { folder, file, mergeWith } = await oneShard({
     ...CLEAN,
     bug,

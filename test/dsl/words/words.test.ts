@@ -9,8 +9,11 @@ import {
 } from '../../../dsl/conditions/properties.ts';
 import { parseFile } from '../../../dsl/index.ts';
 import * as vocabulary from '../../../dsl/syntax/vocabulary.ts';
+import { tier } from '../../setup/tier.ts';
 import { compareRandomRuns, compareWords } from './compare.ts';
 import { COUNTS, EVENTS, GROUPS, PROPERTIES } from './definitions.ts';
+
+tier('slow');
 
 it.each([
   ['group', GROUPS, [...vocabulary.SELECTOR_WORDS, ...vocabulary.SELECTOR_ALIASES.keys()]],
