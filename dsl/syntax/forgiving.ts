@@ -18,6 +18,7 @@ import { printStatements } from './printer.ts';
 import * as t from './tokens.ts';
 import { inPlaceOf, unnamed } from './unread-line.ts';
 import { nodeIndex } from './vocabulary.ts';
+import { withCommandQuoted } from './warnings.ts';
 import type { Context, Reading } from './wordings/matcher.ts';
 import { takePlaces } from './wordings/places.ts';
 import {
@@ -336,7 +337,9 @@ function keysIn(text: string): ReadonlySet<string> {
 function hintOf(readings: readonly Reading[]): Hint {
   const instead = readings[0].doubt?.question.instead;
   if (instead !== undefined) return { text: instead, replacements: [] };
-  const choices = readings.slice(0, CHOICES_MAX);
+  const choices = readings
+    .slice(0, CHOICES_MAX)
+    .map((one) => ({ ...one, text: withCommandQuoted(one.text) }));
   const sentences = choices.map(({ text, doubt }) =>
     `\`${text.replaceAll('\n', '`, then `')}\` ${doubt?.remark ?? ''}`.trimEnd(),
   );

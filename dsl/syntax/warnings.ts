@@ -11,6 +11,11 @@ const STAGES = ['committed', 'applied'] as const;
 const OF_NODES =
   /^(?:[a-z]{2,}ed|won|lost|left|gone|been|quit|leader(?:ship)?|lease|log|snapshots?|entries|votes?|data|state|term)$/i;
 
+/** The line with its last word in quotes, if `warnOf` would doubt that this word is a command. */
+export function withCommandQuoted(line: string): string {
+  return line.replace(/(?<= has )\w+$/, (word) => (OF_NODES.test(word) ? `"${word}"` : word));
+}
+
 /** How the words of clients note a key. */
 const keyMark = (key: string): string => `key ${key.toLowerCase()}`;
 
@@ -54,6 +59,8 @@ function meantBy(command: Operand, spoken: () => ReadonlySet<string>): string | 
   if (command.kind !== 'word') return undefined;
   if (/^(?:quorum|majority)$/i.test(command.text))
     return 'for contact with the voters, use `NODE hears a quorum`.';
+  if (/^changed$/i.test(command.text))
+    return 'for the next change of leader, write `eventually event elected`.';
   const stage = nearest(command.text, STAGES);
   if (stage !== undefined) return `did you mean \`has ${stage} COMMAND\`?`;
   if (spoken().has(keyMark(command.text)))

@@ -86,3 +86,13 @@ it('a session knows of its earlier leaders', () => {
   for (const line of ['elect 0', 'isolate 0', 'wait for a new leader', 'heal']) cluster.do(line);
   expect(() => cluster.do('wait for a new leader')).toThrow(/may have changed earlier/);
 });
+
+it.each(['check all nodes have converged', 'check the leader has changed'])(
+  'each line in the hint for `%s` is accepted',
+  (words) => {
+    const diagnosticsOf = (line: string) => parse(`edition 1.0\ncluster of 3\n${line}`).diagnostics;
+    const lines = diagnosticsOf(words)[0].hint?.match(/(?<=`)(?:check|eventually) [^`]+/g) ?? [];
+    expect(lines).not.toEqual([]);
+    expect(lines.flatMap(diagnosticsOf)).toEqual([]);
+  },
+);
