@@ -10,6 +10,7 @@ import { findProperty } from '../../sim/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const clean = { ...dsl, ...fuzz };
 const toPlant = sampleOf(bugIds, 3);
@@ -30,6 +31,7 @@ describe.each(bugIds)('%s', (id) => {
 
   if (toPlant.includes(id))
     it('is found by its scenario, and described truly', async () => {
+      tier('slow');
       const planted = await plantBug(bug);
       const result = runText(planted, text, { lenient: true });
       const lost = `lost ${id}: with the bug, ${scenario} must violate ${bug.property}\n${again}\n`;

@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { loadBug, loadCleanEngine, plantBug } from '../../tools/planting/index.ts';
 import type { PlantedEngine } from '../../tools/planting/index.ts';
 import { findProperty } from '../../sim/index.ts';
+import { tier } from '../setup/tier.ts';
 import { BUGS, bugIds, runText } from './planted.ts';
 
 const MASKED = join(import.meta.dirname, '../../fixtures/masked');
@@ -50,6 +51,7 @@ describe.each(plantable)('%s, planted', (id) => {
   const text = scenarioOf(id);
 
   it('violates nothing, though its scenario reaches it unless that is impossible', async () => {
+    tier('slow');
     expect(bug.id).toBe(id);
     expect(findProperty(bug.property)?.id).toBe(bug.property);
     const planted = await plantBug(bug);

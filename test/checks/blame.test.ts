@@ -4,6 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { findRule } from '../../sim/index.ts';
 import type { Edit } from '../designs/planted.ts';
+import { tier } from '../setup/tier.ts';
 import { led, onTick, WRITE } from './exemptions/logs/common.ts';
 import { runTrial } from './exemptions/trial.ts';
 
@@ -47,6 +48,7 @@ describe('a read without a quorum', () => {
     ['earlier-requests-answered', LEAVING],
     ['leader-is-no-voter', LEAVING],
   ] as const)('has the fact %s if that is the only mistake', async (fact, lines) => {
+    tier('slow');
     const [{ failure }] = await runTrial({ design: 'paper', edits: [MISTAKES[fact]], lines });
     expect(failure?.finding).toMatchObject({ rule: 'read-without-quorum', facts: [fact] });
   });

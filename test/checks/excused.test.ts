@@ -2,9 +2,12 @@
 
 import { expect, it } from 'vitest';
 import type { Edit } from '../designs/planted.ts';
+import { tier } from '../setup/tier.ts';
 import { outcomeOf } from './case.ts';
 import { before, onInput } from './exemptions/progress/edits.ts';
 import { runTrial } from './exemptions/trial.ts';
+
+tier('slow');
 
 const LED = 'cluster of 3; elect 0; tick until all follow 0';
 

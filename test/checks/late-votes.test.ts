@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Edit } from '../designs/planted.ts';
+import { tier } from '../setup/tier.ts';
 import { outcomeOf } from './case.ts';
 import { before } from './exemptions/elections/edits.ts';
 import { runTrial } from './exemptions/trial.ts';
@@ -33,6 +34,7 @@ describe.each(['separate-vote', 'rpc'])('%s', (design) => {
   });
 
   it('fails a candidate that does not win with a fast disk either', async () => {
+    tier('slow');
     expect((await run('8..8', STAYS_DEAF)).map(outcomeOf)).toEqual(['no-leader', 'no-leader']);
   });
 });

@@ -62,6 +62,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
   });
 
   test('with `cache: false`, restores and saves no cache, but uploads its artifacts', async () => {
+    tier('slow');
     const shell = repository();
     const caches = [
       ...(await ran(shell)).caches,
@@ -84,6 +85,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
   });
 
   test('repeats the suite and the project’s tests with one more fault, if it is asked to', async () => {
+    tier('slow');
     const shell = repository({}, { fuzz: 'echo "$@"; [[ $3 != --suite ]]' });
     expect(await ran(shell)).toMatchObject({ status: 0 });
     const { log, status } = await ran(shell, { 'one-more-fault': '5', tests: 'a.raft', seed: '7' });

@@ -120,6 +120,7 @@ test('a ticket records the implementation, and another one causes a warning', as
 });
 
 test('a test whose adapter was ended by Ctrl-C is no finding', async () => {
+  tier('slow');
   const controller = new AbortController();
   const [found] = parseFile('a.raft', QUIET).tests;
   if (found === undefined) throw new Error('there is no test');

@@ -78,6 +78,7 @@ describe('a command builds', () => {
   );
 
   test('every time without `sources`', async () => {
+    tier('slow');
     const folder = builtProject({ sources: undefined });
     await run(folder);
     await run(folder);

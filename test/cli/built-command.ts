@@ -91,13 +91,13 @@ export function asNobody(folder: string, words: readonly string[]): Promise<Ende
 }
 
 /** Starts the command with some arguments. */
-export function start(...given: Parameters<typeof startShared>): Started {
+export function start(...given: Parameters<typeof startInAnyTier>): Started {
   tier('slow');
-  return startShared(...given);
+  return startInAnyTier(...given);
 }
 
-/** Starts a process that serves all tests of a file, which is cheap enough for any tier. */
-export function startShared(
+/** Starts a command that `npm test` can try only as a process. */
+export function startInAnyTier(
   folder: string,
   words: readonly string[],
   env: NodeJS.ProcessEnv = {},

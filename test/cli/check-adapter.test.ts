@@ -5,8 +5,6 @@ import { folderWith, whitewater } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
 import { tier } from '../setup/tier.ts';
 
-tier('slow');
-
 const ADAPTER = new URL('../../adapters/javascript/', import.meta.url).href;
 
 /** The command of an adapter that is correct but for some lines before and after each answer. */
@@ -25,6 +23,7 @@ const EAGER =
   'if (answer.write) { answer.messages = answer.messagesAfterWrite ?? []; delete answer.messagesAfterWrite; }';
 
 test('a failed conversation says what was required and answered, and what to type next', async () => {
+  tier('slow');
   const command = adapterWith(EAGER);
   const { status, out } = await whitewater('.', ['check-adapter', command]);
   expect(status).toBe(1);
@@ -35,6 +34,7 @@ test('a failed conversation says what was required and answered, and what to typ
 });
 
 test('in JSON, a failed conversation has all its calls', async () => {
+  tier('slow');
   const words = ['check-adapter', adapterWith(EAGER), '--grep', 'a vote', '--json'];
   const { out } = await whitewater('.', words);
   const [about, vote, , summary] = out
@@ -97,6 +97,7 @@ test('an adapter that hides a lost log fails the last check', async () => {
 });
 
 test('an error that fails every check is shown once', async () => {
+  tier('slow');
   const command = adapterWith('', `if (call.call === 'start') return { adapterError: 'no disk' }`);
   const { status, out } = await whitewater('.', ['check-adapter', command]);
   expect(status).toBe(1);
@@ -108,6 +109,7 @@ test('an error that fails every check is shown once', async () => {
 });
 
 test('a run that fails without the planted fault is reported', async () => {
+  tier('slow');
   const command = adapterWith(`if (call.call === 'start' && call.term > 0) answer.status.term = 0`);
   const { status, out } = await whitewater('.', ['check-adapter', command, '-g', 'planted']);
   expect(status).toBe(1);
@@ -149,6 +151,7 @@ test('a contract that is not followed fails, with what to declare', async () => 
 });
 
 test('an adapter that refuses to start passes nothing', async () => {
+  tier('slow');
   const command = adapterWith('', `if (call.call === 'start') return { refused: 'no' }`);
   const { status, out } = await whitewater('.', ['check-adapter', command]);
   expect(status).toBe(1);
@@ -176,6 +179,7 @@ async function firstDifference(command: string): Promise<string> {
 }
 
 test('a real clock: a leader whose lease runs out in real time', async () => {
+  tier('slow');
   const lease = `
     if (answer.committed) (globalThis.renewed ??= {})[call.node] ??= Date.now();
     for (const { node, messages = [] } of answer.outputs ?? [])
@@ -187,6 +191,7 @@ test('a real clock: a leader whose lease runs out in real time', async () => {
 });
 
 test('a real thread: one that counts while the node waits for a call', async () => {
+  tier('slow');
   const thread = `
     if (call.call === 'hello') {
       globalThis.work = new Int32Array(new SharedArrayBuffer(4));
@@ -204,6 +209,7 @@ test('a real thread: one that counts while the node waits for a call', async () 
 });
 
 test('shared state: a variable that each start sets, and all nodes read', async () => {
+  tier('slow');
   const shared = `
     if (call.call === 'start') globalThis.self = call.id;
     for (const { messagesAfterWrite = [] } of answer.outputs ?? [])

@@ -10,6 +10,7 @@ import { collectFiles } from '../../apps/system/files/collect.ts';
 import type { Output } from '../../apps/system/host.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 import { linesWith } from '../excerpts.ts';
 
 const engine = await loadEngine();
@@ -53,6 +54,7 @@ describe.each(sampleOf([20, 30, 40, 60, 80], 2))('a terminal of %i columns', (co
     [{ request: 'c9.9' }],
     [{ trace: true }],
   ])('shows everything of a run with %j, and no line is wider', async (typed) => {
+    tier('slow');
     const out = await run(terminal, typed);
     for (const line of out.split('\n')) {
       if (!isCommand(line)) expect([...line].length, line).toBeLessThanOrEqual(columns);

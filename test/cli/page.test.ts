@@ -10,7 +10,7 @@ import { serve } from '../../apps/system/page/server.ts';
 import { replayOf } from '../../sim/view/index.ts';
 import { decodeLink } from '../../apps/web/data/index.ts';
 import { runIn } from '../web/carried.ts';
-import { runProcess, start } from './built-command.ts';
+import { runProcess, startInAnyTier } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
 const FILES = {
@@ -21,9 +21,8 @@ const FILES = {
 
 test('`view` writes the first failing test, with what it uses', async () => {
   const folder = folderWith(FILES);
-  const { status } = await runProcess(folder, ['view', 'my.raft', '-s', '7', '-o', 'a/b.html'], {
-    BROWSER: 'no-such-browser',
-  });
+  const words = ['view', 'my.raft', '-s', '7', '-o', 'a/b.html'];
+  const { status } = await startInAnyTier(folder, words, { BROWSER: 'no-such-browser' }).ended;
   expect(status).toBe(0);
   expect(readFileSync(join(folder, 'a/b.html'), 'utf8')).not.toContain('<img');
   expect(await runIn(folder, 'a/b.html')).toMatchObject({
@@ -86,7 +85,7 @@ test.each([
 });
 
 test('`play` prints a link to the test, and ends on Ctrl-C', async () => {
-  const { child, says, ended } = start(folderWith(FILES), [
+  const { child, says, ended } = startInAnyTier(folderWith(FILES), [
     'play',
     'my.raft:3',
     '--port',

@@ -8,6 +8,7 @@ import { ADAPTERS } from '../../apps/system/engine-loader.ts';
 import { sealed } from '../../apps/system/files/seal.ts';
 import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
 import { ticketOf } from '../../fuzz/index.ts';
+import { tier } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
@@ -159,6 +160,7 @@ describe('printed commands', () => {
 });
 
 test('`merge` takes the project’s Raft, and names the flag for shards of the built-in one', async () => {
+  tier('slow');
   useOddLibrary('no-entry', ODD);
   const folder = project();
   withoutThreads();
@@ -182,6 +184,7 @@ test('`fuzz` does not call the saved failure of another library fixed', async ()
 });
 
 test('the list of known bugs is created, used and overridden', async () => {
+  tier('slow');
   useOddLibrary('hides-vote', ODD);
   const folder = project('{\n  "adapter": "./odd",\n  "known": "known.json"\n}');
   const missing = await whitewater(folder, ['run', 'vote.raft']);

@@ -55,6 +55,7 @@ describe('a trace', () => {
   });
 
   test('in JSON has an object on each line, before the object of its test', async () => {
+    tier('slow');
     const files = {
       'a.raft': `${FAILS.replace('2000', String(sweep(2000, 200)))}${LONG.replace('2000', '20')}`,
     };
@@ -88,6 +89,7 @@ describe('a trace', () => {
   });
 
   test('does not change what `show` prints about the first events', async () => {
+    tier('slow');
     const text = `cluster of 5\nclient 1 writes x = 5\n${'tick 300\n'.repeat(2)}show request c1.1\n`;
     const shown = async (typed: Partial<RunOptions>): Promise<string> => {
       const { out } = await run(hostIn(folderWith({ 'a.raft': text })), { ...typed, json: true });

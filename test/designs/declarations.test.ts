@@ -123,6 +123,7 @@ test('the order of keys means nothing', () => {
 });
 
 test('an adapter for version 1 gets only the calls and fields of that version', () => {
+  tier('slow');
   const create = greeting('paper', (hello) => ({ ...hello, protocol: 1 }));
   const results = [...checkConformance(connectionTo(create))];
   const calls = results.flatMap(({ exchanges }) => exchanges.map(({ call }) => call));

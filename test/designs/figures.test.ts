@@ -25,6 +25,7 @@ test.each(['required-calls', 'like-hashicorp', 'like-openraft', 'like-microraft'
 );
 
 test('a commit of an older term fails Figure 8 in the core, and behind an adapter', async () => {
+  tier('slow');
   const direct = (await plantBug(bug)).runTest(figure8);
   const behind = runTest(figure8, { raft: coreAdapter(await plantInCore(bug)) });
   for (const { failure } of [direct, behind]) expect(failure?.message).toMatch(/commit|false/);

@@ -6,6 +6,7 @@ import type { FaultModel, TraceEvent } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createAdapter } from '../../tools/designs/raft/index.ts';
 import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const TCP: FaultModel = { excludes: ['reordering', 'duplication', 'mixed-options'] };
 
@@ -102,6 +103,7 @@ test('random clusters have a listed size and equal options', () => {
 });
 
 test('random runs stay within the model, say so, and replay', () => {
+  tier('slow');
   const raft = libraryWith(TCP);
   for (let seed = 1; seed <= sweep(60, 2); seed++) {
     const overrides = { ticks: 60, nodes: 3 };

@@ -97,6 +97,7 @@ test.each([
   ['disk all slow 1', JOIN, `${WRITE}; disk all works; ${JOIN}`],
   ['disk 1 fails next snapshot load', 'compact 1; crash 1; restart 1', 'crash 1; restart 1'],
 ])('an older edition says that `%s` does less before `%s`', (fault, matters, harmless) => {
+  tier('slow');
   const notes = (edition: string, lines: string) =>
     notesOn(fault, run(edition, `${fault}; ${lines}`)).filter((note) => note.includes('edition'));
   expect(notes('0.8', matters)).toHaveLength(1);
@@ -141,6 +142,7 @@ describe('a storage error at a start', () => {
   }
 
   test.each([BEFORE, STOPPED])('fires once after `%s`', (lines) => {
+    tier('slow');
     const raised = [{ access: 'load' }];
     const stops = [{ stopped: 'no snapshot' }, { stopped: 'no snapshot', raised }];
     for (const options of [{}, ...stops.map((failed) => behind(['start-errors'], failed))])

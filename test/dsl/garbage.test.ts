@@ -10,6 +10,7 @@ import { tier } from '../setup/tier.ts';
 
 describe('garbage', () => {
   it('made of random characters is refused with a message', () => {
+    tier('slow');
     for (let seed = 0; seed < 20; seed += 1) exercise(noise(seed), `noise ${seed}`);
   });
 

@@ -7,6 +7,8 @@ import { fateOf } from './guesses.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { tier } from '../setup/tier.ts';
 
+tier('slow');
+
 const FOLDER = 'fixtures/guesses';
 
 it.each(

@@ -208,6 +208,7 @@ describe('settings', () => {
   });
 
   test('keep their usual value in random runs if they are scripted', () => {
+    tier('slow');
     const { raft, calls } = twisted({ settings: [{ ...settings[1], scripted: true }] });
     for (const seed of ['1', '2', '3', '4', '5', '6']) {
       const spec = { seed, profile: 'clients', overrides: { ticks: 5 }, edition: '0.6' } as const;

@@ -7,6 +7,7 @@ import { tree } from './helpers.ts';
 import { RUNNING_LINES } from './helpers.ts';
 import { program } from './programs.ts';
 import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const shape = (text: string): unknown =>
   JSON.parse(
@@ -52,6 +53,7 @@ describe('the printer', () => {
   });
 
   it('writes programs with the same meaning', () => {
+    tier('slow');
     fc.assert(
       fc.property(program, (text) => {
         expect(shape(printed(text))).toEqual(shape(text));

@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, it } from 'vitest';
 import * as core from '../../core/index.ts';
 import { blocksOf } from '../../tools/docs/pages.ts';
+import { tier } from '../setup/tier.ts';
 import { home, useExample } from './built-example.ts';
 
 useExample();
@@ -88,6 +89,7 @@ async function written(name: string, count: number): Promise<{ folder: string; n
 
 describe('its disk', () => {
   it('returns what was durable', async () => {
+    tier('slow');
     const { folder, node } = await written('plain', 3);
     const { state, tornBytes } = await openStorage(folder);
     expect(tornBytes).toBe(0);

@@ -81,6 +81,7 @@ describe.each([
 });
 
 test('a follower that lost what it had acknowledged does not just lag', () => {
+  tier('slow');
   const text = why(
     `cluster of 3 with unsafe rejoin; ${LED}; client a b c; tick until all has committed c; wipe 2; restart 2`,
   );

@@ -42,6 +42,7 @@ test('every rule has a headline of its own', () => {
 });
 
 test('the headline of a condition has only the parts that fail', () => {
+  tier('slow');
   const failure = failureOf('cluster of 1; campaign 0; settle; check one leader and 0.term is 0');
   expect(shortFormOf(failure).headline).toBe('Unexpected: n0.term is 1');
 });

@@ -20,6 +20,7 @@ import { NO_FILES } from '../dsl/helpers.ts';
 import { newProgress, OLD_PROGRESS, released, traceOf, VERSION } from '../stored/samples.ts';
 import { damagedData, damagedLines, damagedText, SEEDED } from './damage.ts';
 import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const texts = fc.string({ unit: 'grapheme' });
 
@@ -161,6 +162,7 @@ test('progress comes back, and damage is never taken for other progress', async 
 });
 
 test('a shard comes back, and damage is named even under a right checksum', async () => {
+  tier('slow');
   const folder = folderWith({});
   await shards(folder, 1, { runs: 1, ticks: '30' });
   const [, text] = Object.entries(filesIn(folder, 's1')).find(([name]) =>

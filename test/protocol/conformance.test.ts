@@ -8,6 +8,8 @@ import { type Answer, answering, failuresOf, type Mistake, starting } from './mi
 import { sampleOf } from '../setup/sweep.ts';
 import { tier } from '../setup/tier.ts';
 
+tier('slow');
+
 let starts = 0;
 
 const MISTAKES: Readonly<Record<string, readonly [mistake: string, Mistake]>> = {

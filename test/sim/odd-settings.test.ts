@@ -59,6 +59,7 @@ it.each([
 });
 
 it('a leader that has just stepped down may grant a pre-vote', () => {
+  tier('slow');
   const text =
     'cluster of 3 with electionTimeout 2..4, heartbeat 1\nset network.latency to 0\nlose 40%\ntick 3000';
   expect(run(text).failure?.message).toBeUndefined();

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import * as core from '../../core/index.ts';
 import { instead } from '../checks/bugs.ts';
 import { type Bug, type Case, outcomeOf, runCase } from '../checks/case.ts';
+import { tier } from '../setup/tier.ts';
 
 const RACE: Case = {
   given: [
@@ -42,6 +43,7 @@ describe('a rival with a shorter timeout than the only possible winner', () => {
   });
 
   it.each(['4', '5..7', '8..11', '9..14'])('is no stall with a timeout of %s', (timeout) => {
+    tier('slow');
     for (const seed of ['1', '2', '3'])
       expect(outcomeOf(runCase(outrun(timeout), 'fast', { seed }))).toBe('passed');
   });

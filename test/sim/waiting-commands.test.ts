@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import * as core from '../../core/index.ts';
 import { outcomeOf, runCase } from '../checks/case.ts';
+import { tier } from '../setup/tier.ts';
 
 const CLIENTS = 70;
 
@@ -22,6 +23,7 @@ function outcomeWith(admitted: number, edition: '0.8' | '0.9' = '0.9'): string {
 }
 
 test('the final check waits while the queue shrinks, from edition 0.9 on', () => {
+  tier('slow');
   expect(outcomeWith(Infinity)).toBe('passed');
   expect(outcomeWith(Infinity, '0.8')).toBe('no-write');
 });

@@ -368,6 +368,7 @@ describe('SVG', () => {
   test.each([SPLIT, NASTY, 'scenarios/network/duplicates.raft'])(
     '%s is a static picture',
     (path) => {
+      tier('slow');
       const seen: string[] = [];
       const texts: string[] = [];
       const parser = new SaxesParser({ xmlns: false });

@@ -151,6 +151,7 @@ describe('nodes, logs and links', () => {
     ));
 
   it('are right after the events that are left out', () => {
+    tier('slow');
     const { skipped, events } = compared('cluster of 5\nrun random 400 ticks', 500);
     expect(skipped).toBeGreaterThan(1000);
     expect(events.text).toHaveLength(500);

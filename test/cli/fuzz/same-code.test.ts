@@ -14,6 +14,8 @@ import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { tier } from '../../setup/tier.ts';
 import { withoutThreads } from './local-workers.ts';
 
+tier('slow');
+
 const FUZZ = 'fuzz -j 1 -n 4 --ticks 5 -p clients --out out --no-shrink --no-cause --json'.split(
   ' ',
 );

@@ -190,6 +190,7 @@ describe('a campaign with invalid files or folders', () => {
   });
 
   test('names a bug that throws while it is loaded', async () => {
+    tier('slow');
     const bug = { id: 'early', category: 'election', property: 'election-safety' };
     const words = { summary: 'A mistake.', source: 'made up' };
     const find = /export function \w+\(/.exec(readFileSync('core/quorum.ts', 'utf8'))?.[0] ?? '';

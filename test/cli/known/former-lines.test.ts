@@ -55,6 +55,7 @@ test('a case follows its line, whatever broke before it, and is saved with the p
 });
 
 test('it accepts no other line', async () => {
+  tier('slow');
   const { known } = await verified({ ...ALONE, rule: 'tick until one leader' });
   expect(known.patterns).toMatchObject([{ rule: 'tick until one leader' }]);
   expect(known.summary({})).toMatchObject({ fixed: [], undecided: [{ entry: 0 }] });

@@ -54,6 +54,7 @@ function project(other: KnownCase[] = [], more: object = {}, scenario = SCENARIO
 
 describe('an entry of a list', () => {
   test('is fixed if nothing shows it, and the report says what was checked', async () => {
+    tier('slow');
     const { fixed } = await project().summary();
     expect(fixed).toMatchObject([{ entry: 0, checked: { scenarios: 1, seeds: 11 } }]);
     expect(fixed?.[0].checked?.faults).toBeGreaterThan(5);

@@ -12,6 +12,8 @@ import { folderWith, whitewater } from '../surroundings.ts';
 import { tier } from '../../setup/tier.ts';
 import { inject } from './injected.ts';
 
+tier('slow');
+
 describe('the threshold', () => {
   const KIND = { edition: '0.8', options: '' } as const;
 
