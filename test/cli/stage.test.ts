@@ -1,7 +1,7 @@
 // `--stage`, and `stage` in the project file: what is tested, what says so, and what keeps it.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { tier } from '../setup/tier.ts';
 import { runProcess } from './built-command.ts';
@@ -91,9 +91,11 @@ test('every summary names the stage, and what it leaves out', async () => {
 
 test('the HTML report names the stage', async () => {
   // In this process, `--html` would download the viewer's libraries and build it.
-  const project = JSON.stringify({ stage: 'elections' });
+  const adapter = `"${process.execPath}" "${resolve('adapters/javascript/adapter.mjs')}"`;
+  const project = JSON.stringify({ adapter, stage: 'elections' });
   const folder = folderWith({ 'whitewater.config.json': project, 'a.raft': ELECTION });
-  await runProcess(folder, ['run', '--html', 'pages']);
+  const { status, err } = await runProcess(folder, ['run', '--html', 'pages']);
+  expect(status, err).toBe(0);
   expect(readFileSync(join(folder, 'pages/index.html'), 'utf8')).toContain('stage elections');
 });
 

@@ -9,9 +9,7 @@ export function isLoadedIn(tier: Tier, file: string, text: string): boolean {
   if (!reaches(own, tier)) return false;
   if (tier !== 'long' || own === 'long') return true;
   // `.ci/run` has run the other files in the tier `slow`, and has no time for all of their sweeps.
-  return file.startsWith('test/bugs/')
-    ? /setup\/(sweep|tier)\.ts/.test(text)
-    : NAMES_LONG.test(text);
+  return NAMES_LONG.test(text) || (file.startsWith('test/bugs/') && text.includes('/sweep.ts'));
 }
 
 const NAMES_LONG = /\b(?:tier|sweep|sampleOf)\([^;]*'long',?\s*\)/;
