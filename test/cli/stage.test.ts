@@ -91,7 +91,7 @@ test('every summary names the stage, and what it leaves out', async () => {
 
 test('the HTML report names the stage', async () => {
   // In this process, `--html` would download the viewer's libraries and build it.
-  const adapter = `"${process.execPath}" "${resolve('adapters/javascript/adapter.mjs')}"`;
+  const adapter = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
   const project = JSON.stringify({ adapter, stage: 'elections' });
   const folder = folderWith({ 'whitewater.config.json': project, 'a.raft': ELECTION });
   const { status, err } = await runProcess(folder, ['run', '--html', 'pages']);

@@ -124,16 +124,14 @@ describe('nodes, logs and links', () => {
 
   it.each(sampleOf([2, 5, 6], 1))('are right in random run %i', (seed) => {
     tier('slow');
-    return void compared(`seed ${seed}\ncluster of 5\nrun random 400 ticks`);
+    compared(`seed ${seed}\ncluster of 5\nrun random 400 ticks`);
   });
 
   it.each(sampleOf([1, 2, 3, 4, 5, 6], 1))(
     'are right with learners and harsh hosts in random run %i',
     (seed) => {
       tier('slow');
-      return void compared(
-        `edition 0.6\nseed ${seed}\ncluster of 3 with 2 learners\nrun random 400 ticks`,
-      );
+      compared(`edition 0.6\nseed ${seed}\ncluster of 3 with 2 learners\nrun random 400 ticks`);
     },
   );
 
