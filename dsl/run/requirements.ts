@@ -173,8 +173,26 @@ function optionLacks({ cluster, variables, edition }: TestCase, about: Implement
   );
 }
 
-/** What an implementation lacks for a statement. A node that `mayBeDown` can get other options as it starts. */
+/**
+ * What an implementation lacks for a statement of a random or recorded run. Behind an adapter, such runs leave out
+ * the stale reads that the generator draws: nothing checks those, and the hashes of released editions depend on that.
+ */
 export function lackForStatement(
+  action: Action,
+  about: Implementation,
+  edition: Edition,
+  mayBeDown = false,
+): Lack | undefined {
+  const isUnchecked =
+    action.kind === 'clientReads' && action.how?.kind === 'stale' && action.expecting === null;
+  return (
+    lackForWritten(action, about, edition, mayBeDown) ??
+    (isUnchecked ? lackOf(['inner-state'], about) : undefined)
+  );
+}
+
+/** What an implementation lacks for a user's statement. A node that `mayBeDown` can get other options as it starts. */
+export function lackForWritten(
   action: Action,
   about: Implementation,
   edition: Edition,

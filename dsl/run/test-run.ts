@@ -22,7 +22,13 @@ import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { departureOf } from './departures.ts';
-import { firstLackFor, lackForStatement, setupFor, stepFor } from './requirements.ts';
+import {
+  firstLackFor,
+  lackForStatement,
+  lackForWritten,
+  setupFor,
+  stepFor,
+} from './requirements.ts';
 import { type Frame, frameOf, FrameStack, type Place } from './frames.ts';
 import { Outcome } from './outcome.ts';
 import type { Recording } from './recording.ts';
@@ -388,10 +394,11 @@ export class TestRun {
     const run = new RunAtPlace(this.parts, place);
     const kind = kinds.get(action.kind);
     if (!PASSIVE.has(kind?.family)) outcome.operations.lastAction = place.statement;
-    const mayBeSkipped = state.isPlan || state.options.open || place.isGenerated;
+    const isRandom = state.isPlan || place.isGenerated === true;
+    const mayBeSkipped = isRandom || state.options.open;
     const lack =
       mayBeSkipped === true && (state.options.raft ?? state.world.setup.stage) !== undefined
-        ? lackForStatement(
+        ? (isRandom ? lackForStatement : lackForWritten)(
             action,
             state.world.raft.about,
             state.world.edition,

@@ -169,6 +169,13 @@ describe('a stale read', () => {
     expect(hashIn('1.0')).not.toBe(hashIn('0.9'));
   });
 
+  test('of a recorded run is still left out behind an adapter', () => {
+    const hashOf = (line: string, plan: boolean) =>
+      runScenario(`cluster of 3\n${line}\ntick 5`, { adapter: partialAdapter([]), plan }).tests[0]
+        .hash;
+    expect(hashOf(READ, true)).not.toBe(hashOf(READ, false));
+  });
+
   test('returns the node’s own state in a black box', () => {
     const lines = `edition 1.0; cluster of 3; ${WRITTEN.replace('elect 0; ', '')}; ${MISSED}; ${READ} expecting 1`;
     const { passed, report } = runScenario(lines.replaceAll('; ', '\n'), {
