@@ -42,18 +42,18 @@ describe('an edition', () => {
   });
 
   test('that is newer is refused with the version that it needs', async () => {
-    const { diagnostics } = parseFile('a', 'edition 0.10\ncluster of 1\nteleport 0');
+    const { diagnostics } = parseFile('a', 'edition 1.10\ncluster of 1\nteleport 0');
     expect(diagnostics.map(({ message }) => message)).toMatchInlineSnapshot(`
       [
-        "edition 0.10 needs Whitewater 0.10.0 or newer",
+        "edition 1.10 needs Whitewater 1.10.0 or newer",
       ]
     `);
-    expect(() => createCluster({ edition: '0.10' as never })).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: a cluster cannot have these options: edition 0.10 needs Whitewater 0.10.0 or newer]`,
+    expect(() => createCluster({ edition: '1.10' as never })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: a cluster cannot have these options: edition 1.10 needs Whitewater 1.10.0 or newer]`,
     );
-    expect((await whitewater(folderWith({}), ['fuzz', '--edition', '0.10'])).err)
+    expect((await whitewater(folderWith({}), ['fuzz', '--edition', '1.10'])).err)
       .toMatchInlineSnapshot(`
-      "whitewater: edition 0.10 needs Whitewater 0.10.0 or newer
+      "whitewater: edition 1.10 needs Whitewater 1.10.0 or newer
       hint: the newest that this version knows is --edition <newest>
       "
     `);
@@ -88,7 +88,7 @@ describe('a ticket', () => {
     });
   });
 
-  test.each(['0.1.0', '0.10.0'])(
+  test.each(['0.1.0', '1.10.0'])(
     'of %s is refused, also with an unknown profile',
     async (version) => {
       const refusals = new Set<string>();
@@ -138,7 +138,7 @@ describe('a campaign', () => {
     const folder = interrupted();
     const [head] = objectsIn(await fuzz(folder, { ticks: '5', json: true }));
     expect(head).toMatchObject({
-      edition: '0.9',
+      edition: '1.0',
       warnings: [expect.stringContaining(OLD_PROGRESS)],
     });
     expect(readdirSync(folder)).toEqual([OLD_PROGRESS]);

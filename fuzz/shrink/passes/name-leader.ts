@@ -34,7 +34,8 @@ export function* nameLeader(search: Search): Pass {
 function withLeaderNamed(line: Line, language: Language): Line | null {
   const verb = verbOf(line);
   const number = partsIn(line.statement).find((part) => part.kind === 'number');
-  const start = `${verb} ${number?.value}`;
+  if (number === undefined) return null;
+  const start = `${verb} ${number.value}`;
   return line.text.startsWith(start)
     ? language.line(line.text.replace(start, `${verb} leader`))
     : null;

@@ -8,7 +8,6 @@ import { checkedText } from '../../../apps/system/failures/verdict-words.ts';
 import { FORMAT } from '../../../apps/system/known/format.ts';
 import type { KnownPattern } from '../../../apps/system/known/match.ts';
 import type { KnownSummary } from '../../../apps/system/known/summary.ts';
-import type { TestResult } from '../../../dsl/index.ts';
 import { AMBIGUOUS, type Finding, likenessOf, type World } from '../../../sim/index.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
@@ -107,7 +106,7 @@ describe('a failure of a neighbour', () => {
       test: '',
     }));
     const result = { tolerated: findings.slice(0, -1), failure: { finding: findings.at(-1) } };
-    const answer = likenessOf(0, patterns, result as unknown as TestResult, isEdit);
+    const answer = likenessOf(0, patterns, result, isEdit);
     return typeof answer === 'string' ? answer : 'doubt';
   }
 

@@ -85,7 +85,7 @@ test('a failed wait names the listed bug that the final check meets, and no othe
   const injectIn = (...sizes: number[]) =>
     inject(
       ({ nodes }) => (sizes.includes(nodes.length) ? [HARM] : []),
-      ({ now }) => now === 9,
+      ({ now }) => now === 25,
     );
   injectIn(2, 3);
   expect(await run()).toEqual(noted(1, 'the final check'));
