@@ -2,11 +2,16 @@
 // `runTest` and `TestRun` run a test against the simulator; `formatSource` lays a text out; `commands` is
 // the list that help, completion and the language's pages come from.
 
-export { currentName, OLD_NAMES } from './run/old-names.ts';
-export { causes, departureOf } from './run/departures.ts';
+export { currentName, OLD_NAMES } from './run/random/old-names.ts';
+export { causes, departureOf } from './run/needs/departures.ts';
 export { reachable } from './syntax/each-statement.ts';
 export { explores } from './run/shows.ts';
-export { gapsWithoutLacks, lackForStatement, lacksFor, withoutLacks } from './run/requirements.ts';
+export {
+  gapsWithoutLacks,
+  lackForStatement,
+  lacksFor,
+  withoutLacks,
+} from './run/needs/requirements.ts';
 export type {
   Action,
   Amount,
@@ -36,7 +41,12 @@ export { OPTION_NAMES } from './conditions/properties.ts';
 export { quoted } from './syntax/operands.ts';
 export { type ParsedFile, parseFile, parseStatement } from './syntax/parse-file.ts';
 export { printStatements } from './syntax/printer.ts';
-export { FAULT_HELP, FAULT_RECORDS, RANDOM_FAULTS, type RandomFault } from './run/random-faults.ts';
+export {
+  FAULT_HELP,
+  FAULT_RECORDS,
+  RANDOM_FAULTS,
+  type RandomFault,
+} from './run/random/random-faults.ts';
 export { VARIED_OPTIONS } from './run/fault-records/hosts.ts';
 export type { FaultFamily } from './run/fault-records/record.ts';
 export {
@@ -45,7 +55,7 @@ export {
   type RandomPort,
   type RandomProfile,
   type RandomStream,
-} from './run/random-port.ts';
+} from './run/random/random-port.ts';
 export { type Recording, recordingText, seedText } from './run/recording.ts';
 export { withValues } from './run/with-values.ts';
 export {
@@ -56,10 +66,10 @@ export {
   strictnessProblems,
   usualFailOn,
   waiverMistake,
-} from './run/strictness.ts';
+} from './run/results/strictness.ts';
 export { type CauseOptions, findCause, TRACED_TICKS_MAX, withCause } from './cause/search.ts';
-export type { Cause, Failure, GoldenUpdate, TestResult, Verdict } from './run/result.ts';
-export { isInconclusive, unreachedText, isOnlyOfSuite } from './run/suite-lines.ts';
+export type { Cause, Failure, GoldenUpdate, TestResult, Verdict } from './run/results/result.ts';
+export { isInconclusive, unreachedText, isOnlyOfSuite } from './run/results/suite-lines.ts';
 export type { FilePort } from './syntax/source.ts';
 export type { TestCase } from './syntax/test-case.ts';
 export { traitsOf } from './syntax/traits.ts';

@@ -4,7 +4,7 @@
 import type { Node } from '../core/index.ts';
 import { deliverToClient } from './clients/simulated-clients.ts';
 import { type Endpoint, isClient } from './common/endpoint.ts';
-import { hashPacket } from './common/packet-hash.ts';
+import { hashPacket } from './common/determinism/packet-hash.ts';
 import type { OtherMessage, Packet } from './common/packet.ts';
 import { takeRequest, takeResponse } from './fast-path.ts';
 import { noteDeparture } from './faults/outside-model.ts';

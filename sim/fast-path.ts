@@ -4,7 +4,7 @@
 // server/output-handler.ts). A traced run always takes that path, and must come to the same hash.
 
 import type { AppendRequest, AppendResponse, Node, NodeId, Output } from '../core/index.ts';
-import { hashAppendRequest, hashAppendResponse } from './common/packet-hash.ts';
+import { hashAppendRequest, hashAppendResponse } from './common/determinism/packet-hash.ts';
 import { CORE } from './common/raft.ts';
 import type { Events } from './listener.ts';
 import { dispatch, send } from './send.ts';

@@ -3,8 +3,8 @@
 
 import { AssertionFailure, continueAfterFailures } from '../core/index.ts';
 import { BoundReached, reportOverrun } from './bounds.ts';
-import { CannotContinue, type Lack, lackIn } from './common/gaps.ts';
-import { ImplementationFailure, Unsupported } from './common/implementation.ts';
+import { CannotContinue, type Lack, lackIn } from './common/findings/gaps.ts';
+import { ImplementationFailure, Unsupported } from './common/declared/implementation.ts';
 import type { World } from './world.ts';
 
 const UNREPORTED: Lack = {

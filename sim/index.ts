@@ -4,7 +4,7 @@
 // nodes recover without the others, and `explainStall` says what blocks it.
 
 export { Before } from './server/before.ts';
-export { cellsOf } from './common/display-width.ts';
+export { cellsOf } from './common/text/display-width.ts';
 export {
   evidenceOf,
   failOnProblem,
@@ -32,7 +32,7 @@ export {
   reportsLess,
   UNREPORTED_TERM,
   withReport,
-} from './common/model.ts';
+} from './common/declared/model.ts';
 export {
   EVIDENCE_KINDS,
   type EvidenceKind,
@@ -40,7 +40,7 @@ export {
   type RuleWaiver,
   type RuleWarning,
   type Strictness,
-} from './common/strictness.ts';
+} from './common/findings/strictness.ts';
 export {
   blamedFrames,
   namelessFrames,
@@ -49,7 +49,7 @@ export {
   type ReportedAt,
   STACK_OCCASIONS,
   topFrames,
-} from './common/stack.ts';
+} from './common/findings/stack.ts';
 export { type RuleCounts, type RuleCoverage, ruleCoverage, rulesOff } from './checks/coverage.ts';
 export { type ExemptionId, EXEMPTIONS } from './checks/catalogue.ts';
 export { WAIVERS } from './checks/waivers.ts';
@@ -67,9 +67,9 @@ export {
   type Level,
   ruleName,
   type Tolerated,
-} from './common/finding.ts';
-export { crashFacts } from './common/panic-message.ts';
-export type { Subjects, Violation } from './common/violation.ts';
+} from './common/findings/finding.ts';
+export { crashFacts } from './common/findings/panic-message.ts';
+export type { Subjects, Violation } from './common/findings/violation.ts';
 export { beginChaos } from './faults/chaos.ts';
 export { checkClientHistory } from './checks/facts/clients/client-history.ts';
 export { clientOf, retryLast, submit } from './clients/simulated-clients.ts';
@@ -91,7 +91,12 @@ export {
   type SituationId,
   SITUATIONS,
 } from './coverage/catalogue.ts';
-export { answerText, askText, refusedText, configurationText } from './common/describe-requests.ts';
+export {
+  answerText,
+  askText,
+  refusedText,
+  configurationText,
+} from './common/text/describe-requests.ts';
 export {
   entriesText,
   isForeign,
@@ -167,12 +172,12 @@ export {
   requireReport,
   skipGap,
   uncheckedOn,
-} from './common/gaps.ts';
+} from './common/findings/gaps.ts';
 export { situationsOn } from './coverage/needs.ts';
-export { grouped } from './common/grouped.ts';
-export { followsInvalidRequest } from './common/invalid-requests.ts';
+export { grouped } from './common/text/grouped.ts';
+export { followsInvalidRequest } from './common/findings/invalid-requests.ts';
 export { hasMajority, mayVote } from './common/majority.ts';
-export { foldNumber, foldText, RollingHash } from './common/hash.ts';
+export { foldNumber, foldText, RollingHash } from './common/determinism/hash.ts';
 export { type LogShape, logsProblem } from './server/initial-logs.ts';
 export { type Events, type Listener, type WorldView } from './listener.ts';
 export { SimulatedMessageBus } from './message-bus.ts';
@@ -206,8 +211,8 @@ export {
   type Property,
   type PropertyId,
   propertyOf,
-} from './common/properties.ts';
-export { draw, drawBetween, drawChance, type Salt, saltOf } from './common/random.ts';
+} from './common/findings/properties.ts';
+export { draw, drawBetween, drawChance, type Salt, saltOf } from './common/determinism/random.ts';
 export {
   type Ahead,
   type AheadPacket,
@@ -227,7 +232,7 @@ export {
   nameOf,
   unfollowed,
   Unsupported,
-} from './common/implementation.ts';
+} from './common/declared/implementation.ts';
 export { pathColumns, type PathLine, pathLines, pathSummary } from './trace/path-lines.ts';
 export { type PathStep, RequestPath } from './trace/request-path.ts';
 export { callNode } from './call.ts';
@@ -239,7 +244,7 @@ export { roleText, type StateRow, stateRows } from './explain/state-rows.ts';
 export type { TraceEvent, TraceKind } from './trace/trace.ts';
 export type { LogEnd, TraceChange } from './trace/trace-change.ts';
 export { type Settings, setupProblems, type WorldSetup } from './setup.ts';
-export { functionOf, GOROUTINES, type Place } from './common/places.ts';
+export { functionOf, GOROUTINES, type Place } from './common/declared/places.ts';
 export { IS_PLANTED } from './common/planted.ts';
 export { insideOf, type NodeView } from './common/node-view.ts';
 export type { Library, LogWrite, Notice, Stored } from './common/library.ts';
@@ -248,13 +253,17 @@ export type { OtherMessage } from './common/packet.ts';
 export { withWrittenMembers } from './common/written-members.ts';
 export { isInFormerName, wouldElectItself } from './server/host-duties.ts';
 export { ADAPTER_RULE, adapterRuleCode } from './checks/adapter-rules.ts';
-export { NO_OPERATIONS, type OwnOperation, ownOperation } from './common/own-operations.ts';
+export {
+  NO_OPERATIONS,
+  type OwnOperation,
+  ownOperation,
+} from './common/declared/own-operations.ts';
 export { openOperationNotes } from './server/own-operations.ts';
-export { ADDABLE, asOfEdition } from './common/additions.ts';
-export { lackOfSetting, SETTING_MAX, valueOfSetting } from './common/own-settings.ts';
+export { ADDABLE, asOfEdition } from './common/declared/additions.ts';
+export { lackOfSetting, SETTING_MAX, valueOfSetting } from './common/declared/own-settings.ts';
 export { canLeave, partsOf, type WriteParts } from './server/partial-writes.ts';
-export { HELLO_DEFAULTS } from './common/contract.ts';
-export { type Design, designIn, isFounder, designOf } from './common/design.ts';
+export { HELLO_DEFAULTS } from './common/declared/contract.ts';
+export { type Design, designIn, isFounder, designOf } from './common/declared/design.ts';
 export { type BeforeEvent, ONLY_OURS, World } from './world.ts';
 export {
   DEFAULT_EDITION,
@@ -286,10 +295,10 @@ export {
   suggestionText,
   topicOfCapability,
   withStageName,
-} from './common/stage.ts';
-export { withDeclaration } from './common/declarations.ts';
+} from './common/declared/stage.ts';
+export { withDeclaration } from './common/declared/declarations.ts';
 export { topicOfRule } from './checks/stages.ts';
-export { entryText } from './common/describe-entry.ts';
+export { entryText } from './common/text/describe-entry.ts';
 export { rpcTicksOf } from './checks/design.ts';
 export { reportOverrun, catchUpDeliveries } from './bounds.ts';
 export { HOST_EVENT_KINDS, type NodeEvent, type NodeEventKind } from './server/node-events.ts';

@@ -17,11 +17,11 @@ import type {
   VoteRequest,
 } from '../core/index.ts';
 import type { Endpoint } from './common/endpoint.ts';
-import type { Gap, GapReason } from './common/gaps.ts';
-import type { Implementation } from './common/implementation.ts';
+import type { Gap, GapReason } from './common/findings/gaps.ts';
+import type { Implementation } from './common/declared/implementation.ts';
 import type { Packet } from './common/packet.ts';
-import type { PropertyId } from './common/properties.ts';
-import type { ReportViolation, Violation } from './common/violation.ts';
+import type { PropertyId } from './common/findings/properties.ts';
+import type { ReportViolation, Violation } from './common/findings/violation.ts';
 import type { LossReason, Network, Sending } from './network/network.ts';
 import type { Before } from './server/before.ts';
 import type { PendingWrite } from './server/disk.ts';

@@ -8,7 +8,7 @@ import type { Node, NodeId } from '../core/index.ts';
 import { isClient } from './common/endpoint.ts';
 import type { Packet } from './common/packet.ts';
 import type { Ahead, AheadPacket } from './common/raft.ts';
-import { drawBetween, type Salt } from './common/random.ts';
+import { drawBetween, type Salt } from './common/determinism/random.ts';
 import { linkKey } from './network/link.ts';
 import { matches } from './network/packet-filter.ts';
 import { isDurableBy, syncsAtOnce } from './server/output-handler.ts';

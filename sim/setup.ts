@@ -4,15 +4,15 @@ import { DEFAULT_OPTIONS, optionProblems, type Options } from '../core/index.ts'
 import { failOnProblem, waiverProblem } from './checks/catalogue.ts';
 import { type EditionName, editionProblems } from './common/edition.ts';
 import { NODES_MAX } from './common/endpoint.ts';
-import type { FindingPattern } from './common/finding.ts';
+import type { FindingPattern } from './common/findings/finding.ts';
 import { type LogShape, logsProblem } from './server/initial-logs.ts';
 import type { Range } from './common/latency.ts';
-import type { SettingValues } from './common/own-settings.ts';
+import type { SettingValues } from './common/declared/own-settings.ts';
 import type { Raft } from './common/raft.ts';
-import type { EvidenceKind } from './common/strictness.ts';
+import type { EvidenceKind } from './common/findings/strictness.ts';
 import type { MachineDefinition } from './server/custom-state-machine.ts';
-import { PROPERTIES, type PropertyId } from './common/properties.ts';
-import { isStage, type Stage, STAGES } from './common/stage.ts';
+import { PROPERTIES, type PropertyId } from './common/findings/properties.ts';
+import { isStage, type Stage, STAGES } from './common/declared/stage.ts';
 
 /** Settings of the world that scenarios may change; none of them is a fault. */
 export interface Settings {

@@ -12,7 +12,7 @@ import { tickLoad } from './clients/load.ts';
 import { advanceShutdown } from './faults/shutdown.ts';
 import { tickOperators } from './clients/operators.ts';
 import { lookAhead, lookAtDue } from './look-ahead.ts';
-import { drawBetween, type Salt } from './common/random.ts';
+import { drawBetween, type Salt } from './common/determinism/random.ts';
 import { takeTick } from './fast-path.ts';
 import type { Server } from './server/server.ts';
 import { tickApplier } from './server/slow-apply.ts';

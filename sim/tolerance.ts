@@ -1,10 +1,10 @@
 // A world goes on past a violation that is waived, known, or only a warning.
 
 import { evidenceOf, findRule, guardsSafety, levelOf } from './checks/catalogue.ts';
-import { findingOf } from './common/finding.ts';
-import { answersTo, propertyOf } from './common/properties.ts';
-import { fails, type RuleWarning } from './common/strictness.ts';
-import type { Violation } from './common/violation.ts';
+import { findingOf } from './common/findings/finding.ts';
+import { answersTo, propertyOf } from './common/findings/properties.ts';
+import { fails, type RuleWarning } from './common/findings/strictness.ts';
+import type { Violation } from './common/findings/violation.ts';
 import { acceptorsOf, matchesFinding } from './same-bug/index.ts';
 import type { World } from './world.ts';
 

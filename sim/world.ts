@@ -20,25 +20,29 @@ import { Checks } from './checks/checks.ts';
 import type { ClientHistory } from './checks/facts/clients/client-history.ts';
 import { uncheckedRules } from './checks/unreported.ts';
 import type { Rejoining } from './clients/operators.ts';
-import { designOf } from './common/design.ts';
+import { designOf } from './common/declared/design.ts';
 import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
 import { type Endpoint, LATER, WORLD } from './common/endpoint.ts';
 import type { Fault } from './common/fault.ts';
-import type { Tolerated } from './common/finding.ts';
-import { checkGap, type Gap, type GapReason, uncheckedOn } from './common/gaps.ts';
+import type { Tolerated } from './common/findings/finding.ts';
+import { checkGap, type Gap, type GapReason, uncheckedOn } from './common/findings/gaps.ts';
 import { NEVER } from './common/latency.ts';
-import { RollingHash } from './common/hash.ts';
-import { type Departure, isOutside } from './common/model.ts';
-import { isReported } from './common/model.ts';
+import { RollingHash } from './common/determinism/hash.ts';
+import { type Departure, isOutside } from './common/declared/model.ts';
+import { isReported } from './common/declared/model.ts';
 import type { Packet } from './common/packet.ts';
-import { derivedOptions, ImplementationFailure, Unsupported } from './common/implementation.ts';
+import {
+  derivedOptions,
+  ImplementationFailure,
+  Unsupported,
+} from './common/declared/implementation.ts';
 import { IS_PLANTED } from './common/planted.ts';
-import { propertyOf, type PropertyId } from './common/properties.ts';
+import { propertyOf, type PropertyId } from './common/findings/properties.ts';
 import { CORE, type Raft } from './common/raft.ts';
-import { Shuffle } from './common/shuffle.ts';
-import { raftAtStage } from './common/stage.ts';
-import type { EvidenceKind, RuleWarning } from './common/strictness.ts';
-import type { ReportViolation, Violation } from './common/violation.ts';
+import { Shuffle } from './common/determinism/shuffle.ts';
+import { raftAtStage } from './common/declared/stage.ts';
+import type { EvidenceKind, RuleWarning } from './common/findings/strictness.ts';
+import type { ReportViolation, Violation } from './common/findings/violation.ts';
 import { CoverageWatch } from './coverage/watch.ts';
 import { allowsFastPath } from './fast-path.ts';
 import type { Chaos } from './faults/chaos.ts';

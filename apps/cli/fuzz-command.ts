@@ -23,15 +23,15 @@ import {
   type TypedFuzzOptions,
   withRunsMax,
 } from './fuzz/options.ts';
-import { fuzzReporter } from './fuzz/reporters.ts';
-import { restartText, whyStale } from './fuzz/resume.ts';
+import { fuzzReporter } from './fuzz/reports/reporters.ts';
+import { restartText, whyStale } from './fuzz/progress/resume.ts';
 import { isRunSeed, seedReplayLine } from './fuzz/run-seed.ts';
 import { givenIn, loadSubject, type Subject } from './fuzz/subject.ts';
-import { ThreadRunner } from './fuzz/thread-runner.ts';
-import { isBrief } from './fuzz/useful-jobs.ts';
+import { ThreadRunner } from './fuzz/threads/thread-runner.ts';
+import { isBrief } from './fuzz/threads/useful-jobs.ts';
 import { readTests, surveyTests } from './fuzz/variants/tests.ts';
-import { verifying } from './fuzz/verifying.ts';
-import { type Setup, spareWorker, THREADS, type Workers } from './fuzz/workers.ts';
+import { verifying } from './fuzz/known/verifying.ts';
+import { type Setup, spareWorker, THREADS, type Workers } from './fuzz/threads/workers.ts';
 
 /** Runs a fuzz session, or goes on with one that was interrupted. */
 export async function fuzzCommand(

@@ -1,7 +1,7 @@
 // A test as a user would edit it. The search leaves statements out, which is cheap, but not quite the same: a line that is
 // deleted can take a node, a name or a second statement with it. So a report names only edits that were made in the text.
 
-import type { BlamedLine, Edit, Failure, TestResult } from '../run/result.ts';
+import type { BlamedLine, Edit, Failure, TestResult } from '../run/results/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import { TestRun } from '../run/test-run.ts';
 import { parseFile } from '../syntax/parse-file.ts';

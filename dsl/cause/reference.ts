@@ -1,7 +1,7 @@
 // How the built-in Raft's result of a test compares with a failure on something else.
 
 import { divergenceOf, findRule } from '../../sim/index.ts';
-import type { Failure, Reference, TestResult } from '../run/result.ts';
+import type { Failure, Reference, TestResult } from '../run/results/result.ts';
 import { placeOf } from './sentence.ts';
 import { isSameFailure } from './trials.ts';
 

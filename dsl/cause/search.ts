@@ -2,8 +2,8 @@
 // no other random draw, so the simulator can be asked: without which lines does the test pass?
 
 import { divergenceOf, obstacleOf, stepsTo, type TraceEvent } from '../../sim/index.ts';
-import { gapsWithoutLacks } from '../run/requirements.ts';
-import type { BlamedLine, Cause, Failure, TestResult } from '../run/result.ts';
+import { gapsWithoutLacks } from '../run/needs/requirements.ts';
+import type { BlamedLine, Cause, Failure, TestResult } from '../run/results/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import { explores } from '../run/shows.ts';
 import { TestRun } from '../run/test-run.ts';

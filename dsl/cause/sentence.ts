@@ -1,7 +1,7 @@
 // The findings of a search for the cause, in words.
 
 import { type Divergence, grouped } from '../../sim/index.ts';
-import type { BlamedLine, Cause, Edit, Failure } from '../run/result.ts';
+import type { BlamedLine, Cause, Edit, Failure } from '../run/results/result.ts';
 
 /** A cause without its words. */
 export type Findings = Required<Omit<Cause, Words>>;

@@ -6,7 +6,7 @@ import { textAt } from '../syntax/diagnostics.ts';
 import { eachStatement } from '../syntax/each-statement.ts';
 import { printStatements } from '../syntax/printer.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import type { BlamedLine } from '../run/result.ts';
+import type { BlamedLine } from '../run/results/result.ts';
 
 /**
  * What a line does, the likeliest cause first. A test may pass without a write as well as without the crash that loses

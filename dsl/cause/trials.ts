@@ -1,7 +1,7 @@
 // Runs of a failed test with something changed, within a budget.
 
 import { Meter } from '../run/meter.ts';
-import type { Failure, TestResult } from '../run/result.ts';
+import type { Failure, TestResult } from '../run/results/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import { clusterSetup, setupProblems } from '../run/setup.ts';
 import { TestRun } from '../run/test-run.ts';

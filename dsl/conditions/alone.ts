@@ -8,9 +8,9 @@ import {
   takeTolerated,
   type World,
 } from '../../sim/index.ts';
-import { verdictOf } from '../run/classify.ts';
-import { noMatch } from '../run/each-node.ts';
-import type { Problem } from '../run/result.ts';
+import { verdictOf } from '../run/results/classify.ts';
+import { noMatch } from '../run/actions/each-node.ts';
+import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { nodesOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';

@@ -1,7 +1,7 @@
 // `message snapshot-request to 2 is on its way`
 
 import { faults } from '../../sim/index.ts';
-import { packetFilter } from '../run/links.ts';
+import { packetFilter } from '../run/actions/links.ts';
 import { filter } from '../syntax/filter.ts';
 import { predicate } from './predicate-kind.ts';
 

@@ -1,7 +1,7 @@
 // A run for someone who is typing: it pauses often, ends with its budget, and notes the cluster after each line.
 
 import type { World } from '../../sim/index.ts';
-import type { TestResult } from '../run/result.ts';
+import type { TestResult } from '../run/results/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import { showsTrace } from '../run/shows.ts';
 import { TestRun } from '../run/test-run.ts';

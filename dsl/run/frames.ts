@@ -3,7 +3,7 @@
 
 import type { Operand, Statement } from '../syntax/ast.ts';
 import type { Variables } from '../syntax/test-case.ts';
-import type { RandomStream } from './random-port.ts';
+import type { RandomStream } from './random/random-port.ts';
 
 /** A statement with its file and the values of its variables: all that a report or a later check needs. */
 export interface Place {

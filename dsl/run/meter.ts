@@ -2,7 +2,7 @@
 // thread. It sees only the simulated world, so remembered answers and guesses change nothing.
 
 import type { Listener, World, WorldView } from '../../sim/index.ts';
-import type { TestResult } from './result.ts';
+import type { TestResult } from './results/result.ts';
 
 /** What each step costs. The unit is a tick of one node. */
 const WORK = {

@@ -7,7 +7,7 @@ import { commentLines } from '../syntax/comments.ts';
 import { quoted } from '../syntax/operands.ts';
 import { printStatements } from '../syntax/printer.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { strictnessLines } from './strictness.ts';
+import { strictnessLines } from './results/strictness.ts';
 import { withValues } from './with-values.ts';
 
 /** The statements that a run carried out. */

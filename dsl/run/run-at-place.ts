@@ -4,9 +4,9 @@ import type { Trial } from '../../sim/explore/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { Place } from './frames.ts';
-import type { Problem } from './result.ts';
+import type { Problem } from './results/result.ts';
 import type { Run } from './run.ts';
-import type { Wait } from './waits.ts';
+import type { Wait } from './actions/waits.ts';
 
 /** What is the same for all statements of a run. */
 export interface RunParts extends Pick<Run, 'state' | 'outcome' | 'watcher'> {

@@ -12,7 +12,7 @@ import type {
 } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { Place } from './frames.ts';
-import type { RandomPort } from './random-port.ts';
+import type { RandomPort } from './random/random-port.ts';
 
 /** A custom invariant. It is checked after every event until the end of the test, the final recovery included. */
 export interface Invariant {

@@ -5,11 +5,11 @@ import type { World } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { TestCase, Variables } from '../syntax/test-case.ts';
 import type { FrameStack, Place } from './frames.ts';
-import type { Outcome } from './outcome.ts';
-import type { Problem } from './result.ts';
+import type { Outcome } from './results/outcome.ts';
+import type { Problem } from './results/result.ts';
 import type { RunOptions } from './run-options.ts';
 import type { Scope } from './scope.ts';
-import type { Wait } from './waits.ts';
+import type { Wait } from './actions/waits.ts';
 import type { Watcher } from './watcher.ts';
 
 /** What the parts of a run share. */

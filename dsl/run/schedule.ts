@@ -3,7 +3,7 @@
 
 import type { Operand, Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
-import type { Change } from './changes.ts';
+import type { Change } from './actions/changes.ts';
 import type { Place } from './frames.ts';
 import { withValues } from './with-values.ts';
 import type { Run, RunState } from './run.ts';

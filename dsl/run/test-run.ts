@@ -21,26 +21,26 @@ import { kinds } from '../statements/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { departureOf } from './departures.ts';
+import { departureOf } from './needs/departures.ts';
 import {
   firstLackFor,
   lackForStatement,
   lackForWritten,
   setupFor,
   stepFor,
-} from './requirements.ts';
+} from './needs/requirements.ts';
 import { type Frame, frameOf, FrameStack, type Place } from './frames.ts';
-import { Outcome } from './outcome.ts';
+import { Outcome } from './results/outcome.ts';
 import type { Recording } from './recording.ts';
 import { withValues } from './with-values.ts';
-import { joinedStrictness, recordedStrictness } from './strictness.ts';
-import type { Problem, TestResult } from './result.ts';
+import { joinedStrictness, recordedStrictness } from './results/strictness.ts';
+import type { Problem, TestResult } from './results/result.ts';
 import type { Invariant, RunOptions } from './run-options.ts';
 import type { RunState } from './run.ts';
 import { RunAtPlace, type RunParts } from './run-at-place.ts';
 import { type Scope, textOf } from './scope.ts';
 import { showsTrace, waitsForCoverage } from './shows.ts';
-import type { Wait } from './waits.ts';
+import type { Wait } from './actions/waits.ts';
 import { Watcher } from './watcher.ts';
 
 /** The most steps that one call of `advance` takes. */

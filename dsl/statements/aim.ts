@@ -1,4 +1,4 @@
-import { untilTrue } from '../run/waits.ts';
+import { untilTrue } from '../run/actions/waits.ts';
 import { condition, statement, text, within } from '../syntax/index.ts';
 
 export const aim = statement({

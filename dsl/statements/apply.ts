@@ -1,6 +1,6 @@
 import { faults, type Server } from '../../sim/index.ts';
-import { applyLag, applyPause, ofNodes } from '../run/changes.ts';
-import { cover, eachNode, yetToJoin } from '../run/each-node.ts';
+import { applyLag, applyPause, ofNodes } from '../run/actions/changes.ts';
+import { cover, eachNode, yetToJoin } from '../run/actions/each-node.ts';
 import { numberOf, rangeOf } from '../run/scope.ts';
 import { count, duration, node, nodes, range, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';

@@ -1,5 +1,5 @@
 import { endpointName, operators } from '../../sim/index.ts';
-import { oneNode, refusal } from '../run/members.ts';
+import { oneNode, refusal } from '../run/actions/members.ts';
 import { one, statement } from '../syntax/index.ts';
 import { otherSource } from '../warnings/substitutes/of-peers.ts';
 

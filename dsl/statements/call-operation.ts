@@ -6,8 +6,8 @@ import {
   SETTING_MAX,
   Unsupported,
 } from '../../sim/index.ts';
-import { eachNode } from '../run/each-node.ts';
-import type { Problem } from '../run/result.ts';
+import { eachNode } from '../run/actions/each-node.ts';
+import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { numberOf } from '../run/scope.ts';
 import { count, nodes, optional, ownName, statement } from '../syntax/index.ts';

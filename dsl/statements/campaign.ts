@@ -1,8 +1,8 @@
 import { faults, type Server } from '../../sim/index.ts';
-import { instruct } from '../run/each-node.ts';
-import { requireElection } from '../run/founder.ts';
-import { refusal } from '../run/members.ts';
-import type { Problem } from '../run/result.ts';
+import { instruct } from '../run/actions/each-node.ts';
+import { requireElection } from '../run/needs/founder.ts';
+import { refusal } from '../run/actions/members.ts';
+import type { Problem } from '../run/results/result.ts';
 import { flag, nodes, statement } from '../syntax/index.ts';
 
 export const campaign = statement({

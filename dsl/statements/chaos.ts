@@ -2,7 +2,7 @@ import { beginChaos } from '../../sim/index.ts';
 import { rangeOf } from '../run/scope.ts';
 import { duration, range, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
-import { noteEnd } from '../run/changes.ts';
+import { noteEnd } from '../run/actions/changes.ts';
 import { neverTookEffect } from '../warnings/effects/probe.ts';
 
 export const chaos = statement({

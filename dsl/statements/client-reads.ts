@@ -1,5 +1,5 @@
-import { ask, nextAnswer } from '../run/requests.ts';
-import { untilRead } from '../run/waits.ts';
+import { ask, nextAnswer } from '../run/actions/requests.ts';
+import { untilRead } from '../run/actions/waits.ts';
 import { numberOf, textOf } from '../run/scope.ts';
 import {
   after,

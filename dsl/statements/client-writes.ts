@@ -1,5 +1,5 @@
 import { commandAsk } from '../../sim/index.ts';
-import { ask } from '../run/requests.ts';
+import { ask } from '../run/actions/requests.ts';
 import { textOf } from '../run/scope.ts';
 import { askedTo, client, redirects, statement, value, valueCalled } from '../syntax/index.ts';
 import { TO_NODE } from './shared-options.ts';

@@ -1,9 +1,9 @@
 import { faults, type Server, type World } from '../../sim/index.ts';
-import { cover } from '../run/each-node.ts';
+import { cover } from '../run/actions/each-node.ts';
 import { numberOf } from '../run/scope.ts';
 import { count, duration, node, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
-import { ofNodes, clockRate } from '../run/changes.ts';
+import { ofNodes, clockRate } from '../run/actions/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { nodeEffect } from '../warnings/effects/on-nodes.ts';
 

@@ -1,5 +1,5 @@
 import { faults } from '../../sim/index.ts';
-import { eachLink } from '../run/links.ts';
+import { eachLink } from '../run/actions/links.ts';
 import { numberOf } from '../run/scope.ts';
 import { count, link, statement } from '../syntax/index.ts';
 import { MAX_DELAY } from '../syntax/operand-checker.ts';

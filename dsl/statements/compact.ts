@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/index.ts';
 import { faults } from '../../sim/index.ts';
-import { eachMember, refusal } from '../run/members.ts';
+import { eachMember, refusal } from '../run/actions/members.ts';
 import { nodesOf, numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { NOWHERE } from '../syntax/tokens.ts';

@@ -1,6 +1,6 @@
 import { faults, type Server } from '../../sim/index.ts';
-import { noMatch } from '../run/each-node.ts';
-import type { Problem } from '../run/result.ts';
+import { noMatch } from '../run/actions/each-node.ts';
+import type { Problem } from '../run/results/result.ts';
 import { nodesOf, numberOf } from '../run/scope.ts';
 import { after, count, node, oneOf, optional, statement } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';

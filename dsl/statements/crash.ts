@@ -1,5 +1,5 @@
 import { faults, partsOf, type Server, type WriteParts } from '../../sim/index.ts';
-import { eachNode } from '../run/each-node.ts';
+import { eachNode } from '../run/actions/each-node.ts';
 import { numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import {
@@ -15,7 +15,7 @@ import {
   statement,
 } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
-import { ofNodes, downtime } from '../run/changes.ts';
+import { ofNodes, downtime } from '../run/actions/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { nodeEffect, growth } from '../warnings/effects/on-nodes.ts';
 import { keptOutAfterStop } from '../warnings/substitutes/of-starts.ts';

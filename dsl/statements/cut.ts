@@ -1,7 +1,7 @@
 import { faults } from '../../sim/index.ts';
-import { eachLink } from '../run/links.ts';
+import { eachLink } from '../run/actions/links.ts';
 import { duration, link, statement } from '../syntax/index.ts';
-import { cuts, coveredLinks } from '../run/changes.ts';
+import { cuts, coveredLinks } from '../run/actions/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { linksNamed, cutEffect } from '../warnings/effects/on-links.ts';
 

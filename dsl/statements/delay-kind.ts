@@ -1,7 +1,7 @@
 import { faults } from '../../sim/index.ts';
-import { slowKind } from '../run/changes.ts';
-import { anyUnmatched } from '../run/each-node.ts';
-import { packetFilter } from '../run/links.ts';
+import { slowKind } from '../run/actions/changes.ts';
+import { anyUnmatched } from '../run/actions/each-node.ts';
+import { packetFilter } from '../run/actions/links.ts';
 import { rangeOf } from '../run/scope.ts';
 import { duration, filter, range, statement } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';

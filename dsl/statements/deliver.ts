@@ -1,5 +1,5 @@
 import { faults, filterText } from '../../sim/index.ts';
-import { howMany, packetFilter } from '../run/links.ts';
+import { howMany, packetFilter } from '../run/actions/links.ts';
 import { amount, filter, optional, statement } from '../syntax/index.ts';
 import { MESSAGES } from './shared-options.ts';
 import { unclear } from '../syntax/wordings/wording.ts';

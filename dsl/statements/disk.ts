@@ -1,11 +1,11 @@
 import { endpointName, faults, type Server, type StorageAccess } from '../../sim/index.ts';
-import { cover, eachNode, whyOfRole, yetToJoin } from '../run/each-node.ts';
-import type { Problem } from '../run/result.ts';
+import { cover, eachNode, whyOfRole, yetToJoin } from '../run/actions/each-node.ts';
+import type { Problem } from '../run/results/result.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { numberOf, rangeOf, type Scope } from '../run/scope.ts';
 import { count, duration, laterValue, node, oneOf, range, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
-import { diskFailure, diskLatency, diskSpace, ofNodes } from '../run/changes.ts';
+import { diskFailure, diskLatency, diskSpace, ofNodes } from '../run/actions/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { nodeEffect, startEffect } from '../warnings/effects/on-nodes.ts';
 import { errorEffect, failingDiskEffect, syncErrorEffect } from '../warnings/effects/on-storage.ts';

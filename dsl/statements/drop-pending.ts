@@ -1,6 +1,6 @@
 import { faults, filterText } from '../../sim/index.ts';
-import { anyUnmatched } from '../run/each-node.ts';
-import { packetFilter } from '../run/links.ts';
+import { anyUnmatched } from '../run/actions/each-node.ts';
+import { packetFilter } from '../run/actions/links.ts';
 import { filter, statement } from '../syntax/index.ts';
 import { MESSAGES } from './shared-options.ts';
 

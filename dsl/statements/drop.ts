@@ -1,9 +1,9 @@
 import { faults } from '../../sim/index.ts';
-import { anyUnmatched } from '../run/each-node.ts';
-import { howMany, packetFilter } from '../run/links.ts';
+import { anyUnmatched } from '../run/actions/each-node.ts';
+import { howMany, packetFilter } from '../run/actions/links.ts';
 import { amount, duration, filter, statement } from '../syntax/index.ts';
 import { FOR, MESSAGES } from './shared-options.ts';
-import { rule } from '../run/changes.ts';
+import { rule } from '../run/actions/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { ruleEffect } from '../warnings/effects/on-links.ts';
 

@@ -1,9 +1,9 @@
 import { faults } from '../../sim/index.ts';
-import { onNetwork } from '../run/links.ts';
+import { onNetwork } from '../run/actions/links.ts';
 import { numberOf } from '../run/scope.ts';
 import { duration, onLink, share, statement } from '../syntax/index.ts';
 import { FOR, ON_LINK } from './shared-options.ts';
-import { travel } from '../run/changes.ts';
+import { travel } from '../run/actions/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { chanceEffect } from '../warnings/effects/on-links.ts';
 

@@ -9,10 +9,10 @@ import {
   type Server,
   type World,
 } from '../../sim/index.ts';
-import { eachNode, whyOfRole } from '../run/each-node.ts';
-import type { Problem } from '../run/result.ts';
+import { eachNode, whyOfRole } from '../run/actions/each-node.ts';
+import type { Problem } from '../run/results/result.ts';
 import { boundOf, nodesOf } from '../run/scope.ts';
-import type { Wait } from '../run/waits.ts';
+import type { Wait } from '../run/actions/waits.ts';
 import { one, statement, within } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 

@@ -1,8 +1,8 @@
-import { nextAnswer } from '../run/requests.ts';
-import type { Problem } from '../run/result.ts';
+import { nextAnswer } from '../run/actions/requests.ts';
+import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { numberOf } from '../run/scope.ts';
-import { untilRefused } from '../run/waits.ts';
+import { untilRefused } from '../run/actions/waits.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { line, list, name, statement } from '../syntax/index.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';

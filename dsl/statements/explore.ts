@@ -8,7 +8,7 @@ import {
 } from '../../sim/explore/index.ts';
 import { type Capability, checkGap, REPORTS } from '../../sim/index.ts';
 import { randomFrame } from '../run/frames.ts';
-import type { RandomStream } from '../run/random-port.ts';
+import type { RandomStream } from '../run/random/random-port.ts';
 import type { Run } from '../run/run.ts';
 import { numberOf } from '../run/scope.ts';
 import type { Name } from '../syntax/ast.ts';

@@ -1,7 +1,7 @@
 import { faults } from '../../sim/index.ts';
-import { instruct } from '../run/each-node.ts';
-import { refusal } from '../run/members.ts';
-import type { Problem } from '../run/result.ts';
+import { instruct } from '../run/actions/each-node.ts';
+import { refusal } from '../run/actions/members.ts';
+import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { nodes, statement } from '../syntax/index.ts';
 

@@ -1,8 +1,8 @@
 import { faults, LATER } from '../../sim/index.ts';
-import { anyUnmatched } from '../run/each-node.ts';
+import { anyUnmatched } from '../run/actions/each-node.ts';
 import { coveredByEach } from '../run/scope.ts';
 import { list, orNone, end, statement } from '../syntax/index.ts';
-import { cuts, linksAround } from '../run/changes.ts';
+import { cuts, linksAround } from '../run/actions/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 
 export const heal = statement({

@@ -1,8 +1,8 @@
 import { faults } from '../../sim/index.ts';
-import { cover } from '../run/each-node.ts';
+import { cover } from '../run/actions/each-node.ts';
 import { duration, nodes, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
-import { ofNodes, cuts, linksAround } from '../run/changes.ts';
+import { ofNodes, cuts, linksAround } from '../run/actions/changes.ts';
 import { linksOfNodes, cutEffect } from '../warnings/effects/on-links.ts';
 
 export const isolate = statement({

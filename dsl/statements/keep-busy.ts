@@ -1,5 +1,5 @@
 import { faults } from '../../sim/index.ts';
-import { noteEnd } from '../run/changes.ts';
+import { noteEnd } from '../run/actions/changes.ts';
 import { numberOf } from '../run/scope.ts';
 import { count, duration, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';

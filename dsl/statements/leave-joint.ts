@@ -1,5 +1,5 @@
 import { operators } from '../../sim/index.ts';
-import { askThrough } from '../run/members.ts';
+import { askThrough } from '../run/actions/members.ts';
 import { statement, through } from '../syntax/index.ts';
 import { THROUGH } from './shared-options.ts';
 

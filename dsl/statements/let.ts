@@ -1,8 +1,8 @@
 import { isOwn } from '../conditions/own-values.ts';
 import { checkPath, describePath } from '../conditions/paths.ts';
 import { kindOf, readPath, valueWords } from '../conditions/readings.ts';
-import { noMatch } from '../run/each-node.ts';
-import type { Problem } from '../run/result.ts';
+import { noMatch } from '../run/actions/each-node.ts';
+import type { Problem } from '../run/results/result.ts';
 import { nodesOf, type Scope } from '../run/scope.ts';
 import type { Operand, Path } from '../syntax/ast.ts';
 import type { Span } from '../syntax/diagnostics.ts';

@@ -1,5 +1,5 @@
 import { NODE_PROPERTIES } from '../conditions/properties.ts';
-import { always } from '../run/each-node.ts';
+import { always } from '../run/actions/each-node.ts';
 import { one, statement } from '../syntax/index.ts';
 
 export const mark = statement({

@@ -1,7 +1,7 @@
 import { faults } from '../../sim/index.ts';
-import { anyUnmatched } from '../run/each-node.ts';
-import { packetFilter } from '../run/links.ts';
-import type { Problem } from '../run/result.ts';
+import { anyUnmatched } from '../run/actions/each-node.ts';
+import { packetFilter } from '../run/actions/links.ts';
+import type { Problem } from '../run/results/result.ts';
 import { numberOf, type Scope, ticksOf } from '../run/scope.ts';
 import type { MessageFilter, Operand } from '../syntax/ast.ts';
 import { after, count, filter, optional, statement, time } from '../syntax/index.ts';

@@ -1,10 +1,10 @@
 import { faults, LATER, type Server } from '../../sim/index.ts';
-import { noMatch } from '../run/each-node.ts';
+import { noMatch } from '../run/actions/each-node.ts';
 import { coveredBy, namesAll, nodesOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { duration, list, nodes, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
-import { cuts, linksAround } from '../run/changes.ts';
+import { cuts, linksAround } from '../run/actions/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { linksOfNodes, cutEffect } from '../warnings/effects/on-links.ts';
 import { otherGroup } from '../warnings/substitutes/of-peers.ts';

@@ -1,7 +1,7 @@
 import { faults, functionOf, type Place, type Server, Unsupported } from '../../sim/index.ts';
-import { goroutinePause, ofNodes } from '../run/changes.ts';
-import { cover } from '../run/each-node.ts';
-import type { Problem } from '../run/result.ts';
+import { goroutinePause, ofNodes } from '../run/actions/changes.ts';
+import { cover } from '../run/actions/each-node.ts';
+import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { textOf } from '../run/scope.ts';
 import { nearest } from '../syntax/diagnostics.ts';

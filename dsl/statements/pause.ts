@@ -1,8 +1,8 @@
 import { faults } from '../../sim/index.ts';
-import { eachNode } from '../run/each-node.ts';
+import { eachNode } from '../run/actions/each-node.ts';
 import { duration, nodes, statement } from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
-import { ofNodes, pausing } from '../run/changes.ts';
+import { ofNodes, pausing } from '../run/actions/changes.ts';
 import { nodeEffect } from '../warnings/effects/on-nodes.ts';
 
 export const pause = statement({

@@ -1,5 +1,5 @@
 import { operators } from '../../sim/index.ts';
-import { askThrough, namedNodes, refusal } from '../run/members.ts';
+import { askThrough, namedNodes, refusal } from '../run/actions/members.ts';
 import { after, laterFlag, laterValue, set, statement, through } from '../syntax/index.ts';
 import { THROUGH } from './shared-options.ts';
 

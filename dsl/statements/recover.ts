@@ -1,7 +1,7 @@
 import { endpointNames, recover as recoverCluster, recoverEach } from '../../sim/index.ts';
-import { noMatch } from '../run/each-node.ts';
-import { namedNodes, refusal } from '../run/members.ts';
-import type { Problem } from '../run/result.ts';
+import { noMatch } from '../run/actions/each-node.ts';
+import { namedNodes, refusal } from '../run/actions/members.ts';
+import type { Problem } from '../run/results/result.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { after, laterFlag, nodes, oneOf, orNone, statement } from '../syntax/index.ts';

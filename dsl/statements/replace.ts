@@ -1,4 +1,4 @@
-import { changeMembers, oneNode } from '../run/members.ts';
+import { changeMembers, oneNode } from '../run/actions/members.ts';
 import { one, statement, through } from '../syntax/index.ts';
 import { THROUGH } from './shared-options.ts';
 

@@ -1,6 +1,6 @@
 import { faults } from '../../sim/index.ts';
-import { eachNode } from '../run/each-node.ts';
-import { eachMember } from '../run/members.ts';
+import { eachNode } from '../run/actions/each-node.ts';
+import { eachMember } from '../run/actions/members.ts';
 import { node, statement } from '../syntax/index.ts';
 import { neverTookEffect } from '../warnings/effects/probe.ts';
 import { nodesOf } from '../run/scope.ts';

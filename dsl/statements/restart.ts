@@ -1,5 +1,5 @@
 import { endpointName, faults, type Server } from '../../sim/index.ts';
-import { eachNode } from '../run/each-node.ts';
+import { eachNode } from '../run/actions/each-node.ts';
 import { numberOf } from '../run/scope.ts';
 import { after, count, laterFlag, nodes, optional, statement } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';

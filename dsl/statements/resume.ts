@@ -1,6 +1,6 @@
 import { endpointName, faults, type Server } from '../../sim/index.ts';
-import { eachNode, whyOfRole } from '../run/each-node.ts';
-import type { Why } from '../run/result.ts';
+import { eachNode, whyOfRole } from '../run/actions/each-node.ts';
+import type { Why } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { nodes, oneOf, optional, statement } from '../syntax/index.ts';
 

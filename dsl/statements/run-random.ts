@@ -1,7 +1,7 @@
 import { randomFrame } from '../run/frames.ts';
-import { currentName } from '../run/old-names.ts';
-import { RANDOM_FAULTS } from '../run/random-faults.ts';
-import { RANDOM_PROFILES } from '../run/random-port.ts';
+import { currentName } from '../run/random/old-names.ts';
+import { RANDOM_FAULTS } from '../run/random/random-faults.ts';
+import { RANDOM_PROFILES } from '../run/random/random-port.ts';
 import { numberOf } from '../run/scope.ts';
 import { didYouMean, type Hint } from '../syntax/diagnostics.ts';
 import { after, count, either, list, orNone, statement, valueOf } from '../syntax/index.ts';

@@ -7,8 +7,8 @@ import {
   worldProperty,
 } from '../conditions/properties.ts';
 import { isOfCluster } from '../conditions/readings.ts';
-import { eachNode, noMatch } from '../run/each-node.ts';
-import type { Problem } from '../run/result.ts';
+import { eachNode, noMatch } from '../run/actions/each-node.ts';
+import type { Problem } from '../run/results/result.ts';
 import { nodesOf, numberOf, rangeOf, type Scope } from '../run/scope.ts';
 import { optionsOf } from '../run/setup.ts';
 import type { Operand, Path, PathOperand } from '../syntax/ast.ts';

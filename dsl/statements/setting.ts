@@ -1,5 +1,5 @@
 import { faults, lackOfSetting } from '../../sim/index.ts';
-import { always } from '../run/each-node.ts';
+import { always } from '../run/actions/each-node.ts';
 import { ownValueOf } from '../run/setup.ts';
 import { laterFlag, nodes, ownName, ownValue, statement } from '../syntax/index.ts';
 import { startEffect } from '../warnings/effects/on-nodes.ts';

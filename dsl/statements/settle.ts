@@ -1,5 +1,5 @@
 import { grouped, reportOverrun, catchUpDeliveries } from '../../sim/index.ts';
-import { anyUnmatched } from '../run/each-node.ts';
+import { anyUnmatched } from '../run/actions/each-node.ts';
 import { nodesOf } from '../run/scope.ts';
 import { orNone, nodes, statement } from '../syntax/index.ts';
 

@@ -1,6 +1,6 @@
 import { faults } from '../../sim/index.ts';
-import { downtime, ofNodes } from '../run/changes.ts';
-import { eachNode } from '../run/each-node.ts';
+import { downtime, ofNodes } from '../run/actions/changes.ts';
+import { eachNode } from '../run/actions/each-node.ts';
 import { duration, nodes, oneOf, optional, statement } from '../syntax/index.ts';
 import { keptOutAfterStop } from '../warnings/substitutes/of-starts.ts';
 import { FOR } from './shared-options.ts';

@@ -1,5 +1,5 @@
 import { faults } from '../../sim/index.ts';
-import { eachMember, refusal } from '../run/members.ts';
+import { eachMember, refusal } from '../run/actions/members.ts';
 import { node, statement } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 import { snapshotEffect } from '../warnings/effects/on-storage.ts';

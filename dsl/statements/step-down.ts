@@ -1,5 +1,5 @@
 import { faults } from '../../sim/index.ts';
-import { instruct } from '../run/each-node.ts';
+import { instruct } from '../run/actions/each-node.ts';
 import { nodes, statement } from '../syntax/index.ts';
 
 export const stepDown = statement({

@@ -1,6 +1,6 @@
-import { noMatch } from '../run/each-node.ts';
+import { noMatch } from '../run/actions/each-node.ts';
 import { nodesOf, numberOf, ticksOf } from '../run/scope.ts';
-import { untilTick, untilTrue } from '../run/waits.ts';
+import { untilTick, untilTrue } from '../run/actions/waits.ts';
 import { condition, count, node, optional, statement, time, within } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 

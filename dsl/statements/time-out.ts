@@ -1,7 +1,7 @@
 import { faults, isReported, mayVote, type Server, type World } from '../../sim/index.ts';
-import { eachNode } from '../run/each-node.ts';
-import { requireElection } from '../run/founder.ts';
-import type { Problem } from '../run/result.ts';
+import { eachNode } from '../run/actions/each-node.ts';
+import { requireElection } from '../run/needs/founder.ts';
+import type { Problem } from '../run/results/result.ts';
 import { nodesOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nodes, statement } from '../syntax/index.ts';

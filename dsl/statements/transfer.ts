@@ -1,5 +1,5 @@
 import { operators } from '../../sim/index.ts';
-import { askThrough, oneNode } from '../run/members.ts';
+import { askThrough, oneNode } from '../run/actions/members.ts';
 import { one, statement, through } from '../syntax/index.ts';
 import { THROUGH } from './shared-options.ts';
 

@@ -1,4 +1,4 @@
-import { waiverMistake } from '../run/strictness.ts';
+import { waiverMistake } from '../run/results/strictness.ts';
 import { statement, valueOf } from '../syntax/index.ts';
 
 export const waive = statement({

@@ -1,5 +1,5 @@
 import { faults } from '../../sim/index.ts';
-import { eachNode } from '../run/each-node.ts';
+import { eachNode } from '../run/actions/each-node.ts';
 import { nodes, statement } from '../syntax/index.ts';
 
 export const wipe = statement({

@@ -13,7 +13,7 @@ import {
   STATE_MACHINE,
   WORLD_PROPERTIES,
 } from '../conditions/properties.ts';
-import { RANDOM_FAULTS } from '../run/random-faults.ts';
+import { RANDOM_FAULTS } from '../run/random/random-faults.ts';
 import {
   COUNTED_PLURALS,
   COUNTED_ROLES,

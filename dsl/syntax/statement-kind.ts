@@ -1,8 +1,8 @@
 // All there is to say about a kind of statement. Each has a file in `dsl/statements/`.
 
 import type { Implementation, Requirement, World } from '../../sim/index.ts';
-import type { Change } from '../run/changes.ts';
-import type { Problem } from '../run/result.ts';
+import type { Change } from '../run/actions/changes.ts';
+import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Effect, Probe } from '../warnings/effects/probe.ts';

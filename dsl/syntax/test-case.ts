@@ -15,7 +15,7 @@ import {
 import type { Limits } from './limits.ts';
 import type { Source } from './source.ts';
 import { clusterSetup, setupProblems } from '../run/setup.ts';
-import { joinedStrictness } from '../run/strictness.ts';
+import { joinedStrictness } from '../run/results/strictness.ts';
 import { operandText } from './operands.ts';
 import { printStatements } from './printer.ts';
 import { NOWHERE } from './tokens.ts';

@@ -2,7 +2,7 @@
 
 import { predicatesOf } from '../conditions/condition.ts';
 import type { Place } from '../run/frames.ts';
-import type { TestResult } from '../run/result.ts';
+import type { TestResult } from '../run/results/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import type { Scope } from '../run/scope.ts';
 import { explores } from '../run/shows.ts';

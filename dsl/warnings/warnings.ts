@@ -4,7 +4,7 @@ import { askText, type Rule, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
 import { holds, markEvents } from '../conditions/evaluate.ts';
 import type { Place } from '../run/frames.ts';
-import type { Verdict } from '../run/result.ts';
+import type { Verdict } from '../run/results/result.ts';
 import type { Run, RunState } from '../run/run.ts';
 import { ticksOf } from '../run/scope.ts';
 import type { Action, Condition, Operand, Statement } from '../syntax/ast.ts';

@@ -1,17 +1,17 @@
 // All rules, and what follows from their declarations.
 
-import type { Level } from '../common/finding.ts';
-import type { Implementation } from '../common/implementation.ts';
-import { type PropertyId, propertyOf } from '../common/properties.ts';
-import { EVIDENCE_KINDS, type EvidenceKind } from '../common/strictness.ts';
-import type { Violation } from '../common/violation.ts';
+import type { Level } from '../common/findings/finding.ts';
+import type { Implementation } from '../common/declared/implementation.ts';
+import { type PropertyId, propertyOf } from '../common/findings/properties.ts';
+import { EVIDENCE_KINDS, type EvidenceKind } from '../common/findings/strictness.ts';
+import type { Violation } from '../common/findings/violation.ts';
 import { adapterRule } from './adapter-rules.ts';
 import { lackOfNeeds, type Need } from './design.ts';
 import type { Rule } from './rule.ts';
 import * as declared from './rules/index.ts';
 import type { Exemption } from './waivers.ts';
-import { type Report, REPORTS } from '../common/model.ts';
-import { stageLack } from '../common/stage.ts';
+import { type Report, REPORTS } from '../common/declared/model.ts';
+import { stageLack } from '../common/declared/stage.ts';
 import { topicOfRule } from './stages.ts';
 
 type Declared = (typeof declared)[keyof typeof declared];

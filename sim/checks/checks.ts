@@ -19,7 +19,7 @@ import type {
 } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Fault } from '../common/fault.ts';
-import { isReported } from '../common/model.ts';
+import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Packet } from '../common/packet.ts';
 import type { Events, PeerResponse, Request } from '../listener.ts';

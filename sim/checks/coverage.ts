@@ -1,7 +1,7 @@
 // For each rule, whether some runs checked it, waived it, or had it off, and why.
 
-import type { Implementation } from '../common/implementation.ts';
-import type { PropertyId } from '../common/properties.ts';
+import type { Implementation } from '../common/declared/implementation.ts';
+import type { PropertyId } from '../common/findings/properties.ts';
 import { adapterRule } from './adapter-rules.ts';
 import { EXEMPTIONS, RULES, whyOff } from './catalogue.ts';
 import type { Rule } from './rule.ts';

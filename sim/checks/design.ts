@@ -1,13 +1,13 @@
 // What the design of an implementation means for the checks.
 
 import type { ConfigurationAt, LogIndex, Options } from '../../core/index.ts';
-import { designOf } from '../common/design.ts';
-import { lackOf, type Requirement } from '../common/gaps.ts';
-import type { Implementation } from '../common/implementation.ts';
+import { designOf } from '../common/declared/design.ts';
+import { lackOf, type Requirement } from '../common/findings/gaps.ts';
+import type { Implementation } from '../common/declared/implementation.ts';
 import { quorumOf } from '../common/majority.ts';
-import { isReported } from '../common/model.ts';
+import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
-import { NO_OPERATIONS } from '../common/own-operations.ts';
+import { NO_OPERATIONS } from '../common/declared/own-operations.ts';
 import type { WorldView } from '../listener.ts';
 import type { Server } from '../server/server.ts';
 import { provenCommit } from './facts/replication/disks.ts';

@@ -21,7 +21,7 @@ import type { Endpoint } from '../common/endpoint.ts';
 import type { Fault } from '../common/fault.ts';
 import type { CoveredApply, LogWrite, StoredMembers } from '../common/library.ts';
 import type { NodeView } from '../common/node-view.ts';
-import type { OpenOperation } from '../common/own-operations.ts';
+import type { OpenOperation } from '../common/declared/own-operations.ts';
 import type { ClientRequest, ClientResponse, Packet } from '../common/packet.ts';
 import type { Raft } from '../common/raft.ts';
 import type { Request } from '../listener.ts';

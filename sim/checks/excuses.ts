@@ -1,7 +1,7 @@
-// Exemptions for the reasons why a cluster cannot be expected to recover (`sim/common/gaps.ts`).
+// Exemptions for the reasons why a cluster cannot be expected to recover (`sim/common/findings/gaps.ts`).
 // Each rule declares those that apply to it.
 
-import { type Excuse, EXCUSES } from '../common/gaps.ts';
+import { type Excuse, EXCUSES } from '../common/findings/gaps.ts';
 import type { ExemptionId } from './catalogue.ts';
 import type { Exemption } from './waivers.ts';
 

@@ -1,7 +1,7 @@
 // When a node is held up, and by what. A rule names the reasons that it accepts, and `holdUpOf` decides.
 // Most reasons last as long as a state of the node. `Server.holdUps` records those that outlast their cause.
 
-import { isReported } from '../common/model.ts';
+import { isReported } from '../common/declared/model.ts';
 import type { WorldView } from '../listener.ts';
 import type { Server } from '../server/server.ts';
 import { blocksOnWrites } from './design.ts';

@@ -2,8 +2,8 @@
 // it, in the order of their list. No path reaches a rule in any other way.
 
 import type { NodeId } from '../../core/index.ts';
-import type { Implementation } from '../common/implementation.ts';
-import type { Violation } from '../common/violation.ts';
+import type { Implementation } from '../common/declared/implementation.ts';
+import type { Violation } from '../common/findings/violation.ts';
 import type { World } from '../world.ts';
 import { type ExemptionId, RULES, whyOff } from './catalogue.ts';
 import { IS_IN_CORE_SEARCH, type RuleEvent, type RuleEvents } from './events.ts';

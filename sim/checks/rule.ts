@@ -3,17 +3,17 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { WORLD } from '../common/endpoint.ts';
-import type { Level } from '../common/finding.ts';
-import type { GapPart } from '../common/gaps.ts';
-import type { PropertyId } from '../common/properties.ts';
-import type { EvidenceKind } from '../common/strictness.ts';
-import type { Violation } from '../common/violation.ts';
+import type { Level } from '../common/findings/finding.ts';
+import type { GapPart } from '../common/findings/gaps.ts';
+import type { PropertyId } from '../common/findings/properties.ts';
+import type { EvidenceKind } from '../common/findings/strictness.ts';
+import type { Violation } from '../common/findings/violation.ts';
 import type { World } from '../world.ts';
 import type { Need } from './design.ts';
 import type { RuleEvents } from './events.ts';
 import type { Ledger } from './facts/ledger.ts';
 import type { Exemption } from './waivers.ts';
-import type { Report } from '../common/model.ts';
+import type { Report } from '../common/declared/model.ts';
 
 /** What a rule says when it is broken. */
 export type Breach = Omit<Violation, 'property' | 'rule' | 'tick' | 'node'>;

@@ -1,7 +1,7 @@
 // Which rules are about something that a stage leaves out. They are off there, and reported as not checked.
 
-import type { PropertyId } from '../common/properties.ts';
-import type { StageTopic } from '../common/stage.ts';
+import type { PropertyId } from '../common/findings/properties.ts';
+import type { StageTopic } from '../common/declared/stage.ts';
 import type { RuleCode } from './catalogue.ts';
 
 /** Null for what every stage has. All other properties are about the log, and begin with writes. */

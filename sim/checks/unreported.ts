@@ -1,7 +1,7 @@
 // The rules that are off although a library could break them, and the report that would help most.
 
-import { type Gap, uncheckedOn } from '../common/gaps.ts';
-import type { Implementation } from '../common/implementation.ts';
+import { type Gap, uncheckedOn } from '../common/findings/gaps.ts';
+import type { Implementation } from '../common/declared/implementation.ts';
 import {
   isReported,
   missingReports,
@@ -9,11 +9,11 @@ import {
   type Report,
   reportsLess,
   withReport,
-} from '../common/model.ts';
-import { PROPERTIES, type Property } from '../common/properties.ts';
+} from '../common/declared/model.ts';
+import { PROPERTIES, type Property } from '../common/findings/properties.ts';
 import { reportsOf, RULES, whyOff } from './catalogue.ts';
 import { DESIGNS, lackOfNeeds, type Need } from './design.ts';
-import { stageLack } from '../common/stage.ts';
+import { stageLack } from '../common/declared/stage.ts';
 import { topicOfRule } from './stages.ts';
 import type { Rule } from './rule.ts';
 

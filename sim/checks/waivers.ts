@@ -1,6 +1,6 @@
 // Why a rule may let something pass that looks like a breach.
 
-import { GAP_REASONS } from '../common/gaps.ts';
+import { GAP_REASONS } from '../common/findings/gaps.ts';
 
 /** A case in which a rule would fail on a correct implementation, and checks a weaker condition instead. */
 export interface Exemption {

@@ -2,7 +2,7 @@
 
 import { clientOf, submit } from './simulated-clients.ts';
 import { commandAsk } from '../common/command.ts';
-import { readsThroughLog } from '../common/model.ts';
+import { readsThroughLog } from '../common/declared/model.ts';
 import type { World } from '../world.ts';
 
 /** Their numbers begin here, far from those that tests use. */

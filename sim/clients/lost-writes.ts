@@ -3,7 +3,7 @@
 
 import type { Ended } from '../../core/client/index.ts';
 import type { Entry, LogIndex } from '../../core/index.ts';
-import { askText } from '../common/describe-requests.ts';
+import { askText } from '../common/text/describe-requests.ts';
 import { endpointName, isProbe, requestName } from '../common/endpoint.ts';
 import type { Listener } from '../listener.ts';
 import type { Server } from '../server/server.ts';

@@ -9,7 +9,7 @@ import {
   type NodeId,
   type Output,
 } from '../../core/index.ts';
-import { Unsupported } from '../common/implementation.ts';
+import { Unsupported } from '../common/declared/implementation.ts';
 import { activeConfigurations, hasLeft } from '../server/active-configurations.ts';
 import { clientOf, submit } from './simulated-clients.ts';
 import {

@@ -4,7 +4,7 @@
 import { type DurableState, type NodeId, recoveredState } from '../../core/index.ts';
 import { checkClientHistory } from '../checks/facts/clients/client-history.ts';
 import { endpointNames } from '../common/endpoint.ts';
-import type { PropertyId } from '../common/properties.ts';
+import type { PropertyId } from '../common/findings/properties.ts';
 import { dropInFlight } from '../faults/messages.ts';
 import { crash } from '../faults/nodes.ts';
 import { fence, startNode } from '../server/server-lifecycle.ts';

@@ -1,7 +1,7 @@
 // How long a message travels: a range, and how the ticks in it are spread. Shapes are tables of
 // whole numbers, so that every platform draws the same.
 
-import { drawBetween, type Salt } from './random.ts';
+import { drawBetween, type Salt } from './determinism/random.ts';
 
 /** A range of whole numbers, both ends inclusive. */
 export interface Range {

@@ -14,9 +14,9 @@ import type {
   Write,
 } from '../../core/index.ts';
 import type { OtherMessage } from './packet.ts';
-import type { PausedGoroutine } from './places.ts';
-import type { Stack } from './stack.ts';
-import type { Violation } from './violation.ts';
+import type { PausedGoroutine } from './declared/places.ts';
+import type { Stack } from './findings/stack.ts';
+import type { Violation } from './findings/violation.ts';
 
 /** What a write stores besides the log. It may lag behind the node's memory, or be ahead of it. */
 export interface Stored {

@@ -1,8 +1,8 @@
 // Counts and compares members for the checks, because the core's own counting is under test too.
 
 import type { Configuration, NodeId } from '../../core/index.ts';
-import { designOf } from './design.ts';
-import type { Implementation } from './implementation.ts';
+import { designOf } from './declared/design.ts';
+import type { Implementation } from './declared/implementation.ts';
 
 /** Whether more than half of the voters count; while joint, more than half of each half. */
 export function hasMajority(

@@ -3,10 +3,10 @@
 import * as core from '../../core/index.ts';
 import type { Edition } from './edition.ts';
 import type { ClientRequest, OtherMessage } from './packet.ts';
-import { CAPABILITIES, type Capability, type Implementation } from './implementation.ts';
+import { CAPABILITIES, type Capability, type Implementation } from './declared/implementation.ts';
 import type { FailingAccess, Library } from './library.ts';
-import type { SettingValues } from './own-settings.ts';
-import type { Goroutines } from './places.ts';
+import type { SettingValues } from './declared/own-settings.ts';
+import type { Goroutines } from './declared/places.ts';
 
 type Core = typeof core;
 

@@ -1,6 +1,10 @@
 // What an implementation must do or show for a situation to occur and be seen.
 
-import { type Capability, type Implementation, lacking } from '../common/implementation.ts';
+import {
+  type Capability,
+  type Implementation,
+  lacking,
+} from '../common/declared/implementation.ts';
 import { type Family, type Situation, type SituationId, SITUATIONS } from './catalogue.ts';
 
 const FAMILY_NEEDS: Readonly<Partial<Record<Family, Capability>>> = {

@@ -1,7 +1,7 @@
 // What the table of nodes says about configurations.
 
 import type { Configuration, Entry } from '../../core/index.ts';
-import { configurationText } from '../common/describe-requests.ts';
+import { configurationText } from '../common/text/describe-requests.ts';
 import { positionName } from '../common/endpoint.ts';
 import { haveSameMembers, isJoint } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';

@@ -3,7 +3,7 @@
 import type { Ask } from '../../core/client/index.ts';
 import type { Entry, NodeId } from '../../core/index.ts';
 import { commandText, decodeCommand, isReadCommand } from '../common/command.ts';
-import { askText } from '../common/describe-requests.ts';
+import { askText } from '../common/text/describe-requests.ts';
 import { positionName } from '../common/endpoint.ts';
 import { isRunning, type Server } from '../server/server.ts';
 import { StateMachine } from '../server/state-machine.ts';

@@ -11,7 +11,7 @@ import { halvesOf, newestConfiguration, whyNoQuorum } from './quorum.ts';
 import { type Clause, clause, type Reason, separately } from './reason.ts';
 import { roleEvent, type Seen } from './seen.ts';
 import { whyStuck } from './unreported.ts';
-import { isReported } from '../common/model.ts';
+import { isReported } from '../common/declared/model.ts';
 
 /** A follower without a leader is slow to campaign after so many of its longest election timeouts. */
 const PASSIVE_TIMEOUTS = 3;

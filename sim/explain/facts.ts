@@ -17,7 +17,7 @@ import { type Clause, clause, type Reason, separately } from './reason.ts';
 import { followerObstacle } from './replication.ts';
 import { commitOf, roleEvent, type Seen } from './seen.ts';
 import { roleOf } from './unreported.ts';
-import { isReported } from '../common/model.ts';
+import { isReported } from '../common/declared/model.ts';
 
 /** The part of a node's state that is explained. */
 export type Topic = 'role' | 'term' | 'vote' | 'leader' | 'log' | 'commit';

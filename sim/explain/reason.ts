@@ -3,7 +3,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { endpointName } from '../common/endpoint.ts';
-import type { Subjects } from '../common/violation.ts';
+import type { Subjects } from '../common/findings/violation.ts';
 import type { EventPointer } from '../trace/find-event.ts';
 import { WORDING } from './wording.ts';
 

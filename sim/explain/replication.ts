@@ -1,7 +1,7 @@
 // Why a leader does not commit, and why other nodes do not have what it has.
 
 import { majorityOf, type NodeId } from '../../core/index.ts';
-import { designOf } from '../common/design.ts';
+import { designOf } from '../common/declared/design.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { isRunning, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';

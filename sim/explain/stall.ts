@@ -9,7 +9,7 @@ import { newestConfiguration, whyNoQuorum } from './quorum.ts';
 import { type Clause, clause, distinct, type Reason } from './reason.ts';
 import { whyPowerless, whyUnreplicated } from './replication.ts';
 import { whyStuck } from './unreported.ts';
-import { reportsLess } from '../common/model.ts';
+import { reportsLess } from '../common/declared/model.ts';
 
 /** What keeps the cluster from making progress, most important first; empty when nothing does. */
 export function whyStalled(world: World): readonly Reason[] {

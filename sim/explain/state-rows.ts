@@ -5,7 +5,7 @@ import { endpointName, positionName } from '../common/endpoint.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { isReported } from '../common/model.ts';
+import { isReported } from '../common/declared/model.ts';
 import {
   type ConfigurationCells,
   configurationCells,

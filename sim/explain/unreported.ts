@@ -1,6 +1,6 @@
 // Why a cluster is stuck, from no more than an adapter reports that leaves something out.
 
-import { isReported } from '../common/model.ts';
+import { isReported } from '../common/declared/model.ts';
 import { isRunning, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { linkObstacle, linkWeakness, nodeObstacle } from './links.ts';

@@ -3,7 +3,7 @@
 import type { Ask, Ended, Outstanding } from '../../core/client/index.ts';
 import type { Configuration, Entry, NodeId, RequestId } from '../../core/index.ts';
 import { commandText } from '../common/command.ts';
-import { askText, configurationText, refusedText } from '../common/describe-requests.ts';
+import { askText, configurationText, refusedText } from '../common/text/describe-requests.ts';
 import {
   clientName,
   endpointName,
@@ -15,7 +15,7 @@ import type { PacketKind } from '../common/packet.ts';
 import type { Loss, Rule } from '../network/network.ts';
 import { filterText } from '../network/packet-filter.ts';
 import type { VoteRefused } from '../server/server.ts';
-import { entryText } from '../common/describe-entry.ts';
+import { entryText } from '../common/text/describe-entry.ts';
 import { voteRefusalText } from '../trace/refusals.ts';
 
 type Names = readonly string[];

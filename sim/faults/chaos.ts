@@ -3,7 +3,7 @@
 import type { NodeId } from '../../core/index.ts';
 import type { Range } from '../common/latency.ts';
 import { crash, restart } from './nodes.ts';
-import { drawBetween, saltOf, type Salt } from '../common/random.ts';
+import { drawBetween, saltOf, type Salt } from '../common/determinism/random.ts';
 import type { World } from '../world.ts';
 
 /** When the next death is due. Plain data; copied with the world. */

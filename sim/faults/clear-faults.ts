@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { WORLD } from '../common/endpoint.ts';
-import { isBeyond } from '../common/stage.ts';
+import { isBeyond } from '../common/declared/stage.ts';
 import { resumeGoroutines } from './goroutines.ts';
 import { resumeApply } from './hosts.ts';
 import { endLinkFaults } from './links.ts';

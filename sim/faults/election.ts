@@ -7,8 +7,8 @@ import { hasMajority, mayVote } from '../common/majority.ts';
 import type { PacketFilter } from '../network/packet-filter.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { isReported } from '../common/model.ts';
-import { leavesOut } from '../common/stage.ts';
+import { isReported } from '../common/declared/model.ts';
+import { leavesOut } from '../common/declared/stage.ts';
 import { stepDown } from './node-commands.ts';
 import { crash, restart } from './nodes.ts';
 

@@ -1,7 +1,7 @@
 // Pauses goroutines at places in a library's code, while their node goes on.
 
 import type { NodeId } from '../../core/index.ts';
-import type { Goroutines } from '../common/places.ts';
+import type { Goroutines } from '../common/declared/places.ts';
 import { tellPauses } from '../server/goroutine-pauses.ts';
 import type { World } from '../world.ts';
 

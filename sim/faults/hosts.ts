@@ -2,11 +2,11 @@
 // unreachable, and choose the library's own settings.
 
 import type { NodeId } from '../../core/index.ts';
-import { HELLO_DEFAULTS } from '../common/contract.ts';
+import { HELLO_DEFAULTS } from '../common/declared/contract.ts';
 import { endpointName } from '../common/endpoint.ts';
-import { Unsupported } from '../common/implementation.ts';
+import { Unsupported } from '../common/declared/implementation.ts';
 import type { Range } from '../common/latency.ts';
-import { lackOfSetting, ownSetting } from '../common/own-settings.ts';
+import { lackOfSetting, ownSetting } from '../common/declared/own-settings.ts';
 import { canLeave, partsOf, splitWrite, type WriteParts } from '../server/partial-writes.ts';
 import { crashNode } from '../server/server-lifecycle.ts';
 import { resetLimit, setLimit } from '../server/slow-apply.ts';

@@ -3,10 +3,10 @@
 
 import { endpointName, WORLD } from '../common/endpoint.ts';
 import type { Latency, Range } from '../common/latency.ts';
-import type { ExcludableFault } from '../common/model.ts';
+import type { ExcludableFault } from '../common/declared/model.ts';
 import type { Chance } from '../network/chances.ts';
 import { type Connection, directionsOf, isOfLater, linkKey } from '../network/link.ts';
-import { Shuffle } from '../common/shuffle.ts';
+import { Shuffle } from '../common/determinism/shuffle.ts';
 import type { World } from '../world.ts';
 import { noteDeparture } from './outside-model.ts';
 

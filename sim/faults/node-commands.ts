@@ -12,7 +12,7 @@ import {
 } from '../../core/index.ts';
 import { callNode } from '../call.ts';
 import { WORLD } from '../common/endpoint.ts';
-import { derivedOptions, unfollowed, Unsupported } from '../common/implementation.ts';
+import { derivedOptions, unfollowed, Unsupported } from '../common/declared/implementation.ts';
 import { askForIndex } from '../server/request-handler.ts';
 import { compactNow, snapshotNow } from '../server/snapshot-policy.ts';
 import type { World } from '../world.ts';

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Travelling } from '../common/packet.ts';
-import { drawBetween, saltOf } from '../common/random.ts';
+import { drawBetween, saltOf } from '../common/determinism/random.ts';
 import { keepWritesFailing } from '../server/failing-disk.ts';
 import { tellPauses } from '../server/goroutine-pauses.ts';
 import { crashNode, CRASHED_BY_SCENARIO, startNode } from '../server/server-lifecycle.ts';

@@ -1,6 +1,11 @@
 // A test can name a fault that is outside the library's model. It is carried out, and the result says so.
 
-import { type Departure, departureText, isOutside, OutsideModel } from '../common/model.ts';
+import {
+  type Departure,
+  departureText,
+  isOutside,
+  OutsideModel,
+} from '../common/declared/model.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 

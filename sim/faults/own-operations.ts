@@ -1,7 +1,7 @@
 // Begins one of the operations that an adapter declares. Its node goes on meanwhile.
 
 import type { NodeId } from '../../core/index.ts';
-import { ImplementationFailure } from '../common/implementation.ts';
+import { ImplementationFailure } from '../common/declared/implementation.ts';
 import { endOperation } from '../server/own-operations.ts';
 import type { World } from '../world.ts';
 

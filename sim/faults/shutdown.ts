@@ -4,7 +4,7 @@
 import type { NodeId } from '../../core/index.ts';
 import { rpcTicksOf } from '../checks/design.ts';
 import { holdUpOf, isHeldUp, UNFINISHED, WAITING } from '../checks/hold-ups.ts';
-import { Unsupported } from '../common/implementation.ts';
+import { Unsupported } from '../common/declared/implementation.ts';
 import { completeDueWrites } from '../server/output-handler.ts';
 import { crashNode, SHUT_DOWN } from '../server/server-lifecycle.ts';
 import type { Server } from '../server/server.ts';

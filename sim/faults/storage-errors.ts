@@ -1,8 +1,8 @@
 // Errors that a host passes on to its node: those of the storage, and of a state machine's snapshots.
 
 import type { NodeId } from '../../core/index.ts';
-import { asOfEdition } from '../common/additions.ts';
-import { Unsupported } from '../common/implementation.ts';
+import { asOfEdition } from '../common/declared/additions.ts';
+import { Unsupported } from '../common/declared/implementation.ts';
 import type { FailingAccess, StorageAccess } from '../common/library.ts';
 import { keepWritesFailing } from '../server/failing-disk.ts';
 import { afterInjection, afterRepair, ERROR_FLAGS } from '../server/injected-errors.ts';

@@ -3,9 +3,9 @@
 // Source: paper section 5.3, "the leader retries AppendEntries RPCs indefinitely".
 
 import type { LogIndex, NodeId } from '../../core/index.ts';
-import { checkGap, type Excuse, type Gap } from '../common/gaps.ts';
+import { checkGap, type Excuse, type Gap } from '../common/findings/gaps.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
-import { isReported } from '../common/model.ts';
+import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { World } from '../world.ts';
 import { Deadline } from './deadline.ts';

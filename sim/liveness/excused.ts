@@ -2,8 +2,8 @@
 // rule declares it.
 
 import { type ExemptionId, EXEMPTIONS } from '../checks/catalogue.ts';
-import type { Excuse } from '../common/gaps.ts';
-import { isReported } from '../common/model.ts';
+import type { Excuse } from '../common/findings/gaps.ts';
+import { isReported } from '../common/declared/model.ts';
 import type { World } from '../world.ts';
 import { liveServers } from './electable.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';

@@ -5,7 +5,7 @@ import { NOBODY, type NodeId } from '../../core/index.ts';
 import { clientOf, submit } from '../clients/simulated-clients.ts';
 import { commandAsk } from '../common/command.ts';
 import { endpointName, PROBES_FIRST, READS_LAST } from '../common/endpoint.ts';
-import { checkGap } from '../common/gaps.ts';
+import { checkGap } from '../common/findings/gaps.ts';
 import { isMember } from '../common/majority.ts';
 import { silenceOperators } from '../clients/operators.ts';
 import type { RunningServer, Server } from '../server/server.ts';

@@ -6,12 +6,12 @@ import type { NodeId } from '../../core/index.ts';
 import { activeConfigurations, unreached } from '../server/active-configurations.ts';
 import { hasUnknownChange } from '../checks/design.ts';
 import { Convergence } from './convergence.ts';
-import { configurationText } from '../common/describe-requests.ts';
+import { configurationText } from '../common/text/describe-requests.ts';
 import { nodeProblem } from '../explain/links.ts';
 import { endpointName, endpointNames } from '../common/endpoint.ts';
 import { isMember, mayVote } from '../common/majority.ts';
-import type { Excuse } from '../common/gaps.ts';
-import { drawChance, type Salt, shuffle } from '../common/random.ts';
+import type { Excuse } from '../common/findings/gaps.ts';
+import { drawChance, type Salt, shuffle } from '../common/determinism/random.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 

@@ -1,7 +1,7 @@
 // A race for terms (term-race.ts) that the timeouts decide against every node that could win. The rival has the
 // shorter timeout, so it has begun another term, and voted for itself, whenever the next request for its vote arrives.
 
-import type { Excuse } from '../common/gaps.ts';
+import type { Excuse } from '../common/findings/gaps.ts';
 import { mayVote } from '../common/majority.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';

@@ -1,7 +1,7 @@
 // The phases of the final check, in their order. Each is a generator that yields once for every tick that
 // it needs, and returns when it is done. `Convergence` moves the world in between.
 
-import { leavesOut } from '../common/stage.ts';
+import { leavesOut } from '../common/declared/stage.ts';
 import { takeKnown, takeWaivers } from '../tolerance.ts';
 import type { World } from '../world.ts';
 import { CatchUp } from './catch-up.ts';

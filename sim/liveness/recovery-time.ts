@@ -4,7 +4,7 @@
 import { entrySize, majorityOf } from '../../core/index.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { rpcTicksOf } from '../checks/design.ts';
-import { drawBetween } from '../common/random.ts';
+import { drawBetween } from '../common/determinism/random.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import type { AppliedCommands } from '../checks/facts/replication/applied-commands.ts';

@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
-import { isReported } from '../common/model.ts';
-import { leavesOut } from '../common/stage.ts';
+import { isReported } from '../common/declared/model.ts';
+import { leavesOut } from '../common/declared/stage.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { Deadline, recoveringServers } from './deadline.ts';

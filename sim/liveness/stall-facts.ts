@@ -11,7 +11,7 @@ import { liveServers } from './electable.ts';
 import { electionFacts } from './election-facts.ts';
 import { longestTimeout } from './recovery-time.ts';
 import type { Traffic } from './traffic.ts';
-import { reportsLess } from '../common/model.ts';
+import { reportsLess } from '../common/declared/model.ts';
 
 /** A leader is new for so many of the longest election timeouts. */
 const NEW_TIMEOUTS = 5;

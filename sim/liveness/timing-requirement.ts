@@ -2,8 +2,8 @@
 // election timeouts. With other settings, a correct cluster may never make progress.
 
 import { blocksOnWrites } from '../checks/design.ts';
-import { designOf } from '../common/design.ts';
-import { type Excuse, excuseOf } from '../common/gaps.ts';
+import { designOf } from '../common/declared/design.ts';
+import { type Excuse, excuseOf } from '../common/findings/gaps.ts';
 import { hasMajority, isSoleVoter, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import {
@@ -15,7 +15,7 @@ import {
 } from './recovery-time.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { isReported } from '../common/model.ts';
+import { isReported } from '../common/declared/model.ts';
 
 /**
  * Why the settings may keep a cluster without faults from recovering; undefined when they do not.

@@ -1,8 +1,8 @@
 // Copies of a world in which the final check tries something out.
 
 import type { NodeId } from '../../core/index.ts';
-import type { Excuse } from '../common/gaps.ts';
-import { ImplementationFailure } from '../common/implementation.ts';
+import type { Excuse } from '../common/findings/gaps.ts';
+import { ImplementationFailure } from '../common/declared/implementation.ts';
 import { setOptions } from '../faults/index.ts';
 import { takeTolerated } from '../tolerance.ts';
 import type { World } from '../world.ts';

@@ -7,12 +7,12 @@ import {
   type NodeId,
 } from '../../core/index.ts';
 import { activeConfigurations } from '../server/active-configurations.ts';
-import { configurationText } from '../common/describe-requests.ts';
+import { configurationText } from '../common/text/describe-requests.ts';
 import { missingQuorum } from '../explain/explain.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { Server } from '../server/server.ts';
-import { type Excuse, excuseOf } from '../common/gaps.ts';
+import { type Excuse, excuseOf } from '../common/findings/gaps.ts';
 import { couldLead, isAhead, isReplaced, liveServers, wouldSupport } from './electable.ts';
 import { timingExcuse } from './timing-requirement.ts';
 import type { World } from '../world.ts';

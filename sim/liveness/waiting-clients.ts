@@ -4,9 +4,9 @@
 import type { Client, Operation } from '../../core/client/index.ts';
 import { silenceOperators } from '../clients/operators.ts';
 import { repeatRequest } from '../clients/simulated-clients.ts';
-import { checkGap } from '../common/gaps.ts';
+import { checkGap } from '../common/findings/gaps.ts';
 import { NEVER } from '../common/latency.ts';
-import { isReported } from '../common/model.ts';
+import { isReported } from '../common/declared/model.ts';
 import type { World } from '../world.ts';
 import { waitingWriters } from './deadline.ts';
 import { liveServers } from './electable.ts';

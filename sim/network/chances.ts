@@ -1,7 +1,7 @@
 // What may happen to a packet by chance, and how much later it then arrives.
 
 import type { Range } from '../common/latency.ts';
-import { drawBetween, type Salt } from '../common/random.ts';
+import { drawBetween, type Salt } from '../common/determinism/random.ts';
 
 /**
  * A chance that a link takes with each packet. A packet that is reordered travels 1 to 4 ticks

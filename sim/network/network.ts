@@ -11,7 +11,7 @@ import { heirsOf, type Link, linkEnds, linkKey } from './link.ts';
 import { matches, type PacketFilter } from './packet-filter.ts';
 import type { LinkOrder } from './link-order.ts';
 import { drawLatency, type Latency, type Range } from '../common/latency.ts';
-import { drawChance, saltOf, type Salt } from '../common/random.ts';
+import { drawChance, saltOf, type Salt } from '../common/determinism/random.ts';
 import { Wheel } from './timing-wheel.ts';
 
 /** Catches packets on arrival, in order of the rules. `remaining` counts down; Infinity catches for ever. */

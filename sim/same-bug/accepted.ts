@@ -2,14 +2,19 @@
 // within its entry.
 
 import { levelOf } from '../checks/catalogue.ts';
-import { type Finding, type FindingPattern, isPanic, ruleName } from '../common/finding.ts';
+import {
+  type Finding,
+  type FindingPattern,
+  isPanic,
+  ruleName,
+} from '../common/findings/finding.ts';
 import {
   differInFewWords,
   haveOneTemplate,
   isCommonplace,
   shareHalfTheirWords,
-} from '../common/panic-message.ts';
-import { PROPERTIES, type PropertyId } from '../common/properties.ts';
+} from '../common/findings/panic-message.ts';
+import { PROPERTIES, type PropertyId } from '../common/findings/properties.ts';
 
 /** Once one of these properties is violated, nodes disagree about their leader or their log, and Raft promises no timing. */
 const CORRUPTING: readonly string[] = [

@@ -9,7 +9,7 @@ import {
   findingsOf,
   isPanic,
   type RunFindings,
-} from '../common/finding.ts';
+} from '../common/findings/finding.ts';
 import { acceptorsOf, isCorrupting, matchesFinding } from './accepted.ts';
 
 /** What a run says about a bug. A failure is `unexplained` unless it is that of another bug which the user knows of. */

@@ -1,7 +1,7 @@
 // Which failures are grouped: those with the same `bugIdOf`, or without a finding, the same `signatureOf`.
 
-import { type Finding, findingName } from '../common/finding.ts';
-import { templateOf } from '../common/panic-message.ts';
+import { type Finding, findingName } from '../common/findings/finding.ts';
+import { templateOf } from '../common/findings/panic-message.ts';
 import { inFormerWords } from './former-words.ts';
 
 /**

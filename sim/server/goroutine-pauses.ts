@@ -1,7 +1,7 @@
 // The places at which a scenario pauses the goroutines of a node, and how many wait there.
 
 import type { Node } from '../../core/index.ts';
-import type { Goroutines, PausedGoroutine } from '../common/places.ts';
+import type { Goroutines, PausedGoroutine } from '../common/declared/places.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 

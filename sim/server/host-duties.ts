@@ -8,7 +8,7 @@ import {
   type Node,
   type NodeId,
 } from '../../core/index.ts';
-import { checkGap } from '../common/gaps.ts';
+import { checkGap } from '../common/findings/gaps.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { World } from '../world.ts';
 import { crashNode } from './server-lifecycle.ts';

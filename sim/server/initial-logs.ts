@@ -9,7 +9,7 @@ import {
   NOBODY,
   type Term,
 } from '../../core/index.ts';
-import type { Design } from '../common/design.ts';
+import type { Design } from '../common/declared/design.ts';
 import type { Server } from './server.ts';
 
 /** The terms of a log's entries, from index 1 on. */

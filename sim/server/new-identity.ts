@@ -2,7 +2,7 @@
 // not get what was meant for the old node, but it must get what is meant for the new one.
 
 import type { Node, NodeId } from '../../core/index.ts';
-import { CannotContinue } from '../common/gaps.ts';
+import { CannotContinue } from '../common/findings/gaps.ts';
 import { haveSameMembers, isMember } from '../common/majority.ts';
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';

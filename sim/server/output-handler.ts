@@ -12,7 +12,7 @@ import {
   type Snapshot,
   type WritePosition,
 } from '../../core/index.ts';
-import { drawBetween } from '../common/random.ts';
+import { drawBetween } from '../common/determinism/random.ts';
 import { extendTick } from '../bounds.ts';
 import { send } from '../send.ts';
 import type { World } from '../world.ts';

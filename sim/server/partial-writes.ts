@@ -2,7 +2,7 @@
 // the other. A write with a snapshot or a compaction has no parts.
 
 import { NOBODY } from '../../core/index.ts';
-import type { WriteOrder } from '../common/design.ts';
+import type { WriteOrder } from '../common/declared/design.ts';
 import type { Disk, PendingWrite } from './disk.ts';
 
 /** The parts of a write that are stored. `entries`: how many of its first ones. */

@@ -1,6 +1,6 @@
 // Where faults and requests go that are meant for the leader, if no status says which node that is.
 
-import { isReported } from '../common/model.ts';
+import { isReported } from '../common/declared/model.ts';
 import type { World } from '../world.ts';
 import { isRunning, type RunningServer } from './server.ts';
 

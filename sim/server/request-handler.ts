@@ -19,8 +19,8 @@ import {
   staleTicks,
 } from '../../core/index.ts';
 import { readCommand } from '../common/command.ts';
-import { leasesAllReads } from '../common/implementation.ts';
-import { isReported, readsThroughLog } from '../common/model.ts';
+import { leasesAllReads } from '../common/declared/implementation.ts';
+import { isReported, readsThroughLog } from '../common/declared/model.ts';
 import { type ClientRequest, isSameRequest } from '../common/packet.ts';
 import { UNPLACED } from '../common/raft.ts';
 import { send } from '../send.ts';

@@ -9,9 +9,9 @@ import {
   type Node,
   type Snapshot,
 } from '../../core/index.ts';
-import { HELLO_DEFAULTS } from '../common/contract.ts';
+import { HELLO_DEFAULTS } from '../common/declared/contract.ts';
 import { type Boot, CORE } from '../common/raft.ts';
-import { saltOf } from '../common/random.ts';
+import { saltOf } from '../common/determinism/random.ts';
 import { passOver } from '../guard.ts';
 import type { World } from '../world.ts';
 import { appliedIn, keepApplied } from './durable-machine.ts';

@@ -23,10 +23,10 @@ import { Disk } from './disk.ts';
 import { type GoroutinePauses, NO_PAUSES } from './goroutine-pauses.ts';
 import { endpointName } from '../common/endpoint.ts';
 import type { ClientRequest, Travelling } from '../common/packet.ts';
-import type { OpenOperation } from '../common/own-operations.ts';
-import type { SettingValues } from '../common/own-settings.ts';
+import type { OpenOperation } from '../common/declared/own-operations.ts';
+import type { SettingValues } from '../common/declared/own-settings.ts';
 import type { Raft } from '../common/raft.ts';
-import { saltOf, type Salt } from '../common/random.ts';
+import { saltOf, type Salt } from '../common/determinism/random.ts';
 import { StateMachine } from './state-machine.ts';
 
 /**

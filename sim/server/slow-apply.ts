@@ -2,7 +2,7 @@
 
 import type { LogIndex } from '../../core/index.ts';
 import { NEVER } from '../common/latency.ts';
-import { drawBetween } from '../common/random.ts';
+import { drawBetween } from '../common/determinism/random.ts';
 import type { World } from '../world.ts';
 import { afterOutput } from './host-duties.ts';
 import { applyWaiting } from './output-handler.ts';

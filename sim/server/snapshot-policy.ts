@@ -2,7 +2,7 @@
 // only offered.
 
 import type { LogIndex, Node } from '../../core/index.ts';
-import { designOf } from '../common/design.ts';
+import { designOf } from '../common/declared/design.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 

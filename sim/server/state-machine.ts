@@ -13,7 +13,7 @@ import {
   isReadCommand,
 } from '../common/command.ts';
 import { isProbe } from '../common/endpoint.ts';
-import { foldNumber, foldText } from '../common/hash.ts';
+import { foldNumber, foldText } from '../common/determinism/hash.ts';
 import {
   appliedState,
   initialState,

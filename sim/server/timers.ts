@@ -2,7 +2,7 @@
 // core.
 
 import { type Node, UNDRAWN } from '../../core/index.ts';
-import { drawBetween } from '../common/random.ts';
+import { drawBetween } from '../common/determinism/random.ts';
 import { afterCall } from './output-handler.ts';
 import { tellLosses } from './send-reports.ts';
 import type { Server } from './server.ts';

@@ -2,7 +2,7 @@
 // events, so a trace has the same numbers with and without them.
 
 import type { NodeId } from '../../core/index.ts';
-import type { NodeStack } from '../common/stack.ts';
+import type { NodeStack } from '../common/findings/stack.ts';
 import type { TraceKind } from './trace.ts';
 
 /** The most stacks of a failure. */

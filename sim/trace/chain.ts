@@ -3,9 +3,9 @@
 
 import type { CoreEvent, RequestId } from '../../core/index.ts';
 import { endpointNames, requestName, WORLD } from '../common/endpoint.ts';
-import { grouped } from '../common/grouped.ts';
+import { grouped } from '../common/text/grouped.ts';
 import { isSameRequest } from '../common/packet.ts';
-import type { Subjects } from '../common/violation.ts';
+import type { Subjects } from '../common/findings/violation.ts';
 import { isHeartbeat } from './describe.ts';
 import { concernsEntry, concernsTerm, faultVerb, partiesOf } from './find-event.ts';
 import { inputSteps, inputText } from './inputs.ts';

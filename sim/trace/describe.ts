@@ -2,11 +2,11 @@
 // nothing.
 
 import type { CoreEvent, Entry, SnapshotPiece, StepDownReason } from '../../core/index.ts';
-import { entryText } from '../common/describe-entry.ts';
+import { entryText } from '../common/text/describe-entry.ts';
 import { endpointName, positionName, requestName } from '../common/endpoint.ts';
-import { answerText, askText, configurationText } from '../common/describe-requests.ts';
+import { answerText, askText, configurationText } from '../common/text/describe-requests.ts';
 import type { Packet } from '../common/packet.ts';
-import { UNREPORTED_TERM } from '../common/model.ts';
+import { UNREPORTED_TERM } from '../common/declared/model.ts';
 
 /** Whether a packet is a heartbeat or the answer to one: what lists fold. */
 export function isHeartbeat(packet: Packet): boolean {

@@ -2,7 +2,7 @@
 // acknowledged, committed, applied, answered, with everything that got in its way.
 
 import type { RequestId } from '../../core/index.ts';
-import { answerText, askText } from '../common/describe-requests.ts';
+import { answerText, askText } from '../common/text/describe-requests.ts';
 import { endingText } from './describe.ts';
 import { fateOf } from './fates.ts';
 import { faultVerb } from './find-event.ts';
@@ -12,7 +12,7 @@ import { isSameRequest, type Packet } from '../common/packet.ts';
 import { RequestPlace, type Stage } from './request-places.ts';
 import type { TraceChange } from './trace-change.ts';
 import type { TraceEvent } from './trace.ts';
-import { UNREPORTED_TERM } from '../common/model.ts';
+import { UNREPORTED_TERM } from '../common/declared/model.ts';
 
 /** One step of the path. */
 export interface PathStep {

@@ -1,7 +1,7 @@
 // Events as sentences with a subject.
 
 import { endpointName, requestName, WORLD } from '../common/endpoint.ts';
-import { answerText } from '../common/describe-requests.ts';
+import { answerText } from '../common/text/describe-requests.ts';
 import { isHeartbeat, kindText, packetBody } from './describe.ts';
 import { fateOf } from './fates.ts';
 import { faultVerb } from './find-event.ts';

@@ -2,8 +2,8 @@
 // text.
 
 import type { CoreEvent, Entry, LogIndex, NodeId, Role, Term } from '../../core/index.ts';
-import type { Report } from '../common/model.ts';
-import type { PausedGoroutine } from '../common/places.ts';
+import type { Report } from '../common/declared/model.ts';
+import type { PausedGoroutine } from '../common/declared/places.ts';
 
 /** A place in a log. Index 0 is the start of an empty log. */
 export interface LogEnd {

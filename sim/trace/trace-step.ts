@@ -2,7 +2,7 @@
 // asking it).
 
 import { type Entry, type LogIndex, NOBODY, type RequestId } from '../../core/index.ts';
-import { contentText, entryText } from '../common/describe-entry.ts';
+import { contentText, entryText } from '../common/text/describe-entry.ts';
 import { endpointName, requestName } from '../common/endpoint.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { requestsOf } from '../common/packet.ts';
@@ -11,7 +11,7 @@ import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import type { ApplyOutcome, LogEnd, TraceChange } from './trace-change.ts';
 import type { TraceLog } from './trace.ts';
-import type { Report } from '../common/model.ts';
+import type { Report } from '../common/declared/model.ts';
 
 /** Records changes of term, vote, role, log and commitIndex. `changedFrom` is 0 when the log is as it was. */
 export function traceStep(

@@ -13,15 +13,15 @@ import {
 } from '../common/endpoint.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { type Packet, requestOf, requestsOf } from '../common/packet.ts';
-import { propertyOf } from '../common/properties.ts';
-import type { Violation } from '../common/violation.ts';
+import { propertyOf } from '../common/findings/properties.ts';
+import type { Violation } from '../common/findings/violation.ts';
 import type { Listener, WorldView } from '../listener.ts';
 import type { LossReason, Sending } from '../network/network.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
-import { entryText } from '../common/describe-entry.ts';
+import { entryText } from '../common/text/describe-entry.ts';
 import { CallStacks } from './call-stacks.ts';
 import { coreEventText, endingText, packetText } from './describe.ts';
 import { FATES, type MessageFate } from './fates.ts';
@@ -36,7 +36,7 @@ import {
   traceStep,
 } from './trace-step.ts';
 import { type Recorded, TraceLog, type TraceKind } from './trace.ts';
-import { isReported, missingReports } from '../common/model.ts';
+import { isReported, missingReports } from '../common/declared/model.ts';
 
 /** The trace of a world. */
 export class Tracer extends TraceLog implements Listener {

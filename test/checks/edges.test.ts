@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import * as core from '../../core/index.ts';
-import { designOf } from '../../sim/common/design.ts';
+import { designOf } from '../../sim/common/declared/design.ts';
 import { CORE } from '../../sim/index.ts';
 import { appendVoters, assumes, commitAll, ELECT, LED, onTick } from './bugs.ts';
 import { type Case, outcomeOf, runCase } from './case.ts';

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { IS_IN_CORE_SEARCH, type RuleEvent } from '../../sim/checks/events.ts';
-import { drawBetween, saltOf } from '../../sim/common/random.ts';
+import { drawBetween, saltOf } from '../../sim/common/determinism/random.ts';
 import type { RuleCode } from '../../sim/index.ts';
 import type { AdapterOutput } from '../../sim/protocol/messages.ts';
 import { tier } from '../setup/tier.ts';

@@ -10,7 +10,7 @@ import {
   ruleCoverage,
   rulesOff,
 } from '../../sim/index.ts';
-import { CAPABILITIES } from '../../sim/common/implementation.ts';
+import { CAPABILITIES } from '../../sim/common/declared/implementation.ts';
 import { LED } from './bugs.ts';
 import { outcomeOf, runCase } from './case.ts';
 import { CASES } from './cases/index.ts';

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { THREADS } from '../../apps/cli/fuzz/workers.ts';
+import { THREADS } from '../../apps/cli/fuzz/threads/workers.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { tier } from '../setup/tier.ts';
 import { type Before, localSetup } from './fuzz/local-workers.ts';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 import { specText } from '../../fuzz/run/spec.ts';
-import type { FaultModel } from '../../sim/common/model.ts';
+import type { FaultModel } from '../../sim/common/declared/model.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import type { Switch } from '../../tools/designs/raft/index.ts';
 import { failedConformanceChecks, randomRun } from '../../tools/designs/trial.ts';

@@ -81,7 +81,11 @@ test('one new file and one line in the list add a statement', async () => {
 test('five files add a call, which only adapters get that declare it', async () => {
   addTo('sim/protocol/schema/calls.ts', 'CALLS', blockFor('CALLS'));
   addTo('sim/protocol/schema/hello.ts', 'CAPABILITIES', blockFor('CAPABILITIES'));
-  addTo('sim/common/implementation.ts', 'CAPABILITIES', blockFor('sim/common/implementation.ts'));
+  addTo(
+    'sim/common/declared/implementation.ts',
+    'CAPABILITIES',
+    blockFor('sim/common/declared/implementation.ts'),
+  );
   writeFileSync(join(copy, 'dsl/statements/evict.ts'), blockFor('dsl/statements/evict.ts'));
   appendFileSync(join(copy, 'dsl/statements/index.ts'), "export { evict } from './evict.ts';");
   const { Adapter, connectionTo, runTest, parseFile: parse } = await bundled('evict');

@@ -15,7 +15,7 @@ import { tier } from '../setup/tier.ts';
 // The same as in planting.test.ts, on the sources that ship. What is edited here is the name of a
 // property, which the language looks up in sim/: the least code that shows whose sources run.
 
-const PROPERTIES = 'sim/common/properties.ts';
+const PROPERTIES = 'sim/common/findings/properties.ts';
 
 function bugWith(find: string, replace: string): Bug {
   return {
@@ -77,11 +77,11 @@ test('an edit that breaks the syntax is reported with its position', async () =>
 test('a `find` that does not match exactly once is reported with its count', async () => {
   const never = { ...bugWith('no such thing', ''), id: 'stale' };
   await expect(plantBug(never)).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[BugError: planted bug stale: find matches never in sim/common/properties.ts, it must match exactly once: "no such thing"]`,
+    `[BugError: planted bug stale: find matches never in sim/common/findings/properties.ts, it must match exactly once: "no such thing"]`,
   );
   const often: Bug = { ...never, edits: [{ file: PROPERTIES, find: 'statement', replace: '' }] };
   const said = await plantBug(often).then(() => '', String);
   expect(said.replace(/\d+/, '<count>')).toMatchInlineSnapshot(
-    `"BugError: planted bug stale: find matches <count> times in sim/common/properties.ts, it must match exactly once: "statement""`,
+    `"BugError: planted bug stale: find matches <count> times in sim/common/findings/properties.ts, it must match exactly once: "statement""`,
   );
 });

@@ -22,7 +22,7 @@ import {
   membersOf,
   readRequest,
 } from '../../sim/protocol/translate.ts';
-import { drawBetween, saltOf } from '../../sim/common/random.ts';
+import { drawBetween, saltOf } from '../../sim/common/determinism/random.ts';
 
 type Core = typeof cleanCore;
 

@@ -5,7 +5,7 @@ import { isInSuite } from '../../apps/cli/suite/score.ts';
 import { parseFile, type TestCase, type TestResult, TestRun } from '../../dsl/index.ts';
 import { isInModel } from '../../fuzz/generate/fault-kinds.ts';
 import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
-import { declarationOf } from '../../sim/common/declarations.ts';
+import { declarationOf } from '../../sim/common/declared/declarations.ts';
 import {
   atStage,
   CAPABILITIES,

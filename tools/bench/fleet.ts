@@ -12,7 +12,7 @@ import { Redis } from 'ioredis';
 import { type Job, JOB_RUNS_MAX, queueOf, VERSION } from '../../apps/cli/fleet/jobs.ts';
 import type { Summary } from '../../apps/cli/fuzz/schemas.ts';
 import { identityOf } from '../../apps/cli/fuzz/subject.ts';
-import { TASKS } from '../../apps/cli/fuzz/tasks.ts';
+import { TASKS } from '../../apps/cli/fuzz/threads/tasks.ts';
 import { loadModules } from '../../apps/system/engine-loader.ts';
 import { Address } from '../../apps/system/queue/address.ts';
 import { consume, type Done } from '../../apps/system/queue/consumer.ts';

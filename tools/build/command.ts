@@ -16,7 +16,7 @@ export function buildCommand(outdir: string): void {
   writeFileSync(join(outdir, 'LICENSES.txt'), licencesOf(COMMON.absWorkingDir, main.inputs));
   const thread = [
     "import { createRequire } from 'node:module';",
-    `const start = ${functionOf('apps/cli/fuzz/fuzz-worker.ts').source};`,
+    `const start = ${functionOf('apps/cli/fuzz/threads/fuzz-worker.ts').source};`,
     'export default start(createRequire(import.meta.url), import.meta.url, (name) => import(name)).default;',
   ];
   writeFileSync(join(outdir, 'fuzz-worker.js'), thread.join('\n'));

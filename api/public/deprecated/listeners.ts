@@ -3,7 +3,7 @@
 import type { LogIndex, NodeId, RequestId, Term, VoteRequest } from '../../../core/index.ts';
 import { Evidence } from '../../../sim/checks/facts/evidence.ts';
 import type { Fault } from '../../../sim/common/fault.ts';
-import type { Words } from '../../../sim/common/violation.ts';
+import type { Words } from '../../../sim/common/findings/violation.ts';
 import {
   type Before,
   type Endpoint,

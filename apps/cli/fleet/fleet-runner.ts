@@ -5,7 +5,7 @@ import type { ShrinkAnswer } from '../../system/failures/triage.ts';
 import type { Dispatcher } from '../../system/queue/dispatcher.ts';
 import type { Answered } from '../../system/workers/index.ts';
 import { counted } from '../../../sim/view/index.ts';
-import { checksumOf } from '../fuzz/progress-file.ts';
+import { checksumOf } from '../fuzz/progress/progress-file.ts';
 import type { Runner } from '../fuzz/runs.ts';
 import type { Range, ShrinkOrder, Summary } from '../fuzz/schemas.ts';
 import { shrinkAnswerOf, summaryOf, variantsIn, type VariantSource } from '../fuzz/summary.ts';

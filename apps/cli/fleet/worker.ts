@@ -10,8 +10,8 @@ import { ProcessPool } from '../../system/workers/index.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
 import { codeChecksumOf, identityOf, identityText, loadSubject } from '../fuzz/subject.ts';
 import type { VariantSource } from '../fuzz/summary.ts';
-import { ThreadRunner } from '../fuzz/thread-runner.ts';
-import { type Asked, threadsFor, workersOn } from '../fuzz/workers.ts';
+import { ThreadRunner } from '../fuzz/threads/thread-runner.ts';
+import { type Asked, threadsFor, workersOn } from '../fuzz/threads/workers.ts';
 import { type Job, problemInJob, queueOf, type Result, VERSION } from './jobs.ts';
 import { patienceOf, type TypedQueueOptions } from '../fuzz/queue-options.ts';
 

@@ -10,19 +10,19 @@ import { isFailure } from '../report/reporter.ts';
 import { listedFailures } from '../run/listed-failures.ts';
 import { type Reach, reachOf } from './coverage.ts';
 import type { FuzzOptions } from './options.ts';
-import { kindOf, sampleOf } from './rises.ts';
+import { kindOf, sampleOf } from './known/rises.ts';
 import {
   failingIn,
   runSaved,
   type SavedOptions,
   type SavedOutcome,
   type SavedRun,
-} from './saved.ts';
+} from './saved/saved.ts';
 import type { FailedRun, FuzzSession, Totals } from './schemas.ts';
 import { signatureIn } from '../../system/failures/signature.ts';
 import type { Subject } from './subject.ts';
-import { updateKnown } from './update-known.ts';
-import type { AnswerOf, OrderOf, Workers } from './workers.ts';
+import { updateKnown } from './known/update-known.ts';
+import type { AnswerOf, OrderOf, Workers } from './threads/workers.ts';
 
 export interface Examiner {
   readonly reach: Reach;

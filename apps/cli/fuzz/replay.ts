@@ -38,7 +38,7 @@ import { Tracing } from '../run/tracing.ts';
 import { openReplayId } from '../replay-id.ts';
 import { shapeOf, type TypedShape } from './options.ts';
 import { replayIdOf, specOfSeed } from './run-seed.ts';
-import { savedRun } from './saved-run.ts';
+import { savedRun } from './saved/saved-run.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 
 /** Options as they come from the command line. */

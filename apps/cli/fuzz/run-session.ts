@@ -18,13 +18,13 @@ import { type ShownWarning, shownWarning } from '../report/warnings.ts';
 import type { Ending, FuzzSession, Progress, Summary, Totals } from './schemas.ts';
 import { type FuzzSessionFolder, replayIdIn } from './session.ts';
 import { isMissing, missingIn, rulesIn } from './coverage.ts';
-import { EarlierFiles } from './earlier-files.ts';
+import { EarlierFiles } from './saved/earlier-files.ts';
 import type { Examiner } from './examiner.ts';
 import { Findings } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
-import type { FuzzReporter, FuzzSessionSummary } from './report.ts';
-import { withSample } from './resume.ts';
-import { risesOf, unratedIn } from './rises.ts';
+import type { FuzzReporter, FuzzSessionSummary } from './reports/report.ts';
+import { withSample } from './progress/resume.ts';
+import { risesOf, unratedIn } from './known/rises.ts';
 import { makeRuns, type Runner } from './runs.ts';
 import { isLast, joined, type VariantSource } from './summary.ts';
 import { groupOf } from './totals.ts';
@@ -138,7 +138,7 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
   let overview: string | undefined;
   try {
     if (options.html !== undefined) {
-      const { writeSessionOverview } = await import('./overview.ts');
+      const { writeSessionOverview } = await import('./reports/overview.ts');
       overview = writeSessionOverview(
         options.html,
         ending,

@@ -10,7 +10,7 @@ import { typedLine } from '../command-line.ts';
 import type { Shard } from './shard.ts';
 import { refuseOtherVersion } from '../stored-version.ts';
 import type { FuzzOptions } from './options.ts';
-import { checksumOf, progressText } from './progress-file.ts';
+import { checksumOf, progressText } from './progress/progress-file.ts';
 import type { FailedRun, FuzzSession, Progress, Tests } from './schemas.ts';
 import { NOTHING } from './totals.ts';
 
@@ -117,7 +117,7 @@ export class FuzzSessionFolder extends FailureFolder {
     }
     const shown = this.shownFile(this.progressFile);
     // Loaded only now, because it needs TypeBox.
-    const { readProgress } = await import('./read-progress.ts');
+    const { readProgress } = await import('./progress/read-progress.ts');
     const { version, progress } = readProgress(this.textOf(this.progressFile) ?? '');
     if (version !== undefined)
       refuseOtherVersion(`the fuzz session in ${shown}`, version, `or ${AFRESH}`);

@@ -31,7 +31,7 @@ import { scenarioLines } from '../report/shrunk.ts';
 import { type LoadedFile, loadTests, pickTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { shrinkWatcher } from '../shrink-watcher.ts';
-import { bugLines } from './bug-text.ts';
+import { bugLines } from './reports/bug-text.ts';
 
 /** Options as they come from the command line. */
 export interface TypedShrinkOptions extends Tested {

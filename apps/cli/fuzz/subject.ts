@@ -15,9 +15,9 @@ import type { EngineOptions, Modules } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
 import { printable, testedIn } from '../../../sim/view/index.ts';
-import { checksumOf } from './progress-file.ts';
+import { checksumOf } from './progress/progress-file.ts';
 import type { FuzzSession, Identity } from './schemas.ts';
-import type { Setup } from './workers.ts';
+import type { Setup } from './threads/workers.ts';
 
 export interface Subject {
   readonly modules: Modules;

@@ -2,7 +2,7 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import type { RunSettings } from '../../system/engine-loader.ts';
-import type { TestOrder } from '../fuzz/tasks.ts';
+import type { TestOrder } from '../fuzz/threads/tasks.ts';
 
 /** What runs are compared by. */
 export type ComparedRun = Pick<TestResult, 'hash' | 'verdict' | 'ticks' | 'trace' | 'failure'>;
@@ -16,7 +16,7 @@ export type SecondRun = (
 
 /** Rejects if the thread fails. */
 export const runInFreshThread: SecondRun = async (order, { seed, trace, tested = {} }, signal) => {
-  const { THREADS } = await import('../fuzz/workers.ts');
+  const { THREADS } = await import('../fuzz/threads/workers.ts');
   if (signal.aborted) return undefined;
   const workers = THREADS.openWorkers(1, tested, signal);
   try {

@@ -14,7 +14,7 @@ import type {
 } from '../../system/known/summary.ts';
 import { packageVersion } from '../../system/version.ts';
 import type { Reach } from '../fuzz/coverage.ts';
-import { checksumOf, sorted } from '../fuzz/progress-file.ts';
+import { checksumOf, sorted } from '../fuzz/progress/progress-file.ts';
 import { EndingSchema, IdentitySchema, SearchSchema } from '../fuzz/schemas.ts';
 import { contradictionIn } from '../fuzz/summary.ts';
 import {

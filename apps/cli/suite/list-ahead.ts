@@ -3,7 +3,7 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import type { KnownFindings } from '../../system/known/list.ts';
 import type { ScenarioRun } from '../../system/known/scenarios.ts';
-import type { Workers } from '../fuzz/workers.ts';
+import type { Workers } from '../fuzz/threads/workers.ts';
 import { answerOf } from './answer.ts';
 import type { ScenarioOrder } from './test-task.ts';
 

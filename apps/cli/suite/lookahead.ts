@@ -7,7 +7,7 @@ import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { testedIn } from '../../../sim/view/index.ts';
 import { knownIn } from '../../system/engine-loader.ts';
-import type { Workers } from '../fuzz/workers.ts';
+import type { Workers } from '../fuzz/threads/workers.ts';
 import { hasLaterCauses } from '../run/later-causes.ts';
 import type { RunOptions } from '../run/options.ts';
 import type { RunTools } from '../run/tools.ts';
@@ -93,7 +93,7 @@ export class Lookahead {
   }
 
   private async start(): Promise<Workers> {
-    const { THREADS } = await import('../fuzz/workers.ts');
+    const { THREADS } = await import('../fuzz/threads/workers.ts');
     const { host } = this.tools;
     const { bug, cause } = this.options;
     // Each order has its known bugs.

@@ -18,7 +18,7 @@ import {
   type World,
 } from '../../../sim/index.ts';
 import type { Place } from '../../run/frames.ts';
-import { packetFilter } from '../../run/links.ts';
+import { packetFilter } from '../../run/actions/links.ts';
 import { coveredByEach, endpointsOf, namesAll, numberOf, type Scope } from '../../run/scope.ts';
 import type { Link, MessageFilter, Operand } from '../../syntax/ast.ts';
 import type { Remark } from '../warning.ts';

@@ -1,7 +1,7 @@
 // Nodes that end up with other peers than their line names.
 
 import { endpointName, type World } from '../../../sim/index.ts';
-import { namedNodes } from '../../run/members.ts';
+import { namedNodes } from '../../run/actions/members.ts';
 import type { Scope } from '../../run/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import { operandText } from '../../syntax/operands.ts';

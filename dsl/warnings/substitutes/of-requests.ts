@@ -2,7 +2,7 @@
 
 import { NOBODY, type NodeId, type RequestId } from '../../../core/index.ts';
 import { endpointName, isSameRequest, type Server, type World } from '../../../sim/index.ts';
-import type { Request } from '../../run/requests.ts';
+import type { Request } from '../../run/actions/requests.ts';
 import { nodesOf, numberOf, type Scope } from '../../run/scope.ts';
 import type { Probe, Signs } from '../effects/probe.ts';
 import { type Remark, substitute } from '../warning.ts';

@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../../core/index.ts';
 import type { Server, World } from '../../../sim/index.ts';
-import { namedNodes } from '../../run/members.ts';
-import { requiredPredicates } from '../../run/required-predicates.ts';
+import { namedNodes } from '../../run/actions/members.ts';
+import { requiredPredicates } from '../../run/results/required-predicates.ts';
 import type { Run } from '../../run/run.ts';
 import { nodesOf, type Scope, ticksOf } from '../../run/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';

@@ -1,7 +1,7 @@
 // A variable with several nodes where a statement takes one. Only the run knows how many `let` has stored.
 
 import { endpointNames } from '../../../sim/index.ts';
-import { namedNodes } from '../../run/members.ts';
+import { namedNodes } from '../../run/actions/members.ts';
 import type { Scope } from '../../run/scope.ts';
 import { type Action, leavesOf } from '../../statements/kinds.ts';
 import type { Operand } from '../../syntax/ast.ts';

@@ -5,7 +5,7 @@ import type { Configuration, LogIndex, NodeId, Term } from '../../../core/index.
 import { hasMajority, isSoleVoter } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
-import type { PropertyId } from '../../common/properties.ts';
+import type { PropertyId } from '../../common/findings/properties.ts';
 import type { PeerResponse, Request } from '../../listener.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';

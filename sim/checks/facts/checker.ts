@@ -16,7 +16,7 @@ import type { Fault } from '../../common/fault.ts';
 import { isSoleVoter, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
-import type { PropertyId } from '../../common/properties.ts';
+import type { PropertyId } from '../../common/findings/properties.ts';
 import type { Listener, Request } from '../../listener.ts';
 import type { Before } from '../../server/before.ts';
 import type { PendingWrite } from '../../server/disk.ts';

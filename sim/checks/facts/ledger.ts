@@ -12,14 +12,14 @@ import {
   type Term,
   type VoteRequest,
 } from '../../../core/index.ts';
-import { designOf } from '../../common/design.ts';
+import { designOf } from '../../common/declared/design.ts';
 import type { Edition } from '../../common/edition.ts';
 import { positionName } from '../../common/endpoint.ts';
-import { foldNumber } from '../../common/hash.ts';
+import { foldNumber } from '../../common/determinism/hash.ts';
 import type { Evidence } from './evidence.ts';
 import type { WorldView } from '../../listener.ts';
 import type { Server } from '../../server/server.ts';
-import type { EvidenceKind } from '../../common/strictness.ts';
+import type { EvidenceKind } from '../../common/findings/strictness.ts';
 import { Backlog } from './replication/backlog.ts';
 import { Causes } from './causes.ts';
 import { Claim } from './claim.ts';

@@ -1,9 +1,9 @@
 import type { ConfigurationAt, Entry, LogIndex, NodeId, Term } from '../../../core/index.ts';
-import { entryText } from '../../common/describe-entry.ts';
-import { configurationText } from '../../common/describe-requests.ts';
+import { entryText } from '../../common/text/describe-entry.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { endpointName, positionName } from '../../common/endpoint.ts';
 import { haveSameMembers, quorumOf } from '../../common/majority.ts';
-import { isReported } from '../../common/model.ts';
+import { isReported } from '../../common/declared/model.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';

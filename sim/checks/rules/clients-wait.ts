@@ -1,5 +1,5 @@
 import { clientName, WORLD } from '../../common/endpoint.ts';
-import { grouped } from '../../common/grouped.ts';
+import { grouped } from '../../common/text/grouped.ts';
 import { rule } from '../rule.ts';
 
 export const clientsWait = rule({

@@ -1,6 +1,6 @@
 import type { LogIndex, NodeId, Term } from '../../../core/index.ts';
 import { endpointNames, positionName } from '../../common/endpoint.ts';
-import { checkGap, OMISSIONS } from '../../common/gaps.ts';
+import { checkGap, OMISSIONS } from '../../common/findings/gaps.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';

@@ -1,5 +1,5 @@
 import { WORLD } from '../../common/endpoint.ts';
-import { crashFacts } from '../../common/panic-message.ts';
+import { crashFacts } from '../../common/findings/panic-message.ts';
 import { unusualStates } from '../facts/causes.ts';
 import { rule } from '../rule.ts';
 

@@ -1,4 +1,4 @@
-import { grouped } from '../../common/grouped.ts';
+import { grouped } from '../../common/text/grouped.ts';
 import { rule } from '../rule.ts';
 
 /** Entries that each tick, election and request may add to a log. A request may arrive several times. */

@@ -1,5 +1,5 @@
 import { endpointName, isClient, WORLD } from '../../common/endpoint.ts';
-import { grouped } from '../../common/grouped.ts';
+import { grouped } from '../../common/text/grouped.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { World } from '../../world.ts';
 import { type Breach, type Check, rule } from '../rule.ts';

@@ -1,5 +1,5 @@
 import { endpointName } from '../../common/endpoint.ts';
-import { OMISSIONS } from '../../common/gaps.ts';
+import { OMISSIONS } from '../../common/findings/gaps.ts';
 import type { MissingRead } from '../../liveness/fresh-reads.ts';
 import { excuses } from '../excuses.ts';
 import { type Check, reportMissing, rule } from '../rule.ts';

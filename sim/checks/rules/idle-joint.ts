@@ -1,5 +1,5 @@
-import { configurationText } from '../../common/describe-requests.ts';
-import { grouped } from '../../common/grouped.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
+import { grouped } from '../../common/text/grouped.ts';
 import { rule } from '../rule.ts';
 
 export const idleJoint = rule({

@@ -1,5 +1,5 @@
 import { endpointNames } from '../../common/endpoint.ts';
-import { EXCUSES, OMISSIONS } from '../../common/gaps.ts';
+import { EXCUSES, OMISSIONS } from '../../common/findings/gaps.ts';
 import { excuses } from '../excuses.ts';
 import { reportMissing, rule } from '../rule.ts';
 

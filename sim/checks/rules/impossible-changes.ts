@@ -2,7 +2,7 @@
 // rule if they are not: a second change during one, or a proposal at a follower.
 
 import type { Configuration, CoreEvent, LogIndex } from '../../../core/index.ts';
-import { configurationText } from '../../common/describe-requests.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { isJoint } from '../../common/majority.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';

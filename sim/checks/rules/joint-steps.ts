@@ -1,6 +1,6 @@
 import { membersAfter } from '../../../core/client/index.ts';
 import type { Configuration, ConfigurationAt, NodeId } from '../../../core/index.ts';
-import { configurationText } from '../../common/describe-requests.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { areSameNodes, isJoint } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';

@@ -1,7 +1,7 @@
 import { NOBODY } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
-import { isReported } from '../../common/model.ts';
+import { isReported } from '../../common/declared/model.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import { blocksOnWrites } from '../design.ts';

@@ -1,4 +1,4 @@
-import { entryText } from '../../common/describe-entry.ts';
+import { entryText } from '../../common/text/describe-entry.ts';
 import { endpointName, positionName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';

@@ -1,6 +1,6 @@
 import { excuses } from '../excuses.ts';
 import { reportMissing, rule } from '../rule.ts';
-import { leavesOut } from '../../common/stage.ts';
+import { leavesOut } from '../../common/declared/stage.ts';
 
 export const staysJoint = rule({
   property: 'convergence',

@@ -1,5 +1,5 @@
 import type { Configuration, NodeId } from '../../../core/index.ts';
-import { configurationText } from '../../common/describe-requests.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { endpointName, endpointNames, positionName } from '../../common/endpoint.ts';
 import { hasMajority, isSoleVoter, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';

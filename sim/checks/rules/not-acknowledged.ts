@@ -2,7 +2,7 @@
 // more, but it cannot know that.
 
 import type { LogIndex, NodeId, Term } from '../../../core/index.ts';
-import { configurationText } from '../../common/describe-requests.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { mayVote, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';

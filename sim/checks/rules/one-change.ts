@@ -1,5 +1,5 @@
 import type { ConfigurationAt, Entry, LogIndex } from '../../../core/index.ts';
-import { configurationText } from '../../common/describe-requests.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { isJoint, isSoleVoter } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';

@@ -1,5 +1,5 @@
 import type { NodeId, Term } from '../../../core/index.ts';
-import { configurationText } from '../../common/describe-requests.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';

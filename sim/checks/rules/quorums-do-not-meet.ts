@@ -1,4 +1,4 @@
-import { configurationText } from '../../common/describe-requests.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { endpointNames, positionName } from '../../common/endpoint.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
 import { rivalsWithout } from '../facts/elections/rivals.ts';

@@ -1,7 +1,7 @@
 import type { Configuration, NodeId } from '../../../core/index.ts';
-import { configurationText } from '../../common/describe-requests.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { requestName } from '../../common/endpoint.ts';
-import { AMBIGUOUS } from '../../common/finding.ts';
+import { AMBIGUOUS } from '../../common/findings/finding.ts';
 import { mayVote, quorumOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';

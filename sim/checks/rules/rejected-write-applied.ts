@@ -3,7 +3,7 @@
 
 import type { LogIndex, NodeId, RequestId, Term } from '../../../core/index.ts';
 import { endpointName, requestName } from '../../common/endpoint.ts';
-import { isReported } from '../../common/model.ts';
+import { isReported } from '../../common/declared/model.ts';
 import { UNPLACED } from '../../common/raft.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 

@@ -1,6 +1,6 @@
 import type { ConfigurationAt, NodeId } from '../../../core/index.ts';
-import { configurationText } from '../../common/describe-requests.ts';
-import { designOf } from '../../common/design.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
+import { designOf } from '../../common/declared/design.ts';
 import { isMember, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';

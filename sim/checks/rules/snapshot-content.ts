@@ -1,6 +1,6 @@
 import type { LogIndex } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
-import { foldText } from '../../common/hash.ts';
+import { foldText } from '../../common/determinism/hash.ts';
 import type { Server } from '../../server/server.ts';
 import { type Breach, rule } from '../rule.ts';
 

@@ -1,5 +1,5 @@
 import type { LogIndex } from '../../../core/index.ts';
-import { configurationText } from '../../common/describe-requests.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { haveSameMembers } from '../../common/majority.ts';
 import { isCommittedSnapshot } from '../facts/replication/logs.ts';
 import { rule } from '../rule.ts';

@@ -1,5 +1,5 @@
 import type { LogIndex, NodeId, StepDownReason, Term } from '../../../core/index.ts';
-import { configurationText } from '../../common/describe-requests.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/index.ts';
-import { configurationText } from '../../common/describe-requests.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { hasMajority } from '../../common/majority.ts';
 import { supportText } from '../facts/harm.ts';
 import { rule } from '../rule.ts';

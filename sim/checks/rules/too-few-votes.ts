@@ -1,5 +1,5 @@
-import { configurationText } from '../../common/describe-requests.ts';
-import { isFounder } from '../../common/design.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
+import { isFounder } from '../../common/declared/design.ts';
 import { endpointNames } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
 import { otherQuorum } from '../facts/causes.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/index.ts';
-import { configurationText } from '../../common/describe-requests.ts';
+import { configurationText } from '../../common/text/describe-requests.ts';
 import { endpointNames, isProbe, requestName } from '../../common/endpoint.ts';
 import type { World } from '../../world.ts';
 import { hasRunningQuorum, runningIn } from '../facts/generations.ts';

@@ -2,7 +2,7 @@
 
 import type { Ask } from '../../../core/client/index.ts';
 import { endpointName, isClient, requestName } from '../../common/endpoint.ts';
-import { checkGap, OMISSIONS } from '../../common/gaps.ts';
+import { checkGap, OMISSIONS } from '../../common/findings/gaps.ts';
 import { hasLeft } from '../../server/active-configurations.ts';
 import type { Server } from '../../server/server.ts';
 import { clearTicks } from '../facts/replication/clear-link.ts';

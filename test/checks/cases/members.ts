@@ -3,7 +3,7 @@
 import * as core from '../../../core/index.ts';
 import { becomeFollower, becomePreCandidate } from '../../../core/transitions.ts';
 import { CORE } from '../../../sim/index.ts';
-import { designOf } from '../../../sim/common/design.ts';
+import { designOf } from '../../../sim/common/declared/design.ts';
 import type { HelloAnswer } from '../../../sim/protocol/index.ts';
 import {
   afterEachCall,

@@ -19,7 +19,7 @@ const LEAK = {
   source: 'written for this test',
   edits: [
     {
-      file: 'sim/common/random.ts',
+      file: 'sim/common/determinism/random.ts',
       find: 'export function drawBetween(',
       replace: [
         'let asked = 0;',

@@ -12,7 +12,7 @@ import {
   type TaskName,
   THREADS,
   type Workers,
-} from '../../../apps/cli/fuzz/workers.ts';
+} from '../../../apps/cli/fuzz/threads/workers.ts';
 import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
 import { type Answered, Heartbeat } from '../../../apps/system/workers/index.ts';
 import type { Tested } from '../../../sim/view/index.ts';

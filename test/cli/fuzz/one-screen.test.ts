@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { bugLines } from '../../../apps/cli/fuzz/bug-text.ts';
+import { bugLines } from '../../../apps/cli/fuzz/reports/bug-text.ts';
 import { statementLines } from '../../../apps/system/failures/statements.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
 import { loadModules } from '../../../apps/system/engine-loader.ts';

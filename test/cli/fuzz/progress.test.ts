@@ -1,7 +1,7 @@
 // The first format of a progress file has no checksum, so only its schema notices damage.
 
 import { expect, test } from 'vitest';
-import { readProgress } from '../../../apps/cli/fuzz/read-progress.ts';
+import { readProgress } from '../../../apps/cli/fuzz/progress/read-progress.ts';
 import { NOTHING } from '../../../apps/cli/fuzz/totals.ts';
 
 const RUN = {

@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { progressText } from '../../../apps/cli/fuzz/progress-file.ts';
-import { readProgress } from '../../../apps/cli/fuzz/read-progress.ts';
+import { progressText } from '../../../apps/cli/fuzz/progress/progress-file.ts';
+import { readProgress } from '../../../apps/cli/fuzz/progress/read-progress.ts';
 import { runCommandLine } from '../../../apps/cli/program.ts';
 import { ADAPTERS } from '../../../apps/system/engine-loader.ts';
 import { PROJECT_FILE } from '../../../apps/system/project-file.ts';

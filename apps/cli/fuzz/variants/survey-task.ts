@@ -7,7 +7,7 @@ import { knownIn, type Modules } from '../../../system/engine-loader.ts';
 import { isSilent } from '../../../system/execute.ts';
 import { matchOf } from '../../../system/known/match.ts';
 import type { Heartbeat } from '../../../system/workers/index.ts';
-import { finish } from '../finish.ts';
+import { finish } from '../threads/finish.ts';
 
 /** A test of a file. Plain data. */
 export interface SurveyOrder {

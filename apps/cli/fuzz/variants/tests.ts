@@ -18,10 +18,10 @@ import { hasErrors, loadFile, pickTests } from '../../run/load.ts';
 import { reporterOn } from '../../report/create.ts';
 import { isInSuite } from '../../suite/score.ts';
 import type { FuzzOptions } from '../options.ts';
-import { checksumOf } from '../progress-file.ts';
+import { checksumOf } from '../progress/progress-file.ts';
 import type { Tests } from '../schemas.ts';
 import { reasonOf } from '../summary.ts';
-import type { Workers } from '../workers.ts';
+import type { Workers } from '../threads/workers.ts';
 import { type SkippedTest, skippedText } from './moments.ts';
 import type { Surveyed } from './survey-task.ts';
 

@@ -4,7 +4,7 @@ import type { Ask, Ended } from '../../../../core/client/index.ts';
 import { type LogIndex, NOBODY } from '../../../../core/index.ts';
 import { decodeCommand, itemText } from '../../../common/command.ts';
 import { clientName, endpointName, requestName } from '../../../common/endpoint.ts';
-import { checkGap } from '../../../common/gaps.ts';
+import { checkGap } from '../../../common/findings/gaps.ts';
 import { checkHistory, windowLines, windowSentence } from '../../../linearizability/index.ts';
 import type {
   HistoryCall,
@@ -14,7 +14,7 @@ import type {
   OperationWords,
   ViolationWindow,
 } from '../../../linearizability/index.ts';
-import { leasesAllReads } from '../../../common/implementation.ts';
+import { leasesAllReads } from '../../../common/declared/implementation.ts';
 import type { Listener } from '../../../listener.ts';
 import type { World } from '../../../world.ts';
 import type { Breach } from '../../rule.ts';

@@ -12,13 +12,13 @@ import {
 } from '../../../../core/index.ts';
 import type { Endpoint } from '../../../common/endpoint.ts';
 import type { Fault } from '../../../common/fault.ts';
-import { checkGap } from '../../../common/gaps.ts';
+import { checkGap } from '../../../common/findings/gaps.ts';
 import { NEVER } from '../../../common/latency.ts';
 import { insideOf, type NodeView } from '../../../common/node-view.ts';
 import type { Before } from '../../../server/before.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
-import { isReported } from '../../../common/model.ts';
+import { isReported } from '../../../common/declared/model.ts';
 
 /** Notices when a run breaks an assumption of leases. */
 export class Leases {

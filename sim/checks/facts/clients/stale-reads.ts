@@ -11,7 +11,7 @@ import {
 } from '../../../../core/index.ts';
 import { requestName } from '../../../common/endpoint.ts';
 import { hasMajority, isSoleVoter, mayVote } from '../../../common/majority.ts';
-import { isReported } from '../../../common/model.ts';
+import { isReported } from '../../../common/declared/model.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 import type { Request } from '../../../listener.ts';

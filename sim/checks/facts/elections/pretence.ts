@@ -1,7 +1,7 @@
 // A node that sends a leader's requests although it does not lead, as a late goroutine of a deposed leader may.
 
 import type { Term } from '../../../../core/index.ts';
-import { isOutside } from '../../../common/model.ts';
+import { isOutside } from '../../../common/declared/model.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import { isInBlockedCall } from '../../design.ts';

@@ -3,7 +3,7 @@
 // contact with the leader.
 
 import { NOBODY, type NodeId, type Term, type VoteRequest } from '../../../../core/index.ts';
-import { designOf } from '../../../common/design.ts';
+import { designOf } from '../../../common/declared/design.ts';
 import { type Endpoint, endpointName } from '../../../common/endpoint.ts';
 import type { Fault } from '../../../common/fault.ts';
 import { NEVER } from '../../../common/latency.ts';

@@ -1,6 +1,6 @@
 // Whether a library has taken note of a request of its leader, by what it does in the same call.
 
-import { designOf } from '../../../common/design.ts';
+import { designOf } from '../../../common/declared/design.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';

@@ -2,7 +2,7 @@
 
 import type { Configuration, ConfigurationAt, LogIndex, NodeId } from '../../../../core/index.ts';
 import { hasMajority, isJoint, quorumOf } from '../../../common/majority.ts';
-import { isReported } from '../../../common/model.ts';
+import { isReported } from '../../../common/declared/model.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Server } from '../../../server/server.ts';
 import type { Check } from '../../rule.ts';

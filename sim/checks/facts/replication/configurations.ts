@@ -8,7 +8,7 @@ import type {
   LogIndex,
   NodeId,
 } from '../../../../core/index.ts';
-import { designOf } from '../../../common/design.ts';
+import { designOf } from '../../../common/declared/design.ts';
 import { haveSameMembers, isJoint, mayVote } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import { writtenMembersOf } from '../../../common/written-members.ts';

@@ -1,7 +1,7 @@
 // Notes in the ledger how logs change: their chained hashes, and what they lose.
 
 import type { Entry, LogIndex, Snapshot, Term } from '../../../../core/index.ts';
-import { entryText } from '../../../common/describe-entry.ts';
+import { entryText } from '../../../common/text/describe-entry.ts';
 import { positionName } from '../../../common/endpoint.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Before } from '../../../server/before.ts';

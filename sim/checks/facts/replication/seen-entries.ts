@@ -2,7 +2,7 @@
 
 import type { Entry, LogIndex, NodeId, Term } from '../../../../core/index.ts';
 import { positionName } from '../../../common/endpoint.ts';
-import { foldNumber, foldText } from '../../../common/hash.ts';
+import { foldNumber, foldText } from '../../../common/determinism/hash.ts';
 
 /** An entry in the first log that had its position. */
 export interface Seen {

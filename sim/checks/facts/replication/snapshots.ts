@@ -1,7 +1,7 @@
 // The snapshots that were taken, and the logs that are longer than the snapshot policy allows.
 
 import type { LogBase, LogIndex, Snapshot } from '../../../../core/index.ts';
-import { foldText } from '../../../common/hash.ts';
+import { foldText } from '../../../common/determinism/hash.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';

@@ -1,0 +1,94 @@
+// A fuzz session against the rates of its list of known bugs: what has become more frequent, with an example of each.
+
+import { allotWork, BUDGET_RUNS } from '../../../../fuzz/index.ts';
+import { commandName, replayLine, testedIn } from '../../../../sim/view/index.ts';
+import { keyOf } from '../../../system/failures/grouping.ts';
+import { withRemarks } from '../../../system/failures/remarks.ts';
+import { statementLines } from '../../../system/failures/statements.ts';
+import { largeRisesIn, type Rise, type Sample } from '../../../system/known/rates.ts';
+import type { KnownSummary, ShownRise } from '../../../system/known/summary.ts';
+import { typedLine } from '../../command-line.ts';
+import type { Tools } from '../run-session.ts';
+import type { FuzzSession, Totals } from '../schemas.ts';
+import { filesOf, replayIdIn } from '../session.ts';
+
+/** What decides how often a bug shows. The seed and the number of runs do not. */
+export function kindOf(session: FuzzSession): Pick<Sample, 'edition' | 'options'> {
+  const { edition, profile, overrides, failOn, waive } = session;
+  return { edition, options: typedLine('', { profile, ...overrides, failOn, waive }).trim() };
+}
+
+/** Undefined if an earlier version made some of the runs, or if they are not random, and so have no rates. */
+export function sampleOf(session: FuzzSession, { runs, signatures }: Totals): Sample | undefined {
+  if (session.tests !== undefined) return undefined;
+  return signatures && { ...kindOf(session), runs, signatures };
+}
+
+/**
+ * Why a fuzz session could not be compared with recorded rates, and the command that records some.
+ * A shard's file must not store that command, because it names a program to run.
+ */
+export function unratedIn(
+  known: KnownSummary,
+  totals: Totals,
+  { session, options, examiner }: Tools,
+): Pick<KnownSummary, 'whyUnrated' | 'ratesCommand'> {
+  const isUncounted = known.rates && totals.runs > 0 && totals.signatures === undefined;
+  const whyUnrated = isUncounted ? 'an earlier version made some of these runs' : known.whyUnrated;
+  if (whyUnrated === undefined) return {};
+  const { edition, profile, overrides, failOn = options.failOn, waive, implementation } = session;
+  const ratesCommand = typedLine(`${commandName()} fuzz`, {
+    ...testedIn(options),
+    ...{ edition, profile, ...overrides, failOn, waive },
+    adapter: options.adapter ?? (implementation && 'COMMAND'),
+    known: examiner.refusesUpdate ? 'NEW-LIST.json' : known.file,
+    updateKnown: true,
+  });
+  return { whyUnrated, ratesCommand };
+}
+
+export async function risesOf(totals: Totals, tools: Tools): Promise<ShownRise[]> {
+  const sample = sampleOf(tools.session, totals);
+  if (sample === undefined) return [];
+  const shown: ShownRise[] = [];
+  const rises = largeRisesIn(sample, tools.examiner.rates);
+  // The sizes of their runs are not known yet, so each gets the same share.
+  const works = allotWork(
+    totals,
+    rises.map(() => ({ ticks: 0, statements: 0 })),
+  );
+  for (const [at, rise] of rises.entries())
+    shown.push(await withExample(rise, sample.signatures[rise.signature].first, works[at], tools));
+  return shown;
+}
+
+async function withExample(
+  rise: Rise,
+  index: number,
+  work: number,
+  tools: Tools,
+): Promise<ShownRise> {
+  const { session, options, examiner, folder, host } = tools;
+  const ticket = replayIdIn(session, index);
+  const runs = options.shrink === false ? 0 : options.shrinkRuns;
+  const budget = runs === undefined ? { runs: BUDGET_RUNS, work } : { runs };
+  const order = { session, index, signature: rise.signature, ...budget };
+  const found = host.interrupted.aborted ? null : await examiner.example?.(order);
+  const replay = { file: '', seed: null, line: null, name: null, tested: options };
+  const unsaved = { ...rise, ticket, command: replayLine({ ...replay, ticket }) };
+  if (!found) return unsaved;
+  const { run, shrunk } = found;
+  const names = filesOf(run, session);
+  // One run can be the example of several signatures.
+  const name = (shrunk === null ? names.plan : names.shrunk).replace(run.property, nameOf(rise));
+  const problem = folder.save(name, withRemarks(shrunk ?? run.plan ?? '', { key: keyOf(run) }));
+  if (problem !== undefined) return unsaved;
+  const file = folder.shownFile(name);
+  const example = { file, message: run.message, statements: statementLines(shrunk ?? '') };
+  return { ...rise, ticket, command: replayLine({ ...replay, file }), example };
+}
+
+function nameOf({ signature }: Rise): string {
+  const words = signature.slice(signature.indexOf('/') + 1).match(/[a-z]+/gi) ?? [];
+  return ['frequent', ...words].join('-').slice(0, 80);
+}

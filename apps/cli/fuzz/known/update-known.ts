@@ -1,0 +1,41 @@
+// `fuzz --update-known`: the scenario of each failure becomes a case of the list, and the runs give its rates.
+
+import type { Host } from '../../../system/host.ts';
+import type { KnownFindings } from '../../../system/known/list.ts';
+import { printable, quoted } from '../../../../sim/view/index.ts';
+import { sampleOf } from './rises.ts';
+import type { SavedOutcome } from '../saved/saved.ts';
+import type { FuzzSession, Totals } from '../schemas.ts';
+
+/** Writes the list. Null stands for a failure without a scenario. Returns whether all are known now. */
+export function updateKnown(
+  known: KnownFindings,
+  failures: readonly (SavedOutcome | null)[],
+  { session, totals }: { readonly session: FuzzSession; readonly totals: Totals },
+  { err }: Host,
+): boolean {
+  let areAllKnown = !failures.includes(null);
+  let goesFurther = false;
+  for (const { test, result, sources } of failures.filter((one) => one !== null)) {
+    // The folder of a fuzz session is seldom kept, so the list gets a copy of what a fuzz session can have saved.
+    const text = sources.size === 1 && test.index === 0 ? sources.get(test.file) : undefined;
+    const { level, after } = result.failure ?? {};
+    if (known.add(test, result, text)) goesFurther ||= level !== 'harm' || after !== undefined;
+    else if (!known.match(result).isAccepted) {
+      areAllKnown = false;
+      err.write(
+        `warning: ${printable(quoted(test.file))} was not added, because nothing tells its failure from one with another cause\n`,
+      );
+    }
+  }
+  const sample = sampleOf(session, totals);
+  if (sample)
+    known.record(
+      sample,
+      totals.bugs.map(({ first, runs }) => ({ ...first, runs })),
+    );
+  known.save();
+  if (goesFurther)
+    err.write('note: runs now go further, so repeat this command until it writes no new case\n');
+  return areAllKnown;
+}

@@ -1,0 +1,25 @@
+// The file in which a fuzz session keeps its progress. Format 1, of version 0.5.0, is a bare `Progress`. Format 2 adds the
+// format, the version, the edition and a checksum.
+
+import { createHash } from 'node:crypto';
+import { packageVersion } from '../../../system/version.ts';
+import type { Progress } from '../schemas.ts';
+
+export const FORMAT = 2;
+
+export function progressText(progress: Progress): string {
+  const version = packageVersion();
+  const head = { format: FORMAT, version, checksum: checksumOf([version, progress], sorted) };
+  return JSON.stringify({ ...head, ...progress });
+}
+
+/** Eight digits that change with the value. */
+export function checksumOf(value: unknown, replacer?: typeof sorted): string {
+  return createHash('sha256').update(JSON.stringify(value, replacer)).digest('hex').slice(0, 8);
+}
+
+/** A tool that rewrites JSON may change the order of keys. */
+export function sorted(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+}

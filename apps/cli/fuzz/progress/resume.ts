@@ -1,0 +1,113 @@
+// An interrupted fuzz session continues only with the code that made its runs. Files show most changes. Repeating a few
+// runs also shows those in a dependency, or in a file that nobody has named.
+
+import { counted, printable } from '../../../../sim/view/index.ts';
+import { type Code, differenceOf, unnoticedNote } from '../../../system/code/code.ts';
+import type { Host } from '../../../system/host.ts';
+import { createProgress } from '../../../system/progress.ts';
+import { PROJECT_FILE } from '../../../system/project-file.ts';
+import type { FuzzOptions } from '../options.ts';
+import { makeRuns } from '../runs.ts';
+import type { FuzzSession, Progress, Sample, Summary } from '../schemas.ts';
+import { type FuzzSessionFolder, specOf } from '../session.ts';
+import type { VariantSource } from '../summary.ts';
+import { ThreadRunner } from '../threads/thread-runner.ts';
+import { digestOf, NOTHING, sumOf } from '../totals.ts';
+import type { Workers } from '../threads/workers.ts';
+
+/** So many runs are enough to repeat. */
+const FEW = 5;
+
+export interface Resumption {
+  readonly progress: Progress;
+  /** The fuzz session, in the edition in which `progress` was saved. */
+  readonly session: FuzzSession;
+  readonly code: Code;
+  readonly options: FuzzOptions;
+  readonly workers: Workers;
+  readonly host: Host;
+  readonly variants?: VariantSource | undefined;
+}
+
+/**
+ * Adds the runs of `made` to the sample runs that are saved with a session's progress, unless there
+ * are enough samples already.
+ */
+export function withSample(samples: readonly Sample[], from: number, made: Summary): Sample[] {
+  const { runs, digest } = made.totals;
+  return runsIn(samples) >= FEW ? [...samples] : [...samples, { from, to: from + runs, digest }];
+}
+
+/** Why the runs of a progress are not those of today's code. Undefined if they are, or if the command is interrupted. */
+export async function whyStale(resumption: Resumption): Promise<string | undefined> {
+  const { progress, session, code, options, host } = resumption;
+  const changed = progress.code && differenceOf(progress.code, code);
+  if (changed !== undefined || progress.totals.runs === 0) return changed;
+  if (progress.tests !== session.tests?.checksum)
+    return 'its tests have changed, or run differently';
+  const samples = samplesOf(resumption);
+  for (const sample of samples) {
+    const digest = await repeated(sample, resumption);
+    if (host.interrupted.aborted) return undefined;
+    if (String(digest) === String(sample.digest)) continue;
+    const [first, last] = [sample.from, sample.to - 1].map((index) => specOf(session, index).seed);
+    const runs = first === last ? `run ${first}` : `one of runs ${first} to ${last}`;
+    return `${runs} has another hash now (other code, or a nondeterministic adapter)`;
+  }
+  if (options.adapter !== undefined && options.project?.sources === undefined) {
+    const files = progress.code === undefined ? [] : Object.keys(code.files);
+    const runs = counted(Math.min(runsIn(samples), progress.totals.runs), 'repeated run');
+    const compared = [files.join(', '), runs].filter((part) => part !== '').join(' and ');
+    const hint = `to compare all of the code, list it as "sources" in ${PROJECT_FILE}`;
+    host.err.write(`note: ${printable(compared)} showed no change; ${hint}\n`);
+  }
+  const note =
+    code.libraries !== undefined && progress.code?.libraries === undefined
+      ? 'note: the finished runs have no checksum of the libraries outside this folder, so a continued session cannot notice every change there; to start again, add --fresh'
+      : options.project && unnoticedNote('a continued session', options, host.folder);
+  if (note !== undefined) host.err.write(`${printable(note)}\n`);
+  return undefined;
+}
+
+export function restartText(why: string, { totals }: Progress, folder: FuzzSessionFolder): string {
+  const kept = folder.scenarios().length === 0 ? '' : `; the failures in ${folder.shown} are kept`;
+  return `this fuzz session starts again, without its ${counted(totals.runs, 'finished run')}, because ${why}${kept}`;
+}
+
+/** Failed runs come first, because a fix changes them. Before 0.9.0, the others have only one hash, of all together. */
+function samplesOf({ progress: { totals, samples = [] }, options }: Resumption): Sample[] {
+  const failed = totals.bugs
+    .map(({ first }) => first)
+    // Leave out runs that did not return, or that waited for a timeout.
+    .filter(({ finding, verdict }) => finding !== undefined || verdict === 'failed')
+    .slice(0, FEW)
+    .map(({ index, hash }) => ({ from: index, to: index + 1, digest: digestOf(index, hash) }));
+  const isCovered = ({ from }: Sample): boolean =>
+    samples.some((one) => one.from <= from && from < one.to);
+  const known = [...failed.filter((one) => !isCovered(one)), ...samples];
+  if (samples.length > 0 || known.length === FEW) return known;
+  const { from } = options.range;
+  return [...known, { from, to: from + totals.runs, digest: totals.digest }];
+}
+
+async function repeated(
+  range: Sample,
+  { session, options, workers, host, variants }: Resumption,
+): Promise<Sample['digest']> {
+  const [bar, signal] = [await createProgress(host), host.interrupted];
+  const threads = { workers, auditors: null, jobs: options.jobs, signal, variants };
+  const runner = new ThreadRunner({ campaign: session, bail: false }, threads);
+  const wanted = runsIn([range]);
+  let totals = NOTHING;
+  const order = { runner, range, bail: false, totals: () => totals, isOver: () => false, signal };
+  await makeRuns(order, (made) => {
+    totals = sumOf(totals, made.totals);
+    const facts = `repeating finished runs, to compare: ${totals.runs} of ${wanted} done`;
+    bar.update(totals.runs / wanted, () => facts);
+  }).finally(() => bar.hide());
+  return totals.digest;
+}
+
+function runsIn(samples: readonly Sample[]): number {
+  return samples.reduce((sum, { from, to }) => sum + to - from, 0);
+}

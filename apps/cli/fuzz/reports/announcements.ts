@@ -1,0 +1,72 @@
+// What a fuzz session says on standard error while it works, whatever its reporter: each bug when it is found, and each
+// shrunk scenario that the report cannot show yet.
+
+import { counted, hanging, printable } from '../../../../sim/view/index.ts';
+import { statementLines } from '../../../system/failures/statements.ts';
+import { type Host, sentenceWidth } from '../../../system/host.ts';
+import { paintFor } from '../../paint.ts';
+import { labelOf } from './bug-text.ts';
+import type { BugReport, FuzzReporter, FuzzSessionHead } from './report.ts';
+import { seedReplayLine } from '../run-seed.ts';
+import type { FailedRun } from '../schemas.ts';
+import { specOf } from '../session.ts';
+
+/** A library whose panics all have other words has as many bugs as runs. */
+const BUGS_OF_A_RULE_MAX = 25;
+const STATEMENTS_MAX = 25;
+
+export function announcing(reporter: FuzzReporter, { err }: Host): FuzzReporter {
+  const style = paintFor(err);
+  const write = (...lines: string[]): void => err.write(`${lines.join('\n')}\n`);
+  const bugsByRule = new Map<string, number>();
+  const announced = new Set<string>();
+  let head: FuzzSessionHead;
+
+  const found = (run: FailedRun): void => {
+    const rule = run.finding?.rule ?? run.property;
+    const count = (bugsByRule.get(rule) ?? 0) + 1;
+    bugsByRule.set(rule, count);
+    if (count === BUGS_OF_A_RULE_MAX + 1)
+      write(`more bugs break the rule ${printable(rule)}; each is saved in ${printable(head.out)}`);
+    if (count > BUGS_OF_A_RULE_MAX) return;
+    const spec = specOf(head.session, run.index);
+    const headline = `found in run ${spec.seed}: ${labelOf(run)}`;
+    write(
+      style.bad(headline),
+      `  ${run.origin === undefined ? seedReplayLine(spec, head) : printable(run.origin)}`,
+    );
+  };
+  const shrunk = ({ smallest, shrunk: file, text }: BugReport): void => {
+    if (file === null || text === null || announced.has(file)) return;
+    announced.add(file);
+    const all = statementLines(text);
+    const shown = all.length > STATEMENTS_MAX ? [...all.slice(0, STATEMENTS_MAX), '…'] : all;
+    write(
+      `shrunk to ${counted(all.length, 'statement')} in ${printable(file)}: ${labelOf(smallest)}`,
+      ...hanging(printable(shown.join('; ')), sentenceWidth(err) - 2).map(
+        (line) => `  ${line.trim()}`,
+      ),
+    );
+  };
+
+  return {
+    ...reporter,
+    begin(given) {
+      head = given;
+      reporter.begin(given);
+    },
+    failed(run) {
+      // The shards have said so, and `merge` reports at once.
+      if (head.merged === undefined) found(run);
+      reporter.failed?.(run);
+    },
+    waiting(report) {
+      if (head.merged === undefined) shrunk(report);
+    },
+    block(reports) {
+      // Only the text report prints its blocks as they come.
+      if (head.merged === undefined && !reporter.streams) reports.forEach(shrunk);
+      reporter.block?.(reports);
+    },
+  };
+}

@@ -1,0 +1,136 @@
+// One bug on a part of a screen: what happened, its shrunk scenario, and what to type next.
+
+import type { Failure } from '../../../../dsl/index.ts';
+import { cellsOf, findRule } from '../../../../sim/index.ts';
+import {
+  counted,
+  hanging,
+  indented,
+  printable,
+  type ShortForm,
+  shortFormOf,
+  stackLine,
+  titleOf,
+  wrapped,
+} from '../../../../sim/view/index.ts';
+import { needsSeed } from '../../../system/failures/remarks.ts';
+import type { ReportLook } from '../../report/failure.ts';
+import type { FailedRun } from '../schemas.ts';
+import { isStatement } from '../../../system/failures/statements.ts';
+
+/** Lines for the headline, the story and the facts. With those of a short summary, a bug then has 15 beside its scenario. */
+const PROSE_MAX = 6;
+const TITLE_MAX = 3;
+/** Only a scenario whose shrinking was cut short has more than `whole` statements. Its `first` ones are shown. */
+const STATEMENTS = { whole: 60, first: 20 };
+const NEEDED = '← the test passes without this line';
+
+type Labelled = readonly [label: string, text: string];
+
+export interface ShownBug {
+  /** How its scenario fails; or how its run failed, if the scenario was not run. */
+  readonly failure: Failure | FailedRun;
+  /** Such as `3 runs`. */
+  readonly tags: readonly string[];
+  /** The text of its file, if that is shrunk. */
+  readonly scenario: string | null;
+  /** These and the commands are copied, so they are never wrapped. */
+  readonly facts?: readonly Labelled[];
+  readonly commands: readonly Labelled[];
+}
+
+export function bugLines(bug: ShownBug, look: ReportLook): string[] {
+  const { failure, tags, scenario, facts = [], commands } = bug;
+  const { style, columns, width = Infinity } = look;
+  const short = 'span' in failure ? shortFormOf(failure) : shortFormOfRun(failure, scenario);
+  const title = firstLines(
+    hanging(
+      `✗ ${titleOf(short, ...tags, ...(needsSeed(scenario ?? '') ? ['may need its seed'] : []))}`,
+      width + 2,
+    ),
+    TITLE_MAX,
+  );
+  const story = [...short.story, ...stackOf(failure)]
+    .flatMap((sentence) => wrapped(sentence, columns - 2))
+    .flatMap((line) => hanging(line, width));
+  const label = (text: string): string => style.faint(text.padEnd(8));
+  return [
+    ...title.map(style.bad),
+    ...indented([
+      ...firstLines(story, PROSE_MAX - title.length - facts.length),
+      ...(scenario === null ? [] : ['', ...statementLines(scenario, bug, short, look)]),
+      '',
+      ...facts.map(([name, text]) => `${label(name)}${printable(text)}`),
+      ...commands.map(([name, command]) => `${label(name)}${style.strong(command)}`),
+    ]),
+  ];
+}
+
+/** The headline of a run, with what tells its bug from others of that rule. */
+export function labelOf(run: FailedRun): string {
+  const { rule, facts = [], site } = run.finding ?? {};
+  // The fact of a panic is its message, which the headline has.
+  const more = rule !== 'crash' ? facts : site === undefined ? [] : [`in ${site}`];
+  return `${headlineOf(run)}${more.length === 0 ? '' : printable(` (${more.join(', ')})`)}`;
+}
+
+function headlineOf({ headline, finding, property, verdict }: FailedRun): string {
+  const plain = property === verdict ? 'Run could not finish' : `Violation of ${property}`;
+  return printable(headline ?? findRule(finding?.rule)?.headline ?? plain);
+}
+
+/** Where a library crashed. */
+function stackOf(failure: Failure | FailedRun): string[] {
+  const output = 'span' in failure && failure.finding?.rule === 'crash' ? failure.observed : '';
+  return output.includes('\n') ? [printable(`output: ${stackLine(output)}`)] : [];
+}
+
+/** The nodes and numbers in its message are those of the whole run, and not of its scenario. */
+function shortFormOfRun(run: FailedRun, scenario: string | null): ShortForm {
+  const { message } = run;
+  return {
+    headline: headlineOf(run),
+    story: [
+      printable(`${scenario === null ? '' : 'before shrinking: '}${message.split('\n', 1)[0]}`),
+    ],
+    needs: [],
+    passesWithout: [],
+  };
+}
+
+/** Each statement after its line number. Comments and the lines that say how to run the file are left out. */
+function statementLines(
+  scenario: string,
+  { failure }: ShownBug,
+  { passesWithout }: ShortForm,
+  { style, width = Infinity }: ReportLook,
+): string[] {
+  const all = scenario
+    .split(/\r\n|\n|\r/)
+    .map((text, at) => ({ line: at + 1, text }))
+    .filter(({ text }) => isStatement(text));
+  // After the last statement, failures are reported at `cluster of`.
+  const failed = 'span' in failure && !/^cluster of/i.test(failure.statement) && failure.span.line;
+  const shown = all.length > STATEMENTS.whole ? all.slice(0, STATEMENTS.first) : all;
+  const rows = shown.map(({ line, text }) => ({
+    number: String(line).padStart(3),
+    text: printable(text.trimEnd()),
+    mark: line === failed ? '✗' : passesWithout.includes(line) ? NEEDED : '',
+  }));
+  const marked = rows.filter(({ mark }) => mark !== '');
+  const widest = Math.max(0, ...marked.map(({ text }) => cellsOf(text)));
+  const column = Math.min(widest, width - NEEDED.length - 8);
+  const lines = rows.map(({ number, text, mark }) => {
+    const gap = ' '.repeat(3 + Math.max(0, column - cellsOf(text)));
+    const paint = mark === NEEDED ? style.remark : style.bad;
+    return `${style.faint(number)}  ${text}${mark === '' ? '' : gap + paint(mark)}`;
+  });
+  const more = all.length - rows.length;
+  return more === 0 ? lines : [...lines, `     … ${counted(more, 'more statement')}`];
+}
+
+/** If lines are left out, the last one ends in an ellipsis. */
+function firstLines(lines: readonly string[], most: number): string[] {
+  if (lines.length <= most) return [...lines];
+  return [...lines.slice(0, most - 1), lines[most - 1].replace(/ ?\S+$/u, ' …')];
+}

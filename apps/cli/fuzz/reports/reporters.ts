@@ -1,0 +1,47 @@
+// The reporter of a fuzz session that the options ask for.
+
+import type { Engine } from '../../../system/engine-loader.ts';
+import type { Host } from '../../../system/host.ts';
+import { annotate, annotateAccount, annotator } from '../../report/annotations.ts';
+import { announcing } from './announcements.ts';
+import { markdownReporter } from './markdown.ts';
+import type { FuzzOptions } from '../options.ts';
+import { type FuzzReporter, jsonReporter } from './report.ts';
+import { textReporter } from './text-report.ts';
+
+const REPORTERS = { text: textReporter, json: jsonReporter, markdown: markdownReporter };
+
+export function fuzzReporter(
+  { json, reporter = json ? 'json' : 'text' }: FuzzOptions,
+  engine: Engine,
+  host: Host,
+): FuzzReporter {
+  return announcing(annotated(REPORTERS[reporter](engine, host), host), host);
+}
+
+/** Also writes the annotations of a job on GitHub. */
+function annotated(reporter: FuzzReporter, host: Host): FuzzReporter {
+  const tests = annotator(host);
+  return {
+    ...reporter,
+    saved(file, run) {
+      reporter.saved(file, run);
+      if (run.kind === 'unreadable') tests.unreadable(file, run.problem);
+      else for (const outcome of run.outcomes) tests.tested(outcome);
+    },
+    differed(replayId, run) {
+      reporter.differed(replayId, run);
+      annotate(host, { title: 'not deterministic', lines: [run.difference.message, replayId] });
+    },
+    bug(report) {
+      reporter.bug?.(report);
+      const { property, message, ticket: replayId } = report.smallest;
+      if (report.outcome !== null) tests.tested(report.outcome);
+      else annotate(host, { title: property, lines: [message, replayId] });
+    },
+    end(summary) {
+      reporter.end(summary);
+      annotateAccount(host, summary);
+    },
+  };
+}

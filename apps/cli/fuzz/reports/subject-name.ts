@@ -1,0 +1,16 @@
+// The Raft that a fuzz session tests, as its reports name it.
+
+import { basename } from 'node:path';
+import { withStageName } from '../../../../sim/index.ts';
+import { printable } from '../../../../sim/view/index.ts';
+import type { FuzzSession } from '../schemas.ts';
+
+/** Such as `etcd raft 3.6.0`, with its stage. */
+export function subjectName(session: FuzzSession): string {
+  return withStageName(plainName(session), session.stage);
+}
+
+function plainName({ bug, implementation }: FuzzSession): string {
+  if (implementation !== undefined) return printable(implementation);
+  return bug === null ? 'the built-in Raft' : `the planted bug ${printable(basename(bug))}`;
+}

@@ -1,0 +1,195 @@
+// The end of a fuzz session, for people: its counts, and in few words what was not tested.
+
+import { dirname } from 'node:path';
+import {
+  commandName,
+  counted,
+  grouped,
+  printable,
+  quoted,
+  type Style,
+  testedOptions,
+} from '../../../../sim/view/index.ts';
+import { EXIT } from '../../../system/exit.ts';
+import { secondsText, speedText } from '../../../system/progress.ts';
+import {
+  accountLines,
+  type CountedGap,
+  exemptionLines,
+  isOfStage,
+  isWholeTest,
+  nextStepLine,
+} from '../../report/account.ts';
+import { riseBlocks, risenCount, wrappedLine } from '../../report/known-lines.ts';
+import { commonCauseReminder } from '../../report/common-cause.ts';
+import { warningLines } from '../../report/warnings.ts';
+import { shardText } from '../shard.ts';
+import type { FuzzSessionHead, FuzzSessionSummary } from './report.ts';
+import { subjectName } from './subject-name.ts';
+import { hashText, heldIn } from '../totals.ts';
+import { type Moments, momentsText } from '../variants/moments.ts';
+import { stageLines } from '../../report/suggested-stage.ts';
+
+/** Lines of a fuzz session without failures, warnings and known findings. */
+const CLEAN_LINES_MAX = 3;
+
+/** After so many lines, the first ones may have left the screen. */
+const SCREEN_LINES = 50;
+
+/** Saved files whose bug is fixed, others that pass, that break only a waived rule, and that the implementation cannot run. */
+export type SavedCounts = Readonly<Record<'fixed' | 'passing' | 'waived' | 'skipped', number>>;
+
+/** What the reporter knows besides the summary. */
+export interface SummaryContext {
+  readonly head: FuzzSessionHead;
+  readonly saved: SavedCounts;
+  /** How many lines were printed before. */
+  readonly printed: number;
+  readonly style: Style;
+  readonly width: number;
+}
+
+export function summaryLines(summary: FuzzSessionSummary, context: SummaryContext): string[] {
+  const { head, printed, style, width } = context;
+  const { knownFindings, ruleWarnings, commonCause } = summary;
+  const account =
+    head.verbose === true
+      ? [...exemptionLines(summary), ...accountLines(summary)]
+      : accountLines({ gaps: [], knownFindings, optionNotes: summary.optionNotes });
+  const before = [
+    ...riseBlocks(knownFindings).flatMap(([title, ...rest]) => [
+      style.bad(`✗ ${title}`),
+      ...rest,
+      '',
+    ]),
+    ...account.flatMap((line) => wrappedLine(line, width)),
+    ...(account.length > 0 ? [''] : []),
+    ...warningLines(ruleWarnings, style, width),
+    ...(printed > SCREEN_LINES || head.verbose === true
+      ? commonCauseReminder(commonCause, style, width)
+      : []),
+    ...(commonCause?.suggestedStage ? [] : stageLines(summary.suggestedStage, style, width)),
+  ];
+  const notes = [
+    ...(head.verbose === true ? [] : briefAccount(summary, context)),
+    ...nextLines(summary, context),
+  ];
+  const counts = countsLine(summary, context);
+  if (summary.moments !== undefined) {
+    const moments = momentLines(summary.moments, summary.interrupted, style);
+    return [...(printed > 0 ? [''] : []), ...before, counts, ...moments, ...notes];
+  }
+  const isBrief = printed < CLEAN_LINES_MAX - 1 && before.length === 0;
+  if (!isBrief) return [...(printed > 0 ? [''] : []), ...before, counts, ...notes];
+  const last = CLEAN_LINES_MAX - printed - 2;
+  const rest = notes.length > last ? [notes.slice(last).join(' ')] : [];
+  return [counts, ...notes.slice(0, last), ...rest];
+}
+
+function countsLine(summary: FuzzSessionSummary, { head, saved, style }: SummaryContext): string {
+  const { totals, bugs, savedFailing, different, interrupted, session, status } = summary;
+  const { runs, failed, skipped, accepted, continued } = totals;
+  const passed = heldIn(totals);
+  const risen = risenCount(summary.knownFindings);
+  const warned = summary.ruleWarnings?.length ?? 0;
+  const files = (count: number): string => counted(count, 'saved scenario');
+  const parts = [
+    passed > 0 && style.good(`${grouped(passed)} passed`),
+    failed > 0 && style.bad(`${grouped(failed)} failed, ${counted(bugs, 'bug')}`),
+    accepted > 0 && style.remark(`${grouped(accepted)} ended by known findings`),
+    continued > 0 && style.remark(`${grouped(continued)} went on past known findings`),
+    skipped > 0 && style.remark(`${grouped(skipped)} skipped`),
+    warned > 0 && style.remark(`${counted(warned, 'rule')} warned`),
+    risen !== undefined && style.bad(risen),
+    savedFailing > 0 && style.bad(`${files(savedFailing)} still failing`),
+    saved.fixed > 0 && style.good(`${files(saved.fixed)} fixed`),
+    saved.passing > 0 && style.remark(`${files(saved.passing)} passing now`),
+    saved.waived > 0 && style.remark(`${files(saved.waived)} passing only by a waiver`),
+    saved.skipped > 0 && style.remark(`${files(saved.skipped)} skipped`),
+    different > 0 && style.bad(`${counted(different, 'run')} not deterministic`),
+    different === 0 && session.audit && 'each made twice with the same hash',
+    interrupted && style.remark('interrupted'),
+  ].filter((part) => part !== false);
+  const mark = status === EXIT.ok ? style.good('✓') : interrupted ? '-' : style.bad('✗');
+  const what = `${mark} ${counted(runs, 'run')} on ${subjectName(session)}`;
+  const facts = style.faint(`(${factsOf(summary, head).join(', ')})`);
+  return `${what}${parts.length === 0 ? '' : `: ${parts.join(', ')}`}  ${facts}`;
+}
+
+function momentLines(moments: Moments, interrupted: boolean, style: Style): string[] {
+  const { command } = moments;
+  const rest = command === undefined || interrupted ? [] : [`To try all: ${style.strong(command)}`];
+  return [sentence(momentsText(moments)), ...rest];
+}
+
+function factsOf(summary: FuzzSessionSummary, head: FuzzSessionHead): string[] {
+  const { session, totals, milliseconds, runsHere, searchMilliseconds } = summary;
+  const { shard, merged, verbose = false } = head;
+  return [
+    shard !== undefined && `shard ${shardText(shard)}`,
+    merged !== undefined && counted(merged, 'shard'),
+    `seed ${session.seed}`,
+    verbose && `${grouped(totals.ticks)} ticks`,
+    `hash ${hashText(totals)}`,
+    secondsText(milliseconds),
+    verbose && speedText(runsHere, searchMilliseconds),
+  ].filter((fact) => fact !== false);
+}
+
+/** What `--verbose` lists, in a line for each kind. */
+function briefAccount(summary: FuzzSessionSummary, { saved }: SummaryContext): string[] {
+  const { gaps, waivers = [], nextStep, status, overview } = summary;
+  const skip = gaps.find(isWholeTest);
+  const rules = [...new Set(waivers.map(({ rule }) => rule))];
+  const untested = gapsText(
+    gaps.filter((gap) => !isWholeTest(gap) && !isOfStage(gap) && !isOfDurability(gap)),
+  );
+  const hasDetails =
+    untested.length + rules.length + saved.waived + saved.skipped > 0 || status === EXIT.failed;
+  const html = status === EXIT.failed && overview === undefined ? ' or --html FOLDER' : '';
+  const sentences = [
+    ...gaps.filter(isOfStage).map(({ text }) => `not checked: ${text.replace(/.*: /, '')}`),
+    ...gaps.filter(isOfDurability).map(({ text }) => text.replace(':', ' was not checked:')),
+    ...(rules.length === 0 ? [] : [`waived: ${rules.join(', ')}`]),
+    ...untested,
+    ...(hasDetails ? [`for details, add --verbose${html}`] : []),
+  ];
+  return [
+    skip && sentence(`skipped in ${counted(skip.runs, 'run')}: ${skip.text}`),
+    sentences.map(sentence).join(' '),
+    nextStep && sentence(nextStepLine(nextStep)),
+  ].flatMap((line) => (line === undefined || line === '' ? [] : printable(line)));
+}
+
+/** One clause, or none. */
+function gapsText(gaps: readonly CountedGap[]): string[] {
+  const [excused, unchecked, skipped] = (['excused', 'unchecked', 'skipped'] as const).map((kind) =>
+    gaps.some((gap) => gap.kind === kind),
+  );
+  const nouns = [(excused || unchecked) && 'checks', skipped && 'features'].filter(Boolean);
+  const verbs = [(unchecked || skipped) && 'were skipped', excused && 'did not apply'];
+  if (gaps.length === 0) return [];
+  return [`some ${nouns.join(' and ')} ${verbs.filter(Boolean).join(' or ')}`];
+}
+
+function isOfDurability({ code }: CountedGap): boolean {
+  return code === 'durability/unseen-syncs';
+}
+
+function sentence(text: string): string {
+  return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
+}
+
+/** Each ends in something to copy. */
+function nextLines(summary: FuzzSessionSummary, { head, style }: SummaryContext): string[] {
+  const { overview, shardFile, interrupted, command } = summary;
+  const { adapter, known, project, builtIn } = head;
+  const tested = testedOptions({ adapter, known, project, builtIn });
+  const merge =
+    shardFile && `${commandName()} merge ${quoted(dirname(shardFile))} OTHER_FOLDERS${tested}`;
+  return [
+    ...(overview === undefined ? [] : [`Overview: ${style.strong(quoted(overview))}`]),
+    ...(merge === undefined ? [] : [`When all shards have ended: ${style.strong(merge)}`]),
+    ...(interrupted ? [`To continue: ${style.strong(command)}`] : []),
+  ];
+}

@@ -1,0 +1,360 @@
+// A fuzz session as text for people. Each bug gets a part of one screen, and `--verbose` adds all else.
+
+import { FAULT_RECORDS, RANDOM_FAULTS, type RandomFault } from '../../../../dsl/index.ts';
+import {
+  type Column,
+  commandName,
+  counted,
+  grouped,
+  hanging,
+  printable,
+  quoted,
+  rateText,
+  renderCoverage,
+  renderRuleCoverage,
+  renderTable,
+  reproduceLine,
+  ruleNotes,
+  type Style,
+  testedOptions,
+  wrapped,
+} from '../../../../sim/view/index.ts';
+import type { Engine } from '../../../system/engine-loader.ts';
+import { isRecordedRun } from '../../../system/failures/folder.ts';
+import { symptomOf } from '../../../system/failures/grouping.ts';
+import { checkedText } from '../../../system/failures/verdict-words.ts';
+import { needsSeed, remarksIn } from '../../../system/failures/remarks.ts';
+import { type Host, lineWidth } from '../../../system/host.ts';
+import { paintFor } from '../../paint.ts';
+import { type CommonCause, commonCauseLines } from '../../report/common-cause.ts';
+import { reporterOn } from '../../report/create.ts';
+import { type ReportLook, reportLook } from '../../report/failure.ts';
+import type { Reporter } from '../../report/reporter.ts';
+import type { SavedRecheck } from '../saved/recheck-saved.ts';
+import { shardText } from '../shard.ts';
+import { alsoLines, bugListLines } from './bug-list.ts';
+import { bugLines } from './bug-text.ts';
+import { isMissing, type MissingCoverage } from '../coverage.ts';
+import type { BugReport, FuzzReporter, FuzzSessionHead, FuzzSessionSummary } from './report.ts';
+import { seedReplayLine } from '../run-seed.ts';
+import { failingIn, type SavedOutcome, type SavedRun } from '../saved/saved.ts';
+import type { DifferentRun, Totals } from '../schemas.ts';
+import { specOf } from '../session.ts';
+import { type SavedCounts, summaryLines } from './summary-text.ts';
+import { groupIn } from '../totals.ts';
+import { skippedText } from '../variants/moments.ts';
+import { subjectName } from './subject-name.ts';
+
+export function textReporter(engine: Engine, host: Host): FuzzReporter {
+  let report: TextReport;
+  return {
+    streams: true,
+    begin: (head) => void (report = new TextReport(head, engine, host)),
+    saved: (file, run) => report.saved(file, run),
+    rechecked: (saved, answer) => report.rechecked(saved, answer),
+    differed: (replayId, run) => report.differed(replayId, run),
+    commonCause: (cause) => report.commonCause(cause),
+    block: (bugs) => report.block(bugs),
+    coverage: (totals, uncovered) => report.coverage(totals, uncovered),
+    end: (summary) => report.end(summary),
+  };
+}
+
+class TextReport {
+  private readonly head: FuzzSessionHead;
+  private readonly host: Host;
+  private readonly look: ReportLook;
+  private readonly width: number;
+  /** Writes the long form of a failure. */
+  private readonly tests: Reporter;
+  private readonly blocks: (readonly BugReport[])[] = [];
+  /** The tests of earlier fuzz sessions that still fail, by their file. */
+  private readonly failing = new Map<string, readonly SavedOutcome[]>();
+  private readonly shown = new Set<SavedOutcome>();
+  private readonly others = { fixed: 0, passing: 0, waived: 0, skipped: 0 };
+  private printed = 0;
+
+  constructor(head: FuzzSessionHead, engine: Engine, host: Host) {
+    this.head = head;
+    this.host = host;
+    this.look = reportLook(host.out, paintFor(host.out));
+    this.width = lineWidth(host.out);
+    this.tests = reporterOn(host.out, 'text', engine, { verbose: true });
+    const { session, isDrawn, resumed, verbose } = head;
+    if (verbose === true) this.print(...wrapped(printable(settingsText(head)), this.width));
+    // A fuzz session that is killed must have told its seed.
+    else if (isDrawn) this.print(`seed ${session.seed}, drawn at random`);
+    if (resumed > 0)
+      this.print(`continuing after ${counted(resumed, 'run')}, in edition ${session.edition}`);
+    // Skipped tests of the suite are listed only with `--verbose`. Many of them need what a library
+    // lacks, and the command `suite` says which.
+    for (const test of head.skippedTests ?? [])
+      if (verbose === true || head.suite !== true)
+        this.print(`${this.look.style.remark('-')} ${skippedText(test)}`);
+  }
+
+  private detail(line: string): void {
+    if (this.head.verbose === true) this.print(line);
+  }
+
+  saved(file: string, run: SavedRun): void {
+    const { bad, good, remark } = this.look.style;
+    const name = `saved before: ${printable(file)}`;
+    if (run.kind === 'unreadable')
+      return this.print(`${bad('!')} ${name} cannot run: ${printable(run.problem)}`);
+    const failing = failingIn(run);
+    if (failing.length > 0) {
+      this.failing.set(file, failing);
+      const listed = `the scenario of a known finding fails in a new way: ${printable(file)}`;
+      return this.print(`${bad('✗')} ${run.isListed ? listed : `${name} still fails`}`);
+    }
+    const [state, words] = stateOf(run.outcomes);
+    const line = `${state === 'passing' ? good('✓') : remark('-')} ${name} ${printable(words)}`;
+    if (state === 'notable') return this.print(line);
+    this.others[state] += 1;
+    this.detail(line);
+  }
+
+  rechecked(saved: SavedOutcome, recheck: SavedRecheck): void {
+    // Of other states, `saved` has said why they prove nothing.
+    if (stateOf([saved])[0] !== 'passing' && recheck.answer !== 'still-fails') return;
+    const { bad, good, remark, strong } = this.look.style;
+    const { file } = saved.test;
+    const name = `saved before: ${printable(file)}`;
+    const say = (text: string): void => this.print(...hanging(text, this.width));
+    const command = recheck.command && strong(printable(recheck.command));
+    if (recheck.answer === 'cannot-tell') {
+      say(
+        `${remark('-')} ${name} passes, but its bug may still be there: ${printable(recheck.reason)}`,
+      );
+      if (command !== undefined) this.print(`  to find out, type ${command}`);
+      return;
+    }
+    const [state] = stateOf([saved]);
+    if (state !== 'notable') this.others[state] -= 1;
+    if (recheck.answer === 'fixed') {
+      this.others.fixed += 1;
+      return this.detail(`${good('✓')} ${name} is fixed: ${checkedText(recheck.checked)}`);
+    }
+    if (recheck.shown === undefined)
+      return say(`${remark('-')} ${name} passes, but the search has found its bug again`);
+    const { scenario, result, variant } = recheck.shown;
+    if (variant !== undefined) {
+      say(`${bad('✗')} ${name} passes, but still fails with ${variant.fault}`);
+      return this.print(`  ${command ?? ''}`);
+    }
+    const isOwn = scenario === file;
+    say(
+      `${bad('✗')} ${name} passes, but ${isOwn ? `still fails with seed ${result.seed}` : 'its recorded run still fails'}`,
+    );
+    const isPinned = isOwn && needsSeed(saved.sources.get(file) ?? '');
+    const replay = {
+      ...saved.replay,
+      file: scenario,
+      seed: isOwn && !isPinned ? result.seed : null,
+    };
+    this.print(
+      `  ${isPinned ? 'put that seed into its `seed` line, and type: ' : ''}${strong(reproduceLine(replay, 'run'))}`,
+    );
+  }
+
+  differed(replayId: string, { difference: { message, first, second } }: DifferentRun): void {
+    this.print(
+      `${this.look.style.bad('!')} ${replayId}  ${printable(message)}`,
+      `  first run   ${printable(first)}`,
+      `  second run  ${printable(second)}`,
+    );
+  }
+
+  commonCause(cause: CommonCause): void {
+    this.section(commonCauseLines(cause, this.look.style, this.width));
+  }
+
+  block(reports: readonly BugReport[]): void {
+    const { head } = this;
+    const [report, ...others] = reports;
+    const { smallest, plan, shrunk, known, problem } = report;
+    const outcome = this.outcomeOf(report);
+    const file = known ?? shrunk ?? plan;
+    const scenario = known === null ? report.text : outcome && scenarioOf(outcome);
+    const isShrunk = file !== null && !isRecordedRun(file);
+    const isUnfinished = !isShrunk || remarksIn(scenario ?? '').unfinished !== undefined;
+    const onFile = (name: string) => {
+      if (outcome !== null) return [[name, commandOn(outcome, name)] as const];
+      return file === null
+        ? []
+        : [[name, `${commandName()} ${name} ${quoted(file)}${testedOptions(head)}`] as const];
+    };
+    const runs = counted(
+      reports.reduce((sum, one) => sum + one.runs, 0),
+      'run',
+    );
+    const bug = {
+      failure: outcome?.result.failure ?? smallest,
+      tags: [
+        others.length === 0 ? runs : `${counted(reports.length, 'bug')} in ${runs}`,
+        ...(isShrunk || file === null ? [] : ['not shrunk']),
+      ],
+      scenario,
+      facts: [
+        ...(smallest.origin === undefined ? [] : [['from', smallest.origin] as const]),
+        ...(head.known === undefined ? [] : [['finding', smallest.signature] as const]),
+        ...(problem === undefined ? [] : [['warning', problem.split('\n', 1)[0]] as const]),
+      ],
+      commands: [
+        ...(isShrunk ? onFile('view') : []),
+        ...(isUnfinished ? onFile('shrink') : []),
+        ...(head.session.tests === undefined
+          ? [['replay', seedReplayLine(specOf(head.session, smallest.index), head)] as const]
+          : onFile('run')),
+      ],
+    };
+    this.blocks.push(reports);
+    this.section([...bugLines(bug, this.look), ...alsoLines(others, head, this.look.style)]);
+    for (const each of reports) this.details(each);
+  }
+
+  coverage(totals: Totals, uncovered: MissingCoverage): void {
+    const { style, columns } = this.look;
+    const { coverage } = totals;
+    this.unmatchedSaved();
+    if (coverage !== null) this.section(renderCoverage(coverage, { width: columns, style }));
+    this.section(faultLines(totals, style));
+    if (!isMissing(uncovered)) return;
+    const { missing, missingFaults, reason } = uncovered;
+    const never = `never reached: ${[...missing, ...missingFaults].join(', ')}`;
+    const rule =
+      reason === null
+        ? 'a fuzz session of this size must reach them all'
+        : `that is not a failure ${reason}`;
+    const lines = [...wrapped(never, columns), ...wrapped(rule, columns)];
+    this.section(reason === null ? lines.map(style.bad) : lines);
+  }
+
+  end(summary: FuzzSessionSummary): void {
+    const { head, width, look, others: saved } = this;
+    const { style } = look;
+    this.unmatchedSaved();
+    if (summary.session.coverage && summary.rules !== undefined)
+      this.section(renderRuleCoverage(summary.rules, { width, style }));
+    if (this.blocks.length > 1) this.section(bugListLines(this.blocks, head, style));
+    this.print(...summaryLines(summary, { head, saved, printed: this.printed, style, width }));
+  }
+
+  /** That of its own scenario, or of the saved test that fails like it. */
+  private outcomeOf({ outcome, known, smallest, signature }: BugReport): SavedOutcome | null {
+    if (known === null) return outcome;
+    const { session } = this.head;
+    const group = groupIn(session, { ...smallest, signature });
+    const isAlike = ({ result }: SavedOutcome): boolean =>
+      groupIn(session, symptomOf(result, session)) === group;
+    return this.failing.get(known)?.find(isAlike) ?? null;
+  }
+
+  private details(report: BugReport): void {
+    const outcome = this.outcomeOf(report);
+    if (this.head.session.tests === undefined)
+      this.detail(`  replay id     ${report.smallest.ticket}`);
+    if (report.plan !== null) this.detail(`  recorded run  ${printable(report.plan)}`);
+    if (outcome !== null) this.longForm(outcome);
+  }
+
+  /** Saved tests that still fail are bugs too, even if no run came across them this time. */
+  private unmatchedSaved(): void {
+    for (const outcome of [...this.failing.values()].flat()) {
+      const { failure } = outcome.result;
+      if (failure === undefined || this.shown.has(outcome)) continue;
+      const commands = ['view', 'run'].map((name) => [name, commandOn(outcome, name)] as const);
+      const bug = { failure, tags: ['saved before'], scenario: scenarioOf(outcome), commands };
+      this.section(bugLines(bug, this.look));
+      this.longForm(outcome);
+    }
+  }
+
+  private longForm(outcome: SavedOutcome): void {
+    this.shown.add(outcome);
+    if (this.head.verbose !== true) return;
+    this.print('');
+    this.tests.tested(outcome);
+  }
+
+  private section(lines: readonly string[]): void {
+    this.print(...(this.printed === 0 ? [] : ['']), ...lines);
+  }
+
+  private print(...lines: readonly string[]): void {
+    this.printed += lines.length;
+    this.host.out.write(`${lines.join('\n')}\n`);
+  }
+}
+
+/** A saved file has its seed, or runs with the default. */
+function commandOn({ replay }: SavedOutcome, command: string): string {
+  return reproduceLine({ ...replay, seed: null }, command);
+}
+
+/** The text of a test's file, unless it has other tests or a whole run. */
+function scenarioOf({ test, replay, sources }: SavedOutcome): string | null {
+  if (replay.line !== null || isRecordedRun(test.file)) return null;
+  return sources.get(test.file) ?? null;
+}
+
+/** A saved file that does not fail can show that its bug is fixed only if it is `passing`. */
+function stateOf(
+  outcomes: readonly SavedOutcome[],
+): readonly [keyof SavedCounts | 'notable', string] {
+  for (const { result, known } of outcomes) {
+    if (result.skipped !== undefined) return ['skipped', `is skipped: ${result.skipped.reason}`];
+    if (known !== undefined && known.reasons.length > 0)
+      return ['notable', 'shows a known finding'];
+    const note = ruleNotes(result).at(0);
+    if (note === undefined) continue;
+    const state = result.warnings === undefined ? 'waived' : 'notable';
+    return [state, `no longer fails, but breaks a rule; ${note}`];
+  }
+  return ['passing', 'passes now'];
+}
+
+function settingsText(head: FuzzSessionHead): string {
+  const { session, isDrawn, out } = head;
+  const seed = `seed ${session.seed}${isDrawn ? ', drawn at random' : ''}`;
+  const fails = session.failOn === undefined ? '' : `, --fail-on ${session.failOn}`;
+  const faults = session.tests ? 'one more fault in each' : `profile ${session.profile}`;
+  const facts = `${faults}, ${seed}, edition ${session.edition}${fails}`;
+  return `${budgetText(head)} on ${subjectName(session)}: ${facts}, ${placeText(head)}; failures are saved in ${out}`;
+}
+
+/** Where the runs are made. */
+function placeText({ jobs, merged, queue }: FuzzSessionHead): string {
+  if (queue !== undefined) return `on the workers of ${queue.shown}`;
+  return merged === undefined ? counted(jobs, 'job') : `merged from ${counted(merged, 'shard')}`;
+}
+
+function budgetText({ session, runs, timeMs, shard, range }: FuzzSessionHead): string {
+  const noun = session.tests ? 'run' : 'random run';
+  if (shard !== undefined)
+    return `shard ${shardText(shard)}, runs ${grouped(range.from)} to ${grouped(range.to - 1)} of ${counted(runs, noun)}`;
+  const time = timeMs === Infinity ? null : counted(timeMs / 1_000, 'second');
+  if (runs === Infinity) return `random runs for ${time ?? 'ever'}`;
+  return `${counted(runs, noun)}${time === null ? '' : ` in at most ${time}`}`;
+}
+
+/** In how many runs each fault and operation was carried out. */
+function faultLines({ faults, runs: all }: Totals, style: Style): string[] {
+  const runsWith = (fault: RandomFault): number => faults[fault] ?? 0;
+  const columns: readonly Column<RandomFault>[] = [
+    { title: 'fault or operation', cell: (fault) => fault },
+    { title: 'runs', cell: (fault) => grouped(runsWith(fault)), align: 'right' },
+    {
+      title: 'rate',
+      cell: (fault) => rateText(runsWith(fault), all),
+      align: 'right',
+      // Less than one in a hundred.
+      mark: (fault, { bad }) => (runsWith(fault) * 100 < all ? bad : (text) => text),
+    },
+  ];
+  const shown = RANDOM_FAULTS.filter(
+    (fault) => runsWith(fault) > 0 || FAULT_RECORDS[fault].isDrawnOnlyIfPossible !== true,
+  );
+  return renderTable(columns, shown, style);
+}

@@ -1,0 +1,113 @@
+// The scenarios that were in the folder before a fuzz session began, and those of its list of known bugs.
+
+import { bugKeyOf } from '../../../../sim/index.ts';
+import { symptomOf } from '../../../system/failures/grouping.ts';
+import { isSealed } from '../../../system/files/seal.ts';
+import { type Progress as Bar, whileShowing } from '../../../system/progress.ts';
+import { isFailure } from '../../report/reporter.ts';
+import { recheckSaved } from './recheck-saved.ts';
+import type { Tools } from '../run-session.ts';
+import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
+import type { Totals } from '../schemas.ts';
+import { groupIn } from '../totals.ts';
+
+export class EarlierFiles {
+  /** Each file, and what became of it. */
+  readonly runs: { readonly file: string; readonly run: SavedRun }[] = [];
+  private readonly tools: Tools;
+  private readonly bar: Bar;
+  /** The first test that shows a bug, by the name of that bug. */
+  private readonly byGroup = new Map<string, SavedOutcome>();
+  failingOnOtherSeeds = 0;
+
+  constructor(tools: Tools, bar: Bar) {
+    this.tools = tools;
+    this.bar = bar;
+  }
+
+  /** The tests that still fail, and not in a known way. */
+  get failures(): readonly SavedOutcome[] {
+    return this.runs.flatMap(({ run }) => failingIn(run));
+  }
+
+  /** How many files have such a test, also with another seed. */
+  get failing(): number {
+    return (
+      this.runs.filter(({ run }) => failingIn(run).length > 0).length + this.failingOnOtherSeeds
+    );
+  }
+
+  get unreadable(): number {
+    return this.runs.filter(({ run }) => run.kind === 'unreadable').length;
+  }
+
+  /** A bug that an earlier fuzz session has saved needs no new file. */
+  showing(group: string): SavedOutcome | undefined {
+    return this.byGroup.get(group);
+  }
+
+  async runSaved(names: readonly string[]): Promise<void> {
+    const { session, examiner, folder, host } = this.tools;
+    for (const [done, name] of names.entries()) {
+      if (host.interrupted.aborted) return;
+      if (!folder.has(name)) continue;
+      const file = folder.shownFile(name);
+      const facts = `running saved scenarios: ${done} of ${names.length} done`;
+      const state = () => ({ share: done / names.length, facts });
+      const run = await this.add(
+        file,
+        await whileShowing(this.bar, state, () => examiner.run(file)),
+      );
+      for (const outcome of failingIn(run)) {
+        const group = groupIn(session, symptomOf(outcome.result, session));
+        if (!this.byGroup.has(group)) this.byGroup.set(group, outcome);
+      }
+    }
+  }
+
+  /** Says of each failure that Whitewater has saved, and that no longer fails, whether its bug is fixed. */
+  async recheck(totals: Totals): Promise<void> {
+    const passing = this.runs.flatMap(({ file, run }) => {
+      const outcome = run.kind === 'ran' && run.outcomes.length === 1 ? run.outcomes[0] : undefined;
+      if (outcome === undefined || isFailure(outcome) || !isSealed(outcome.sources.get(file) ?? ''))
+        return [];
+      return (outcome.known?.reasons.length ?? 0) > 0 ? [] : outcome;
+    });
+    const others = this.failures
+      .flatMap(({ result }) => result.failure?.finding ?? [])
+      .map(bugKeyOf);
+    for (const [done, outcome] of passing.entries()) {
+      const facts = `rechecking saved scenarios: ${done} of ${passing.length} done`;
+      const state = () => ({ share: done / passing.length, facts });
+      const answer = await whileShowing(this.bar, state, () =>
+        recheckSaved(outcome, totals, others, this.tools),
+      );
+      if (answer.answer === 'still-fails' && answer.shown !== undefined)
+        this.failingOnOtherSeeds += 1;
+      this.tools.reporter.rechecked?.(outcome, answer);
+    }
+  }
+
+  /** Reports the scenarios of known bugs that have come to fail in another way. */
+  async showListed(): Promise<void> {
+    const { examiner, reporter } = this.tools;
+    const outcomes = await examiner.listed();
+    for (const file of new Set(outcomes.map(({ result }) => result.file))) {
+      const own = outcomes.filter(({ result }) => result.file === file);
+      const run = { kind: 'ran', outcomes: own, isListed: true } as const;
+      this.runs.push({ file, run });
+      reporter.saved(file, run);
+    }
+  }
+
+  private async add(file: string, given: SavedRun): Promise<SavedRun> {
+    const { examiner, reporter } = this.tools;
+    const outcomes: SavedOutcome[] = [];
+    for (const each of given.kind === 'ran' ? given.outcomes : [])
+      outcomes.push(await examiner.withPage(each));
+    const run = given.kind === 'ran' ? { ...given, outcomes } : given;
+    this.runs.push({ file, run });
+    reporter.saved(file, run);
+    return run;
+  }
+}

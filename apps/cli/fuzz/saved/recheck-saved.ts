@@ -1,0 +1,136 @@
+// Asks whether the bug of a saved scenario is fixed, once the scenario has passed and the search is over.
+
+import { basename } from 'node:path';
+import { joinedStrictness, type TestResult } from '../../../../dsl/index.ts';
+import {
+  type Bearing,
+  bugKeyOf,
+  findingsOf,
+  isEarlierStage,
+  RULES,
+} from '../../../../sim/index.ts';
+import { printable, reproduceLine, testedIn } from '../../../../sim/view/index.ts';
+import { knownIn } from '../../../system/engine-loader.ts';
+import { filesNamed, isRecordedRun, stemOf } from '../../../system/failures/folder.ts';
+import { keyOf } from '../../../system/failures/grouping.ts';
+import { withOneMoreFault } from '../../../system/failures/more-faults.ts';
+import { type Checks, type RuleId, whyOff } from '../../../system/failures/recheck-run.ts';
+import { type Recheck, recheck } from '../../../system/failures/recheck.ts';
+import { needsSeed, remarksIn, ruleIn, withRemarks } from '../../../system/failures/remarks.ts';
+import { commandFor, isPlainSearch } from '../../../system/failures/verdict-words.ts';
+import { matchOf } from '../../../system/known/match.ts';
+import { otherLibraryNote } from '../../../system/other-library.ts';
+import type { Tools } from '../run-session.ts';
+import type { SavedOutcome } from './saved.ts';
+import type { Totals } from '../schemas.ts';
+import { searchText } from '../session.ts';
+
+/**
+ * The result of rechecking a saved failure, with file names for its scenarios. `command` would tell
+ * more, or shows the run with one more fault.
+ */
+export type SavedRecheck = Recheck<string> & { readonly command?: string };
+
+/** `outcome` is the run of the file on its own seed. `others`: the keys of the bugs that other saved files show. */
+export async function recheckSaved(
+  outcome: SavedOutcome,
+  totals: Totals,
+  others: readonly string[],
+  tools: Tools,
+): Promise<SavedRecheck> {
+  const found = await answerFor(outcome, totals, others, tools);
+  const { replay, test } = outcome;
+  const tested = testedIn(tools.options);
+  if (found.answer === 'cannot-tell' && found.next !== undefined) {
+    const replayOf = (file: string) => ({
+      ...replay,
+      file,
+      ...(file !== test.file && { seed: null }),
+    });
+    return { ...found, command: commandFor(found.next, tested, replayOf) };
+  }
+  const shown = found.answer === 'still-fails' ? found.shown : undefined;
+  if (shown?.variant === undefined) return found;
+  // The next session runs it first, and so stays red until this bug is fixed there too.
+  const name = filesNamed(`${stemOf(test.file)}-with-a-fault`).shrunk;
+  const { key, rate } = remarksIn(outcome.sources.get(test.file) ?? '');
+  const problem = tools.folder.save(name, withRemarks(shown.variant.text, { key, rate }));
+  if (problem !== undefined) throw new Error(problem);
+  const file = tools.folder.shownFile(name);
+  const command = reproduceLine({ file, seed: null, line: null, name: null, tested });
+  return { answer: 'still-fails', shown: { ...shown, scenario: file }, command };
+}
+
+async function answerFor(
+  outcome: SavedOutcome,
+  totals: Totals,
+  others: readonly string[],
+  { session, options, examiner, folder, host }: Tools,
+): Promise<Recheck<string>> {
+  const { file } = outcome.test;
+  const reason = otherLibraryNote({ file, sources: outcome.sources }, examiner.raft?.about);
+  if (reason !== undefined) return { answer: 'cannot-tell', reason };
+  if (isEarlierStage(session.stage, outcome.test.stage)) {
+    const later = `it was found beyond the stage \`${session.stage ?? ''}\``;
+    return { answer: 'cannot-tell', reason: later, next: { kind: 'all-checks', scenario: file } };
+  }
+  const text = outcome.sources.get(file) ?? '';
+  const { key, rate } = remarksIn(text);
+  const checks = {
+    ...joinedStrictness(options, outcome.test),
+    implementation: examiner.raft?.about,
+  };
+  const rule = key === undefined ? ruleOfOldFile(file, checks) : ruleIn(key);
+  const isBug = (found: string): boolean =>
+    key === undefined ? ruleIn(found).property === rule.property : printable(found) === key;
+  const { plan } = filesNamed(stemOf(file));
+  const met = totals.bugs.flatMap(({ first, smallest }) => [first, smallest].map(keyOf));
+  const isLikeThis = rate?.options === searchText(session);
+  const shows = (result: TestResult): boolean => findingsOf(result).map(bugKeyOf).some(isBug);
+  const found = await recheck({
+    rule,
+    checks,
+    scenarios: [file],
+    recordedRun: !isRecordedRun(file) && folder.has(plan) ? folder.shownFile(plan) : undefined,
+    needsSeed: () => needsSeed(text),
+    textOf: () => text,
+    async run(scenario, seed, move): Promise<TestResult | string> {
+      if (scenario === file && seed === undefined && move === undefined) return outcome.result;
+      const ran = await examiner.run(scenario, { seed, move, skipsCause: true });
+      if (ran.kind === 'unreadable') return ran.problem;
+      return ran.outcomes.at(0)?.result ?? 'the command was interrupted';
+    },
+    shows,
+    isMetElsewhere: met.some(isBug),
+    search: {
+      runs: isLikeThis ? totals.runs - totals.skipped : 0,
+      rate: isLikeThis || isPlainSearch(rate?.options ?? '') ? rate : undefined,
+      words: rate?.options,
+    },
+    signal: host.interrupted,
+  });
+  const { modules } = examiner;
+  if (found.answer !== 'fixed' || modules === undefined) return found;
+  const bearingOf = (_: string, result: TestResult): Bearing => {
+    if (shows(result)) return 'shows';
+    const { finding } = result.failure ?? {};
+    if (finding === undefined) return 'silent';
+    const isListed = matchOf(modules.patterns ?? [], result).isAccepted;
+    return isListed || [...met, ...others].includes(bugKeyOf(finding))
+      ? 'other-bug'
+      : 'unexplained';
+  };
+  const known = knownIn(modules.patterns ?? [], host.folder);
+  const own = { scenario: file, test: outcome.test, options: { seed: outcome.result.seed, known } };
+  const search = { modules, scenarios: [own], bearingOf, signal: host.interrupted };
+  return withOneMoreFault(search, found.checked);
+}
+
+/** Before 0.8.0, only the name of a file says what broke, and only the property. So all of its rules must be on. */
+function ruleOfOldFile(file: string, checks: Checks): RuleId {
+  const rules = RULES.filter(({ property }) => basename(file).startsWith(`${property}-`)).map(
+    ({ property, code }) => ({ property, rule: code }),
+  );
+  const any = { property: rules.at(0)?.property ?? 'convergence', rule: '' };
+  return rules.find((rule) => whyOff(rule, checks) !== undefined) ?? any;
+}

@@ -1,0 +1,49 @@
+// A replay id has no text that its report could point at. So a failed run is saved as a scenario, in which
+// each fault has a line, and the report is about that file.
+
+import { mkdirSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { TestCase, TestResult } from '../../../../dsl/index.ts';
+import type { Engine } from '../../../system/engine-loader.ts';
+import { executeTest, isSilent } from '../../../system/execute.ts';
+import { replaceFile } from '../../../system/files/replace.ts';
+import type { Host } from '../../../system/host.ts';
+
+const FOLDER = 'whitewater-out/replays';
+
+interface FailedRun {
+  readonly plan: string;
+  readonly result: TestResult;
+  /** Where the caller saves the plan. Without it, it is saved here. */
+  readonly file: string | undefined;
+}
+
+/** The run as a test in a file, with steps and cause. Undefined if that file would not fail in the same way. */
+export async function savedRun(
+  { plan, result, file: chosen }: FailedRun,
+  engine: Engine,
+  host: Host,
+  explain: (engine: Engine, test: TestCase, result: TestResult) => Promise<TestResult>,
+): Promise<{ readonly test: TestCase; readonly result: TestResult } | undefined> {
+  const { seed, hash } = result;
+  const file = chosen ?? `${FOLDER}/${hash}.plan.raft`;
+  const test = engine.parseFile(file, plan, { read: () => undefined }).tests.at(0);
+  if (test === undefined || isSilent(result)) return undefined;
+  const again = await executeTest(engine, test, { seed, trace: false }, host.interrupted);
+  if (again.hash !== hash) return undefined;
+  if (again.failure === undefined) return undefined;
+  const notes = [...result.notes, ...(chosen === undefined ? [save(plan, file, host)] : [])];
+  const { failure = again.failure } = await explain(engine, test, again);
+  return { test, result: { ...result, file, test: test.name, line: test.line, failure, notes } };
+}
+
+/** Returns a note for the report, which a folder without permission must not cost. */
+function save(plan: string, file: string, { folder }: Host): string {
+  try {
+    mkdirSync(resolve(folder, FOLDER), { recursive: true });
+    replaceFile(resolve(folder, file), plan, file);
+    return `the run is saved as ${file}, whose lines this report names`;
+  } catch {
+    return `${file} cannot be written; add --save FILE to get the lines that this report names`;
+  }
+}

@@ -1,0 +1,56 @@
+// One run of a fuzz session: a random run, or a test with one more fault.
+
+import type { RandomFault, RunOptions, TestResult } from '../../../../dsl/index.ts';
+import { NOT_REACHED, type Variant } from '../../../../fuzz/index.ts';
+import type { Modules } from '../../../system/engine-loader.ts';
+import type { FuzzSession } from '../schemas.ts';
+import { replayIdIn, specOf } from '../session.ts';
+
+export interface RunOrder {
+  readonly session: FuzzSession;
+  readonly index: number;
+  /** Present if the fuzz session repeats tests. */
+  readonly variant?: Variant | undefined;
+}
+
+export interface SessionRun {
+  advance(ticks: number): boolean;
+  result(): TestResult;
+  /** The run as a scenario. `summary` says how it failed. */
+  planText(summary: string): string;
+  readonly faults: ReadonlySet<RandomFault>;
+}
+
+export function startRun(
+  modules: Modules,
+  { session, index, variant }: RunOrder,
+  options: RunOptions = {},
+): SessionRun {
+  const { raft } = modules;
+  if (variant !== undefined) return startVariant(modules, variant, { raft, ...options });
+  const run = new modules.RandomRun(specOf(session, index), { raft, ...options });
+  return {
+    advance: (ticks) => run.advance(ticks),
+    result: () => run.result(),
+    planText: (summary) => run.planText([summary, `replay id ${replayIdIn(session, index)}`]),
+    faults: run.faults,
+  };
+}
+
+function startVariant(modules: Modules, variant: Variant, options: RunOptions): SessionRun {
+  const { text, staysInModel, origin } = variant;
+  const { tests, diagnostics } = modules.parseFile('variant', text, { read: () => undefined });
+  const test = tests.at(0);
+  if (test === undefined) throw new Error(`${origin} is no test: ${diagnostics[0].message}`);
+  const run = new modules.TestRun(test, { ...options, staysInModel });
+  return {
+    advance: (ticks) => run.advance(ticks),
+    result() {
+      const result = run.result();
+      // That a fault keeps a test from its goal is expected, and turns no rule off.
+      return { ...result, gaps: result.gaps?.filter((gap) => gap.text !== NOT_REACHED) ?? [] };
+    },
+    planText: () => text,
+    faults: new Set(),
+  };
+}

@@ -1,0 +1,252 @@
+// What the threads of a fuzz session do: make runs, run tests of saved scenarios, and shrink plans.
+
+import type { TestCase, TestResult } from '../../../../dsl/index.ts';
+import type { Variant } from '../../../../fuzz/index.ts';
+import { type Finding, findingsOf, nameOf, type TraceEvent } from '../../../../sim/index.ts';
+import { shortFormOf } from '../../../../sim/view/index.ts';
+import { engineOf, type Modules } from '../../../system/engine-loader.ts';
+import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../../system/execute.ts';
+import { withRemarks } from '../../../system/failures/remarks.ts';
+import { shrinkText } from '../../../system/failures/shrinking.ts';
+import { brokenBy, signatureIn } from '../../../system/failures/signature.ts';
+import { statementsIn } from '../../../system/failures/statements.ts';
+import type { ShrinkAnswer } from '../../../system/failures/triage.ts';
+import { type KnownPattern, matchOf } from '../../../system/known/match.ts';
+import { patternsAgainst, signaturesIn } from '../../../system/known/rates.ts';
+import { withOptions } from '../../../system/with-options.ts';
+import type { Heartbeat } from '../../../system/workers/index.ts';
+import { countedGaps, countedWaivers } from '../../report/account.ts';
+import { countedWarnings } from '../../report/warnings.ts';
+import { listedScenario, suiteTest } from '../../suite/test-task.ts';
+import type { FailedRun, FuzzSession, Range, Search, ShrinkOrder, Totals } from '../schemas.ts';
+import { finish } from './finish.ts';
+import { replayIdIn } from '../session.ts';
+import { type RunOrder, type SessionRun, startRun } from './start-run.ts';
+import { survey } from '../variants/survey-task.ts';
+import { bugOf, digestOf, NOTHING, sumOf } from '../totals.ts';
+
+/** If the fuzz session repeats tests, it has a variant for each run of the range. */
+export type BatchOrder = Search & Range & { readonly variants?: readonly Variant[] | undefined };
+
+/** What a batch came to, and the hash of each run in order, to compare. */
+export interface Batch {
+  readonly totals: Totals;
+  readonly hashes: readonly string[];
+  /** What its runs have found, known or not. */
+  readonly findings?: readonly Finding[];
+  /** Whether it gave up on an implementation that does not answer. */
+  readonly isSilent?: boolean;
+}
+
+/** A test of a file. Plain data. */
+export interface TestOrder {
+  readonly path: string;
+  /** The file's text and that of everything it uses, by path. */
+  readonly sources: ReadonlyMap<string, string>;
+  /** Which of the file's tests. */
+  readonly index: number;
+  readonly suite?: TestCase['suite'];
+  /** For tests without a `seed` line. */
+  readonly seed: string;
+  /** Whether the result has all events. Otherwise it has those that led to a failure. */
+  readonly trace: boolean;
+  /** Whether `seed` also replaces the `seed` line. */
+  readonly replacesSeed?: boolean;
+  /** Leaves out the search for the cause of a failure. */
+  readonly skipsCause?: boolean | undefined;
+}
+
+/** The tasks by name. Except for `shrink`, each answers null when it was stopped before it was done. */
+export const TASKS = {
+  batch,
+  repeat,
+  trace,
+  test,
+  shrink,
+  example,
+  survey,
+  suiteTest,
+  listedScenario,
+};
+
+function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch | null {
+  const { campaign: session, from, to, bail, plots } = order;
+  // A worker on a queue lives long, and its adapter may be built anew.
+  const name = modules.raft && nameOf(modules.raft.about);
+  if (name !== session.implementation) throw new Error(`the adapter is now ${name ?? 'gone'}`);
+  const hashes: string[] = [];
+  const findings: Finding[] = [];
+  let totals = NOTHING;
+  let silent = 0;
+  for (let index = from; index < to && !(bail && totals.failed > 0); index += 1) {
+    const one = runOrderIn(order, index);
+    const run = startRun(modules, one, { coverage: session.coverage || plots === true });
+    if (!finish(run, heartbeat)) return null;
+    totals = sumOf(totals, totalsOf(one, run, modules.patterns));
+    const result = run.result();
+    hashes.push(result.hash);
+    findings.push(...findingsOf(result));
+    silent = isSilent(result) ? silent + 1 : 0;
+    if (silent === SILENT_RUNS_MAX) return { totals, hashes, findings, isSilent: true };
+  }
+  return { totals, hashes, findings };
+}
+
+function runOrderIn({ campaign: session, from, variants }: BatchOrder, index: number): RunOrder {
+  return { session, index, variant: variants?.[index - from] };
+}
+
+/** The hashes of the same runs, made from the last to the first and traced, neither of which may matter. */
+function repeat(
+  modules: Modules,
+  order: BatchOrder,
+  heartbeat: Heartbeat,
+): readonly string[] | null {
+  const hashes: string[] = [];
+  for (let index = order.to - 1; index >= order.from; index -= 1) {
+    const run = trace(modules, runOrderIn(order, index), heartbeat);
+    if (run === null) return null;
+    hashes.unshift(run.hash);
+  }
+  return hashes;
+}
+
+function trace(
+  modules: Modules,
+  order: RunOrder,
+  heartbeat: Heartbeat,
+): (Pick<TestResult, 'hash' | 'verdict' | 'ticks'> & { trace: readonly TraceEvent[] }) | null {
+  const run = startRun(modules, order, { coverage: order.session.coverage, trace: true });
+  if (!finish(run, heartbeat)) return null;
+  const { hash, verdict, ticks, trace: events = [] } = run.result();
+  return { hash, verdict, ticks, trace: events };
+}
+
+/** Runs a test as the command `run` does. */
+async function test(
+  modules: Modules,
+  order: TestOrder,
+  heartbeat: Heartbeat,
+): Promise<TestResult | null> {
+  const { path, sources, index, seed, trace: isTraced } = order;
+  const bounded = { ...modules, causeWork: modules.raft && modules.CAUSE_WORK };
+  const engine = engineOf(order.skipsCause ? { ...bounded, skipsCause: true } : bounded);
+  const files = { read: (name: string) => sources.get(name) };
+  const parsed = engine.parseFile(path, sources.get(path) ?? '', files).tests[index];
+  if (parsed === undefined) throw new Error(`${path} has no test ${index} in a thread`);
+  const found = { ...parsed, suite: order.suite, ...(order.replacesSeed && { seed: null }) };
+  const stopping = new AbortController();
+  const progress = (): void => {
+    heartbeat.beat();
+    if (heartbeat.isStopped) stopping.abort();
+  };
+  const settings = { seed, trace: isTraced, staysInModel: order.suite !== undefined };
+  const result = await executeTest(engine, found, settings, stopping.signal, { progress });
+  if (result.verdict === 'interrupted') return null;
+  if (isTraced || matchOf(modules.patterns ?? [], result).isAccepted) return result;
+  return explainTest(engine, found, { ...result, trace: [] }, stopping.signal, {
+    update: progress,
+  });
+}
+
+/** The smallest scenario that shows the same bug. If it is stopped, the smallest so far. */
+async function shrink(
+  modules: Modules,
+  { text, runs, work }: ShrinkOrder,
+  heartbeat: Heartbeat,
+): Promise<ShrinkAnswer> {
+  if (work === 0 || heartbeat.isStopped) return { text: null };
+  const budget = { budgetRuns: runs, ...(work !== undefined && { budgetWork: work }) };
+  const watcher = { isStopped: () => heartbeat.isStopped, advanced: () => heartbeat.beat() };
+  const shrunk = await shrinkText(modules, text, budget, watcher);
+  if (shrunk !== undefined)
+    return { text: withRemarks(shrunk.text, shrunk), problem: shrunk.problem };
+  const problem = 'it was not shrunk, because its recorded run did not fail when it was repeated';
+  return { text: null, ...(!watcher.isStopped() && { problem }) };
+}
+
+/** A run with a known signature, as if that were not known, and what it shrinks to within `runs` candidates. */
+async function example(
+  modules: Modules,
+  order: { session: FuzzSession; index: number; signature: string } & Omit<ShrinkOrder, 'text'>,
+  heartbeat: Heartbeat,
+): Promise<{ run: FailedRun; shrunk: string | null } | null> {
+  const { signature, runs, work } = order;
+  const accepted = startRun(modules, order);
+  if (!finish(accepted, heartbeat)) return null;
+  const known = patternsAgainst(modules.patterns ?? [], signature, accepted.result());
+  const strict = withOptions(modules, () => ({ known }));
+  const failing = startRun(strict, order);
+  if (!finish(failing, heartbeat) || failing.result().failure === undefined) return null;
+  const run = failedRun(order, failing);
+  if (runs === 0) return { run, shrunk: null };
+  const { text } = await shrink(strict, { text: run.plan ?? '', runs, work }, heartbeat);
+  return { run, shrunk: text };
+}
+
+function totalsOf(
+  order: RunOrder,
+  run: SessionRun,
+  patterns: readonly KnownPattern[] = [],
+): Totals {
+  const { session, index, variant } = order;
+  const result = run.result();
+  const { ticks, hash, failure, coverage, verdict, tolerated = [] } = result;
+  const { entries, isAccepted, inexact } = matchOf(patterns, result);
+  const failed = failure === undefined || isAccepted ? null : failedRun(order, run);
+  return {
+    runs: 1,
+    ticks,
+    failed: failed === null ? 0 : 1,
+    skipped: verdict === 'skipped' ? 1 : 0,
+    accepted: isAccepted ? 1 : 0,
+    continued: verdict === 'passed' && tolerated.length > 0 ? 1 : 0,
+    ...(variant?.endsMoment && { moments: 1 }),
+    seen: Object.fromEntries(entries.map((entry) => [entry, 1])),
+    ...(session.known && {
+      signatures: Object.fromEntries(
+        signaturesIn(patterns, result).map((name) => [name, { runs: 1, first: index }]),
+      ),
+    }),
+    ...(inexact && { inexact: [{ ...inexact, index }] }),
+    gaps: countedGaps(result),
+    waived: countedWaivers(result),
+    warnings: countedWarnings(result, index),
+    digest: digestOf(index, hash),
+    bugs: failed === null ? [] : [bugOf(session, failed)],
+    coverage: session.coverage ? (coverage ?? null) : null,
+    ...(coverage && {
+      firstReached: Object.fromEntries(Object.keys(coverage.situations).map((id) => [id, index])),
+    }),
+    faults: Object.fromEntries([...run.faults].map((kind) => [kind, 1])),
+  };
+}
+
+function failedRun({ session, index, variant }: RunOrder, run: SessionRun): FailedRun {
+  const result = run.result();
+  const { verdict, ticks, hash, failure } = result;
+  const property = brokenBy(result);
+  const message = failure?.message ?? verdict;
+  const ticket = replayIdIn(session, index);
+  const plan = run.planText(`${property}: ${message}`);
+  const signature = signatureIn(session, result);
+  const statements = statementsIn(plan);
+  const { level, evidence, finding } = failure ?? {};
+  return {
+    index,
+    ticket,
+    ...(variant && { origin: variant.origin }),
+    verdict,
+    property,
+    level,
+    evidence,
+    finding,
+    message,
+    headline: failure && shortFormOf(failure).headline,
+    signature,
+    ticks,
+    hash,
+    statements,
+    plan,
+  };
+}

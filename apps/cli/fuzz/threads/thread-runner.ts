@@ -1,0 +1,132 @@
+// Makes runs and shrinks plans on the threads of this machine: for a whole fuzz session, for a shard, or for a queue.
+
+import { SILENT_RUNS_MAX } from '../../../system/execute.ts';
+import type { ShrinkAnswer } from '../../../system/failures/triage.ts';
+import type { Answered } from '../../../system/workers/index.ts';
+import type { Difference } from '../../report/reporter.ts';
+import { describeDifference } from '../../run/determinism.ts';
+import type { Range, Search, ShrinkOrder, Summary, Totals } from '../schemas.ts';
+import { specOf } from '../session.ts';
+import type { Runner } from '../runs.ts';
+import { reasonOf, shrinkAnswerOf, summaryOf, variantsIn, type VariantSource } from '../summary.ts';
+import type { Batch, BatchOrder } from './tasks.ts';
+import type { Workers } from './workers.ts';
+
+/** Runs and ticks of a range, at most: handing one over costs as much as a few runs. */
+const RANGE_RUNS = 32;
+const RANGE_TICKS = 20_000;
+
+export interface Threads {
+  readonly workers: Workers;
+  /** They repeat every run to compare, if that is wanted. */
+  readonly auditors: Workers | null;
+  readonly jobs: number;
+  readonly signal: AbortSignal;
+  /** Present if the fuzz session repeats tests. */
+  readonly variants?: VariantSource | undefined;
+}
+
+export class ThreadRunner implements Runner {
+  private readonly search: Search;
+  private readonly threads: Threads;
+  private isStopped = false;
+
+  constructor(search: Search, threads: Threads) {
+    this.search = search;
+    this.threads = threads;
+  }
+
+  get width(): number {
+    return this.threads.jobs;
+  }
+
+  sizeOf({ from, to }: Range, { runs, ticks }: Totals): number {
+    const usual = runs === 0 ? RANGE_RUNS : Math.ceil((RANGE_TICKS * runs) / ticks);
+    // The first ranges are short, so that a bug is named early, and the last, so that all threads end at about the same time.
+    // An adapter that never answers is given up within one range.
+    const early = SILENT_RUNS_MAX + (runs >> 2);
+    const late = Math.ceil((to - from) / (this.width * 4));
+    return Math.min(RANGE_RUNS, usual, early, late);
+  }
+
+  /** Errors: that threads do not work at all. */
+  make(range: Range): Promise<Summary | null> {
+    return summaryOf(range, this.search, (part) => this.attempt(part), this.threads.variants);
+  }
+
+  async shrink(order: ShrinkOrder): Promise<ShrinkAnswer> {
+    return shrinkAnswerOf(await this.threads.workers.ask('shrink', order));
+  }
+
+  stop(): void {
+    this.isStopped = true;
+    this.threads.workers.stop();
+    this.threads.auditors?.stop();
+  }
+
+  private get isOver(): boolean {
+    return this.isStopped || this.threads.signal.aborted;
+  }
+
+  private orderFor(range: Range): BatchOrder {
+    return { ...this.search, ...range, variants: variantsIn(range, this.threads.variants) };
+  }
+
+  private async attempt(range: Range): Promise<Answered<Summary | null>> {
+    const { workers } = this.threads;
+    const answered = await workers.ask('batch', this.orderFor(range));
+    if (answered.kind === 'answer') {
+      const batch = answered.answer;
+      return { kind: 'answer', answer: batch && (await this.compared(range.from, batch)) };
+    }
+    if (this.isOver) return { kind: 'answer', answer: null };
+    if (answered.kind === 'stuck') return answered;
+    // No run is to blame if a thread cannot even make none.
+    const idle = await workers.ask('batch', { ...this.search, from: 0, to: 0 });
+    if (idle.kind === 'lost') throw idle.error;
+    return answered;
+  }
+
+  /** Repeats the runs of a batch on other threads. Of those that differ, the first is reported. */
+  private async compared(from: number, batch: Batch): Promise<Summary | null> {
+    const { totals, hashes, isSilent } = batch;
+    const { auditors } = this.threads;
+    if (isSilent) return { totals, different: [], isSilent };
+    if (auditors === null) return { totals, different: [] };
+    const to = from + hashes.length;
+    const answered = await auditors.ask('repeat', this.orderFor({ from, to }));
+    if (this.isOver) return null;
+    if (answered.kind !== 'answer') {
+      const message = `runs ${from} to ${to - 1} do not end when they are repeated`;
+      const difference = { message, first: 'all end', second: reasonOf(answered) };
+      return { totals, different: [{ index: from, difference }] };
+    }
+    const seconds = answered.answer ?? [];
+    const offset = hashes.findIndex((hash, at) => hash !== seconds[at]);
+    if (offset === -1) return { totals, different: [] };
+    const hashesThere = [hashes[offset] ?? '', seconds[offset] ?? ''] as const;
+    const difference = await this.difference(from + offset, hashesThere);
+    return { totals, different: [{ index: from + offset, difference }] };
+  }
+
+  /** Where the traces of a run part, if they still do when it is made once more. */
+  private async difference(
+    index: number,
+    [first, second]: readonly [string, string],
+  ): Promise<Difference> {
+    const { campaign: session } = this.search;
+    const order = { session, index, variant: this.threads.variants?.at(index) };
+    const one = await this.threads.workers.ask('trace', order);
+    const other = await this.threads.auditors?.ask('trace', order);
+    const runs = [one, other].flatMap((each) => (each?.kind === 'answer' && each.answer) || []);
+    const [a, b] = runs;
+    if (a !== undefined && b !== undefined && a.hash !== b.hash) {
+      return describeDifference(a, b);
+    }
+    const which = order.variant
+      ? `of ${order.variant.origin}`
+      : `with seed ${specOf(session, index).seed}`;
+    const message = `two runs ${which} come to different hashes`;
+    return { message, first: `hash ${first}`, second: `hash ${second}` };
+  }
+}

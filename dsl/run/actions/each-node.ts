@@ -1,0 +1,136 @@
+// Carries something out on every node that a selector matches, and explains why not.
+
+import type { NodeId } from '../../../core/index.ts';
+import {
+  clause,
+  endpointName,
+  isReported,
+  type Server,
+  whyNode,
+  whyNoLeader,
+  type World,
+} from '../../../sim/index.ts';
+import type { Operand } from '../../syntax/ast.ts';
+import { noMatchSentence } from '../../conditions/paths.ts';
+import { operandText, resolved } from '../../syntax/operands.ts';
+import type { Problem, Why } from '../results/result.ts';
+import { coveredBy, endpointsOf, namesAll, nodesOf, type Scope } from '../scope.ts';
+
+/** Does something to every selected node. It cannot fail, except that no node matches. */
+export function always(
+  selectors: readonly Operand[],
+  scope: Scope,
+  act: (id: NodeId) => void,
+): Problem | undefined {
+  return eachNode(selectors, scope, 'exists', (id) => {
+    act(id);
+    return true;
+  });
+}
+
+/**
+ * Does something to every selected node. `act` returns whether it could. `state` says what a node must be for that, such as
+ * `runs`, and `why` explains why a node is not.
+ */
+export function eachNode(
+  selectors: readonly Operand[],
+  scope: Scope,
+  state: string,
+  act: (id: NodeId) => boolean,
+  why = (server: Server): Why => whyOfRole(scope.world, server),
+): Problem | undefined {
+  // Select all nodes first: crashing the leader must not change which nodes are `followers`.
+  const selected = selectors.map((selector) => ({ selector, ids: nodesOf(selector, scope) }));
+  let problem: Problem | undefined;
+  for (const { selector, ids } of selected) {
+    if (ids.length === 0) problem ??= noMatch(selector, scope);
+    for (const id of ids) {
+      if (act(id)) continue;
+      const name = endpointName(id);
+      const server = scope.world.node(id);
+      const observed = `${name} is ${describeState(server, scope.world)}`;
+      problem ??= {
+        message: `this needs a node that ${state}, but ${observed}`,
+        expected: `${name} ${state}`,
+        observed,
+        why: () => why(server),
+      };
+    }
+  }
+  return problem;
+}
+
+/** Like `always`, for a lasting fault or its repair, which may also cover nodes that join later. */
+export function cover(
+  selectors: readonly Operand[],
+  scope: Scope,
+  act: (id: NodeId) => void,
+): Problem | undefined {
+  const problem = always(selectors, scope, act);
+  yetToJoin(selectors, scope).forEach(act);
+  return problem;
+}
+
+/** The nodes that `all` covers beyond those that it matches now. */
+export function yetToJoin(selectors: readonly Operand[], scope: Scope): readonly NodeId[] {
+  const all = selectors.find((selector) => namesAll(selector, scope));
+  if (all === undefined) return [];
+  const matched = new Set(nodesOf(all, scope));
+  return coveredBy(all, scope).filter((id) => !matched.has(id));
+}
+
+/** Like `eachNode`, for an operation that nodes can refuse. `errorOf` names the error of a running node that does. */
+export function instruct(
+  selectors: readonly Operand[],
+  scope: Scope,
+  state: string,
+  act: (id: NodeId) => boolean,
+  errorOf: (server: Server) => string,
+): Problem | undefined {
+  const errors: string[] = [];
+  const problem = eachNode(selectors, scope, state, (id) => {
+    if (act(id)) return true;
+    const server = scope.world.node(id);
+    errors.push(server.isLive ? errorOf(server) : 'refused');
+    return false;
+  });
+  const [refusal] = errors;
+  return problem === undefined || refusal === undefined ? problem : { ...problem, refusal };
+}
+
+/** Why a node is in its role. */
+export function whyOfRole(world: World, server: Server): Why {
+  return whyNode(world, server.id, 'role');
+}
+
+/** A node's state after `is`: `a follower that knows no leader`, `down`. */
+function describeState(server: Server, { raft }: World): string {
+  if (server.pausedSince >= 0) return 'paused';
+  if (server.core === null) return server.state;
+  if (!isReported(raft.about, 'status')) return 'running';
+  const knows = server.core.leaderId < 0 ? ' that knows no leader' : '';
+  return `a ${server.state}${server.state === 'follower' ? knows : ''}`;
+}
+
+/** The problem that no node matches. */
+export function noMatch(selector: Operand, scope: Scope): Problem {
+  const observed = noMatchSentence(selector, scope);
+  const { world, variables } = scope;
+  const isLeader = operandText(resolved(selector, variables)).toLowerCase() === 'leader';
+  const reasons = (): Why => (isLeader ? whyNoLeader(world) : []);
+  return {
+    message: `this needs a node, but ${observed}`,
+    expected: isLeader ? 'a leader, or a node by its name' : 'at least one node',
+    observed,
+    why: world.now === 0 ? [[clause('no-time', [])]] : reasons,
+  };
+}
+
+/** The problem that one of some selectors matches no node or client, if that is so. */
+export function anyUnmatched(
+  selectors: readonly (Operand | null)[],
+  scope: Scope,
+): Problem | undefined {
+  const empty = selectors.find((one) => one !== null && endpointsOf(one, scope).length === 0);
+  return empty && scope.world.edition.failsOnRefusal ? noMatch(empty, scope) : undefined;
+}

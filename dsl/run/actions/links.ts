@@ -1,0 +1,74 @@
+// Doing something to links and messages.
+
+import {
+  type Endpoint,
+  endpointNames,
+  LATER,
+  PACKET_KINDS,
+  type PacketFilter,
+} from '../../../sim/index.ts';
+import type { Amount, Link, MessageFilter } from '../../syntax/ast.ts';
+import { noMatch } from './each-node.ts';
+import type { Problem } from '../results/result.ts';
+import { coveredBy, coveredByEach, numberOf, rangeOf, type Scope } from '../scope.ts';
+import { entriesIn } from '../../syntax/filter.ts';
+
+/** A link between two ends, one way or both ways. */
+interface SingleLink {
+  readonly from: Endpoint;
+  readonly to: Endpoint;
+  readonly bothWays: boolean;
+}
+
+/** Does something to every link between some ends. */
+export function eachLink(
+  link: Link,
+  scope: Scope,
+  act: (link: SingleLink) => void,
+  ends = coveredByEach([link.from, link.to], scope),
+): Problem | undefined {
+  const [from, to] = ends;
+  if (from.length === 0) return noMatch(link.from, scope);
+  if (to.length === 0) return noMatch(link.to, scope);
+  if (new Set([...from, ...to]).size === 1 && scope.world.edition.failsOnRefusal) {
+    const observed = `both ends are ${endpointNames(from)}`;
+    return { message: `this names no link: ${observed}`, expected: 'two different ends', observed };
+  }
+  for (const one of from) {
+    for (const other of to) {
+      if (one !== other || one === LATER)
+        act({ from: one, to: other, bothWays: link.way === '<->' });
+    }
+  }
+  return undefined;
+}
+
+/** Does something to every link between some ends, or to the whole network without a link. */
+export function onNetwork(
+  link: Link | null,
+  scope: Scope,
+  act: (link: SingleLink | null) => void,
+): Problem | undefined {
+  if (link !== null) return eachLink(link, scope, act);
+  act(null);
+  return undefined;
+}
+
+/** The messages that a filter means at this moment. */
+export function packetFilter(filter: MessageFilter, scope: Scope): PacketFilter {
+  const name = filter.message?.text.toLowerCase();
+  const term = filter.contents.find((content) => content.kind === 'term');
+  return {
+    term: term && rangeOf(term.terms, scope),
+    entries: entriesIn(filter.contents, (size) => numberOf(size, scope)),
+    kind: PACKET_KINDS.find((kind) => kind === name),
+    from: filter.from === null ? undefined : coveredBy(filter.from, scope),
+    to: filter.to === null ? undefined : coveredBy(filter.to, scope),
+  };
+}
+
+/** So many messages; the next one if nothing is said. */
+export function howMany(amount: Amount | null, scope: Scope): number {
+  if (amount?.kind === 'all') return Infinity;
+  return amount === null || amount.count === null ? 1 : numberOf(amount.count, scope);
+}

@@ -1,0 +1,170 @@
+// What becomes of the operations of a test. A refusal is a failure, and an unknown outcome is a warning.
+
+import type { Ask, Ended, Refusal } from '../../../core/client/index.ts';
+import type { NodeId } from '../../../core/index.ts';
+import { endpointName, type Lack, refusedText } from '../../../sim/index.ts';
+import type { Warnings } from '../../warnings/warnings.ts';
+import type { Statement, Predicate } from '../../syntax/ast.ts';
+import { textAt } from '../../syntax/diagnostics.ts';
+import type { Place } from '../frames.ts';
+import { type LegalRefusal, legalRefusalOf, stands } from '../results/legal-refusals.ts';
+import { errorOf, PendingRequests, refusalOf } from './pending.ts';
+import { requiredPredicates } from '../results/required-predicates.ts';
+import type { Problem } from '../results/result.ts';
+import type { RunState } from '../run.ts';
+import { numberOf, textOf } from '../scope.ts';
+
+/** Follows the requests of one run, except those of plans and random runs. */
+export class Operations {
+  /** The last statement that did more than wait, check or show. */
+  lastAction: Statement | null = null;
+  private readonly state: RunState;
+  private readonly warnings: Warnings;
+  private pending = new PendingRequests();
+  /** Transfers that have begun, and whose target has not led since. */
+  private transfers: readonly { readonly target: NodeId; readonly place: Place }[] = [];
+  /** In the suite, by client: what a leader has refused with a right to, and has not done since. */
+  private refusals = new Map<number, LegalRefusal>();
+
+  constructor(state: RunState, warnings: Warnings) {
+    this.state = state;
+    this.warnings = warnings;
+  }
+
+  copyFor(state: RunState, warnings: Warnings): Operations {
+    const copy = new Operations(state, warnings);
+    copy.lastAction = this.lastAction;
+    copy.pending = this.pending.copy();
+    copy.transfers = this.transfers;
+    copy.refusals = new Map(this.refusals);
+    return copy;
+  }
+
+  /** Whether no operation is in progress. */
+  get isIdle(): boolean {
+    return this.pending.isEmpty && this.transfers.length === 0;
+  }
+
+  /** What the library has refused to do for the test, although Raft allows that. */
+  get lack(): Lack | undefined {
+    return [...this.refusals.values()].find((refusal) => stands(refusal, this.state.world))?.lack;
+  }
+
+  /** Adds a request that a statement has just made. */
+  add(client: number, sequence: number, place: Place): void {
+    const { world, isPlan } = this.state;
+    if (!isPlan && place.isGenerated !== true) this.pending.add(world, client, sequence, place);
+  }
+
+  /** Examines the requests that have ended since the last call. */
+  check(fail: (place: Place, problem: Problem) => void): void {
+    const { world } = this.state;
+    if (this.state.test.suite !== undefined) this.noteRepeatedRequests();
+    this.pending.takeEnded(world, (asked, ended) => {
+      const { place } = asked;
+      const { ask } = ended.operation;
+      const error = errorOf(ended, asked, world);
+      const { client } = ended.request;
+      if (error === undefined) this.refusals.delete(client);
+      else if (ended.outcome.status === 'error' && ended.refusal !== null)
+        this.noteRefusal(client, place, ask, { by: ended.answeredBy, answer: ended.refusal });
+      if (error === undefined && ask.kind === 'transfer')
+        this.transfers = [...this.transfers, { target: ask.target, place }];
+      if (error === undefined || this.allows(place, client, error)) return;
+      if (ended.outcome.status === 'unknown') this.warn(place, error, whyUnknown(ended, error));
+      else if (world.edition.failsOnRefusal) {
+        const { action } = place.statement;
+        const isClaim = action.kind === 'clientReads' && action.expecting !== null;
+        fail(place, { ...refusalOf(ended, error, asked), ...(isClaim && { evidence: 'outcome' }) });
+      }
+    });
+    this.transfers = this.transfers.filter(({ target }) => world.nodes[target]?.state !== 'leader');
+  }
+
+  /** An operator that is refused asks again until its time is over. */
+  private noteRepeatedRequests(): void {
+    for (const { client, place } of this.pending.list()) {
+      const outstanding = this.state.world.clients.get(client)?.outstanding;
+      if (outstanding?.refused)
+        this.noteRefusal(client, place, outstanding.operation.ask, outstanding.refused);
+    }
+  }
+
+  private noteRefusal(
+    client: number,
+    place: Place,
+    ask: Ask,
+    { by, answer }: { readonly by: NodeId; readonly answer: Refusal },
+  ): void {
+    if (place.allowed?.includes(answer.reason) === true) return;
+    const refusal = legalRefusalOf(ask, by, answer, this.state.world);
+    if (refusal !== undefined) this.refusals.set(client, refusal);
+  }
+
+  /** Notes the operations that are still in progress at the end of the test. */
+  end(): void {
+    for (const { place, client } of this.pending.list()) {
+      if (!this.allows(place, client, 'timed-out'))
+        this.warn(place, 'timed-out', 'it had no answer when the test ended');
+    }
+    const isAbort = (predicate: Predicate): boolean =>
+      predicate.kind === 'event' && predicate.name.text.toLowerCase() === 'transfer-aborted';
+    for (const { target, place } of this.transfers) {
+      if (
+        place.allowed?.includes('timed-out') === true ||
+        requiredPredicates(this.state.test).some(isAbort)
+      )
+        continue;
+      this.warn(
+        place,
+        'timed-out',
+        `the transfer began, but ${endpointName(target)} had not taken over when the test ended`,
+      );
+    }
+  }
+
+  /** The line to write if a statement is meant to be refused with an error. */
+  hintFor(error: string, place: Place): string {
+    // Nothing can wait between two events.
+    const canWait = place.statement.action.kind !== 'allowError' && place.isInside !== true;
+    if (canWait && this.lastAction === place.statement) return this.hint('expect', error, place);
+    const hint = this.hint('allow', error, place);
+    return canWait ? `${hint}; \`expect error ${error}\` would make the next lines wait` : hint;
+  }
+
+  private hint(verb: 'allow' | 'expect', error: string, { statement, file }: Place): string {
+    const { action } = statement;
+    const { span } = 'statement' in action ? action.statement : statement;
+    const text = textAt(this.state.test.sources.get(file) ?? '', span);
+    const operation = action.kind === 'clientReads' ? text.replace(/\s+expecting\s.*$/i, '') : text;
+    const allowed = action.kind === 'allowError' ? action.errors.map(({ text }) => text) : [];
+    return `if that is intended, write \`${verb} error ${[...allowed, error].join(', ')}: ${operation}\``;
+  }
+
+  private warn(place: Place, error: string, reason: string): void {
+    this.warnings.addUnknown(place, reason, () => this.hint('allow', error, place));
+  }
+
+  /** Whether the statement allows an error, or the test requires it: `check client 1 got not-leader`. */
+  private allows(place: Place, client: number, error: string): boolean {
+    if (place.allowed?.includes(error) === true) return true;
+    return requiredPredicates(this.state.test).some((predicate) => {
+      if (
+        predicate.kind !== 'client' ||
+        (predicate.number === null ? 0 : numberOf(predicate.number, place)) !== client
+      )
+        return false;
+      const { asked } = predicate;
+      if (asked.kind === 'got') return textOf(asked.answer, place).toLowerCase() === error;
+      return error === 'timed-out' && (asked.state === 'waiting') !== asked.not;
+    });
+  }
+}
+
+function whyUnknown({ endedAt, refusal }: Ended, error: string): string {
+  const last =
+    refusal === null || refusal.reason === error
+      ? ''
+      : ` (last rejection: ${refusedText(refusal)})`;
+  return `it ended with ${error} at tick ${endedAt}${last}`;
+}

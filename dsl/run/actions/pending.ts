@@ -1,0 +1,108 @@
+// The requests that statements have made and that have not ended, so that each outcome is reported at its line.
+
+import type { Ended } from '../../../core/client/index.ts';
+import { askText, clientOf, endpointName, refusedText, type World } from '../../../sim/index.ts';
+import type { Place } from '../frames.ts';
+import type { Problem } from '../results/result.ts';
+
+/** A request that a statement has made. */
+export interface Asked {
+  readonly place: Place;
+  /** The index of the committed configuration at that time. */
+  readonly configuration: number;
+  /** Whether it removes a wiped node, so that its operator makes another request afterwards. */
+  readonly isRejoin: boolean;
+}
+
+/** The pending requests of one client. */
+interface OfClient {
+  /** How many of its outcomes were taken. */
+  taken: number;
+  /** By sequence number. Retries share one. */
+  readonly asked: Map<number, readonly Asked[]>;
+}
+
+/** The pending requests of one run. */
+export class PendingRequests {
+  private readonly clients = new Map<number, OfClient>();
+
+  get isEmpty(): boolean {
+    return this.clients.size === 0;
+  }
+
+  /** All of them, each with its client. */
+  list(): readonly (Asked & { readonly client: number })[] {
+    return [...this.clients].flatMap(([client, { asked }]) =>
+      [...asked.values()].flat().map((each) => ({ ...each, client })),
+    );
+  }
+
+  /** Adds a request that was just made. */
+  add(world: World, client: number, sequence: number, place: Place): void {
+    const taken = clientOf(world, client).ended.length;
+    const known: OfClient = this.clients.get(client) ?? { taken, asked: new Map() };
+    const configuration = world.checker.committedConfiguration.index;
+    const asked = { place, configuration, isRejoin: world.rejoining.has(client) };
+    known.asked.set(sequence, [...(known.asked.get(sequence) ?? []), asked]);
+    this.clients.set(client, known);
+  }
+
+  /** Removes the requests that have ended, and passes each to `take`. */
+  takeEnded(world: World, take: (asked: Asked, ended: Ended) => void): void {
+    for (const [number, known] of this.clients) {
+      const client = clientOf(world, number);
+      for (let ended; (ended = client.ended[known.taken]) !== undefined; known.taken += 1) {
+        const { sequence } = ended.request;
+        const [asked, ...retries] = known.asked.get(sequence) ?? [];
+        if (asked === undefined) continue;
+        if (retries.length === 0) known.asked.delete(sequence);
+        else known.asked.set(sequence, retries);
+        if (asked.isRejoin && isRemoval(ended)) known.asked.set(sequence + 1, [asked]);
+        else take(asked, ended);
+      }
+      if (known.asked.size === 0) this.clients.delete(number);
+    }
+  }
+
+  copy(): PendingRequests {
+    const copy = new PendingRequests();
+    for (const [number, { taken, asked }] of this.clients) {
+      copy.clients.set(number, { taken, asked: new Map(asked) });
+    }
+    return copy;
+  }
+}
+
+function isRemoval({ operation: { ask }, outcome }: Ended): boolean {
+  return outcome.status === 'ok' && ask.kind === 'change' && ask.change.kind === 'remove';
+}
+
+/** The error that a request has ended with; undefined if it succeeded. */
+export function errorOf(
+  { outcome, refusal }: Ended,
+  { configuration }: Pick<Asked, 'configuration'>,
+  world: World,
+): string | undefined {
+  if (outcome.status !== 'ok') return outcome.reason;
+  // After several attempts, a client must assume that an earlier one made the change. The simulator knows.
+  const isUnchanged = world.checker.committedConfiguration.index === configuration;
+  return refusal?.reason === 'no-change' && isUnchanged ? 'no-change' : undefined;
+}
+
+/** The problem that a request was refused with an error. */
+export function refusalOf(ended: Ended, error: string, { isRejoin }: Asked): Problem {
+  const { operation, outcome, refusal, answeredBy, endedAt } = ended;
+  const reason =
+    refusal?.reason === error
+      ? refusedText(refusal)
+      : `the value is ${outcome.value === '' ? 'unset' : outcome.value}`;
+  const { ask } = operation;
+  const isFirstStep = isRejoin && ask.kind === 'change' && ask.change.kind === 'remove';
+  const step = isFirstStep ? ', which this line sends first because that node was wiped,' : '';
+  return {
+    message: `${endpointName(answeredBy)} rejected \`${askText(ask)}\`${step} with ${error}: ${reason}`,
+    expected: `${askText(ask)} succeeds`,
+    observed: `${error} at tick ${endedAt}`,
+    refusal: error,
+  };
+}

@@ -1,0 +1,147 @@
+// What statements wait for, and what is reported when it does not happen.
+
+import type { Ended } from '../../../core/client/index.ts';
+import {
+  askText,
+  clientOf,
+  endpointName,
+  grouped,
+  whyValue,
+  requestName,
+  STOPPED_AT_REMOVAL,
+  type World,
+} from '../../../sim/index.ts';
+import { holds, markEvents, observe } from '../../conditions/evaluate.ts';
+import { evidenceOfClaim } from '../../conditions/evidence.ts';
+import { unexpected, why, whyUnanswered } from '../../conditions/why.ts';
+import type { Condition, Operand } from '../../syntax/ast.ts';
+import { ANSWER_WAIT_TICKS, DEFAULT_WAIT_TICKS } from '../../syntax/limits.ts';
+import { errorOf } from './pending.ts';
+import type { Awaited } from './requests.ts';
+import type { Problem } from '../results/result.ts';
+import type { Run } from '../run.ts';
+import { boundOf } from '../scope.ts';
+import { NOTHING } from '../../syntax/vocabulary.ts';
+
+/**
+ * Called after every tick until it is over, or returns a problem. It gets the world because a copy of the run waits for the
+ * same in a world of its own.
+ */
+export type Wait = (world: World) => 'over' | 'waiting' | Problem;
+
+/** Waits until a tick. */
+export function untilTick(tick: number): Wait {
+  return (world) => (world.now >= tick ? 'over' : 'waiting');
+}
+
+/** Waits until a condition is true, for `within` ticks at most. */
+export function untilTrue(condition: Condition, within: Operand | null, run: Run): Wait {
+  const { place, outcome } = run;
+  const most = within === null ? DEFAULT_WAIT_TICKS : boundOf(within, run);
+  const marks = markEvents(condition, run.world);
+  const since = run.world.now;
+  return (world) => {
+    const scope = { world, variables: place.variables };
+    if (holds(condition, scope, 'eventually', marks)) return 'over';
+    if (world.now - since < most) return 'waiting';
+    const expected = outcome.textOf(condition.span, place);
+    const verdict = `was still false after ${grouped(most)} ticks, from tick ${since} to tick ${world.now}`;
+    const { kind } = place.statement.action;
+    const hasDeadline = within !== null;
+    return {
+      ...(kind === 'eventually' && {
+        evidence: evidenceOfClaim(condition, { kind, scope, marks, hasDeadline, since }),
+      }),
+      message: `this ${verdict}`,
+      symptom: `\`${expected}\` ${verdict}`,
+      expected,
+      observed: observe(condition, scope, marks).join('; '),
+      unexpected: unexpected(condition, false, scope, marks),
+      why: why(condition, false, scope, marks),
+    };
+  };
+}
+
+/** Waits until a request fails with an error. */
+export function untilRefused(error: string, awaited: Awaited): Wait {
+  return untilAnswered(awaited, error, (answered, world) => {
+    const { outcome } = answered;
+    const refusal = errorOf(answered, awaited, world);
+    if (refusal === error) return 'over';
+    // A node that its library has shut down at its removal serves no client either.
+    const asked = world.nodes.at(answered.operation.to ?? world.nodes.length);
+    const hasLeft = asked?.condition === 'down' && asked.reason === STOPPED_AT_REMOVAL;
+    if (error === 'not-leader' && refusal === 'timed-out' && hasLeft) return 'over';
+    const wasRedirected = error === 'not-leader' && outcome.status === 'ok';
+    return {
+      message: `the request did not fail with ${error}`,
+      expected: error,
+      observed: endingText(answered, world),
+      why: wasRedirected ? [REDIRECTED] : [],
+      ...(refusal === undefined ? {} : { refusal }),
+    };
+  });
+}
+
+/** Waits until a read returns a value. */
+export function untilRead(value: string, awaited: Awaited): Wait {
+  return untilAnswered(awaited, value, (answered, world) => {
+    const { outcome, operation } = answered;
+    const read = outcome.status === 'ok' ? outcome.value : undefined;
+    if (read === value || (read === '' && NOTHING.includes(value.toLowerCase()))) return 'over';
+    if (read === undefined) {
+      const observed = endingText(answered, world);
+      return {
+        message: 'the read returned no value',
+        expected: value,
+        observed,
+        isOfCluster: true,
+      };
+    }
+    const key = operation.ask.kind === 'read' ? operation.ask.query : null;
+    const isStale = operation.ask.kind === 'read' && operation.ask.manner === 'stale';
+    const source = isStale ? answered.answeredBy : world.leader()?.id;
+    return {
+      message: 'the read returned another value',
+      expected: value,
+      observed: read === '' ? 'nothing' : read,
+      why: source === undefined || key === null ? [] : whyValue(world, source, key),
+    };
+  });
+}
+
+function untilAnswered(
+  { client, ended, position, since }: Awaited,
+  expected: string,
+  check: (answered: Ended, world: World) => 'over' | Problem,
+): Wait {
+  const evidence = 'outcome';
+  return (world) => {
+    const answered = clientOf(world, client).ended[ended + position];
+    if (answered !== undefined) {
+      const answer = check(answered, world);
+      return answer === 'over' ? answer : { ...answer, evidence };
+    }
+    if (world.now - since < ANSWER_WAIT_TICKS) return 'waiting';
+    const message = `the request got no answer within ${grouped(ANSWER_WAIT_TICKS)} ticks`;
+    return {
+      evidence,
+      message,
+      expected,
+      observed: 'no answer',
+      why: whyUnanswered(world, client),
+    };
+  };
+}
+
+const REDIRECTED =
+  'the client followed a redirect to the leader; to prevent that, write for example `client 1 sends foo to 2 without redirects`';
+
+/** `c1.1 (foo) succeeded: n0, the leader, answered it`. */
+function endingText({ request, operation, outcome }: Ended, world: World): string {
+  const what = `${requestName(request)} (${askText(operation.ask)})`;
+  if (outcome.status !== 'ok') return `${what} ended with ${outcome.reason}`;
+  const { likelyLeader } = clientOf(world, request.client);
+  const role = world.leader()?.id === likelyLeader ? ', the leader,' : '';
+  return `${what} succeeded: ${endpointName(likelyLeader)}${role} answered it`;
+}

@@ -1,0 +1,50 @@
+// What the numbers in a test take for granted about the design of an implementation. A test can be
+// written for any design, so only a number that makes no sense in the others counts.
+
+import type { Capability } from '../../../sim/index.ts';
+import { nodeProperty } from '../../conditions/properties.ts';
+import { kinds, leavesOf } from '../../statements/kinds.ts';
+import type { Action, Statement, Predicate } from '../../syntax/ast.ts';
+
+type Comparison = Extract<Predicate, { kind: 'compare' }>;
+
+/** No leader has a lower term if terms are mapped: see docs/reference/protocol.md. */
+const MAPPED_TERM_MIN = 100;
+/** Families of statements that can lead to an entry. */
+const APPENDING: readonly string[] = ['clients', 'membership', 'random runs', 'recovery'];
+
+/** By statement, what it assumes. The statements are those of one test, in order. */
+export function assumptionsOf(statements: readonly Statement[]): readonly Capability[][] {
+  let mayHaveEntries = false;
+  return statements.map(({ action }) => {
+    const needs: Capability[] = [];
+    const comparisons = comparisonsIn(action);
+    const waits = action.kind === 'tickUntil' || action.kind === 'eventually';
+    mayHaveEntries ||= APPENDING.includes(kinds.get(action.kind)?.family ?? '');
+    if (waits && !mayHaveEntries && comparisons.some(isFirstCommit))
+      needs.push('no-op', 'given-logs');
+    if (comparisons.some(namesPlainTerm)) needs.push('plain-terms');
+    return needs;
+  });
+}
+
+function comparisonsIn(action: Action): Comparison[] {
+  return leavesOf(action).flatMap((leaf) => {
+    const predicate = 'value' in leaf ? (leaf.value as Predicate) : undefined;
+    return predicate?.kind === 'compare' ? [predicate] : [];
+  });
+}
+
+/** `all.commitIndex is 1` */
+function isFirstCommit({ names, comparison, right }: Comparison): boolean {
+  const isOne = comparison === 'is' && right.kind === 'number' && right.value === 1;
+  return isOne && nodeProperty(names[0]?.text ?? '')?.topic === 'commit';
+}
+
+/** `0.term is 2`, `0.log is [1 1 2]` */
+function namesPlainTerm({ names, comparison, right }: Comparison): boolean {
+  const name = nodeProperty(names[0]?.text ?? '')?.name;
+  const last = right.kind === 'list' ? right.items.at(-1) : right;
+  if ((name !== 'term' && name !== 'log') || comparison !== 'is') return false;
+  return last?.kind === 'number' && last.value > 0 && last.value < MAPPED_TERM_MIN;
+}

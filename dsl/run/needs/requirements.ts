@@ -1,0 +1,279 @@
+// What a test needs that the implementation under test cannot do. Most of it follows from the text
+// of the test, so that it is skipped before it begins.
+
+import { DEFAULT_OPTIONS, type Options } from '../../../core/index.ts';
+import {
+  DEFAULT_EDITION,
+  EDITIONS,
+  findProperty,
+  type Gap,
+  type Implementation,
+  isStageLack,
+  type Lack,
+  lackOf,
+  lackOfSetting,
+  nextSteps,
+  NO_OPERATIONS,
+  type Report,
+  REPORTS,
+  reportsLess,
+  type Requirement,
+  skipGap,
+  stageLack,
+  withReport,
+  type World,
+} from '../../../sim/index.ts';
+import { nodeProperty } from '../../conditions/properties.ts';
+import { kinds, leavesOf } from '../../statements/kinds.ts';
+import type { Action, Predicate } from '../../syntax/ast.ts';
+import type { Span } from '../../syntax/diagnostics.ts';
+import { reachable } from '../../syntax/each-statement.ts';
+import { operandText } from '../../syntax/operands.ts';
+import type { TestCase } from '../../syntax/test-case.ts';
+import { nodeIndex } from '../../syntax/vocabulary.ts';
+import { assumptionsOf } from './assumptions.ts';
+import { reportsNeeded } from './reports-needed.ts';
+import { type ClusterSetup, clusterSetup } from '../setup.ts';
+import { stageLackOfAction, stageLackOfTest } from './stage-lacks.ts';
+
+type Edition = World['edition'];
+
+/**
+ * What an implementation lacks for a test, in the order of the text. A plan goes on without what cannot be
+ * carried out, so only its `needs` lines count, and the logs that its nodes start with.
+ */
+export function* lacksFor(
+  test: TestCase,
+  about: Implementation,
+  isPlan: boolean,
+  edition = editionOf(test),
+): Generator<Lack & { readonly line: number }, undefined> {
+  const missing = (needs: readonly Requirement[]) => needs.map((need) => lackOf([need], about));
+  const at = ({ line }: Span, lacks: readonly (Lack | undefined)[]) =>
+    lacks.flatMap((lack) => (lack === undefined ? [] : { ...lack, line }));
+  yield* at(test.clusterSpan, [stageLackOfTest(test, about)]);
+  for (const { text, span } of test.needs)
+    yield* at(span, missing([text.toLowerCase() as Requirement]));
+  if (isPlan) {
+    const hasLogs = test.cluster.options.some(({ kind }) => kind === 'logs');
+    if (hasLogs) yield* at(test.clusterSpan, missing(['given-logs']));
+    return;
+  }
+  // The violation may be one that only a rule sees which is off.
+  if (test.expectedViolation !== null)
+    yield* at(
+      test.expectedViolation.span,
+      missing(isOutcome(test.expectedViolation.name) ? [] : REPORTS),
+    );
+  yield* at(test.clusterSpan, [lackOfSetup(setupFor(test, about), about)]);
+  const statements = reachable(test.statements, test.define).filter(
+    ({ action }) => action.kind !== 'check' || action.isForCore !== true,
+  );
+  const assumptions = assumptionsOf(statements);
+  let mayBeDown = false;
+  for (const [offset, { action, span }] of statements.entries()) {
+    mayBeDown ||= ['crash', 'shutDown', 'wipe'].includes(action.kind);
+    // A node that is down gets its options as it starts, so only the run can tell.
+    const needs = needsOf(action, about, edition).filter(
+      (need) => need !== 'changing-options' || !mayBeDown,
+    );
+    yield* at(span, [
+      stageLackOfAction(action, about, mayBeDown),
+      ...missing(needs).map((lack) => withAdvice(lack, action)),
+      lackOfTerms(action, about),
+      lackOfOperations(action, about),
+      ...missing(assumptions[offset]),
+    ]);
+  }
+}
+
+/** The one to report. What the stage leaves out comes first, because no change of the adapter would help. */
+export function firstLackFor(...given: Parameters<typeof lacksFor>) {
+  const lacks = lacksFor(...given);
+  if (given[1].stage === undefined) return lacks.next().value;
+  const all = [...lacks];
+  return all.find(isStageLack) ?? all.at(0);
+}
+
+function editionOf({ edition }: TestCase): Edition {
+  return EDITIONS[edition ?? DEFAULT_EDITION];
+}
+
+function withAdvice(lack: Lack | undefined, action: Action): Lack | undefined {
+  const advice = lack && adviceFor(lack, action);
+  if (lack === undefined || advice === undefined) return lack;
+  return { ...lack, reason: `${lack.reason}; ${advice}`, general: lack.reason };
+}
+
+function adviceFor({ code }: Lack, action: Action): string | undefined {
+  if (code === 'needs-reads' && action.kind === 'clientReads' && action.how === null)
+    return 'to read through the log, begin the file with `edition 0.9`, or add `--edition 0.9`';
+  // Most tests set a timer only to choose their leader, so suggest `elect` instead.
+  if (code !== 'needs-timeouts' || action.kind !== 'set') return undefined;
+  const named = operandText(action.target.selector);
+  const node = nodeIndex(named) === undefined ? 'NODE' : named;
+  return `\`elect ${node}\` chooses the leader with any implementation`;
+}
+
+function isOutcome(property: string): boolean {
+  return findProperty(property)?.level === 'harm';
+}
+
+/** The cluster of a test, without the options that are asked for `if possible` and are not. */
+export function setupFor(test: TestCase, about: Implementation | undefined): ClusterSetup {
+  if (about === undefined) return clusterSetup(test);
+  const { cluster, variables } = test;
+  const setupWith = (options: typeof cluster.options): ClusterSetup =>
+    clusterSetup({ cluster: { ...cluster, options }, variables });
+  return setupWith(
+    cluster.options.filter((one) => !isOptional(one) || !lackOfSetup(setupWith([one]), about)),
+  );
+}
+
+function isOptional(option: TestCase['cluster']['options'][number]): boolean {
+  return 'isOptional' in option && option.isOptional === true;
+}
+
+/** A test without the options and statements that an implementation cannot carry out. */
+export function withoutLacks(test: TestCase, about: Implementation): TestCase {
+  const { cluster, statements } = test;
+  const lacks = optionLacks(test, about);
+  const options = cluster.options.filter((_, offset) => lacks[offset] === undefined);
+  return {
+    ...test,
+    cluster: { ...cluster, options },
+    statements: statements.filter(
+      ({ action }) => lackForStatement(action, about, editionOf(test)) === undefined,
+    ),
+  };
+}
+
+/** What `withoutLacks` leaves out. */
+export function gapsWithoutLacks(test: TestCase, about: Implementation): readonly Gap[] {
+  const statements = test.statements.flatMap(
+    ({ action }) => lackForStatement(action, about, editionOf(test)) ?? [],
+  );
+  return [
+    ...optionLacks(test, about).flatMap((lack) => (lack ? skipGap('options', lack) : [])),
+    ...statements.map((lack) => skipGap('statements', lack)),
+  ];
+}
+
+/** By option of the `cluster of` line. */
+function optionLacks({ cluster, variables, edition }: TestCase, about: Implementation) {
+  const { fitsClusters } = EDITIONS[edition ?? DEFAULT_EDITION];
+  return cluster.options.map((option) =>
+    option.kind === 'learners' && !fitsClusters
+      ? undefined
+      : lackOfSetup(
+          clusterSetup({ cluster: { ...cluster, options: [option] }, variables }),
+          about,
+          fitsClusters,
+        ),
+  );
+}
+
+/**
+ * What an implementation lacks for a statement of a random or recorded run. Behind an adapter, such runs leave out
+ * the stale reads that the generator draws: nothing checks those, and the hashes of released editions depend on that.
+ */
+export function lackForStatement(
+  action: Action,
+  about: Implementation,
+  edition: Edition,
+  mayBeDown = false,
+): Lack | undefined {
+  const isUnchecked =
+    action.kind === 'clientReads' && action.how?.kind === 'stale' && action.expecting === null;
+  return (
+    lackForWritten(action, about, edition, mayBeDown) ??
+    (isUnchecked ? lackOf(['inner-state'], about) : undefined)
+  );
+}
+
+/** What an implementation lacks for a user's statement. A node that `mayBeDown` can get other options as it starts. */
+export function lackForWritten(
+  action: Action,
+  about: Implementation,
+  edition: Edition,
+  mayBeDown = false,
+): Lack | undefined {
+  const needs = needsOf(action, about, edition);
+  return (
+    stageLackOfAction(action, about, mayBeDown) ??
+    lackOfOperations(action, about) ??
+    lackOf(mayBeDown ? needs.filter((need) => need !== 'changing-options') : needs, about)
+  );
+}
+
+function lackOfOperations({ kind }: Action, { operations }: Implementation): Lack | undefined {
+  return kind === 'callOperation' && operations === undefined ? NO_OPERATIONS : undefined;
+}
+
+function needsOf(action: Action, about: Implementation, edition: Edition): readonly Requirement[] {
+  const own = kinds.get(action.kind)?.needs?.(action, about, edition) ?? [];
+  return reportsLess(about) ? [...own, ...reportsNeeded(action)] : own;
+}
+
+/** The one further report with which nothing would be lacking for a test, if there is one. */
+export function stepFor(
+  test: TestCase,
+  about: Implementation,
+  isPlan: boolean,
+  edition: Edition,
+): Report | undefined {
+  return nextSteps(about).find(
+    (report) => lacksFor(test, withReport(about, report), isPlan, edition).next().done,
+  );
+}
+
+function lackOfSetup(setup: ClusterSetup, about: Implementation, scales = true): Lack | undefined {
+  const { learners = 0, options = {}, logs = [] } = setup;
+  return (
+    lackOf(learners > 0 ? ['learners'] : [], about) ??
+    lackOfOption(options, about, scales) ??
+    stageLack(about, logs.length > 0 ? 'restarts' : undefined) ??
+    lackOf(logs.length > 0 ? ['given-logs'] : [], about) ??
+    lackOf(setup.hasDurableMachines === true ? ['durable-state-machine'] : [], about) ??
+    [...(setup.ownSettings ?? [])]
+      .map(([name, value]) => lackOfSetting(about, name, value))
+      .find(Boolean)
+  );
+}
+
+function lackOfOption(
+  options: Partial<Options>,
+  about: Implementation,
+  scales: boolean,
+): Lack | undefined {
+  for (const [name, value] of Object.entries(options)) {
+    const option = name as keyof Options;
+    if (about.options === null || about.options.has(option)) continue;
+    // As by default, twice the shortest timeout stands for the range that a library chooses itself.
+    const isDouble =
+      option === 'electionTimeoutTicksMax' && value === 2 * (options.electionTimeoutTicksMin ?? 0);
+    if (isDouble && scales) continue;
+    if (value !== (about.fixed[option] ?? DEFAULT_OPTIONS[option])) {
+      const reason = `its \`${name}\` cannot be ${typeof value === 'boolean' ? (value ? 'on' : 'off') : value}`;
+      return { code: `option-${name}`, reason, general: `its \`${name}\` cannot be chosen` };
+    }
+  }
+  return undefined;
+}
+
+/** What an implementation does not report of the events and properties in conditions. */
+function lackOfTerms(action: Action, about: Implementation): Lack | undefined {
+  for (const leaf of leavesOf(action)) {
+    const predicate = 'value' in leaf ? (leaf.value as Predicate) : undefined;
+    if (predicate?.kind === 'event') {
+      const event = predicate.name.text.toLowerCase();
+      if (about.unreported.has(event)) {
+        return { code: `event-${event}`, reason: `it does not report the event \`${event}\`` };
+      }
+    } else if (predicate?.kind === 'compare' || predicate?.kind === 'among') {
+      const needs = nodeProperty(predicate.names[0]?.text ?? '')?.needs;
+      if (needs !== undefined && !about.can.has(needs)) return lackOf([needs], about);
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,63 @@
+// What a test needs that its stage leaves out, besides capabilities. A node may crash at every stage, if it stays down.
+
+import {
+  type Implementation,
+  isEarlierStage,
+  type Lack,
+  lackOf,
+  laterStageLack,
+  stageLack,
+  type StageTopic,
+} from '../../../sim/index.ts';
+import type { Action } from '../../syntax/ast.ts';
+import type { TestCase } from '../../syntax/test-case.ts';
+import { causes } from './departures.ts';
+
+/** What keeps a whole test from running at the stage of an implementation. */
+export function stageLackOfTest(test: TestCase, about: Implementation): Lack | undefined {
+  const { stage } = about;
+  if (stage === undefined) return undefined;
+  if (test.stage !== undefined && isEarlierStage(stage, test.stage))
+    return laterStageLack(test.stage, 'the test has a `stage` line');
+  if (test.stage === undefined && test.isSaved === true)
+    return laterStageLack(undefined, 'this failure was found without a stage');
+  // The stage `elections` has no client writes, so only the status shows whether anybody leads.
+  return stage === 'elections' ? lackOf(['status'], about) : undefined;
+}
+
+/** `mayBeDown`: whether a node may have crashed before. */
+export function stageLackOfAction(
+  action: Action,
+  about: Implementation,
+  mayBeDown: boolean,
+): Lack | undefined {
+  if (about.stage === undefined) return undefined;
+  return topicsOf(action, mayBeDown)
+    .map((topic) => stageLack(about, topic))
+    .find(Boolean);
+}
+
+function topicsOf(action: Action, mayBeDown: boolean): readonly StageTopic[] {
+  if ('statement' in action) return topicsOf(action.statement.action, mayBeDown);
+  if (causes(action, 'clients')) return ['clients'];
+  if (causes(action, 'disk-faults')) return ['disks'];
+  switch (action.kind) {
+    case 'crash':
+      if (action.how !== null) return ['disks'];
+      return action.duration === null ? [] : ['restarts'];
+    case 'shutDown':
+      return action.duration === null ? [] : ['restarts'];
+    case 'calm':
+      return mayBeDown ? ['restarts'] : [];
+    case 'restart':
+    case 'chaos':
+      return ['restarts'];
+    case 'explore':
+      return action.limits.flatMap(({ what: { text } }): StageTopic[] => {
+        if (/^command/i.test(text)) return ['clients'];
+        return /^crash/i.test(text) ? ['restarts'] : [];
+      });
+    default:
+      return [];
+  }
+}

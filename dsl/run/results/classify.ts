@@ -1,0 +1,64 @@
+// The level of a failure, and what known findings match it by.
+
+import {
+  evidenceOf,
+  findingOf,
+  levelOf,
+  type PropertyId,
+  type Tolerated,
+  type Violation,
+  type World,
+} from '../../../sim/index.ts';
+import type { TestCase } from '../../syntax/test-case.ts';
+import type { Failure, Problem, Verdict } from './result.ts';
+
+/** How a test has failed. `id`: the property, if one broke. */
+interface Failing extends Pick<Failure, 'file' | 'span' | 'statement'> {
+  readonly verdict: Verdict;
+  readonly id: PropertyId | undefined;
+  readonly problem: Problem;
+}
+
+export function classify(
+  failing: Failing,
+  test: TestCase,
+  after: readonly Tolerated[],
+): Pick<Failure, 'level' | 'evidence' | 'finding' | 'after'> {
+  const { verdict, id, problem, statement } = failing;
+  const earlier = after.length === 0 ? {} : { after };
+  if (id !== undefined) {
+    const { function: site, line = 0 } = problem.panic?.frames.at(0) ?? {};
+    const finding = {
+      ...findingOf({ ...problem, property: id }, after),
+      ...(site !== undefined && { site }),
+      ...(line > 0 && { line }),
+    };
+    return { level: levelOf(id, finding.rule), evidence: evidenceOf(problem), finding, ...earlier };
+  }
+  if (verdict === 'broken') return earlier;
+  // A custom invariant, or an implementation that does not answer.
+  if (verdict !== 'failed') return { level: 'harm', evidence: 'outcome', ...earlier };
+  const occurrence = occurrenceOf(failing, test);
+  const facts = [
+    ...(occurrence > 1 ? [`occurrence-${occurrence}`] : []),
+    ...(problem.refusal === undefined ? [] : [problem.refusal]),
+  ];
+  const finding = findingOf({ property: 'statement', rule: statement, facts }, after);
+  const { evidence } = problem;
+  return { level: 'expectation', ...(evidence && { evidence }), finding, ...earlier };
+}
+
+/** How a violation ends a test. An assertion of the built-in Raft is our error, and so is its livelock, but not a library's. */
+export function verdictOf({ property, rule, about }: Violation, { raft }: World): Verdict {
+  // A crash names a node if that node's library has stopped it.
+  const isOwnCrash = rule === 'crash' && about === undefined;
+  const isOurs = property === 'assertion' && (raft.library === undefined || isOwnCrash);
+  return isOurs ? 'broken' : 'violated';
+}
+
+/** Which of the equal lines of its test a line is, from 1. Unlike its number, that survives most edits. */
+function occurrenceOf({ file, span, statement }: Failing, test: TestCase): number {
+  const first = file === test.file && test.line <= span.line ? test.line : 1;
+  const lines = (test.sources.get(file) ?? '').split(/\r\n|\n|\r/).slice(first - 1, span.line - 1);
+  return 1 + lines.filter((line) => line.split('#', 1)[0].trim() === statement).length;
+}

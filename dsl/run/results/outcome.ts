@@ -1,0 +1,538 @@
+// How a test ends and what is reported about it: its first failure, its output, and golden lines that have changed.
+
+import {
+  answersTo,
+  CannotContinue,
+  checkClientHistory,
+  clientOf,
+  findProperty,
+  gapsOf,
+  grouped,
+  ImplementationFailure,
+  IS_PLANTED,
+  type Lack,
+  lackIn,
+  nameOf,
+  openOperationNotes,
+  OwnCodeFailure,
+  type PropertyId,
+  propertyOf,
+  type Report,
+  skipGap,
+  stateRows,
+  suggestionText,
+  Unsupported,
+  type Violation,
+  withDeclaration,
+  type World,
+} from '../../../sim/index.ts';
+import { noteOf } from '../../warnings/warning.ts';
+import { Warnings } from '../../warnings/warnings.ts';
+import type { GoldenLine } from '../../syntax/ast.ts';
+import { type Span, textAt } from '../../syntax/diagnostics.ts';
+import { classify, verdictOf } from './classify.ts';
+import { explained } from './explained.ts';
+import type { Place } from '../frames.ts';
+import { firstDifference, goldenDifference, goldenUpdate } from './golden.ts';
+import { Operations } from '../actions/operations.ts';
+import type { Failure, GoldenUpdate, Problem, TestResult, Unreached, Verdict } from './result.ts';
+import type { RunState } from '../run.ts';
+import { goldenShows } from '../shows.ts';
+import { consequenceOf, isOfClaim, unreachedText, warnOfClaim } from './suite-lines.ts';
+import { firstUnreportedValue, unreportedValueIn } from './unreported-values.ts';
+import { suggestedStage } from './suggested-stage.ts';
+
+const OF_ADAPTER = 'this is a fault of the adapter, and says nothing about the library';
+const SILENT =
+  'if it loops or waits for ever, `run --debugger` lets a debugger hold it; if it is only slow, raise --adapter-timeout';
+
+/** A request of a client, its statement, and all requests before it. */
+interface Requested {
+  readonly client: number;
+  readonly sequence: number;
+  readonly place: Place;
+  readonly before: Requested | null;
+}
+
+/** Collects what a run comes to. The first failure ends the test, unless it can be skipped. */
+export class Outcome {
+  /** Whether nothing more is carried out. */
+  hasEnded = false;
+  /**
+   * Whether an exception has ended the run. Then not even a run that is open for more statements,
+   * as in the REPL, can go on.
+   */
+  hasBrokenDown = false;
+  /** Whether the final recovery has begun. */
+  isRecovering = false;
+  verdict: Verdict = 'passed';
+  failure: Failure | null = null;
+  warnings: Warnings;
+  operations: Operations;
+  unreached: Unreached | undefined;
+  private skipped: TestResult['skipped'];
+  private readonly state: RunState;
+  private output: { line: number; text: readonly string[] }[] = [];
+  private golden: GoldenUpdate[] = [];
+  /** A chain, so that copies cost nothing. */
+  private lastRequest: Requested | null = null;
+
+  constructor(state: RunState) {
+    this.state = state;
+    this.warnings = new Warnings(state);
+    this.operations = new Operations(state, this.warnings);
+  }
+
+  copyFor(state: RunState): Outcome {
+    const copy = new Outcome(state);
+    copy.hasEnded = this.hasEnded;
+    copy.hasBrokenDown = this.hasBrokenDown;
+    copy.verdict = this.verdict;
+    copy.failure = this.failure;
+    copy.output = [...this.output];
+    copy.golden = [...this.golden];
+    copy.lastRequest = this.lastRequest;
+    copy.warnings = this.warnings.copyFor(state);
+    copy.operations = this.operations.copyFor(state, copy.warnings);
+    copy.skipped = this.skipped;
+    copy.unreached = this.unreached;
+    return copy;
+  }
+
+  /** What `show` printed so far. */
+  get shown(): TestResult['output'] {
+    return this.output;
+  }
+
+  /** The source text of a span. */
+  textOf(span: Span, { file }: Pick<Place, 'file'>): string {
+    return textAt(this.state.test.sources.get(file) ?? '', span);
+  }
+
+  /** Ends the test with a failure. In the suite, a failed line may have milder consequences. */
+  fail(verdict: Verdict, place: Place | null, problem: Problem): void {
+    if (verdict === 'failed' && place !== null && this.isSpared(place, problem)) return;
+    const unreported =
+      verdict === 'failed' &&
+      place !== null &&
+      unreportedValueIn(place.statement, this.state.world);
+    this.keep(verdict, place, unreported ? { ...unreported, observed: problem.observed } : problem);
+    this.hasEnded = true;
+  }
+
+  /** Whether a failed line leaves a test of the suite without a failure. Notes what follows instead. */
+  private isSpared({ file, statement: { span } }: Place, problem: Problem): boolean {
+    const { test, world } = this.state;
+    if (test.suite === undefined || this.failure !== null) return false;
+    // What earlier lines still watch or wait for counted on the lines that are left out.
+    if (this.unreached !== undefined || this.skipped !== undefined) return true;
+    const at = { file, line: span.line, statement: this.textOf(span, { file }) };
+    const failing = { ...at, span, verdict: 'failed', id: undefined, problem } as const;
+    const { finding } = classify(failing, test, world.tolerated);
+    const { lack } = this.operations;
+    const consequence = consequenceOf(this.state, problem, finding, lack);
+    if (consequence === 'skips' && lack) this.skip({ ...lack, line: at.line });
+    else if (consequence === 'warns') warnOfClaim(this.state, at, problem);
+    else if (consequence === 'leaves-out' || problem.evidence === undefined) {
+      const { message, observed } = problem;
+      this.unreached = { ...at, message, observed, why: explained(problem, [], world).why };
+      if (consequence === 'fails') return false;
+      const note = `the lines below were left out after ${unreachedText(this.unreached)}`;
+      world.remark('note', note);
+      world.notes.push(note);
+    }
+    return consequence !== 'fails';
+  }
+
+  /** Ends the test because a statement cannot be carried out. In plans and random runs, it is skipped. */
+  failOrSkip(place: Place, problem: Problem): void {
+    const { isPlan, world } = this.state;
+    if (isPlan || place.isGenerated === true) world.remark('note', `skipped: ${problem.message}`);
+    else this.fail('failed', place, problem);
+  }
+
+  /** The implementation cannot do what the test needs, which ends the test. Random runs go on without it. */
+  lack(place: Place, lack: Lack): void {
+    const { reason } = lack;
+    const { isPlan, world, test, options } = this.state;
+    if (isPlan || place.isGenerated === true || options.skipsLacks === true) {
+      world.remark('note', `skipped: ${reason}`);
+      world.noteGap(skipGap('statements', lack));
+      return;
+    }
+    if (options.open === true) {
+      this.fail('failed', place, this.lackProblem(reason));
+      return;
+    }
+    const { file } = place;
+    const { line } = place.statement.span;
+    this.skip({ ...lack, line: file === test.file ? line : test.line });
+  }
+
+  /** Ends the test because the implementation cannot do what it needs. */
+  skip(lack: Lack & { readonly line: number }, runsWith?: Report): void {
+    this.hasEnded = true;
+    // A skip must not hide a line that has failed before it.
+    if (this.failure !== null) return;
+    // Whoever types or programs a test must know at once.
+    if (this.state.options.open === true) {
+      this.fail('broken', null, this.lackProblem(lack.reason));
+      return;
+    }
+    this.skipped = {
+      reason: withDeclaration(lack.reason, lack.code),
+      line: lack.line,
+      ...(runsWith && { runsWith }),
+    };
+    this.unreached = undefined;
+    this.state.world.noteGap(skipGap('test', lack));
+    this.verdict = 'skipped';
+  }
+
+  /** Ends a run that cannot continue. The answers that clients have got until then are still checked. */
+  private breakOff(lack: Lack): void {
+    const { world, test, frames, options } = this.state;
+    const place = frames.current();
+    if (this.failure === null) checkClientHistory(world);
+    if (world.halted) return this.reportViolation();
+    if (options.open === true) {
+      const problem = { ...this.lackProblem(lack.reason), headline: 'The run cannot continue' };
+      return this.fail('broken', place, problem);
+    }
+    this.skip({ ...lack, line: place ? frames.lineIn(test.file, place) : test.clusterSpan.line });
+    this.skipped &&= { ...this.skipped, tick: world.now };
+  }
+
+  private lackProblem(reason: string): Problem {
+    const { about } = this.state.world.raft;
+    return { message: `${nameOf(about)}: ${reason}`, expected: '', observed: '' };
+  }
+
+  /** Ends the test at one of its limits. */
+  exceed(place: Place | null, unit: 'statements' | 'ticks'): void {
+    const most = grouped(this.state.test.limits[unit]);
+    this.fail('broken', place, {
+      headline: 'Limit reached',
+      message: `the test needs more than ${most} ${unit}`,
+      expected: `at most ${most} ${unit}`,
+      observed: `${most} ${unit} by tick ${this.state.world.now}, and no end`,
+    });
+  }
+
+  /** Ends the test after an exception. */
+  breakDown(error: unknown): void {
+    this.hasBrokenDown = true;
+    if (error instanceof ImplementationFailure) return this.reportImplementation(error);
+    if (error instanceof CannotContinue && error !== this.state.world.startFailure)
+      return this.breakOff(error.lack);
+    if (error instanceof Unsupported) {
+      return this.skip({ ...lackIn(error), line: this.state.test.clusterSpan.line });
+    }
+    const observed = error instanceof Error ? error.message : String(error);
+    const isCustom = error instanceof OwnCodeFailure;
+    if (IS_PLANTED && !isCustom) {
+      const message = `the implementation throws an exception: ${observed}`;
+      const crash = { said: observed, message, expected: 'no exception', observed };
+      return this.violate(
+        'violated',
+        'assertion',
+        this.state.world.checks.rules.firstFailure('crashed', crash),
+      );
+    }
+    this.failure = null;
+    this.fail('broken', this.state.frames.current(), {
+      headline: isCustom ? 'Error in the state machine' : 'Error in Whitewater',
+      message: isCustom ? observed : `the simulator failed: ${observed}`,
+      expected: `no failure in ${isCustom ? 'the state machine' : 'Whitewater'}`,
+      observed,
+    });
+  }
+
+  /** Ends the test because the implementation failed by itself. Silence breaks no property. */
+  private reportImplementation(failure: ImplementationFailure): void {
+    const { message, lastOutput, isSilent, ownWords, isOfAdapter, panic, lastLines } = failure;
+    if (lastLines !== undefined) this.state.world.trace?.saidLast(lastLines.node, lastLines.lines);
+    if (isOfAdapter) {
+      this.failure = null;
+      const problem = { message, expected: '', observed: lastOutput, why: [OF_ADAPTER] };
+      const headline = 'Error in the adapter';
+      return this.fail('broken', this.state.frames.current(), { ...problem, headline });
+    }
+    if (failure.after !== undefined) this.state.world.tolerated = failure.after;
+    if (panic !== undefined) this.state.world.trace?.panicked(panic.node);
+    const crash = {
+      said: ownWords,
+      message,
+      expected: 'an answer to every call',
+      observed: lastOutput,
+    };
+    const problem = {
+      ...this.state.world.checks.rules.firstFailure('crashed', crash),
+      ...(failure.details && { details: failure.details }),
+    };
+    const silence = { ...problem, headline: 'No answer from the adapter', why: [SILENT] };
+    if (isSilent) this.fail('stalled', this.state.frames.current(), silence);
+    else this.violate('violated', 'assertion', { ...problem, ...(panic && { panic }) });
+    if (!failure.isKilled || this.failure === null) return;
+    // That says nothing about the library, so no list of known findings takes it.
+    const { finding: _finding, ...rest } = this.failure;
+    this.failure = rest;
+  }
+
+  /** Keeps what a `show` prints. If its golden lines differ, that is reported, but the test continues. */
+  show(lines: readonly string[], golden: readonly GoldenLine[] | null, place: Place): void {
+    const { span } = place.statement;
+    this.output.push({ line: span.line, text: lines });
+    if (golden === null) return;
+    const update = goldenUpdate(place.file, span, golden, lines);
+    if (update === undefined) return;
+    const isKnown = this.golden.some(
+      ({ file, from }) => file === update.file && from === update.from,
+    );
+    if (!isKnown && this.state.test.seed !== null) this.golden.push(update);
+    if (golden.length === 0) return;
+    const { line, ...facts } = firstDifference(golden, lines);
+    const message = '`show` now prints something else';
+    if (this.isSpared(place, { evidence: 'convention', message, ...facts })) return;
+    this.keep('failed', place, {
+      message,
+      ...facts,
+      ...(this.state.options.raft !== undefined && {
+        why: ['if these lines are only for the built-in Raft, end the `show` with `for core`'],
+      }),
+      difference: goldenDifference(golden, lines),
+      span: this.spanOfLine(place.file, line),
+    });
+  }
+
+  /** Remembers the statement that has just made a request. */
+  noteRequest(
+    client: number,
+    place: Place,
+    sequence = clientOf(this.state.world, client).newestSequence,
+  ): void {
+    this.operations.add(client, sequence, place);
+    this.lastRequest = { client, sequence, place, before: this.lastRequest };
+  }
+
+  /** Ends the test if a request was refused since the last call, unless the test allows that. */
+  checkAnswers(): void {
+    if (this.operations.isIdle || this.hasEnded || this.state.world.halted) return;
+    this.operations.check((place, problem) => this.fail('failed', place, problem));
+  }
+
+  /** The last check of a test: whether the answers of all clients fit together. */
+  checkHistory(): void {
+    this.operations.end();
+    checkClientHistory(this.state.world);
+    if (this.state.world.halted) this.reportViolation();
+    else this.end();
+  }
+
+  /** Reports the violation that has stopped the world. */
+  reportViolation(): void {
+    const { world, frames } = this.state;
+    const { violation } = world;
+    if (violation === undefined) return;
+    const place = this.placeOfRequest(violation) ?? frames.current();
+    this.violate(verdictOf(violation, world), violation.property, violation, {
+      place,
+      world: world.failedCopy ?? world,
+    });
+  }
+
+  /** Ends the test because a property was violated. `world` is where, if not in the world of the run. */
+  violate(
+    verdict: Verdict,
+    id: PropertyId,
+    problem: Problem,
+    { place, world }: { readonly place?: Place | null; readonly world?: World } = {},
+  ): void {
+    const { name, statement, source } = propertyOf(id);
+    const expected = this.expectedViolation();
+    this.hasEnded = true;
+    // A violation matters more than golden lines that differ.
+    this.failure = null;
+    if (expected !== null && answersTo(id, expected)) {
+      this.verdict = 'passed';
+      this.state.world.notes.push(`expected violation of ${name}: ${problem.message}`);
+      return;
+    }
+    const at = place === undefined ? this.state.frames.current() : place;
+    this.keep(verdict, at, problem, { id, property: { name, statement, source }, world });
+  }
+
+  /** Ends the test because a custom invariant does not hold. */
+  violateInvariant(name: string, message: string): void {
+    const headline = `Invariant violated: ${name}`;
+    const problem = { headline, message, expected: name, observed: message, isOfCluster: true };
+    const property = { name, statement: 'a custom invariant', source: 'the test' };
+    this.keep('violated', this.state.frames.current(), problem, { property });
+    this.hasEnded = true;
+  }
+
+  /** Forgets the failure, so that the test can continue. */
+  forgive(): void {
+    this.failure = null;
+    this.verdict = 'passed';
+    this.hasEnded = false;
+  }
+
+  result(seed: string): TestResult {
+    const { test, world, options } = this.state;
+    const tolerated = [...world.tolerated, ...world.toleratedInCopies];
+    // A status may have shown first what an act has then proved.
+    const warned = world.warnings.filter(({ rule }) => rule !== this.failure?.finding?.rule);
+    const gaps = gapsOf(world.raft.about, world.gaps);
+    const { waived } = world.checks.rules;
+    const { unreached } = this;
+    const suggested = this.failure?.suggestedStage;
+    const verdict = unreached && this.verdict === 'passed' ? 'skipped' : this.verdict;
+    const warnings = verdict === 'passed' ? this.warnings.list() : [];
+    const noted = [...warnings, ...this.warnings.listNotes(verdict, warnings)];
+    return {
+      file: test.file,
+      test: test.name,
+      line: test.line,
+      seed,
+      verdict,
+      ticks: world.now,
+      hash: world.hash.toString(),
+      ...(world.setup.stage && { stage: world.setup.stage }),
+      ...(this.failure === null ? {} : { failure: this.failure }),
+      ...(tolerated.length === 0 ? {} : { tolerated }),
+      ...(warned.length === 0 ? {} : { warnings: warned }),
+      ...(this.skipped === undefined ? {} : { skipped: this.skipped }),
+      ...(unreached === undefined ? {} : { unreached }),
+      ...(gaps.length === 0 ? {} : { gaps }),
+      ...(waived.length === 0 ? {} : { waived }),
+      ...(options.trace === true ? { trace: world.trace?.events ?? [] } : {}),
+      ...(world.coverage === null ? {} : { coverage: world.coverage.coverage.toJSON() }),
+      output: this.output,
+      golden: this.golden,
+      unshown: this.unshown(),
+      ...(warnings.length === 0 ? {} : { doubts: warnings }),
+      notes: [
+        ...world.notes,
+        ...this.hostNotes(),
+        ...(this.failure?.finding?.rule === 'operation-hangs' ? [] : openOperationNotes(world)),
+        ...(suggested ? [`${suggestionText(suggested)} --stage ${suggested.stage}`] : []),
+        ...noted.map((warning) => noteOf(warning, test)),
+      ],
+    };
+  }
+
+  /** A finding says which kind of host it may depend on. */
+  private hostNotes(): readonly string[] {
+    const { hostTraits } = this.state.world;
+    if (this.failure?.property === undefined || hostTraits.length === 0) return [];
+    return [`this run has these settings and host behaviours: ${hostTraits.join('; ')}`];
+  }
+
+  /** Ends the test well, unless a violation was expected. */
+  private end(): void {
+    this.hasEnded = true;
+    const unreported = firstUnreportedValue(this.state.test, this.state.world);
+    if (unreported !== undefined) return this.fail('failed', unreported.place, unreported.problem);
+    const expected = this.expectedViolation();
+    const { expectedViolation, file, variables } = this.state.test;
+    if (expected === null || expectedViolation === null || this.failure !== null) return;
+    const { name } = propertyOf(expected);
+    const statement = { span: expectedViolation.span, action: { kind: 'noConvergence' } } as const;
+    this.fail(
+      'failed',
+      { statement, file, variables },
+      {
+        evidence: 'outcome',
+        headline: 'Expected violation did not occur',
+        message: `${name} was not violated`,
+        expected: `a violation of ${name}`,
+        observed: 'no property was violated',
+      },
+    );
+  }
+
+  /** The property that must be violated for the test to pass; null if all must hold. */
+  private expectedViolation(): PropertyId | null {
+    const { test, options } = this.state;
+    if (test.expectedViolation === null || options.ignoreExpectedViolation === true) return null;
+    return findProperty(test.expectedViolation.name)?.id ?? null;
+  }
+
+  /** Keeps the first failure, with everything a report needs. */
+  private keep(
+    verdict: Verdict,
+    place: Place | null,
+    problem: Problem,
+    {
+      id,
+      property,
+      world = this.state.world,
+    }: {
+      readonly id?: PropertyId;
+      readonly property?: Failure['property'];
+      readonly world?: World | undefined;
+    } = {},
+  ): void {
+    if (this.failure !== null) return;
+    const { test, options } = this.state;
+    const { headline, story, message, expected, observed, difference, refusal, request } = problem;
+    const hints =
+      refusal === undefined || place === null ? [] : [this.operations.hintFor(refusal, place)];
+    const file = place?.file ?? test.file;
+    const span = problem.span ?? place?.statement.span ?? test.clusterSpan;
+    this.verdict = verdict;
+    const statement = this.textOf(span, { file });
+    const stacks = world.trace?.stacks.ofViolation(problem.node) ?? [];
+    const hasPassed = !this.unreached && !this.state.world.warnings.some(isOfClaim);
+    this.failure = {
+      ...classify({ verdict, id, problem, file, span, statement }, test, world.tolerated),
+      file,
+      span,
+      statement,
+      ...(this.isRecovering && hasPassed && place === null && { inFinalCheck: true }),
+      ...(headline === undefined ? {} : { headline }),
+      ...(story === undefined ? {} : { story }),
+      message,
+      expected,
+      observed,
+      ...explained(problem, hints, world),
+      ...(refusal === undefined ? {} : { refusal }),
+      state: stateRows(world),
+      ...(property === undefined ? {} : { property }),
+      ...(difference === undefined ? {} : { difference }),
+      ...(request === undefined ? {} : { request }),
+      ...(problem.panic && { panic: problem.panic }),
+      ...(stacks.length > 0 && { stacks }),
+      ...(problem.reportedAt && { reportedAt: problem.reportedAt }),
+      events: options.trace === true ? [...(world.trace?.events ?? [])] : [],
+    };
+    const suggested = suggestedStage(world, this.failure);
+    if (suggested !== undefined) this.failure = { ...this.failure, suggestedStage: suggested };
+  }
+
+  /** The statement of the request that a violation is about. */
+  private placeOfRequest({ request }: Violation): Place | undefined {
+    if (request === undefined) return undefined;
+    for (let known = this.lastRequest; known !== null; known = known.before) {
+      const isSame = known.client === request.client && known.sequence === request.sequence;
+      if (isSame) return known.place;
+    }
+    return undefined;
+  }
+
+  /** A line of a file, without the space around its text. */
+  private spanOfLine(file: string, line: number): Span {
+    const text = (this.state.test.sources.get(file) ?? '').split(/\r\n|\n|\r/)[line - 1] ?? '';
+    const column = text.length - text.trimStart().length + 1;
+    const endColumn = Math.max(column + 1, text.trimEnd().length + 1);
+    return { line, column, endLine: line, endColumn };
+  }
+
+  /** Lines of `show`s with golden lines that a failing test did not reach. */
+  private unshown(): readonly number[] {
+    if (this.failure === null || this.failure.difference !== undefined) return [];
+    const shown = new Set(this.output.map(({ line }) => line));
+    return goldenShows(this.state.test).filter((line) => !shown.has(line));
+  }
+}

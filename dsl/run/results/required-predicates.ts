@@ -1,0 +1,23 @@
+// What a test says that it expects, so that no warning tells its author the same.
+
+import type { Condition, Predicate } from '../../syntax/ast.ts';
+import { reachable } from '../../syntax/each-statement.ts';
+import type { TestCase } from '../../syntax/test-case.ts';
+
+const required = new WeakMap<TestCase, readonly Predicate[]>();
+
+/** The predicates about clients, events and properties that the checks and waits of a test want to be true. */
+export function requiredPredicates(test: TestCase): readonly Predicate[] {
+  const affirmed = (condition: Condition): readonly Predicate[] => {
+    if ('terms' in condition) return condition.terms.flatMap(affirmed);
+    const { kind } = condition;
+    return kind === 'client' || kind === 'event' || kind === 'compare' ? [condition] : [];
+  };
+  const predicates =
+    required.get(test) ??
+    reachable(test.statements, test.define).flatMap(({ action }) =>
+      action.kind === 'check' || 'within' in action ? affirmed(action.condition) : [],
+    );
+  required.set(test, predicates);
+  return predicates;
+}

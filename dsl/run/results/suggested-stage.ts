@@ -1,0 +1,64 @@
+// Whether a failure looks like that of a Raft that is not finished: it never accepts a write, or never stores.
+
+import {
+  electionsSuggestion,
+  findRule,
+  isBeyond,
+  isOfStub,
+  isReported,
+  type StageSuggestion,
+  topicOfRule,
+  type World,
+} from '../../../sim/index.ts';
+import type { Failure } from './result.ts';
+
+/** Undefined for the built-in Raft, and if the run has shown that the Raft is further. */
+export function suggestedStage(world: World, failure: Failure): StageSuggestion | undefined {
+  const { about, library } = world.raft;
+  if (library === undefined) return undefined;
+  if (!isBeyond(about, 'clients') && neverWrites(world, failure))
+    return electionsSuggestion(isReported(about, 'status'));
+  if (isBeyond(about, 'durability') || !needsDisk(world, failure)) return undefined;
+  const observed = isReported(about, 'writes')
+    ? world.nodes.every(({ disk }) => disk.term === 0) && 'no node has ever stored a term'
+    : world.nodes.every(({ disk }) => disk.state === undefined) &&
+      'no node has ever stored anything';
+  const isWriting = world.nodes.some(({ disk }) => disk.pending.length > 0 || disk.wiped);
+  // Before its first election, even a complete Raft may have stored nothing.
+  const hasBegun =
+    (world.checks.commands?.all.length ?? 0) > 0 ||
+    world.nodes.some(({ core, termAtCrash }) => (core?.currentTerm ?? 0) + termAtCrash > 0);
+  return observed && hasBegun && !isWriting ? { stage: 'replication', observed } : undefined;
+}
+
+function neverWrites(world: World, failure: Failure): boolean {
+  const { checks, clients, network, nodes, now, raft } = world;
+  const leader = world.leader();
+  if (clients.size === 0 || (leader === undefined && isReported(raft.about, 'status')))
+    return false;
+  const hasCommand =
+    checks.commands === null
+      ? nodes.some(({ disk }) => disk.lastIndex > 0)
+      : checks.commands.all.length > 0;
+  if (hasCommand) return false;
+  const rule = failure.finding?.rule;
+  if (rule === 'no-write' || failure.refusal === 'refused') return true;
+  if (rule === 'crash') return isOfStub(`${failure.message} ${failure.observed}`);
+  if (leader === undefined) return false;
+  // A line has timed out, although nothing was in the way.
+  const calmTicks = now - Math.max(world.lastFaultAt, leader.roleSince);
+  return (
+    failure.property === undefined &&
+    network.rules.length === 0 &&
+    calmTicks > leader.options.electionTimeoutTicksMax &&
+    nodes.every(({ isLive, core }) => isLive && core?.leaderId === leader.id) &&
+    [...clients.values()].some(({ outstanding }) => outstanding !== null)
+  );
+}
+
+/** Whether a node has restarted, or the failure is about what it should have stored. */
+function needsDisk({ nodes }: World, { finding }: Failure): boolean {
+  if (nodes.some(({ incarnation }) => incarnation > 1)) return true;
+  const rule = findRule(finding?.rule);
+  return rule !== undefined && topicOfRule(rule) === 'durability';
+}

@@ -1,0 +1,139 @@
+// What an adapter reports of its library, and which faults the library is made to bear.
+
+import type { Edition } from '../edition.ts';
+import { type Capability, type Implementation, Unsupported } from './implementation.ts';
+
+/** What an adapter can report beyond a black box. `messages` and `writes` each need `status`. */
+export const REPORTS = ['status', 'messages', 'writes'] as const;
+
+export type Report = (typeof REPORTS)[number];
+
+export function isReported({ reports }: Pick<Implementation, 'reports'>, report: Report): boolean {
+  return reports?.has(report) ?? true;
+}
+
+/** The term of a command whose entry is not reported. No leader has it. Its index counts only commands. */
+export const UNREPORTED_TERM = 0;
+
+/** The reports that an adapter leaves out, in the order in which it can add them. */
+export function missingReports(about: Implementation): readonly Report[] {
+  return REPORTS.filter((report) => !isReported(about, report));
+}
+
+/** The reports that an adapter can add next. */
+export function nextSteps(about: Implementation): readonly Report[] {
+  return isReported(about, 'status') ? missingReports(about) : ['status'];
+}
+
+/** An implementation as it would be with one more report, and no other change of its adapter. */
+export function withReport(about: Implementation, report: Report): Implementation {
+  const can = new Set<Capability>(about.can);
+  if (report === 'writes') can.add('given-logs');
+  return { ...about, can, reports: new Set([...(about.reports ?? REPORTS), report]) };
+}
+
+/** Whether an adapter leaves out any report. */
+export function reportsLess({ reports }: Implementation): boolean {
+  return reports !== undefined && reports.size < REPORTS.length;
+}
+
+/** Whether a read is proposed like a command, and answered when that is applied. */
+export function readsThroughLog(about: Implementation, edition: Edition): boolean {
+  if (about.can.has('reads')) return false;
+  // No run of an older edition has a stage.
+  if (edition.fallsBackToLogReads === true || about.stage !== undefined) return true;
+  return !isReported(about, 'writes');
+}
+
+/** What each report shows, as it reads in "does not report …". */
+export const REPORT_TEXTS: Readonly<Record<Report, string>> = {
+  status: 'roles and terms',
+  messages: 'what messages say',
+  writes: 'logs and what is stored',
+};
+
+/** The capabilities that make no sense without a report. */
+const CAPABILITIES_WITH: Readonly<Record<Report, readonly Capability[]>> = {
+  status: [
+    'campaign',
+    'timeouts',
+    'transfer',
+    'forced-campaigns',
+    'step-down',
+    'forget-leader',
+    'exact-leader',
+    'aborted-transfers',
+    'steady-quorum-checks',
+  ],
+  messages: [],
+  writes: [
+    'changes',
+    'joint-consensus',
+    'learners',
+    'explicit-joint',
+    'snapshots',
+    'exact-snapshots',
+    'progress',
+    'given-logs',
+    'slow-apply',
+    'durable-state-machine',
+    'stalled-disks',
+    'probing-heartbeats',
+    'prompt-answers',
+  ],
+};
+
+/** What an adapter must report before it can have a capability, if anything. */
+export function reportFor(capability: string): Report | undefined {
+  return REPORTS.find((report) => CAPABILITIES_WITH[report].includes(capability as Capability));
+}
+
+/** Faults that a library may declare to be outside its model. */
+export const EXCLUDABLE_FAULTS = {
+  reordering: 'a link delivers messages out of order',
+  duplication: 'a link delivers a message twice',
+  'mixed-options': 'nodes of one cluster have different options',
+  'disk-faults': 'a disk or a state machine is slow, fails or loses data',
+  'timing-faults': 'a node pauses, a clock drifts, or the usual latency is changed',
+  crashes: 'a node crashes',
+  clients: 'a client sends a request',
+} as const;
+
+export type ExcludableFault = keyof typeof EXCLUDABLE_FAULTS;
+
+/** It limits what random runs and the suite do, and never the rules. */
+export interface FaultModel {
+  readonly excludes?: readonly ExcludableFault[];
+  /** The numbers of voters with which a cluster may start. Default: all. */
+  readonly clusterSizes?: readonly number[];
+  /** The shortest election timeout with which the library works if a message takes one tick. */
+  readonly electionTimeoutTicksMin?: number;
+}
+
+/** A way in which a test can leave a model. */
+export type Departure = ExcludableFault | 'cluster-size' | 'short-timeout';
+
+/** Whether a library's model rules something out. `voters`: how many the cluster starts with. */
+export function isOutside({ model }: Implementation, departure: Departure, voters = 0): boolean {
+  if (departure === 'cluster-size') return model?.clusterSizes?.includes(voters) === false;
+  if (departure === 'short-timeout') return model?.electionTimeoutTicksMin !== undefined;
+  return model?.excludes?.includes(departure) === true;
+}
+
+/** `a link delivers a message twice`. */
+export function departureText({ model }: Implementation, departure: Departure): string {
+  if (departure === 'short-timeout')
+    return `an election timeout is shorter than ${model?.electionTimeoutTicksMin ?? 0} ticks`;
+  if (departure !== 'cluster-size') return EXCLUDABLE_FAULTS[departure];
+  return `the number of voters at the start is not ${(model?.clusterSizes ?? []).join(' or ')}`;
+}
+
+/** A test that must stay within the library's model is about to leave it. Ends the test as skipped. */
+export class OutsideModel extends Unsupported {
+  readonly departure: Departure;
+
+  constructor(about: Implementation, departure: Departure) {
+    super(`its model rules out that ${departureText(about, departure)}`);
+    this.departure = departure;
+  }
+}

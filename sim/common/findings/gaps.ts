@@ -1,0 +1,231 @@
+// What a run did not test. A run that passes says nothing about its gaps, so every report counts them.
+
+import {
+  CAPABILITIES,
+  type Capability,
+  type Implementation,
+  lacking,
+  Unsupported,
+} from '../declared/implementation.ts';
+import { OutsideModel, reportFor } from '../declared/model.ts';
+import { PROPERTIES, type Property, type PropertyId, propertyOf } from './properties.ts';
+import { isReported, type Report, REPORT_TEXTS, REPORTS } from '../declared/model.ts';
+import { isStageLack, stageGap, stageLack, topicOfCapability } from '../declared/stage.ts';
+
+/** Something that a run did not test. */
+export interface Gap {
+  /**
+   * `skipped`: the implementation cannot do it. `excused`: no correct implementation could have done
+   * better. `unchecked`: a check was off, or could not see enough.
+   */
+  readonly kind: 'skipped' | 'excused' | 'unchecked';
+  /** What and why, such as `convergence/no-majority`. It never changes, and occurs once in a run. */
+  readonly code: string;
+  /** The code in words. */
+  readonly text: string;
+  /** The circumstances in this run, the first time. */
+  readonly detail?: string;
+}
+
+/**
+ * Why a check may demand nothing. An excuse is valid only if no correct implementation could have
+ * done better with the same design, faults and options.
+ */
+export const EXCUSES = {
+  'no-majority': 'a majority of the committed configuration is gone',
+  'no-known-majority':
+    'a majority of the earlier configuration is gone, and no running node knows that a later one is committed',
+  'open-change':
+    'voters are gone during a membership change, and the voting rules let no other node win',
+  'damaged-leader': 'an entry is damaged in the memory of the leader',
+  'removed-disturber': 'a former voter campaigns without pre-vote',
+  'slow-messages': 'messages and writes are too slow for the election timeout',
+  'equal-timeouts':
+    'election timeouts vary too little to decide an election, or keep every possible winner behind in terms',
+  'short-terms': '`maxLeaderTicks` leaves a leader too little time',
+  'lost-data': 'one of the nodes has lost its data, or is not part of the cluster',
+  'no-intact-majority':
+    'too few nodes are intact for a majority of every configuration that may count',
+  'no-source': 'a read-only peer has no intact source within reach',
+  recovery: 'an operator restarted survivors as a new cluster',
+  'broken-lease': 'the test broke the clock or timer assumptions of leases',
+} as const;
+
+/** Why a check did not look, although an implementation could have failed it. */
+export const OMISSIONS = {
+  'turned-off': 'the test turned it off',
+  'leader-changed': 'the leader changed during the final reads',
+  'still-busy': 'the cluster was still committing or electing when the check ended',
+  'no-model': 'the check has no model of these requests',
+  'too-long': 'the search would take too long',
+  'unseen-wait': 'the node may have been waiting for a message that was lost or late',
+  'not-promised': 'the implementation does not promise it',
+  'unknown-leader':
+    'a leader without a no-op may need a new write, and the adapter does not report which node leads',
+  abandoned: '`explore` abandoned scenarios that never settled, or whose failure did not repeat',
+  'left-to-host': 'the library leaves that to its host',
+} as const;
+
+export type GapReason = keyof typeof EXCUSES | keyof typeof OMISSIONS;
+
+/** Parts of properties that can be left out on their own. */
+const PARTS = {
+  'recover-alone': 'recovery of a majority alone',
+  'catch-up': 'catching up in an idle cluster',
+  explore: 'a part of the scope of `explore`',
+  'final-reads': 'reads after the recovery',
+  'waiting-clients': 'writes that still waited after the recovery',
+  'read-only-peers': 'recovery of read-only peers',
+  'lease-reads': 'some lease reads',
+  'slow-commits': 'some slow commits',
+  'slow-answers': 'some unanswered requests',
+  'full-disk': 'stepping down with a full disk',
+  'removed-leader': 'stepping down after a removal',
+} as const;
+
+export type GapPart = keyof typeof PARTS;
+
+export type GapSubject = PropertyId | GapPart;
+
+/** A reason with its circumstances. */
+export interface Excuse {
+  readonly code: keyof typeof EXCUSES;
+  readonly detail: string;
+}
+
+export function excuseOf(code: Excuse['code'], detail: string | undefined): Excuse | undefined {
+  return detail === undefined ? undefined : { code, detail };
+}
+
+export const GAP_REASONS = { ...EXCUSES, ...OMISSIONS };
+
+/** That a property, or a part of one, was not checked. */
+export function checkGap(subject: GapSubject, reason: GapReason, detail?: string): Gap {
+  const name = isPart(subject) ? PARTS[subject] : propertyOf(subject).name;
+  return {
+    kind: reason in EXCUSES ? 'excused' : 'unchecked',
+    code: `${subject}/${reason}`,
+    text: `${name}: ${GAP_REASONS[reason]}`,
+    ...(detail === undefined ? {} : { detail }),
+  };
+}
+
+function isPart(subject: GapSubject): subject is GapPart {
+  return subject in PARTS;
+}
+
+/** Something that an implementation cannot do: a stable code, and a sentence that starts with "it". */
+export interface Lack {
+  readonly code: string;
+  readonly reason: string;
+  /** The same for every lack with this code, if `reason` is not. */
+  readonly general?: string;
+}
+
+/** Something that an implementation must be able to do, or that its adapter must report. */
+export type Requirement = Capability | Report;
+
+/** The first of `needs` that an implementation cannot do, or that its adapter does not report. */
+export function lackOf(needs: readonly Requirement[], about: Implementation): Lack | undefined {
+  if (about.stage !== undefined) {
+    const later = needs.map((need) => stageLack(about, topicOfCapability(need))).find(Boolean);
+    if (later !== undefined) return later;
+  }
+  const missing = needs.find(
+    (need) => !(isReport(need) ? isReported(about, need) : about.can.has(need)),
+  );
+  if (missing === undefined) return undefined;
+  if (isReport(missing)) return reportLack(missing, about);
+  // The library may well be able to, but its adapter cannot say so yet.
+  const report = reportFor(missing);
+  if (report !== undefined && !isReported(about, report)) return reportLack(report, about);
+  return { code: `needs-${missing}`, reason: `it cannot ${CAPABILITIES[missing]}` };
+}
+
+function reportLack(report: Report, about: Implementation): Lack {
+  const first = report === 'status' || isReported(about, 'status') ? '' : '`status` and ';
+  return {
+    code: `needs-${report}`,
+    reason: `its adapter does not report ${REPORT_TEXTS[report]}: add ${first}\`${report}\` to \`reports\` in \`hello\``,
+  };
+}
+
+function isReport(need: string): need is Report {
+  return REPORTS.includes(need as Report);
+}
+
+/**
+ * A call or a tick was left halfway, so the world is in no state that a cluster could have. Any other `Unsupported` only
+ * says that one statement cannot run.
+ */
+export class CannotContinue extends Unsupported {
+  readonly lack: Lack;
+
+  constructor(lack: Lack) {
+    super(lack.reason);
+    this.lack = lack;
+  }
+}
+
+/** What an implementation turned out to lack while it ran. */
+export function lackIn(error: Unsupported): Lack {
+  if (error instanceof CannotContinue) return error.lack;
+  const { message: reason, capability, report } = error;
+  if (report !== undefined) return { code: `needs-${report}`, reason };
+  if (error instanceof OutsideModel) return { code: `model-${error.departure}`, reason };
+  if (capability !== undefined) return { code: `needs-${capability}`, reason };
+  return { code: 'refused', reason, general: 'it refused to do what was asked' };
+}
+
+/** Errors: throws `Unsupported` unless the adapter reports this. For what only a run can tell. */
+export function requireReport(about: Implementation, report: Report): void {
+  const lack = lackOf([report], about);
+  if (lack !== undefined) throw Object.assign(new Unsupported(lack.reason), { report });
+}
+
+/** That a whole test, some of its statements or some of its options were left out. */
+export function skipGap(subject: 'test' | 'statements' | 'options', lack: Lack): Gap {
+  const { code, reason, general = reason } = lack;
+  const gap = {
+    kind: 'skipped',
+    code: `${subject}/${code}`,
+    text: `${subject}: ${general}`,
+  } as const;
+  return general === reason ? gap : { ...gap, detail: reason };
+}
+
+/** What random runs leave out because of a library's model; undefined if nothing. */
+export function modelGap({ model = {} }: Implementation): Gap | undefined {
+  const { excludes = [], clusterSizes, electionTimeoutTicksMin: least } = model;
+  const sizes = clusterSizes ? [`cluster sizes other than ${clusterSizes.join(' or ')}`] : [];
+  const timeouts = least === undefined ? [] : [`election timeouts below ${least} message delays`];
+  const left = [...new Set(excludes), ...sizes, ...timeouts];
+  if (left.length === 0) return undefined;
+  const text = `faults outside the library’s model: ${left.join(', ')}`;
+  return { kind: 'skipped', code: 'faults/outside-model', text };
+}
+
+/** The properties that cannot be checked on an implementation. */
+export function uncheckedOn(about: Implementation): readonly Property[] {
+  return PROPERTIES.filter(({ needs }) => lacking(needs, about) !== undefined);
+}
+
+/** All gaps of a run: those that every run on its implementation has, then those that it `met`. */
+export function gapsOf(about: Implementation, met: readonly Gap[]): readonly Gap[] {
+  const always = PROPERTIES.flatMap(({ id, name, needs }): Gap[] => {
+    const lack = lackOf(needs, about);
+    // One gap counts all rules that need another report, and one all that a stage leaves out.
+    if (lack === undefined || isStageLack(lack) || isReport(lack.code.slice('needs-'.length)))
+      return [];
+    return [{ kind: 'unchecked', code: `${id}/${lack.code}`, text: `${name}: ${lack.reason}` }];
+  });
+  const ofStage = about.stage === undefined ? [] : [stageGap(about.stage)];
+  const ofSyncs = about.unseenSyncs === undefined ? [] : [durabilityGap(about.unseenSyncs)];
+  const all = [...ofStage, ...ofSyncs, ...always, ...met];
+  return all.filter(({ code }, offset) => all.findIndex((gap) => gap.code === code) === offset);
+}
+
+function durabilityGap(unseenSyncs: string): Gap {
+  const text = `durability: the adapter cannot see the syncs of ${unseenSyncs}`;
+  return { kind: 'unchecked', code: 'durability/unseen-syncs', text };
+}
