@@ -117,7 +117,7 @@ export class Recovery {
 
 /** Learners that have the whole log and were to be promoted, but are not voters yet. */
 function stagedMembers({ core: { role, configuration, log } }: RunningServer): readonly NodeId[] {
-  // A promotion is a change of the members, so it waits until an operator ends the joint ones.
+  // A promotion is a membership change, so it waits until an operator ends the joint configuration.
   if (role.kind !== 'leader' || configuration.staysJoint === true) return [];
   return configuration.staged.filter((id) => role.matchIndex[id] === log.lastIndex);
 }
