@@ -28,7 +28,8 @@ export const campaign = statement({
       // An implementation may act only when its write is complete.
       const isKnown =
         world.raft.about.can.has('concurrent-writes') || server.disk.pending.length === 0;
-      if (isKnown && !world.halted && world.edition.failsOnRefusal) ignored ??= ignoredBy(server);
+      if (isKnown && !world.halted && world.edition.failsOnIgnoredCampaign)
+        ignored ??= ignoredBy(server);
       return true;
     };
     return instruct(nodes, run, 'runs and does not lead', start, () => 'leads-already') ?? ignored;

@@ -76,7 +76,7 @@ export const partition = statement({
     const last = members.at(-1)?.filter((id) => id !== LATER) ?? [];
     const isOutside = ({ id, condition }: Server): boolean =>
       !last.includes(id) && (condition !== 'absent' || members.length > 1);
-    if (run.world.nodes.some(isOutside) || !run.world.edition.failsOnRefusal) return undefined;
+    if (run.world.nodes.some(isOutside) || !run.world.edition.failsOnMissingLink) return undefined;
     const half = Math.trunc(last.length / 2);
     const example = `partition ${last.slice(0, half).join(' ')} | ${last.slice(half).join(' ')}`;
     return {

@@ -114,16 +114,21 @@ export function storageErrors(context: Context): Step {
   const id = victim(context);
   if (id === null || accesses.length === 0) return false;
   const access = dice.pick(accesses);
-  if (!tuningOf(world).variesDiskErrors) return `disk ${id} fails next ${access}`;
-  return diskError(context, id, access);
+  const percents = tuningOf(world).diskErrorPercents;
+  return percents ? diskError(context, id, access, percents) : `disk ${id} fails next ${access}`;
 }
 
 /** A disk that fails is often slow first, so that more work piles up behind the error. */
-function diskError({ dice, world }: Context, id: NodeId, access: 'write' | 'read'): Step {
+function diskError(
+  { dice, world }: Context,
+  id: NodeId,
+  access: 'write' | 'read',
+  percents = { slow: 70, stored: 30 },
+): Step {
   const mayStore = access === 'write' && drawable(world).can.has('late-write-errors');
   return [
-    dice.chance(70) && `disk ${id} slow ${dice.between(2, 8)} for 30`,
-    `disk ${id} fails next ${access}${mayStore && dice.chance(30) ? ' after storing it' : ''}`,
+    dice.chance(percents.slow) && `disk ${id} slow ${dice.between(2, 8)} for 30`,
+    `disk ${id} fails next ${access}${mayStore && dice.chance(percents.stored) ? ' after storing it' : ''}`,
   ];
 }
 

@@ -15,7 +15,7 @@ export function avoidsInvalidRequests(
   words: readonly string[],
   world: World,
 ): boolean {
-  if (!world.edition.avoidsRefusedRequests || words.includes('bad-requests')) return false;
+  if (words.includes('bad-requests')) return false;
   const percent = tuningOf(world).invalidRequestsPercent;
   return !streamsOf(seed, 'profile')('invalid requests').chance(percent);
 }

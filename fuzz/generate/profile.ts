@@ -86,7 +86,7 @@ export function drawProfile(
   about?: Implementation,
 ): Profile {
   const dice = streamsOf(seed, 'profile');
-  const { extraFaultPercents, freshStartPercents } = TUNINGS[edition.name];
+  const { overlapPercents, extraFaultPercents, freshStartPercents } = TUNINGS[edition.name];
   const isQuiet = dice('quiet').chance(30);
   const pace = currentName(overrides.pace) ?? drawPace(seed);
   // A backlog makes the log long, which would slow down every later snapshot and copy of a long
@@ -105,7 +105,7 @@ export function drawProfile(
     // A run that injects no faults repairs none either, so faults set by the scenario stay in
     // place.
     repairPercent: hasFaults ? dice('repair').pick([5, 10, 20, 30]) : 0,
-    ...(edition.overlapsFaults === true && { overlapPercent: dice('overlap').pick([0, 0, 5, 15]) }),
+    overlapPercent: dice('overlap').pick(overlapPercents),
     extraFaultPercent: dice('extra faults').pick(extraFaultPercents),
     ...(freshStartPercents && { freshStartPercent: dice('fresh start').pick(freshStartPercents) }),
     clients: overrides.clients ?? dice('clients').between(1, 4),
@@ -131,11 +131,12 @@ function drawFaults(
   // Some runs have almost every kind, others almost none.
   const width = dice('width').pick([30, 60, 100, 100, 160]);
   const kinds = dice('faults');
-  // The hardest bugs need a sequence of faults, and single faults mostly disturb it.
-  const emphasis = edition.favoursSequences ? dice('emphasis').pick([1, 4, 8, 16, 32]) : 1;
+  const { sequenceFactors, likelihoodFactors } = TUNINGS[edition.name];
+  // The hardest bugs need a sequence of faults, and single faults mostly disturb a sequence.
+  const emphasis = dice('emphasis').pick(sequenceFactors);
   return FAULT_KINDS.flatMap((kind, place) => {
-    const isDoubled = TUNINGS[edition.name].doubledFaults.includes(kind.name);
-    const likelihood = Math.min(95, Math.trunc((kind.likelihood * width) / (isDoubled ? 50 : 100)));
+    const scale = width * (likelihoodFactors[kind.name] ?? 1);
+    const likelihood = Math.min(95, Math.trunc((kind.likelihood * scale) / 100));
     const isDrawn =
       kinds.at(place).chance(likelihood) &&
       families.has(kind.family) &&

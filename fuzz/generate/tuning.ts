@@ -22,13 +22,19 @@ const TUNING_0_5 = {
   learnersPercent: 12,
   smallBatchesPercent: 25,
   smallBatchSizes: [1, 2, 3],
-  /** The runs that keep their invalid requests despite `avoidsRefusedRequests`. */
-  invalidRequestsPercent: 10,
-  /** A run picks one value from each of these two lists for its `Profile`. */
+  durablePercent: 0,
+  /** How often each of a library's own settings is drawn. */
+  ownSettingPercent: 0,
+  /** The runs that make requests which a library must reject, such as removing the last voter. */
+  invalidRequestsPercent: 100,
+  /** A run multiplies the weights of all sequences of faults by one of these factors. */
+  sequenceFactors: [1],
+  /** A run picks one value from each of these three lists for its `Profile`. */
+  overlapPercents: [0],
   extraFaultPercents: [0],
   freshStartPercents: null as readonly number[] | null,
-  /** The kinds of faults that are in twice as many runs as their records say. */
-  doubledFaults: [] as readonly RandomFault[],
+  /** The kinds of faults that are in so many times more runs than their records say. */
+  likelihoodFactors: {} as Partial<Record<RandomFault, number>>,
 
   // How often a fault takes one of its optional steps. The fault's function explains the step.
   likelyWinnerPercent: NEVER,
@@ -41,11 +47,11 @@ const TUNING_0_5 = {
   oldLeaderPercents: { catchesUp: 75, leadsAgain: 80, changesAgain: NEVER },
   idleAbsencePercents: { withSpareVoter: 35, without: 35 },
   missedLeadersMin: 1,
+  noSpareVoter: { cutsOldLeader: true, firstAheadPercent: 75, laterAheadPercent: 30 },
+  diskErrorPercents: null as { slow: number; stored: number } | null,
 
   /** The leader's copy of the entries that a follower has missed can be damaged. */
   damagesMissedEntries: false,
-  /** A storage error can follow slow writes, and can come after the data is stored. */
-  variesDiskErrors: false,
   /** A follower can compact before its acknowledgements are lost, and not only afterwards. */
   variesCompactionOrder: false,
   /** A fault for a follower avoids removed nodes. */
@@ -62,13 +68,13 @@ const TUNING_0_5 = {
   steersElections: false,
   /** A node that is to need a snapshot misses more entries than a library keeps. */
   outrunsKeptEntries: false,
-  /** A long absence is planned around the voters that a change of leaders needs. */
+  /** A long absence takes only the voters that a change of leaders can spare. */
   countsSpareVoters: false,
   /** After an absence from an idle cluster, a majority with the absent node must recover. */
   checksIdleRecovery: false,
   /** A sequence checks a majority's recovery only while a copy of the cluster is cheap. */
   limitsCopies: false,
-  /** A sole voter gets a write before its crash, and a read right after its restart. */
+  /** Right after its restart, a sole voter must answer a read of its last write. */
   readsFromSoleVoters: false,
   /** A run can end with a restart of all nodes. */
   hasColdStarts: false,
@@ -76,9 +82,22 @@ const TUNING_0_5 = {
 
 export type Tuning = Readonly<typeof TUNING_0_5>;
 
-const TUNING_0_6: Tuning = { ...TUNING_0_5, peerChainPercent: 50, damagesMissedEntries: true };
+const TUNING_0_6: Tuning = {
+  ...TUNING_0_5,
+  durablePercent: 25,
+  ownSettingPercent: 60,
+  sequenceFactors: [1, 4, 8, 16, 32],
+  peerChainPercent: 50,
+  damagesMissedEntries: true,
+};
 
-const TUNING_0_8: Tuning = { ...TUNING_0_6, variesCompactionOrder: true, variesDiskErrors: true };
+const TUNING_0_8: Tuning = {
+  ...TUNING_0_6,
+  invalidRequestsPercent: 10,
+  overlapPercents: [0, 0, 5, 15],
+  diskErrorPercents: { slow: 70, stored: 30 },
+  variesCompactionOrder: true,
+};
 
 const TUNING_0_9: Tuning = {
   ...TUNING_0_8,
@@ -95,15 +114,15 @@ const TUNING_0_9: Tuning = {
   extraFaultPercents: [0, 0, 20, 50, 100],
   freshStartPercents: [0, 40, 80, 80, 100],
   // No newer kind does the work of these kinds.
-  doubledFaults: [
-    'sole-voters',
-    'snapshot-errors',
-    'errors-under-load',
-    'lost-acknowledgements',
-    'disturbed-transfers',
-    'rings',
-    'lost-entries',
-  ],
+  likelihoodFactors: {
+    'sole-voters': 2,
+    'snapshot-errors': 2,
+    'errors-under-load': 2,
+    'lost-acknowledgements': 2,
+    'disturbed-transfers': 2,
+    rings: 2,
+    'lost-entries': 2,
+  },
   likelyWinnerPercent: 80,
   transferBackPercent: 50,
   outrunFollowerPercent: 60,
@@ -114,6 +133,8 @@ const TUNING_0_9: Tuning = {
   // Logs can diverge only if there is a spare voter, so smaller clusters mostly stay idle.
   idleAbsencePercents: { withSpareVoter: 10, without: 75 },
   missedLeadersMin: 2,
+  // Each leader has to vote for the next leader, so only the last can be ahead of the others.
+  noSpareVoter: { cutsOldLeader: false, firstAheadPercent: 0, laterAheadPercent: 0 },
   prefersMembers: true,
   avoidsRemovedIds: true,
   avoidsUnusedMessages: true,

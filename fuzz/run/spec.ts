@@ -79,7 +79,6 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const dice = streamsOf(seed, 'cluster');
   const pace = overrides.pace ?? drawPace(seed);
   const switches = EDITIONS[edition ?? DEFAULT_EDITION];
-  const { fitsClusters, variesHosts } = switches;
   const tuning = TUNINGS[switches.name];
   const size = overrides.nodes ?? drawFrom(dice('nodes'), sizesFor(about, tuning.voters));
   const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
@@ -88,7 +87,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const delays = about?.model?.electionTimeoutTicksMin ?? 0;
   const timing = excludes('timing-faults')
     ? { ...USUAL_TIMING, shortest: delays }
-    : drawTiming(dice, isFixed && fitsClusters, excludes('disk-faults'), delays);
+    : drawTiming(dice, isFixed && switches.fitsTimeouts === true, excludes('disk-faults'), delays);
   const options = [
     ...learnersOption(
       dice,
@@ -99,7 +98,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     ...sizeOptions(dice, tuning),
     ...(excludes('crashes') || excludes('clients') ? [] : logsOption(dice, profile, size)),
     ...timing.options,
-    ...(variesHosts ? hostOptions(dice, asOfEdition(staged, switches)) : []),
+    ...hostOptions(dice, asOfEdition(staged, switches), tuning),
   ];
   const lines = [
     ...(edition === undefined ? [] : [`edition ${edition}`]),
@@ -184,13 +183,15 @@ function sizeOptions(dice: Streams, tuning: Tuning): string[] {
 }
 
 /** A durable state machine, and other values for some of the library's own settings. */
-function hostOptions(dice: Streams, about: Implementation): string[] {
+function hostOptions(dice: Streams, about: Implementation, tuning: Tuning): string[] {
   const chosen = (about.settings ?? []).flatMap((setting) => {
     const own = dice(`setting ${setting.name}`);
-    const value = own.chance(60) ? drawSettingValue(own, setting) : setting.usual;
+    const value = own.chance(tuning.ownSettingPercent)
+      ? drawSettingValue(own, setting)
+      : setting.usual;
     return value === setting.usual ? [] : `setting ${setting.name} ${value}`;
   });
-  const isDurable = dice('durable').chance(25) && !isBeyond(about, 'restarts');
+  const isDurable = dice('durable').chance(tuning.durablePercent) && !isBeyond(about, 'restarts');
   return isDurable ? ['durable state machine', ...chosen] : chosen;
 }
 

@@ -5,44 +5,46 @@
 
 export type EditionName = '0.1' | '0.5' | '0.6' | '0.7' | '0.8' | '0.9' | '1.0';
 
-/** The switches of an edition. Programs can pass one in a `Boot`, so the switches after 0.7 are optional. */
+/** The switches of an edition. Programs can pass one in a `Boot`, so a new switch is optional, and none is removed. */
 export interface Edition {
   readonly name: EditionName;
-  /** A test fails if an operation is refused, or if a line about the network names no link. */
+  /** A test fails if an operation is refused. */
   readonly failsOnRefusal: boolean;
+  /** A test fails if a line about the network names no link. */
+  readonly failsOnMissingLink?: boolean;
+  /** A test fails if a node ignores `campaign`. */
+  readonly failsOnIgnoredCampaign?: boolean;
   /** After `recover`, an old member stops for good as soon as it meets a recovered node. */
   readonly fencesOnContact: boolean;
   /** The majority that must recover alone avoids nodes without pre-vote or with an open change. */
   readonly prefersSettledQuorums: boolean;
-  /**
-   * A random run starts without learners if there can be none, instead of being skipped. It keeps its
-   * shortest election timeout if only the longest cannot be chosen.
-   */
+  /** A random run starts without learners if there can be none, instead of being skipped. */
   readonly fitsClusters: boolean;
+  /** If a library chooses its longest election timeout itself, a random run still sets the shortest. */
+  readonly fitsTimeouts?: boolean;
   /** A host that must stop a removed leader does so before it confirms another write. */
   readonly stopsRemovedLeadersAtOnce: boolean;
   /** `campaign` makes a node vote even while a lease counts on it, as `by force` does. */
   readonly campaignsBreakLeases: boolean;
   /** A test fails if a lease keeps the built-in Raft from forgetting its leader. Otherwise it gets a note. */
   readonly failsOnKeptLeader: boolean;
-  /**
-   * Behind version 1 of the protocol, a node that ignores a candidate has rejected it, and a leader
-   * that rejects a read during a write redirects the client.
-   */
+  /** Behind version 1 of the protocol, a node that ignores a candidate has rejected that candidate. */
   readonly guessesRejections: boolean;
+  /** Behind version 1 of the protocol, a leader that rejects a read during a write redirects the client. Default: `guessesRejections`. */
+  readonly guessesRedirects?: boolean;
   /** Sequences of random faults use `elect` if an implementation cannot be told to campaign. */
   readonly electsWithoutCampaigns: boolean;
   /** A `settle` that gives up is a violation. Otherwise, random runs and plans go on after it. */
   readonly stopsEndlessExchanges: boolean;
-  /** A random cluster can have host options: a durable state machine, and a library's own settings. */
+  /** Only for programs. The generator reads `durablePercent` and `ownSettingPercent`. */
   readonly variesHosts: boolean;
-  /** Most random runs choose sequences of faults far more often than single ones. */
+  /** Only for programs. The generator reads `sequenceFactors`. */
   readonly favoursSequences: boolean;
   /** In an action, `follower` is one follower. Otherwise it is all of them, like `followers`. */
   readonly singularsPickOne: boolean;
   /** `show state` calls a learner `learner`. Otherwise it is a `follower`. */
   readonly showsLearners: boolean;
-  /** A client follows no hint by which a node names itself, and few others in a row. */
+  /** The client library limits the redirects that a client follows. Otherwise the simulator does, much later. */
   readonly distrustsHints: boolean;
   /** `time out` and `nominate` fail if a voter does not ask for votes. Otherwise the test gets a note. */
   readonly failsOnIdleTimeout: boolean;
@@ -58,7 +60,7 @@ export interface Edition {
   readonly listsNameOwnTests?: boolean;
   /** A fuzz session groups its failures by `bugKeyOf`. Otherwise it groups them by their signature. */
   readonly groupsByRule?: boolean;
-  /** Random runs seldom make requests that a library must reject, such as removing the last voter. */
+  /** Only for programs. The generator reads `invalidRequestsPercent`. */
   readonly avoidsRefusedRequests?: boolean;
   /** An idle cluster that stays in a committed joint configuration fails. Otherwise it gets a warning. */
   readonly failsOnIdleJoint?: boolean;
@@ -74,12 +76,14 @@ export interface Edition {
   readonly hasHarshHosts?: boolean;
   /** Plain `shut down` is the library's own shutdown. Otherwise it is a crash. */
   readonly shutsDownCleanly?: boolean;
-  /** In random runs, another fault can begin while a sequence of faults waits. */
+  /** Only for programs. The generator reads `overlapPercents`. */
   readonly overlapsFaults?: boolean;
   /** `isolate`, `partition` and lasting faults on `all` also cover nodes that join later. */
   readonly coversLaterNodes?: boolean;
-  /** A storage error can be set on a stopped node, outlasts a crash, and can fire as the node starts. */
+  /** A storage error stays due while its node is stopped, so the error can fire as the node starts. */
   readonly failsStarts?: boolean;
+  /** A node of the built-in Raft whose start has failed counts as down. */
+  readonly marksFailedStarts?: boolean;
   /** `compact` without an index leaves `snapshot.keep` entries in the log. */
   readonly compactKeepsEntries?: boolean;
   /** A strict run fails on every fault that never took effect. Otherwise most of them only get a note. */
@@ -106,8 +110,10 @@ export interface Edition {
   readonly reportsDiscardedSnapshots?: boolean;
   /** The final check gives a node that is blocked by a write the time to store each missing entry by itself. */
   readonly awaitsBlockedWrites?: boolean;
-  /** The final check waits for logs that catch up without a commit, and for a queue of commands that shrinks. */
+  /** The final check waits for logs that catch up without a commit. */
   readonly awaitsUncommittedBacklog?: boolean;
+  /** The final check waits for a queue of commands that shrinks. */
+  readonly awaitsShrinkingQueue?: boolean;
   /** A torn write that is atomic and changes the adapter's `state` leaves no intact entry. */
   readonly keepsEntriesWithState?: boolean;
   /** A `stale` read with `from` asks only that node. Otherwise it moves on if the node is silent. */
@@ -120,16 +126,17 @@ export interface Edition {
   readonly spareEvents: number;
 }
 
-const EDITION_0_5: Edition = {
-  name: '0.5',
-  failsOnRefusal: true,
-  fencesOnContact: false,
+const EDITION_0_1: Edition = {
+  name: '0.1',
+  failsOnRefusal: false,
+  fencesOnContact: true,
   prefersSettledQuorums: true,
   fitsClusters: false,
   stopsRemovedLeadersAtOnce: false,
   campaignsBreakLeases: true,
   failsOnKeptLeader: false,
   guessesRejections: true,
+  guessesRedirects: true,
   electsWithoutCampaigns: false,
   stopsEndlessExchanges: false,
   variesHosts: false,
@@ -144,15 +151,26 @@ const EDITION_0_5: Edition = {
   spareEvents: 10_000_000,
 };
 
+const EDITION_0_5: Edition = {
+  ...EDITION_0_1,
+  name: '0.5',
+  failsOnRefusal: true,
+  failsOnMissingLink: true,
+  failsOnIgnoredCampaign: true,
+  fencesOnContact: false,
+};
+
 const EDITION_0_6: Edition = {
   ...EDITION_0_5,
   name: '0.6',
   prefersSettledQuorums: false,
   fitsClusters: true,
+  fitsTimeouts: true,
   stopsRemovedLeadersAtOnce: true,
   campaignsBreakLeases: false,
   failsOnKeptLeader: true,
   guessesRejections: false,
+  guessesRedirects: false,
   electsWithoutCampaigns: true,
   stopsEndlessExchanges: true,
   variesHosts: true,
@@ -192,6 +210,7 @@ const EDITION_0_9: Edition = {
   name: '0.9',
   coversLaterNodes: true,
   failsStarts: true,
+  marksFailedStarts: true,
   compactKeepsEntries: true,
   failsOnIdleFaults: true,
   fallsBackToLogReads: true,
@@ -201,6 +220,7 @@ const EDITION_0_9: Edition = {
   reportsDiscardedSnapshots: true,
   awaitsBlockedWrites: true,
   awaitsUncommittedBacklog: true,
+  awaitsShrinkingQueue: true,
   keepsEntriesWithState: true,
 };
 
@@ -215,7 +235,7 @@ const EDITION_1_0: Edition = {
 };
 
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
-  '0.1': { ...EDITION_0_5, name: '0.1', failsOnRefusal: false, fencesOnContact: true },
+  '0.1': EDITION_0_1,
   '0.5': EDITION_0_5,
   '0.6': EDITION_0_6,
   '0.7': EDITION_0_7,

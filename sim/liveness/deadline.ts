@@ -118,7 +118,7 @@ export class Deadline {
   /** Notes whether commits have shortened the queue of the clients' commands. It can shrink only so often, so the check ends. */
   private noteQueue(): void {
     const { world, queue } = this;
-    if (queue.length === 0 || world.edition.awaitsUncommittedBacklog !== true) return;
+    if (queue.length === 0 || world.edition.awaitsShrinkingQueue !== true) return;
     const { committedIndex } = world.checker;
     const length = waitingWriters(world).length;
     if (length < queue.length && committedIndex > queue.committedIndex)

@@ -201,7 +201,7 @@ export class AdapterRaft implements Raft {
     // During a write, the status may be held back, so the node may have stepped down unseen.
     const isWriting = mirror.writesAsked > mirror.writesDurable;
     const follows = node.role.kind !== 'leader' && isReported(this.about, 'status');
-    if (follows || (isWriting && mirror.guessesRejections))
+    if (follows || (isWriting && mirror.guessesRedirects))
       return { ok: false, reason: 'not-leader', leader: node.leaderId };
     // A leader may refuse reads for a while, such as before its first commit.
     mirror.notify({ kind: 'failed', request: id, why });

@@ -99,7 +99,10 @@ export function startNode(
   node.mirror.appliedAtStart = applied;
   node.mirror.mayStop = failing.length > 0;
   node.mirror.written = written;
-  node.mirror.guessesRejections = isFirstVersion && boot.edition?.guessesRejections === true;
+  if (isFirstVersion && boot.edition !== undefined) {
+    node.mirror.guessesRejections = boot.edition.guessesRejections;
+    node.mirror.guessesRedirects = boot.edition.guessesRedirects ?? boot.edition.guessesRejections;
+  }
   if (appliedMembers !== undefined && appliedMembers.index > node.configurationIndex)
     adoptMembers(node, appliedMembers.index, appliedMembers.configuration);
   // Entries are handed out later, but their members count from the start.

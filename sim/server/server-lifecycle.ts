@@ -60,7 +60,7 @@ function failStart(world: World, server: Server, access: 'read' | 'load'): void 
   const what = access === 'read' ? 'read its disk' : 'load its snapshot';
   server.disk.raise(access);
   server.restartAt = world.now + 1;
-  if (world.edition.failsStarts === true) {
+  if (world.edition.marksFailedStarts === true) {
     server.condition = 'down';
     server.reason = `it could not ${what}`;
   }

@@ -3,8 +3,9 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseStatement, printStatements, TestRun } from '../../dsl/index.ts';
 import { avoidsInvalidRequests, validPartOf } from '../../fuzz/generate/invalid-requests.ts';
+import { TUNINGS } from '../../fuzz/generate/tuning.ts';
 import { RandomRun } from '../../fuzz/index.ts';
-import { type EditionName, EDITIONS, followsInvalidRequest, type World } from '../../sim/index.ts';
+import { type EditionName, followsInvalidRequest, type World } from '../../sim/index.ts';
 import { parse } from '../dsl/helpers.ts';
 import { tier } from '../setup/tier.ts';
 
@@ -48,8 +49,8 @@ test('one run in ten keeps them, and so do older editions and runs that ask for 
 });
 
 test('a run is unchanged up to the first request that is left out', () => {
-  const linesOf = (avoidsRefusedRequests: boolean, seed: string): string[] => {
-    Object.assign(EDITIONS['0.8'], { avoidsRefusedRequests });
+  const linesOf = (invalidRequestsPercent: number, seed: string): string[] => {
+    Object.assign(TUNINGS['0.8'], { invalidRequestsPercent });
     const run = new RandomRun({
       seed,
       profile: 'reconfiguration',
@@ -59,10 +60,10 @@ test('a run is unchanged up to the first request that is left out', () => {
     while (!run.advance(1_000));
     return run.planText().split('\n');
   };
-  const whole = { ...EDITIONS['0.8'] };
-  onTestFinished(() => void Object.assign(EDITIONS['0.8'], whole));
+  const whole = { ...TUNINGS['0.8'] };
+  onTestFinished(() => void Object.assign(TUNINGS['0.8'], whole));
   const firstDifferences = Array.from({ length: 30 }, (_, seed) => {
-    const [before, now] = [linesOf(false, `${seed}`), linesOf(true, `${seed}`)];
+    const [before, now] = [linesOf(100, `${seed}`), linesOf(10, `${seed}`)];
     return before.find((line, at) => line !== now[at])?.split(' ', 1)[0];
   });
   expect(firstDifferences).toContain(undefined);

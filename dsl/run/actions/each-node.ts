@@ -132,5 +132,5 @@ export function anyUnmatched(
   scope: Scope,
 ): Problem | undefined {
   const empty = selectors.find((one) => one !== null && endpointsOf(one, scope).length === 0);
-  return empty && scope.world.edition.failsOnRefusal ? noMatch(empty, scope) : undefined;
+  return empty && scope.world.edition.failsOnMissingLink ? noMatch(empty, scope) : undefined;
 }

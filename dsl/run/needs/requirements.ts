@@ -161,14 +161,14 @@ export function gapsWithoutLacks(test: TestCase, about: Implementation): readonl
 
 /** By option of the `cluster of` line. */
 function optionLacks({ cluster, variables, edition }: TestCase, about: Implementation) {
-  const { fitsClusters } = EDITIONS[edition ?? DEFAULT_EDITION];
+  const { fitsClusters, fitsTimeouts = false } = EDITIONS[edition ?? DEFAULT_EDITION];
   return cluster.options.map((option) =>
     option.kind === 'learners' && !fitsClusters
       ? undefined
       : lackOfSetup(
           clusterSetup({ cluster: { ...cluster, options: [option] }, variables }),
           about,
-          fitsClusters,
+          fitsTimeouts,
         ),
   );
 }

@@ -19,20 +19,24 @@ import {
 } from './parts.ts';
 import { tuningOf } from '../tuning.ts';
 
+/** With a spare voter, each leader can be cut off, and can be ahead of its successor. */
+const SPARE_VOTER = { cutsOldLeader: true, firstAheadPercent: 75, laterAheadPercent: 30 };
+
 export function longAbsences(context: Context): Step {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null || cluster.others.length < 2) return null;
   const { leader, others } = cluster;
-  const { idleAbsencePercents, countsSpareVoters, missedLeadersMin } = tuningOf(world);
+  const { idleAbsencePercents, countsSpareVoters, missedLeadersMin, noSpareVoter } =
+    tuningOf(world);
   // So many voters can be away while a majority replaces a leader without its vote.
   const spare = (leader.core.configuration.voters.length - 3) >> 1;
   const idlePercent = spare > 0 ? idleAbsencePercents.withSpareVoter : idleAbsencePercents.without;
   if (dice.chance(idlePercent)) return idleAbsence(context, leader.id, others);
   const limit = countsSpareVoters ? Math.max(1, spare) : others.length >> 1;
   const absent = dice.take(others, dice.chance(70) ? 1 : dice.between(1, limit));
-  // In a smaller cluster, each leader has to vote for the next one, so only the last can be ahead of the others.
-  const needsVote = countsSpareVoters && spare < 1;
+  const { cutsOldLeader, firstAheadPercent, laterAheadPercent } =
+    spare > 0 ? SPARE_VOTER : noSpareVoter;
   const rest = [leader.id, ...others.filter((id) => !absent.includes(id))];
   const nodes = absent.join(' ');
   const [leave, comeBack] = dice.weighted([
@@ -54,17 +58,18 @@ export function longAbsences(context: Context): Step {
     const isLast = at + 2 === leaders.length;
     return [
       // The old leader's log may be too long for it to vote, and it would undo the cut by replicating.
-      !needsVote && `cut ${leaders[at]} -> ${group(rest.filter((other) => other !== leaders[at]))}`,
+      cutsOldLeader &&
+        `cut ${leaders[at]} -> ${group(rest.filter((other) => other !== leaders[at]))}`,
       election([id], 85),
       `heal ${rest.join(' ')}`,
       leave.startsWith('isolate') && leave,
       waitUntil(follows(rest, id), 2 * timeout),
       wait(context, [-1, -1, 3]),
-      dice.chance(isLast ? 85 : needsVote ? 0 : 30) && lastEntries(context, id, rest, reached),
+      dice.chance(isLast ? 85 : laterAheadPercent) && lastEntries(context, id, rest, reached),
     ];
   });
   return [
-    dice.chance(needsVote ? 0 : 75) && lastEntries(context, leader.id, rest, []),
+    dice.chance(firstAheadPercent) && lastEntries(context, leader.id, rest, []),
     leave,
     terms,
     comeBack,

@@ -81,8 +81,9 @@ export class Mirror {
   own: ReadonlyMap<string, string> = NO_VALUES;
   unheardTicks = 0;
   wantsSnapshot = false;
-  /** See `Edition.guessesRejections`. */
+  /** The two switches of `Edition` with these names. */
   guessesRejections = false;
+  guessesRedirects = false;
   /** How far its durable state machine had come when it started. */
   appliedAtStart: LogIndex = 0;
   /** Whether it was told of a storage error, and whether it has given up because of one. */
