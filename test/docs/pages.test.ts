@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
+import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import * as glossary from '../../tools/docs/glossary.ts';
 import { codeIn, PAGES, read } from '../../tools/docs/pages.ts';
 import { protocolSchema } from '../../tools/docs/protocol.ts';
@@ -52,7 +53,11 @@ test('the manual is short', () => {
   const unpadded = (page: string) => read(page).replace(/ {2,}/g, ' ').replace(/-{3,}/g, '--');
   const bytesOf = (pages: string[]) => Buffer.byteLength(pages.map(unpadded).join(''));
   expect(bytesOf(GUIDES)).toBeLessThanOrEqual(84_000);
-  expect(bytesOf(globSync('docs/**/*.md'))).toBeLessThanOrEqual(325_000);
+  expect(bytesOf(globSync('docs/**/*.md'))).toBeLessThanOrEqual(334_000);
+  for (const { folder, server } of Object.values(LANGUAGES)) {
+    const adapter = server === undefined ? [] : [`adapters/${folder}/${server.edit}`];
+    expect(bytesOf(['docs/connecting.md', ...adapter]), folder).toBeLessThanOrEqual(12_000);
+  }
   const terms = read('docs/reference/glossary.md').match(/^\|/gm)!.length - 2;
   expect(terms).toBeLessThanOrEqual(21);
 });

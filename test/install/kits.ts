@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import type { Program } from '../../apps/cli/init/languages.ts';
+import { LANGUAGES, type Program } from '../../apps/cli/init/languages.ts';
 import { checksOf } from '../../apps/cli/init/project.ts';
 import { quoted } from '../../sim/view/index.ts';
 import { REPORTS } from '../../sim/index.ts';
@@ -33,6 +33,14 @@ export async function checkKit(language: string, shell: Shell): Promise<void> {
   await Promise.all([checkFirst(), checkOthers()]);
   // Other programs may share the small Raft, so this comes last.
   await checkThrow(project, language, first);
+  if (LANGUAGES[language].server !== undefined) await checkServer(language, shell);
+}
+
+async function checkServer(language: string, shell: Shell): Promise<void> {
+  const said = await shell.run(`whitewater init ${language} with-server --server --config --json`);
+  const { next, programs } = JSON.parse(said) as Written;
+  assert.match(await shell.run(next), PASSED);
+  await checkFirstTest(shell.in('with-server'), programs[0]);
 }
 
 /** Builds every step, and runs the suite and random runs on each, with all rules fatal. */

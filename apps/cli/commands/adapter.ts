@@ -25,6 +25,7 @@ export function addInit({ program, host, onStatus }: Setting): void {
     .summary('write a first test, or an adapter for your Raft implementation')
     .argument('[language]', 'go, rust, java, python, typescript or c')
     .argument('[folder]', 'where to write it', nonEmpty, 'whitewater-adapter')
+    .option('--server', 'for a Raft that opens its own sockets (go, python or typescript)')
     .option(
       '--config',
       'also write whitewater.config.json, so that commands build and test the adapter',

@@ -17,19 +17,36 @@ import {
   linkToLibrary,
   olderTestsNote,
 } from './additions.ts';
-import { ALIASES, languageBelow, languageOn, LANGUAGES } from './languages.ts';
+import {
+  ALIASES,
+  type Language,
+  languageBelow,
+  languageForServer,
+  languageOn,
+  LANGUAGES,
+} from './languages.ts';
 import { layoutIn } from './layout.ts';
-import { checksOf, FIRST_TEST, firstFiles, GUIDE, projectFiles, stepsBefore } from './project.ts';
+import {
+  checksOf,
+  FIRST_TEST,
+  firstFiles,
+  GUIDE,
+  projectFiles,
+  SERVER_GUIDE,
+  stepsBefore,
+} from './project.ts';
 import { checkTool } from './toolchain.ts';
 import { hasText, isTaken, writeProject } from './write.ts';
 
 interface InitOptions {
   readonly config?: true | undefined;
+  readonly server?: true | undefined;
   readonly json?: true | undefined;
 }
 
 /** Writes a test for the built-in Raft. */
-export function firstTestCommand({ config, json }: InitOptions, host: Host): ExitStatus {
+export function firstTestCommand({ config, server, json }: InitOptions, host: Host): ExitStatus {
+  if (server) throw noServer('--server needs a language');
   if (config) {
     throw new UsageError(
       '--config needs a language, because the file names an adapter',
@@ -63,15 +80,16 @@ export function firstTestCommand({ config, json }: InitOptions, host: Host): Exi
 export function initCommand(
   typed: string,
   folder: string,
-  { config, json }: InitOptions,
+  { config, server, json }: InitOptions,
   host: Host,
 ): ExitStatus {
   const name = nameOf(typed);
   const path = resolve(host.folder, folder);
-  const layout = layoutIn(path, LANGUAGES[name]);
+  const chosen = server ? serverOf(name) : LANGUAGES[name];
+  const layout = layoutIn(path, chosen);
   const { below } = layout;
-  const language = languageBelow(below, languageOn(process.platform, LANGUAGES[name]));
-  const all = projectFiles(LANGUAGES[name], process.platform, config, layout);
+  const language = languageBelow(below, languageOn(process.platform, chosen));
+  const all = projectFiles(chosen, process.platform, config, layout);
   const isKept = (file: string): boolean =>
     existsSync(join(path, file)) && !hasText(join(path, file), all.get(file) ?? '');
   const kept = [...all.keys()].filter(isKept);
@@ -79,7 +97,7 @@ export function initCommand(
   const additions = additionsFor(path, all, language, layout);
   const isNewConfig = config === true && !isTaken(join(path, PROJECT_FILE));
   const notes = isNewConfig ? olderTestsNote(path, all) : [];
-  const hint = `name a new folder: ${commandName()} init ${name} ${freeName(host.folder)}${config ? ' --config' : ''}`;
+  const hint = `name a new folder: ${commandName()} init ${name} ${freeName(host.folder)}${server ? ' --server' : ''}${config ? ' --config' : ''}`;
   writeProject({ path, shown: path === host.folder ? 'this folder' : folder }, files, hint);
 
   const tools = language.tools.map(checkTool);
@@ -136,7 +154,15 @@ export function initCommand(
     problems.length === 0 ? 'To try it:' : 'Once the tools below are installed, try it:',
     `  ${style.strong(next)}`,
     '',
-    ...(below === ''
+    ...(server
+      ? [
+          'To connect your own Raft, read:',
+          `  ${style.strong(printable(join(packageRoot(), SERVER_GUIDE)))}`,
+          '',
+        ]
+      : []),
+    // Only Go links a server into its adapter. The other kits load it by its path.
+    ...(below === '' || (server && name !== 'go')
       ? []
       : addition(linkToLibrary(path, language, below), 'To use your library, add')),
     'The CI workflows install Whitewater from a file. Create it in the project’s folder, and commit it:',
@@ -161,6 +187,22 @@ function nameOf(typed: string): string {
     `there is no kit for ${quoted(typed)}`,
     `the languages are: ${Object.keys(LANGUAGES).join(', ')}`,
     'an adapter in any other language reads and writes lines of JSON: see docs/reference/protocol.md',
+  );
+}
+
+function serverOf(name: string): Language {
+  const language = languageForServer(LANGUAGES[name]);
+  if (language === undefined)
+    throw noServer(`the kit for ${name} does not carry a Raft’s own sockets`);
+  return language;
+}
+
+function noServer(message: string): UsageError {
+  const names = Object.keys(LANGUAGES).filter((name) => LANGUAGES[name].server !== undefined);
+  return new UsageError(
+    message,
+    `type ${commandName()} init LANGUAGE --server, with one of: ${names.join(', ')}`,
+    `in other languages, leave out --server, and give the Raft a transport: see ${SERVER_GUIDE}`,
   );
 }
 

@@ -50,7 +50,14 @@ export interface Language {
   readonly ignored: readonly string[];
   /** The step of the workflow that installs the tools. */
   readonly setUp?: string;
+  /** The example of `--server`, in `SERVER_FOLDER`. Its fields replace those of the language. */
+  readonly server?: Pick<Program, 'edit'> &
+    Pick<Language, 'commands'> &
+    Partial<Pick<Language, 'tools'>>;
 }
+
+/** In a kit's folder: a server with real sockets, and its adapter. */
+export const SERVER_FOLDER = 'server/';
 
 const TICKED = 'a library that is driven by ticks and messages';
 const PLAIN = 'a library with asynchronous writes, like etcd’s raft';
@@ -203,6 +210,27 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
   },
 };
 
+/** The language with its server's adapter as the only program. Undefined if its kit carries no sockets. */
+export function languageForServer(language: Language): Language | undefined {
+  if (language.server === undefined) return undefined;
+  const { edit, ...replaced } = language.server;
+  const program = { for: 'a Raft that opens its own sockets', edit };
+  return {
+    ...language,
+    ...replaced,
+    programs: [{ ...program, ...stepsOf(replaced.commands('')) }],
+  };
+}
+
+export function isForServer({ programs, server }: Language): boolean {
+  return server !== undefined && programs[0].edit.endsWith(server.edit);
+}
+
+function stepsOf({ install, build, adapter }: Commands): Pick<Program, 'build' | 'adapter'> {
+  const steps = [install ?? [], build ?? []].flat();
+  return { ...(steps.length > 0 && { build: steps.join(' && ') }), adapter };
+}
+
 /** Windows starts only programs that end in `.exe`, and its Python has no `python3`. */
 export function languageOn(platform: NodeJS.Platform, language: Language): Language {
   if (platform !== 'win32') return language;
@@ -231,12 +259,11 @@ export function languageOn(platform: NodeJS.Platform, language: Language): Langu
  */
 export function languageBelow(below: string, language: Language): Language {
   if (below === '') return language;
-  const { install, build, adapter } = language.commands(below);
   const [first] = language.programs;
-  const steps = build === undefined ? {} : { build: [install ?? [], build].flat().join(' && ') };
+  const steps = stepsOf(language.commands(below));
   return {
     ...language,
-    programs: [{ ...first, edit: `${below}/${first.edit}`, ...steps, adapter }],
+    programs: [{ ...first, edit: `${below}/${first.edit}`, ...steps }],
   };
 }
 

@@ -6,7 +6,14 @@ import { PROJECT_FILE, projectFileText } from '../../system/project-file.ts';
 import { packageRoot } from '../../system/version.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { quoted } from '../../../sim/view/index.ts';
-import { type Language, languageBelow, languageOn, type Program } from './languages.ts';
+import {
+  isForServer,
+  type Language,
+  languageBelow,
+  languageOn,
+  type Program,
+  SERVER_FOLDER,
+} from './languages.ts';
 import { NIGHTLY_WORKFLOW, packageFile, PUSH_WORKFLOW, workflows } from './workflows.ts';
 
 /** What builds leave behind, the kits' own tests and linters, and a name from 0.5.0. */
@@ -16,6 +23,8 @@ const LEFT_OUT =
 export const FIRST_TEST = 'scenarios/first.raft';
 
 export const GUIDE = 'WHITEWATER.md';
+
+export const SERVER_GUIDE = 'docs/connecting.md';
 
 /** Where the kit and its example are. */
 export interface Layout {
@@ -48,9 +57,12 @@ export function projectFiles(
   ];
   return new Map([
     // An existing kit keeps its files. It only gets the script that `build` names, which a kit of
-    // an earlier release may lack.
+    // an earlier release may lack, and the server's example.
     ...placed(kitFiles(language), language, layout).filter(
-      ([file]) => layout.isEdited !== true || build?.endsWith(` ${file}`),
+      ([file]) =>
+        layout.isEdited !== true ||
+        file.startsWith(posix.join(below, SERVER_FOLDER)) ||
+        build?.endsWith(` ${file}`),
     ),
     ['.gitignore', `${ignored.join('\n')}\n`],
     ...workflows(language, hasConfig && adapter === onLinux.adapter ? { build: install } : onLinux),
@@ -61,8 +73,9 @@ export function projectFiles(
 }
 
 /** The kit and its example, by their paths in their own folder. */
-export function kitFiles({ folder }: Language): Map<string, string> {
-  return new Map(copies(join(packageRoot(), 'adapters', folder), ''));
+export function kitFiles(language: Language): Map<string, string> {
+  const all = copies(join(packageRoot(), 'adapters', language.folder), '');
+  return new Map(all.filter(([file]) => isForServer(language) || !file.startsWith(SERVER_FOLDER)));
 }
 
 function placed(
@@ -165,7 +178,7 @@ function guide(language: Language, hasConfig: boolean, layout: Layout): string {
   return `# Test your Raft with Whitewater
 
 This project works as it is, on a small example Raft. [${readme}](${readme}) explains how to replace
-that Raft with yours. The guide is \`docs/testing-your-library.md\` in Whitewater's package, which is
+that Raft with yours. The guide is \`${isForServer(language) ? SERVER_GUIDE : 'docs/testing-your-library.md'}\` in Whitewater's package, which is
 usually in \`node_modules/whitewater\`.
 
 Make \`check-adapter\` pass first, because a faulty adapter looks like a faulty library. \`run\` runs your
