@@ -173,6 +173,8 @@ export {
   skipGap,
   uncheckedOn,
 } from './common/findings/gaps.ts';
+export { allCases, casesOn } from './coverage/cases/catalogue.ts';
+export { matchesCase, type ProtocolCase } from './coverage/cases/table.ts';
 export { situationsOn } from './coverage/needs.ts';
 export { grouped } from './common/text/grouped.ts';
 export { followsInvalidRequest } from './common/findings/invalid-requests.ts';

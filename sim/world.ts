@@ -218,7 +218,7 @@ export class World implements WorldView {
     this.trace = setup.trace === true ? (original?.trace?.copy(this) ?? new Tracer(this)) : null;
     this.checks = new Checks(this, original?.checks);
     this.guests = original?.guests.flatMap((guest) => guest.copy(this) ?? []) ?? [];
-    this.on = audienceOf([this.coverage, this.trace, this.checks, ...this.guests]);
+    this.on = this.audience();
     this.isFast = allowsFastPath(this);
     if (original === undefined) this.begin();
   }
@@ -386,9 +386,14 @@ export class World implements WorldView {
     this.setGuests(this.guests.filter((guest) => guest !== listener));
   }
 
+  private audience(): Audience {
+    const { coverage, trace, checks, guests } = this;
+    return audienceOf([coverage, coverage?.cases ?? null, trace, checks, ...guests]);
+  }
+
   private setGuests(guests: readonly Listener[]): void {
     this.guests = guests;
-    this.on = audienceOf([this.coverage, this.trace, this.checks, ...this.guests]);
+    this.on = this.audience();
     this.isFast = allowsFastPath(this);
   }
 

@@ -22,6 +22,8 @@ export interface CoverageData {
   readonly messages: Readonly<
     Partial<Record<Receiver, Readonly<Partial<Record<PacketKind, number>>>>>
   >;
+  /** By case of the protocol: in how many of the runs a node was in it. A release may refine the cases. */
+  readonly cases?: Readonly<Record<string, number>>;
 }
 
 /** Counts by situation, and by receiver and kind of message. */
@@ -34,6 +36,7 @@ export class Coverage {
     () => 0,
   );
   readonly messages = recordOf(RECEIVERS, () => recordOf(PACKET_KINDS, () => 0));
+  readonly cases: Record<string, number> = {};
 
   /** `runs`: 1 for the coverage of a run, 0 for a sum that is still empty. */
   constructor(runs: number) {
@@ -56,19 +59,22 @@ export class Coverage {
   }
 
   /** Adds the runs of another one to these. */
-  merge({ runs, situations, messages }: CoverageData): void {
+  merge({ runs, situations, messages, cases = {} }: CoverageData): void {
     this.runs += runs;
     add(this.situations, situations);
+    add(this.cases, cases);
     for (const receiver of RECEIVERS) add(this.messages[receiver], messages[receiver] ?? {});
   }
 
   /** As plain data, in the order of the catalogue and the table; equal counts have equal texts. */
   toJSON(): CoverageData {
     const messages = RECEIVERS.map((name) => [name, withoutZeros(this.messages[name])] as const);
+    const cases = Object.entries(this.cases).sort(([one], [other]) => (one < other ? -1 : 1));
     return {
       runs: this.runs,
       situations: withoutZeros(this.situations),
       messages: Object.fromEntries(messages.filter(([, kinds]) => Object.keys(kinds).length > 0)),
+      ...(cases.length > 0 && { cases: Object.fromEntries(cases) }),
     };
   }
 
@@ -80,6 +86,7 @@ export class Coverage {
     const coverage = new Coverage(0);
     mustCount({ runs: data.runs }, coverage, 'count');
     mustCount(data.situations, coverage.situations, 'situation');
+    if (data.cases !== undefined) mustCount(data.cases, data.cases, 'case');
     for (const [receiver, kinds] of Object.entries(data.messages)) {
       mustKnow(receiver, coverage.messages, 'receiver');
       mustCount(kinds, coverage.messages.client, 'kind of message');
@@ -101,8 +108,8 @@ function recordOf<Name extends string, Value>(names: readonly Name[], value: () 
 
 type Counts = Readonly<Record<string, number>>;
 
-function add(sum: Record<string, number>, counts: Counts): void {
-  for (const [name, count] of Object.entries(counts)) sum[name] += count;
+function add(sum: Partial<Record<string, number>>, counts: Counts): void {
+  for (const [name, count] of Object.entries(counts)) sum[name] = (sum[name] ?? 0) + count;
 }
 
 function withoutZeros(counts: Counts): Counts {

@@ -14,6 +14,7 @@ import type { ApplyResult } from '../server/state-machine.ts';
 import type { Listener } from '../listener.ts';
 import type { World } from '../world.ts';
 import { type Call, Memory, type Watched } from './call.ts';
+import { CaseWatch } from './cases/watch.ts';
 import type { SituationId } from './catalogue.ts';
 import { Coverage } from './coverage.ts';
 import { seeApply, seeClientAnswer, seeEnd, seeReadRequest, seeReads } from './detect-clients.ts';
@@ -52,6 +53,8 @@ export class CoverageWatch implements Listener, Watched {
   readonly world: World;
   readonly coverage: Coverage;
   readonly memory: Memory;
+  /** @internal A second listener, which adds the cases of the protocol to the same coverage. */
+  cases: CaseWatch;
   /** What the next call of the core is about. */
   private message: Message | null = null;
   private request: ClientRequest | null = null;
@@ -64,6 +67,7 @@ export class CoverageWatch implements Listener, Watched {
     this.coverage = coverage;
     this.reach = coverage.reach.bind(coverage);
     this.memory = memory;
+    this.cases = new CaseWatch(world, coverage);
   }
 
   faulted(_endpoint: Endpoint, code: string): void {
@@ -192,7 +196,9 @@ export class CoverageWatch implements Listener, Watched {
   }
 
   copy(world: World): CoverageWatch {
-    return new CoverageWatch(world, this.coverage.copy(), this.memory.copy());
+    const copy = new CoverageWatch(world, this.coverage.copy(), this.memory.copy());
+    copy.cases = new CaseWatch(world, copy.coverage, this.cases);
+    return copy;
   }
 }
 

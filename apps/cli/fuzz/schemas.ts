@@ -265,6 +265,7 @@ const TotalsSchema = closed({
         runs: Count,
         situations: Counts,
         messages: Type.Record(Text, Counts),
+        cases: Type.Optional(Counts),
       } satisfies FieldsOf<CoverageData>),
     ),
   ),

@@ -1,0 +1,81 @@
+// The distinctions that several tables make.
+
+import type { LogIndex, Message, NodeId } from '../../../core/index.ts';
+import { hasHalf, hasMajority } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { PeerResponse } from '../../listener.ts';
+import type { Step } from './step.ts';
+import { axis } from './table.ts';
+
+type TermMessage = Extract<Message, { readonly term: number }>;
+
+/** Chooses by whether `value` is below, at or above `mark`. */
+export function compared<const Name>(
+  value: number,
+  mark: number,
+  names: readonly [Name, Name, Name],
+): Name {
+  return names[Math.sign(value - mark) + 1];
+}
+
+export const ROLE = axis(
+  {
+    follower: 'A follower',
+    'pre-candidate': ['A pre-candidate', 'pre-vote'],
+    candidate: 'A candidate',
+    leader: 'A leader',
+  },
+  ({ node, input }: Step) => {
+    const role = input.kind === 'timeout' ? input.role : node.role.kind;
+    return role === 'read-only' ? undefined : role;
+  },
+);
+
+/** For inputs that all roles but the leader treat alike. */
+export const LEADS = axis({ leader: 'A leader', former: 'A former leader' }, ({ node }: Step) =>
+  node.role.kind === 'leader' ? 'leader' : 'former',
+);
+
+export const TERM = axis(
+  { older: 'of an earlier term', same: 'of its own term', newer: 'of a later term' },
+  ({ input, node }: Step<TermMessage['kind']>) =>
+    compared(input.term, node.currentTerm, ['older', 'same', 'newer']),
+);
+
+/** Whether a message's term is not over for its receiver. */
+export function isCurrent({ input, node }: Step<TermMessage['kind']>): boolean {
+  return input.term >= node.currentTerm;
+}
+
+export function isToItsLeader({ input, node }: Step<PeerResponse['kind']>): boolean {
+  return node.role.kind === 'leader' && input.term === node.currentTerm;
+}
+
+export const SHARES = {
+  minority: 'less than half of the voters',
+  half: 'exactly half of the voters',
+  majority: 'a majority',
+} as const;
+
+/** The share of the voters that a node has together with the peers that count. */
+export function shareOf(node: NodeView, counts: (peer: NodeId) => boolean): keyof typeof SHARES {
+  const has = (id: NodeId): boolean => id === node.id || counts(id);
+  if (hasMajority(node.configuration, has)) return 'majority';
+  return hasHalf(node.configuration, has) ? 'half' : 'minority';
+}
+
+/** The index that a response acknowledges, or 0. Some responses only name the end of the peer's log. */
+export function acknowledgedIn(
+  { matchIndex, endTerm }: PeerResponse & { readonly endTerm?: number | undefined },
+  { log }: NodeView,
+): LogIndex {
+  return endTerm === undefined || log.holds(matchIndex, endTerm) ? matchIndex : 0;
+}
+
+/** Whether the log has a membership change after an index. A first entry only names the founders. */
+export function hasChangeAfter({ log }: NodeView, index: LogIndex): boolean {
+  for (let at = log.lastIndex; at > Math.max(index, log.baseIndex, 1); at--) {
+    if (log.entryAt(at)?.kind === 'configuration') return true;
+  }
+  return false;
+}

@@ -1,0 +1,203 @@
+// The cases in which a configuration decides, and those of clients' requests.
+
+import type { NodeId } from '../../../core/index.ts';
+import { hasMajority, isJoint, isSoleVoter, mayVote } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import { hasChangeAfter, isCurrent, isToItsLeader } from './axes.ts';
+import { conflictIn, hasAsMuch, isProgress } from './replication.ts';
+import type { Step } from './step.ts';
+import { axis, type Table, table } from './table.ts';
+
+const needs = ['changes', 'writes'] as const;
+
+type Asked = Step<'vote-request' | 'append-request' | 'snapshot-request'>;
+type Counted = Step<'vote-response' | 'append-response'>;
+
+function standingOf({ configuration }: NodeView, id: NodeId): 'voter' | 'learner' | 'outsider' {
+  if (mayVote(configuration, id)) return 'voter';
+  return configuration.learners.includes(id) ? 'learner' : 'outsider';
+}
+
+const STANDINGS = {
+  voter: 'A voter',
+  learner: ['A learner', 'learners'],
+  outsider: 'A node outside its own configuration',
+} as const;
+
+const STANDING = axis(STANDINGS, ({ node }: Step) => standingOf(node, node.id));
+
+export const MEMBERS: readonly Table[] = [
+  table({
+    name: 'member-request',
+    source: 'thesis 4.1',
+    on: ['vote-request', 'append-request', 'snapshot-request'],
+    needs,
+    when: isCurrent,
+    sentence: [
+      STANDING,
+      axis(
+        {
+          'vote-request': 'gets a RequestVote',
+          'append-request': 'gets an AppendEntries',
+          'snapshot-request': ['gets an InstallSnapshot', 'snapshots'],
+        },
+        ({ input }: Asked) => input.kind,
+      ),
+      axis(
+        { voter: 'from a voter', other: 'from a node that is no voter in its configuration' },
+        ({ input, node }: Asked) => (mayVote(node.configuration, input.from) ? 'voter' : 'other'),
+      ),
+    ],
+  }),
+  table({
+    name: 'member-response',
+    source: 'thesis 4.2',
+    on: ['append-response'],
+    needs,
+    when: isToItsLeader,
+    sentence: [
+      axis(
+        { voter: 'A leader', removed: 'A leader that is no voter any more' },
+        ({ node }: Step) => (mayVote(node.configuration, node.id) ? 'voter' : 'removed'),
+      ),
+      'gets a response from',
+      axis(
+        {
+          voter: 'a voter',
+          learner: ['a learner', 'learners'],
+          outsider: 'a removed node',
+          returned: ['a node that it has removed and added again', 'reused-ids'],
+        },
+        ({ input: { from }, node, past }: Step<'append-response'>) => {
+          const standing = standingOf(node, from);
+          return standing !== 'outsider' && past.removed.includes(from) ? 'returned' : standing;
+        },
+      ),
+    ],
+  }),
+  table({
+    name: 'member-timeout',
+    source: 'thesis 4.2.2',
+    on: ['timeout'],
+    needs,
+    when: ({ input }) => input.role !== 'leader',
+    sentence: [
+      axis({ ...STANDINGS, sole: 'The only voter' }, ({ node }: Step) =>
+        isSoleVoter(node.configuration, node.id) ? 'sole' : standingOf(node, node.id),
+      ),
+      'times out',
+      axis(
+        {
+          settled: 'with no membership change under way',
+          uncommitted: 'with an uncommitted membership change',
+          unapplied: ['with a committed membership change that it has not applied', 'slow-apply'],
+        },
+        ({ node, world: { before } }: Step) => {
+          if (hasChangeAfter(node, before.commitIndex)) return 'uncommitted';
+          return hasChangeAfter(node, node.lastApplied) ? 'unapplied' : 'settled';
+        },
+      ),
+    ],
+  }),
+  table({
+    name: 'joint',
+    source: 'thesis 4.3',
+    on: ['vote-response', 'append-response'],
+    needs: [...needs, 'joint-consensus'],
+    when: ({ node }) => isJoint(node.configuration),
+    sentence: [
+      axis(
+        {
+          votes: 'A candidate in a joint configuration has the votes',
+          entry: 'A leader in a joint configuration has the acknowledgements',
+        },
+        (step: Counted) => {
+          const { input, node } = step;
+          if (input.kind === 'append-response')
+            return isProgress({ ...step, input }) ? 'entry' : undefined;
+          return input.granted && node.role.kind === 'candidate' && isCurrent(step)
+            ? 'votes'
+            : undefined;
+        },
+      ),
+      axis(
+        {
+          neither: 'of neither majority',
+          old: 'of only the old majority',
+          new: 'of only the new majority',
+          both: 'of both majorities',
+        },
+        (step: Counted) => {
+          const { input, node, past } = step;
+          const counts = (id: NodeId): boolean =>
+            id === node.id ||
+            id === input.from ||
+            (input.kind === 'vote-response'
+              ? past.votes.includes(id)
+              : hasAsMuch({ ...step, input }, id));
+          const has = (voters: readonly NodeId[]): boolean =>
+            hasMajority({ ...node.configuration, voters, outgoing: [] }, counts);
+          const { voters, outgoing } = node.configuration;
+          if (has(voters)) return has(outgoing) ? 'both' : 'new';
+          return has(outgoing) ? 'old' : 'neither';
+        },
+      ),
+    ],
+  }),
+  table({
+    name: 'rollback',
+    source: 'thesis 4.1',
+    on: ['append-request'],
+    needs,
+    when: (step) => hasChangeAfter(step.node, (conflictIn(step)?.index ?? Infinity) - 1),
+    sentence: [
+      'An AppendEntries replaces a membership change, and the configuration before it is',
+      axis(
+        { first: 'the first one', log: 'in the log', snapshot: ['in the snapshot', 'snapshots'] },
+        (step: Step<'append-request'>) => {
+          const { configurations, log } = step.node;
+          const from = conflictIn(step)?.index ?? 0;
+          const index = configurations.findLast((one) => one.index < from)?.index ?? 0;
+          if (index <= 1) return 'first';
+          return index > log.baseIndex ? 'log' : 'snapshot';
+        },
+      ),
+    ],
+  }),
+  table({
+    name: 'client',
+    source: 'thesis 4.1, 6.2, 6.4',
+    on: ['client-request'],
+    needs: ['writes'],
+    sentence: [
+      axis(
+        {
+          follower: 'A follower',
+          candidate: 'A campaigning node',
+          new: 'A leader that has committed nothing in its term',
+          settled: 'An established leader',
+          changing: ['A leader with an uncommitted membership change', 'changes'],
+          replaced: 'A leader that does not know of its successor',
+        },
+        ({ node, world }: Step) => {
+          const { kind } = node.role;
+          if (kind === 'read-only') return undefined;
+          if (kind !== 'leader') return kind === 'follower' ? kind : 'candidate';
+          if (world.leader()?.id !== node.id) return 'replaced';
+          if (!node.log.holds(node.commitIndex, node.currentTerm)) return 'new';
+          return hasChangeAfter(node, node.commitIndex) ? 'changing' : 'settled';
+        },
+      ),
+      'is asked for',
+      axis(
+        {
+          command: 'a write',
+          read: ['a read', 'reads'],
+          change: ['a membership change', 'changes'],
+          transfer: ['a leadership transfer', 'transfer'],
+        },
+        ({ input }: Step<'client-request'>) => input.ask.kind,
+      ),
+    ],
+  }),
+];

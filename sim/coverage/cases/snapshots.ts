@@ -1,0 +1,134 @@
+// The cases of InstallSnapshot, and of logs that begin with a snapshot.
+
+import { compared, hasChangeAfter, isCurrent, isToItsLeader, LEADS, ROLE, TERM } from './axes.ts';
+import type { Step } from './step.ts';
+import { axis, type Table, table } from './table.ts';
+
+const needs = ['snapshots', 'writes'] as const;
+
+export const SNAPSHOTS: readonly Table[] = [
+  table({
+    name: 'snapshot-request',
+    source: 'paper Figure 13',
+    on: ['snapshot-request'],
+    needs,
+    sentence: [ROLE, 'gets an InstallSnapshot', TERM],
+    impossible: { 'leader/same': 'A term has one leader.' },
+  }),
+  table({
+    name: 'snapshot-log',
+    source: 'paper Figure 13',
+    on: ['snapshot-request'],
+    needs,
+    when: isCurrent,
+    sentence: [
+      'A follower gets a snapshot that ends',
+      axis(
+        {
+          older: 'before its own snapshot',
+          same: 'with its own snapshot',
+          committed: 'at an entry that it has committed',
+          matching: 'at one of its uncommitted entries',
+          conflict: 'at a conflicting entry',
+          beyond: 'beyond its log',
+        },
+        ({ input: { index, indexTerm }, node }: Step<'snapshot-request'>) => {
+          if (index <= node.commitIndex)
+            return compared(index, node.snapshot?.index ?? 0, ['older', 'same', 'committed']);
+          if (index > node.log.lastIndex) return 'beyond';
+          return node.log.holds(index, indexTerm) ? 'matching' : 'conflict';
+        },
+      ),
+      axis(
+        { nothing: ', and has no entry after both snapshots', entries: ', and has later entries' },
+        ({ input, node }: Step<'snapshot-request'>) =>
+          node.log.lastIndex > Math.max(input.index, node.snapshot?.index ?? 0)
+            ? 'entries'
+            : 'nothing',
+      ),
+    ],
+    impossible: { 'beyond/entries': 'The log ends before the snapshot.' },
+  }),
+  table({
+    name: 'snapshot-response',
+    source: 'paper Figure 13',
+    on: ['snapshot-response'],
+    needs,
+    sentence: [LEADS, 'gets a response to InstallSnapshot', TERM],
+  }),
+  table({
+    name: 'append-compacted',
+    source: 'paper 7',
+    on: ['append-request'],
+    needs,
+    when: (step) => isCurrent(step) && step.input.prevLogIndex + step.input.entries.length > 0,
+    sentence: [
+      'A follower gets an AppendEntries that begins',
+      axis(
+        {
+          inside: 'in the compacted part of its log',
+          edge: 'right after the compacted part of its log',
+        },
+        ({ input, node: { log } }: Step<'append-request'>) =>
+          log.baseIndex === 0
+            ? undefined
+            : compared(input.prevLogIndex, log.baseIndex, ['inside', 'edge', undefined]),
+      ),
+      axis(
+        {
+          compacted: ', and has no entry after that part',
+          log: ', and ends in its log',
+          beyond: ', and ends beyond its log',
+        },
+        ({ input, node: { log } }: Step<'append-request'>) => {
+          const end = input.prevLogIndex + input.entries.length;
+          if (end <= log.baseIndex) return 'compacted';
+          return end <= log.lastIndex ? 'log' : 'beyond';
+        },
+      ),
+    ],
+  }),
+  table({
+    name: 'peer-behind',
+    source: 'paper 7',
+    on: ['append-response', 'snapshot-response'],
+    needs,
+    when: (step) => isToItsLeader(step) && step.node.log.baseIndex > 0,
+    sentence: [
+      'A leader hears from a peer whose log ends',
+      axis(
+        { far: 'several entries before', one: 'one entry before', at: 'with' },
+        ({ input, node, world }: Step<'append-response' | 'snapshot-response'>) => {
+          const missing = node.log.baseIndex - world.nodes[input.from].disk.lastIndex;
+          return missing < 0 ? undefined : compared(missing, 1, ['at', 'one', 'far']);
+        },
+      ),
+      'the leader’s last compacted entry',
+    ],
+  }),
+  table({
+    name: 'own-snapshot',
+    source: 'thesis 5.1',
+    on: ['own-snapshot'],
+    needs,
+    sentence: [
+      axis({ leader: 'A leader', other: 'A node that does not lead' }, ({ node }: Step) =>
+        node.role.kind === 'leader' ? 'leader' : 'other',
+      ),
+      'takes a snapshot, after which its log has',
+      axis(
+        {
+          nothing: 'nothing',
+          entries: 'entries of the same term',
+          'later-term': 'entries of a later term',
+          change: ['a membership change', 'changes'],
+        },
+        ({ input: { index }, node }: Step<'own-snapshot'>) => {
+          if (node.log.lastIndex <= index) return 'nothing';
+          if (hasChangeAfter(node, index)) return 'change';
+          return node.log.holds(index, node.log.lastTerm) ? 'entries' : 'later-term';
+        },
+      ),
+    ],
+  }),
+];

@@ -1,0 +1,53 @@
+// What the tables of cases classify: one input of one node, with that node's state and past.
+
+import type { LogIndex, NodeId, RoleKind, Term } from '../../../core/index.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Packet } from '../../common/packet.ts';
+import type { PendingWrite } from '../../server/disk.ts';
+import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
+
+export type Input =
+  | Packet
+  /** The node has campaigned by its timer, or has waited for the longest election timeout. */
+  | { readonly kind: 'timeout'; readonly role: RoleKind }
+  | { readonly kind: 'written'; readonly write: PendingWrite }
+  | { readonly kind: 'start' }
+  | { readonly kind: 'elected' }
+  | { readonly kind: 'own-snapshot'; readonly index: LogIndex };
+
+export type StepKind = Input['kind'];
+
+type InputByKind = { readonly [One in Input as One['kind']]: One };
+
+export interface Step<out Kind extends StepKind = StepKind> {
+  readonly input: InputByKind[Kind];
+  /** The node before it takes a packet or a completed write, and after any other input. */
+  readonly node: NodeView;
+  readonly server: Server;
+  readonly world: World;
+  readonly past: Past;
+  /** For a response: the term of its request, if the responder answered in the same step. */
+  readonly askedIn: Term | undefined;
+}
+
+/** What a node has seen since it started, as far as no adapter reports that. Plain data. */
+export interface Past {
+  readonly startTerm: Term;
+  /** What the node's last step was, if that was a special one. */
+  after: 'start' | 'restore' | 'install' | undefined;
+  /** How often the node was elected. */
+  wins: number;
+  /** The last term in which a leader reached the node. */
+  followedIn: Term;
+  /** The node's ticks since it last had a reason to restart its election timer. */
+  quietTicks: number;
+  /** Who has granted a vote since the node's term or role changed. */
+  votes: NodeId[];
+  /** By peer: the highest index that it has acknowledged since then. */
+  acknowledged: (LogIndex | undefined)[];
+  /** The peers that have answered during `quietTicks`. */
+  heard: NodeId[];
+  /** The nodes that have left the configuration during this leadership. */
+  removed: NodeId[];
+}

@@ -1,0 +1,106 @@
+// A table of protocol cases. A table is a sentence with axes in it. Each axis is a distinction that a
+// correct node must make, and each combination of their values is one case.
+
+import type { Capability } from '../../common/declared/implementation.ts';
+import type { Report } from '../../common/declared/model.ts';
+import type { Step, StepKind } from './step.ts';
+
+/** What a Raft must support, or its adapter report, for a case to occur and be seen. */
+export type Need = Capability | Report;
+
+/** The words for one value of an axis, with what that value needs. */
+type Wording = string | readonly [words: string, ...needs: Need[]];
+
+export interface Axis<Of> {
+  readonly values: Readonly<Record<string, Wording>>;
+  /** Undefined if the step does not belong into the table. */
+  valueIn(step: Of): string | undefined;
+}
+
+export function axis<Of, Value extends string>(
+  values: Readonly<Record<Value, Wording>>,
+  valueIn: (step: Of) => NoInfer<Value> | undefined,
+): Axis<Of> {
+  return { values, valueIn };
+}
+
+export interface Table<Kind extends StepKind = StepKind> {
+  readonly name: string;
+  readonly source: string;
+  readonly on: readonly Kind[];
+  readonly needs?: readonly Need[];
+  /** Set if the table is about inputs that wait for a blocking write. Other tables ignore those. */
+  readonly seesBlocked?: true;
+  when?(step: Step<NoInfer<Kind>>): boolean;
+  readonly sentence: readonly (string | Axis<Step<NoInfer<Kind>>>)[];
+  /** By pattern of values: why no correct cluster gets there. */
+  readonly impossible?: Readonly<Record<string, string>>;
+}
+
+export function table<Kind extends StepKind>(described: Table<Kind>): Table {
+  return described;
+}
+
+export interface ProtocolCase {
+  /** The table's name and a value of each axis, such as `vote-request/leader/newer`. */
+  readonly id: string;
+  readonly sentence: string;
+  readonly source: string;
+  readonly needs: readonly Need[];
+  /** Why no correct cluster gets into the case. */
+  readonly impossible?: string | undefined;
+}
+
+/** In a pattern, a star is any value, `a|b` is either, and axes at the end may be left out. */
+export function matchesCase(pattern: string, id: string): boolean {
+  const values = id.split('/');
+  return pattern
+    .split('/')
+    .every((part, at) => part === '*' || part.split('|').includes(values[at]));
+}
+
+export function casesOf({
+  name,
+  source,
+  sentence,
+  needs = [],
+  impossible = {},
+}: Table): ProtocolCase[] {
+  let cases: ProtocolCase[] = [{ id: name, sentence: '', source, needs }];
+  for (const part of sentence) {
+    cases = cases.flatMap((start) =>
+      typeof part === 'string'
+        ? extended(start, '', part)
+        : Object.entries(part.values).map(([value, words]) => extended(start, `/${value}`, words)),
+    );
+  }
+  const reasons = Object.entries(impossible);
+  return cases.map((one) => ({
+    ...one,
+    sentence: `${one.sentence.trim().replaceAll(' ,', ',')}.`,
+    impossible: reasons.find(([pattern]) => matchesCase(`${name}/${pattern}`, one.id))?.[1],
+  }));
+}
+
+function extended(start: ProtocolCase, suffix: string, wording: Wording): ProtocolCase {
+  const [words, ...needs] = typeof wording === 'string' ? [wording] : wording;
+  return {
+    ...start,
+    id: start.id + suffix,
+    sentence: `${start.sentence} ${words}`,
+    needs: [...start.needs, ...needs],
+  };
+}
+
+/** The id of the case that a step is in, if the table has one. */
+export function caseIn(one: Table, step: Step): string | undefined {
+  if (one.when?.(step) === false) return undefined;
+  let id = one.name;
+  for (const part of one.sentence) {
+    if (typeof part === 'string') continue;
+    const value = part.valueIn(step);
+    if (value === undefined) return undefined;
+    id += `/${value}`;
+  }
+  return id;
+}

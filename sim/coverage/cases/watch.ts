@@ -1,0 +1,152 @@
+// Turns the events of a run into steps, and notes the case of each. Listening changes nothing about the run.
+
+import type { Snapshot, Term } from '../../../core/index.ts';
+import { isClient } from '../../common/endpoint.ts';
+import { isMember } from '../../common/majority.ts';
+import type { NodeView } from '../../common/node-view.ts';
+import type { Packet } from '../../common/packet.ts';
+import type { Events } from '../../listener.ts';
+import type { Before } from '../../server/before.ts';
+import type { PendingWrite } from '../../server/disk.ts';
+import type { Server } from '../../server/server.ts';
+import type { World } from '../../world.ts';
+import type { Coverage } from '../coverage.ts';
+import { acknowledgedIn } from './axes.ts';
+import { tablesOn } from './catalogue.ts';
+import type { Input, Past, Step } from './step.ts';
+import { caseIn } from './table.ts';
+
+export class CaseWatch implements Partial<Events> {
+  private readonly world: World;
+  private readonly coverage: Coverage;
+  private readonly pasts: (Past | undefined)[];
+  /** By response: the term of its request. Copies of a world share packets, and so this map. */
+  private readonly askedIn: WeakMap<Input, Term>;
+  /** What the next call of a node is about. */
+  private cause: Packet | 'timer' | undefined;
+
+  constructor(world: World, coverage: Coverage, original?: CaseWatch) {
+    this.world = world;
+    this.coverage = coverage;
+    this.pasts = structuredClone(original?.pasts ?? []);
+    this.askedIn = original?.askedIn ?? new WeakMap();
+  }
+
+  started(server: Server, node: NodeView): void {
+    this.pasts[node.id] = undefined;
+    const past = this.pastOf(node);
+    if (server.incarnation <= 1) return;
+    this.see(server, node, { kind: 'start' });
+    past.after = node.snapshot === null ? 'start' : 'restore';
+  }
+
+  delivered(packet: Packet): void {
+    if (isClient(packet.to) || packet.kind === 'other') return;
+    const server = this.world.nodes[packet.to];
+    if (server.core === null) return;
+    this.cause = packet;
+    this.see(server, server.core, packet);
+    remember(this.pastOf(server.core), server.core, packet);
+  }
+
+  timerDue(): void {
+    this.cause = 'timer';
+  }
+
+  called(server: Server, node: NodeView, before: Before): void {
+    const { cause } = this;
+    this.cause = undefined;
+    const past = this.pastOf(node);
+    if (cause === 'timer') this.tick(server, node, before);
+    else if (cause?.kind === 'append-request' || cause?.kind === 'snapshot-request') {
+      for (const sent of this.outgoing())
+        if (sent.to === cause.from) this.askedIn.set(sent, cause.term);
+    }
+    if (before.configuration !== node.configuration) {
+      const { voters, outgoing, learners } = before.configuration;
+      const members = [...voters, ...outgoing, ...learners];
+      past.removed.push(...members.filter((id) => !isMember(node.configuration, id)));
+    }
+    if (before.role === node.role.kind && before.term === node.currentTerm) return;
+    Object.assign(past, inNewRole());
+    if (node.role.kind !== 'leader') return;
+    this.see(server, node, { kind: 'elected' });
+    past.wins += 1;
+  }
+
+  installed(_server: Server, node: NodeView): void {
+    this.pastOf(node).after = 'install';
+  }
+
+  written(server: Server, node: NodeView, write: PendingWrite): void {
+    this.see(server, node, { kind: 'written', write });
+  }
+
+  snapshotTaken(server: Server, node: NodeView, { index }: Snapshot): void {
+    this.see(server, node, { kind: 'own-snapshot', index });
+  }
+
+  private tick(server: Server, node: NodeView, { role, term }: Before): void {
+    const past = this.pastOf(node);
+    past.quietTicks += 1;
+    const hasActed =
+      node.role.kind !== role ||
+      node.currentTerm !== term ||
+      this.outgoing().some(({ kind }) => kind === 'pre-vote-request');
+    if (!hasActed && past.quietTicks < node.options.electionTimeoutTicksMax) return;
+    this.see(server, node, { kind: 'timeout', role });
+    past.quietTicks = 0;
+    past.heard = [];
+    past.after = undefined;
+  }
+
+  private outgoing(): Packet[] {
+    const { messages, messagesAfterWrite } = this.world.out;
+    return [...messages, ...messagesAfterWrite];
+  }
+
+  private see(server: Server, node: NodeView, input: Input): void {
+    const { world } = this;
+    const past = this.pastOf(node);
+    const step: Step = { input, node, server, world, past, askedIn: this.askedIn.get(input) };
+    // A blocked node takes a packet later, in a state that is not known yet.
+    const isBlocked =
+      'from' in input &&
+      server.disk.pending.length > 0 &&
+      !world.raft.about.can.has('concurrent-writes');
+    for (const table of tablesOn(input.kind)) {
+      const id = isBlocked && !table.seesBlocked ? undefined : caseIn(table, step);
+      if (id !== undefined) this.coverage.cases[id] = 1;
+    }
+  }
+
+  private pastOf({ id, currentTerm }: NodeView): Past {
+    return (this.pasts[id] ??= {
+      startTerm: currentTerm,
+      after: undefined,
+      wins: 0,
+      followedIn: -1,
+      ...inNewRole(),
+    });
+  }
+}
+
+function inNewRole(): Pick<Past, 'quietTicks' | 'votes' | 'acknowledged' | 'heard' | 'removed'> {
+  return { quietTicks: 0, votes: [], acknowledged: [], heard: [], removed: [] };
+}
+
+function remember(past: Past, node: NodeView, packet: Packet): void {
+  // A pre-vote changes nothing in its receiver, and neither does a packet of an earlier term.
+  if (!('term' in packet) || packet.term < node.currentTerm || packet.kind === 'pre-vote-request')
+    return;
+  const { kind, from, term } = packet;
+  past.after = undefined;
+  if (kind === 'append-request' || kind === 'snapshot-request') {
+    past.followedIn = term;
+    past.quietTicks = 0;
+  } else if (kind === 'vote-response' && packet.granted) past.votes.push(from);
+  else if (kind === 'append-response' || kind === 'snapshot-response') {
+    past.acknowledged[from] = Math.max(past.acknowledged[from] ?? 0, acknowledgedIn(packet, node));
+    if (!past.heard.includes(from)) past.heard.push(from);
+  }
+}
