@@ -53,6 +53,8 @@ export interface RunSettings {
   readonly runsOnce?: boolean | undefined;
   /** See `RunOptions.staysInModel`. */
   readonly staysInModel?: boolean | undefined;
+  /** See `RunOptions.coverage`. */
+  readonly coverage?: boolean;
   /** What to test in other threads. The engine knows it already. */
   readonly tested?: EngineOptions | undefined;
   /** Takes the place of the engine's implementation. */

@@ -170,6 +170,7 @@ test('the summary fits a screen even if everything fails', () => {
         skipped: 5,
       })),
       inconclusive: [],
+      missedAims: [],
       failures: names.flatMap((topic) =>
         Array.from({ length: 20 }, (_, at) => ({
           topic,

@@ -172,3 +172,8 @@ export function nextStepLine({ report, rules, tests }: NextStep): string {
   const more = tests === undefined ? '' : ` and ${counted(tests, 'test')}`;
   return `next step: \`${report}\` in the adapter’s \`reports\` would add ${counted(rules, 'rule')}${more}`;
 }
+
+/** Whether a gap is the remark of an `aim for` that timed out. */
+export function isMissedAim({ code }: Pick<CountedGap, 'code'>): boolean {
+  return code.startsWith('state/');
+}

@@ -87,6 +87,13 @@ export interface SuiteSummary {
     readonly line: number;
     readonly statement: string;
   })[];
+  /** The tests that count as passed although an `aim for` timed out, each with the remarks of those lines. */
+  readonly missedAims: readonly (SuitePlace & {
+    readonly test: string;
+    readonly remarks: readonly string[];
+  })[];
+  /** Only with `--coverage`. */
+  readonly cases?: CaseCoverage;
   /** How many skipped `tests` need a feature, and how many it `unlocks` by itself. The most come first. */
   readonly lacks: readonly {
     readonly code: string;
@@ -94,6 +101,18 @@ export interface SuiteSummary {
     readonly tests: number;
     readonly unlocks: number;
   }[];
+}
+
+/** Which cases of the protocol a Raft was in. */
+export interface CaseCoverage {
+  readonly reached: number;
+  readonly missed: readonly {
+    readonly id: string;
+    readonly sentence: string;
+    readonly source: string;
+  }[];
+  /** How many more cases need a feature or a report that the adapter does not declare. */
+  readonly unsupported: number;
 }
 
 /** The smallest test found that fails like another one. */

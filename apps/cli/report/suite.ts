@@ -12,7 +12,7 @@ import {
   type Style,
 } from '../../../sim/view/index.ts';
 import { tooManyInconclusive } from './inconclusive.ts';
-import type { SuiteSummary, TopicScore } from './reporter.ts';
+import type { CaseCoverage, SuiteSummary, TopicScore } from './reporter.ts';
 
 const FAILURES_MAX = 10;
 const STATEMENTS_MAX = 3;
@@ -44,7 +44,14 @@ export function suiteLines(
           ...indented(lines.flatMap((line) => hanging(printable(line), width - 2))),
           '',
         ];
+  const paragraph = (line: string): string[] => [...hanging(printable(line), width), ''];
+  const { cases, missedAims } = suite;
   return [
+    ...section(
+      'cases of the protocol that no node was in:',
+      cases?.missed.map(({ sentence, source }) => `${sentence} (${source})`) ?? [],
+    ),
+    ...(cases === undefined ? [] : paragraph(casesText(cases))),
     ...renderTable(
       [{ title: 'topic', cell: ({ topic }) => topic }, ...columns],
       suite.topics,
@@ -54,8 +61,16 @@ export function suiteLines(
     ...section('did not pass:', failureLines(suite)),
     ...section('inconclusive, because a line could not be done:', inconclusiveLines(suite)),
     ...(verbose
+      ? section(
+          'passed, but missed their aim:',
+          missedAims.map(
+            ({ scenario, test, remarks }) => `${scenario}: ${test} (${remarks.join('; ')})`,
+          ),
+        )
+      : aimLine(suite).flatMap(paragraph)),
+    ...(verbose
       ? section('would unlock the most skipped tests:', suite.lacks.map(lackText))
-      : skipLine(suite).flatMap((line) => [...hanging(printable(line), width), ''])),
+      : skipLine(suite).flatMap(paragraph)),
     ...(tooMany === undefined ? [] : [...hanging(tooMany, width).map(style.bad), '']),
   ];
 }
@@ -87,6 +102,18 @@ function inconclusiveLines({ inconclusive }: SuiteSummary): string[] {
   return [
     ...most.map(([statement, count]) => `${statement}: ${counted(count, 'test')}`),
     ...(rest === 0 ? [] : [`other lines: ${counted(rest, 'test')}`]),
+  ];
+}
+
+function casesText({ reached, missed, unsupported }: CaseCoverage): string {
+  const more = `; ${unsupported} more need a feature or a report that is missing`;
+  return `${reached} of ${reached + missed.length} cases of the protocol reached${unsupported === 0 ? '' : more}`;
+}
+
+function aimLine({ missedAims: { length } }: SuiteSummary): string[] {
+  if (length === 0) return [];
+  return [
+    `missed aims: ${counted(length, 'test')} passed without reaching the intended state; --verbose names each`,
   ];
 }
 

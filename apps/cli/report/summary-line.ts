@@ -39,7 +39,9 @@ export function summaryLines(
 
 function partsOf(summary: RunSummary, style: Style): Part[] {
   const { verdicts, badFiles, different, notRun, filesNotReached } = summary;
-  const parts: Part[] = [{ text: `${grouped(verdicts.passed)} passed`, mark: style.good }];
+  const missed = summary.suite?.missedAims.length ?? 0;
+  const aims = missed === 0 ? '' : ` (${grouped(missed)} with a missed aim)`;
+  const parts: Part[] = [{ text: `${grouped(verdicts.passed)} passed${aims}`, mark: style.good }];
   const add = (count: number, text: string, mark: Part['mark']): void => {
     if (count > 0) parts.push({ text, mark });
   };

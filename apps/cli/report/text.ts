@@ -34,6 +34,7 @@ import {
   accountLines,
   briefAccountLines,
   exemptionLines,
+  isMissedAim,
   isWholeTest,
   nextStepLine,
 } from './account.ts';
@@ -191,8 +192,10 @@ export class TextReporter implements Reporter {
     if (this.options.coverage === true && rules !== undefined)
       lines.push(...renderRuleCoverage(rules, { width: this.width, style }), '');
     if (suite === undefined || verbose) lines.push(...this.skipLines());
-    // Skipped tests have a list of their own.
-    const gaps = summary.gaps.filter((gap) => !isWholeTest(gap));
+    // Skipped tests have a list of their own, and so have the suite's missed aims.
+    const gaps = summary.gaps.filter(
+      (gap) => !isWholeTest(gap) && (suite === undefined || !isMissedAim(gap)),
+    );
     const account = (verbose ? accountLines : briefAccountLines)({
       ...summary,
       gaps,

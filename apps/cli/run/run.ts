@@ -153,7 +153,7 @@ class Run {
         knownFindings: known?.summary(this.tally.seen),
         ...(seeds && { seeds: { ...seeds, ...this.runner.swept } }),
         ...(suite && {
-          suite,
+          suite: { ...suite, ...(this.options.coverage && { cases: this.tally.casesOn(staged) }) },
           inconclusive: this.tally.inconclusive,
           gaps: suiteGaps(counts.gaps),
         }),

@@ -2,6 +2,8 @@
 
 import type { Verdict } from '../../../dsl/index.ts';
 import {
+  allCases,
+  casesOn,
   CORE,
   nextStepOf,
   type Report,
@@ -24,7 +26,12 @@ import {
   joinedWaivers,
 } from '../report/account.ts';
 import { isUndecided } from '../report/inconclusive.ts';
-import { isAccepted, type RunSummary, type TestOutcome } from '../report/reporter.ts';
+import {
+  isAccepted,
+  type RunSummary,
+  type CaseCoverage,
+  type TestOutcome,
+} from '../report/reporter.ts';
 import {
   type CountedWarning,
   countedWarnings,
@@ -54,6 +61,8 @@ export class Tally {
   private accepted = 0;
   /** Of all runs. A test can have a stage of its own. */
   private readonly stages = new Set<Stage | undefined>();
+  /** The cases of the protocol that any run was in. */
+  private readonly cases = new Set<string>();
   /** The first that a failure has. */
   suggestedStage: StageSuggestion | undefined;
   /** By report: the skipped tests that need only that. */
@@ -83,6 +92,7 @@ export class Tally {
     this.waived = joinedWaivers(this.waived, countedWaivers(result));
     if (result.skipped === undefined) this.runs += 1;
     this.stages.add(result.stage);
+    for (const id of Object.keys(result.coverage?.cases ?? {})) this.cases.add(id);
     this.suggestedStage ??= result.failure?.suggestedStage;
     for (const entry of known?.entries ?? []) this.seen[entry] = (this.seen[entry] ?? 0) + 1;
   }
@@ -120,6 +130,17 @@ export class Tally {
   rulesOn(about = CORE.about): readonly RuleCoverage[] {
     const { runs, waived, gaps } = this;
     return ruleCoverage({ runs, waived, gaps, off: rulesOff(about) });
+  }
+
+  casesOn(about = CORE.about): CaseCoverage {
+    const offered = casesOn(about);
+    const possible = allCases().filter(({ impossible }) => impossible === undefined);
+    const missed = offered.filter(({ id }) => !this.cases.has(id));
+    return {
+      reached: offered.length - missed.length,
+      missed: missed.map(({ id, sentence, source }) => ({ id, sentence, source })),
+      unsupported: possible.length - offered.length,
+    };
   }
 
   nextStepOn(about = CORE.about): Account['nextStep'] {

@@ -72,7 +72,8 @@ export class TestRunner {
       stage: options.stage,
     };
     const { debugger: runsOnce, isSuite: staysInModel } = options;
-    this.settings = { seed, trace: isTraced, runsOnce, staysInModel, tested };
+    const coverage = options.isSuite === true && options.coverage === true;
+    this.settings = { seed, trace: isTraced, runsOnce, staysInModel, coverage, tested };
   }
 
   /** Runs a test with every seed that was asked for. */

@@ -169,6 +169,7 @@ export class Lookahead {
       // What the list is about to accept needs no cause.
       explains: !updateKnown && !hasLaterCauses(this.options) && known?.isScenario(test) !== true,
       isStrict: strict && !updateKnown && round === 0,
+      coverage: this.options.coverage === true,
     };
   }
 }

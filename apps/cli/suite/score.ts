@@ -1,9 +1,9 @@
 // Which tests are in the suite, and how an implementation does in each topic.
 
 import { resolve, sep } from 'node:path';
-import { isInconclusive, lacksFor, type TestCase } from '../../../dsl/index.ts';
+import { isInconclusive, lacksFor, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import type { Implementation, Lack } from '../../../sim/index.ts';
-import { type CountedGap, isWholeTest } from '../report/account.ts';
+import { type CountedGap, isMissedAim, isWholeTest } from '../report/account.ts';
 import {
   isAccepted,
   isFailure,
@@ -25,6 +25,11 @@ export function suiteGaps(gaps: readonly CountedGap[]): CountedGap[] {
   return gaps.filter(({ code }) => !code.endsWith('/for-core'));
 }
 
+/** The remarks of the `aim for` lines that timed out. */
+export function missedAimsOf({ gaps = [] }: TestResult): string[] {
+  return gaps.filter(isMissedAim).map(({ text }) => text);
+}
+
 /** `folder` is the one that the test's path starts from. */
 export function placeOf({ file, source }: TestCase, folder: string): SuitePlace {
   const [topic = '', name = ''] = resolve(folder, file).split(sep).slice(-2);
@@ -37,6 +42,7 @@ export class Score {
   private readonly topics = new Map<string, TopicScore>();
   private readonly failures: SuiteSummary['failures'][number][] = [];
   private readonly inconclusive: SuiteSummary['inconclusive'][number][] = [];
+  private readonly missedAims: SuiteSummary['missedAims'][number][] = [];
   private readonly lacks = new Map<string, SuiteSummary['lacks'][number]>();
 
   constructor(about: Implementation | undefined) {
@@ -61,6 +67,8 @@ export class Score {
     }
     if (column === 'inconclusive' && unreached !== undefined)
       this.inconclusive.push({ ...named, line: unreached.line, statement: unreached.statement });
+    const remarks = missedAimsOf(outcome.result);
+    if (column === 'passed' && remarks.length > 0) this.missedAims.push({ ...named, remarks });
     if (column !== 'skipped') return;
     const lacks = new Map(this.lacksOf(test, outcome).map((lack) => [lack.code, lack]));
     for (const { code, reason, general = reason } of lacks.values()) {
@@ -78,8 +86,8 @@ export class Score {
     const lacks = [...this.lacks.values()].sort(
       (a, b) => b.unlocks - a.unlocks || b.tests - a.tests,
     );
-    const { failures, inconclusive } = this;
-    return { topics: [...this.topics.values()], failures, inconclusive, lacks };
+    const { failures, inconclusive, missedAims } = this;
+    return { topics: [...this.topics.values()], failures, inconclusive, missedAims, lacks };
   }
 
   /** All that the text of a test shows, or else what the run met. */

@@ -22,6 +22,7 @@ export interface SuiteOrder extends Pick<TestCase, 'file' | 'sources' | 'index' 
   /** Whether to search for the cause of a failure that is not known, and whether to make the reruns of `--strict`. */
   readonly explains: boolean;
   readonly isStrict: boolean;
+  readonly coverage: boolean;
 }
 
 export interface SuiteAnswer {
@@ -39,12 +40,12 @@ export async function suiteTest(
   order: SuiteOrder,
   heartbeat: Heartbeat,
 ): Promise<SuiteAnswer | null> {
-  const { seed, known, explains, isStrict } = order;
+  const { seed, known, explains, isStrict, coverage } = order;
   const { tests } = parsedFile(modules, order);
   const test = { ...tests[order.index], suite: order.suite };
   const engine = engineOf(known === undefined ? modules : withOptions(modules, () => ({ known })));
   const { signal, progress } = listenTo(heartbeat);
-  const settings = { seed, trace: false, staysInModel: true };
+  const settings = { seed, trace: false, staysInModel: true, coverage };
   const result = await executeTest(engine, test, settings, signal, { progress });
   let examined: TestResult | undefined;
   if (explains && isNewFailure(result, known))
