@@ -87,17 +87,57 @@ const COMBINATIONS = new Map<string, readonly Switch[]>([
   ],
 ]);
 
+/** Designs with the variety of real small Rafts. On each, the suite must reach the cases of the protocol. */
+export const SMALL_RAFTS = new Map<string, readonly Switch[]>([
+  [
+    'textbook',
+    [
+      'no-hints',
+      'resends',
+      'blocking',
+      'never-pre-vote',
+      'never-check-quorum',
+      'never-joint',
+      'no-no-op',
+      'no-timers',
+    ],
+  ],
+  [
+    'hobby',
+    [
+      'batch-8',
+      'resends',
+      'blocking',
+      'never-pre-vote',
+      'never-check-quorum',
+      'never-joint',
+      'no-timers',
+    ],
+  ],
+  [
+    'course',
+    ['batch-64', 'term-hints', 'resends', 'blocking', 'never-pre-vote', 'never-check-quorum'],
+  ],
+  ['one-by-one', ['batch-1', 'no-hints', 'resends', 'never-pre-vote']],
+  [
+    'lockstep',
+    ['batch-1', 'term-hints', 'rpc', 'blocking', 'always-pre-vote', 'always-check-quorum'],
+  ],
+  ['stepwise', ['batch-8', 'no-hints', 'resends', 'always-pre-vote', 'never-check-quorum']],
+  ['pipelined', ['batch-64', 'term-hints', 'always-pre-vote', 'always-check-quorum', 'no-timers']],
+  ['paper', []],
+]);
+
 /** The names of all variants and combinations. */
 export const DESIGNS: readonly string[] = [
-  ...Object.values(VARIANTS).flat(),
-  ...COMBINATIONS.keys(),
+  ...new Set([...Object.values(VARIANTS).flat(), ...COMBINATIONS.keys(), ...SMALL_RAFTS.keys()]),
 ];
 
 /** Reads a name such as `rpc`, `like-openraft` or `rpc+chunks`. Errors: throws for an unknown one. */
 export function switchesIn(design: string): readonly Switch[] {
   return design.split('+').flatMap((word) => {
     if (isSwitch(word)) return [word];
-    const switches = word === 'paper' ? [] : COMBINATIONS.get(word);
+    const switches = SMALL_RAFTS.get(word) ?? COMBINATIONS.get(word);
     if (switches !== undefined) return switches;
     throw new RangeError(`there is no design "${word}"; choose from ${DESIGNS.join(', ')}`);
   });

@@ -4,7 +4,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
 import { grouped } from '../../sim/index.ts';
-import { createDesign, DESIGNS, switchesIn, VARIANTS } from './designs.ts';
+import { createDesign, DESIGNS, SMALL_RAFTS, switchesIn, VARIANTS } from './designs.ts';
+import { reachOf } from './reach.ts';
 import { failureLine, runSuite, suiteTests } from './suite.ts';
 import { failedConformanceChecks, randomRun, type Trial } from './trial.ts';
 
@@ -18,11 +19,13 @@ const command = new Command('npm run designs --')
     '--suite [pattern]',
     'run the suite instead, or its files that match; --first is the seed',
   )
+  .option('--cases', 'run the suite in edition 1.0, which must reach each case of the protocol')
   .parse();
-const { runs, first, out, suite } = command.opts();
-const chosen = command.args.length > 0 ? command.args : DESIGNS;
+const { runs, first, out, cases, suite = cases } = command.opts();
+const chosen = command.args.length > 0 ? command.args : cases ? [...SMALL_RAFTS.keys()] : DESIGNS;
 
-const tests = suite === undefined ? [] : suiteTests(new RegExp(suite === true ? '' : suite));
+const tests =
+  suite === undefined ? [] : suiteTests(new RegExp(suite === true ? '' : suite), cases && '1.0');
 if (suite !== undefined && tests.length === 0)
   command.error(`no file of the suite matches ${suite}`);
 
@@ -64,7 +67,7 @@ function passes(design: string, count: number): boolean {
 }
 
 function passesSuite(design: string): boolean {
-  const results = runSuite(() => createDesign(design), tests, `${first}`);
+  const results = runSuite(() => createDesign(design), tests, `${first}`, cases);
   for (const result of results) {
     const [{ file, line }, failure] = [result, failureLine(result)];
     if (failure === undefined) continue;
@@ -76,7 +79,11 @@ function passesSuite(design: string): boolean {
   const ran = results.filter(({ verdict }) => verdict !== 'skipped').length;
   const passed = results.filter(({ verdict }) => verdict === 'passed').length;
   console.log(`${design}: ${passed} of ${ran} tests pass, ${tests.length - ran} skipped`);
-  return passed === ran;
+  if (cases === undefined) return passed === ran;
+  const { reached, explained, problems } = reachOf(design, results);
+  for (const problem of problems) console.log(`✗ ${design}, ${problem}`);
+  console.log(`${design}: ${reached} cases reached, and ${explained} that it cannot reach`);
+  return passed === ran && problems.length === 0;
 }
 
 function adapterOf(design: string): string {

@@ -39,10 +39,20 @@ export function takeEntries(node: Node, request: Message<'append-request'>): voi
 
 export function refuse(node: Node, request: Message<'append-request' | 'snapshot-request'>): void {
   const { from, serial } = request;
-  const { log, commit } = node;
+  const { commit } = node;
   const { index } = request.kind === 'append-request' ? request.previous : request.snapshot;
-  const hint = index > log.last.index ? log.last.index : commit;
+  const hint = hintFor(node, index);
   node.sendEarly(from, { kind: 'append-response', serial, refused: true, index, hint, commit });
+}
+
+/** The previous index that the leader should try after a rejection (paper 5.3). */
+function hintFor({ log, commit, on }: Node, rejected: number): number {
+  if (on.has('no-hints')) return rejected - 1;
+  if (rejected > log.last.index) return log.last.index;
+  if (!on.has('term-hints')) return commit;
+  let hint = rejected - 1;
+  while (hint > log.base.index && log.termAt(hint) === log.termAt(rejected)) hint -= 1;
+  return hint;
 }
 
 function replaceEnd(node: Node, entries: Entry[]): void {

@@ -14,6 +14,8 @@ export interface Peer {
   readonly id: number;
   match: number;
   next: number;
+  /** The last index of the newest request. */
+  sent: number;
   /** The highest serial that it has answered. */
   answered: number;
   /** Responses up to this serial are meant for an earlier node with the same id. */

@@ -4,7 +4,7 @@ import type { Snapshot } from './log.ts';
 import { idsOf, isMember } from './members.ts';
 import type { Message } from './messages.ts';
 import type { Leader, Node, Peer } from './node.ts';
-import { RPC_TIMEOUT } from './switches.ts';
+import { batchOf, RPC_TIMEOUT } from './switches.ts';
 
 export type Response = Message<'append-response' | 'log-end' | 'snapshot-response'>;
 
@@ -37,6 +37,7 @@ function newPeer({ serial, now }: Node, id: number, next: number): Peer {
     id,
     match: 0,
     next,
+    sent: 0,
     answered: 0,
     since: serial,
     rewound: 0,
@@ -63,17 +64,21 @@ export function feed(node: Node, peer: Peer): void {
   if (peer.awaited !== null && now < peer.awaited.until) return;
   const needsSnapshot = snapshot !== null && peer.next <= log.base.index;
   if (!peer.isDue && (needsSnapshot || peer.next > log.last.index)) return;
+  // Without a pipeline, the leader repeats a request only as a heartbeat, or with more entries.
+  const last = Math.min(log.last.index, peer.next - 1 + batchOf(node.on));
+  if (!peer.isDue && node.on.has('resends') && last <= peer.sent) return;
+  peer.sent = last;
   const serial = ++node.serial;
   peer.isDue = false;
   if (needsSnapshot) sendChunk(node, peer, snapshot);
   else {
     const previous = { index: peer.next - 1, term: log.termAt(peer.next - 1) };
-    const entries = log.after(previous.index);
+    const entries = log.after(previous.index).slice(0, batchOf(node.on));
     node.sendEarly(peer.id, { kind: 'append-request', serial, previous, entries, commit });
   }
   if (node.on.has('rpc')) {
     peer.awaited = { serial, until: now + RPC_TIMEOUT * node.options.electionTimeoutTicksMin };
-  } else if (!needsSnapshot) peer.next = log.last.index + 1;
+  } else if (!needsSnapshot && !node.on.has('resends')) peer.next = last + 1;
 }
 
 function sendChunk(node: Node, { id, offset }: Peer, whole: Snapshot): void {
@@ -119,6 +124,7 @@ function rewind(node: Node, peer: Peer, serial: number, hint: number): void {
   if (serial <= peer.rewound) return;
   peer.rewound = node.serial;
   peer.next = Math.min(peer.next, Math.max(peer.match, hint) + 1);
+  peer.sent = 0;
 }
 
 /** A connection broke, so the leader tries again after one heartbeat interval. */

@@ -51,6 +51,12 @@ const SWITCHES = {
   'no-timers': [],
   'derived-heartbeat': [],
   'pre-vote-at-start': ['always-pre-vote', 'no-timers'],
+  'batch-1': [],
+  'batch-8': [],
+  'batch-64': [],
+  'no-hints': [],
+  'term-hints': [],
+  resends: [],
   'required-calls': ['blocking', 'never-pre-vote', 'never-check-quorum'],
 } as const;
 
@@ -61,6 +67,11 @@ export type Switches = ReadonlySet<Switch>;
 export const RPC_TIMEOUT = 2;
 /** With `derived-heartbeat`. */
 export const HEARTBEATS_PER_TIMEOUT = 5;
+
+/** The most entries that one AppendEntries has. No test can change that. */
+export function batchOf(on: Switches): number {
+  return ([1, 8, 64] as const).find((size) => on.has(`batch-${size}`)) ?? Infinity;
+}
 
 export function isSwitch(word: string): word is Switch {
   return Object.hasOwn(SWITCHES, word);

@@ -1,0 +1,3 @@
+import type { Unreachable } from './unreachable.ts';
+
+export const SNAPSHOTS: readonly Unreachable[] = [];
