@@ -52,7 +52,8 @@ export async function buildAdapter(
   signal: AbortSignal,
 ): Promise<Built> {
   const words = [
-    ...['run', './course/build', '-folder', folder, '-out', out],
+    // The builder runs simgo with `-trimpath` too, so Go compiles their standard library once.
+    ...['run', '-trimpath', './course/build', '-folder', folder, '-out', out],
     ...(part === undefined ? [] : ['-part', part]),
     ...hint.flatMap((one) => ['-hint', one]),
   ];
