@@ -13,7 +13,7 @@ const program = new Command('npm run released --')
   .addOption(new Option('--release <version>', 'default: all').choices(releases()))
   .option(
     '--sample',
-    'every part, but few tickets, and few lists and fuzz sessions of older releases',
+    'every part, but few tickets, and of older releases few lists, few fuzz sessions and no repeated scenario',
   )
   .option(
     '--accept <text>',
@@ -24,6 +24,7 @@ const program = new Command('npm run released --')
   .parse();
 const [chosen] = program.processedArgs;
 const options = program.opts();
+const newestFirst = releases().reverse();
 
 if ((options.accept === undefined) !== !options.because?.trim())
   program.error('give --accept and --because together');
@@ -33,14 +34,15 @@ if (!existsSync(join(PROJECT, 'dist/index.js')))
 delete process.env.NODE_EXTRA_CA_CERTS;
 try {
   if (options.record) console.log(`recorded ${await record(PROJECT, CORPORA)}`);
-  else for (const release of options.release ? [options.release] : releases()) await check(release);
+  else
+    for (const release of options.release ? [options.release] : newestFirst) await check(release);
 } catch (error) {
   program.error(String(error), { exitCode: 2 });
 }
 
 async function check(release: string): Promise<void> {
   const corpus = join(CORPORA, release);
-  const sample = options.sample && { age: releases().reverse().indexOf(release) };
+  const sample = options.sample && { age: newestFirst.indexOf(release) };
   const user = new Workspace(corpus, PROJECT, sample);
   for (const [name, expected] of Object.entries(expectedOf(corpus))) {
     if (chosen.length > 0 && !chosen.includes(name)) continue;

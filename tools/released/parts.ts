@@ -1,7 +1,8 @@
 // The parts of the check. Each uses one kind of thing that users wrote or stored.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, renameSync, writeFileSync } from 'node:fs';
+import { globSync } from 'tinyglobby';
 import type * as Fuzz from '../../fuzz/index.ts';
 import type * as Data from '../../apps/web/data/index.ts';
 import type { KnownSummary } from '../../apps/system/known/summary.ts';
@@ -55,7 +56,9 @@ export const PARTS: Record<string, Part> = {
     }
   },
   scenarios(user) {
-    verdicts(user, 'scenario', 'run scenarios random.plan.raft random-faults.raft');
+    withoutRepeats(user, () =>
+      verdicts(user, 'scenario', 'run scenarios random.plan.raft random-faults.raft'),
+    );
     verdicts(user, 'scenario', 'run failing.raft --trace-out new.jsonl');
     user.has('field of a trace', fieldsOf(user.read('new.jsonl')));
     user.whitewater('check mistaken.raft');
@@ -143,6 +146,8 @@ export const PARTS: Record<string, Part> = {
   action: observeAction,
   known(user) {
     runs(user, 'known', 'run known failing.raft one-write.raft --no-cause', ...LISTED);
+    // The part `etcd` has a fuzz session with a list in every release.
+    if (user.leavesToNewest('known: ', '--out known-out', FUZZ_FIELD)) return;
     session(user, 'known', `${FORGETFUL_RUNS} --out known-out`, ...LISTED);
   },
   lists(user) {
@@ -212,6 +217,23 @@ function helpOf(user: Workspace, ...words: string[]): string {
   const help = helps.get(line.join()) ?? user.node(...line).stdout;
   helps.set(line.join(), help);
   return help;
+}
+
+/** The scenarios of the releases that were checked so far, without their comments. */
+const scenarioTexts = new Set<string>();
+
+/** In a sample, hides from `run` each scenario that a newer release has too. */
+function withoutRepeats(user: Workspace, run: () => void): void {
+  const hidden: string[] = [];
+  for (const file of globSync('scenarios/**/*.raft', { cwd: user.folder }).sort()) {
+    const text = user.read(file).replace(/^(#.*)?\n/gm, '');
+    if (scenarioTexts.has(text) && user.leavesToNewest(file, 'JSON field of run'))
+      hidden.push(user.path(file));
+    scenarioTexts.add(text);
+  }
+  for (const path of hidden) renameSync(path, `${path}.hidden`);
+  run();
+  for (const path of hidden) renameSync(`${path}.hidden`, path);
 }
 
 function buildEtcd(user: Workspace): void {
