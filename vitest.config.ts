@@ -16,7 +16,12 @@ chmodSync(shared, 0o755);
 
 function filesOf(tier: Tier): string[] {
   const files = globSync('test/**/*.{test,long}.ts', { ignore: '**/node_modules' });
-  return files.filter((file) => isLoadedIn(tier, file, readFileSync(file, 'utf8')));
+  // Plain `.ci/run` sets the variable, so that no file runs in both tiers.
+  const longFollows = tier === 'slow' && process.env.WHITEWATER_LONG_FOLLOWS === '1';
+  return files.filter((file) => {
+    const text = readFileSync(file, 'utf8');
+    return isLoadedIn(tier, file, text) && !(longFollows && isLoadedIn('long', file, text));
+  });
 }
 
 // The mode is a tier, or `queue` for the tests that need Redis.

@@ -29,7 +29,7 @@ lint_go() {
 # All modules use it, so that the standard library is analysed once.
 staticcheck_all() {
   local tools=$PWD/../.whitewater/go module version
-  GOBIN=$tools go install honnef.co/go/tools/cmd/staticcheck@v0.7.0
+  GOBIN=$tools go install -trimpath honnef.co/go/tools/cmd/staticcheck@v0.7.0
   rm -rf "$tools/root"
   go run -C go -trimpath ./goroutines/simgo edits "$tools/root"
   cp -RLsn "$(go env GOROOT)"/{src,pkg,lib,VERSION,go.env} "$tools/root"

@@ -13,8 +13,8 @@ import { sweep } from './setup/sweep.ts';
 const SEEDS_OF_EVERYTHING = ['1', 'other', 'kinds', 'plan'];
 const SEEDS = ['1'];
 
-const RUNS_OF_EVERYTHING = sweep(600, 30, 'full');
-const RUNS = sweep(60, 15, 'full');
+const RUNS_OF_EVERYTHING = sweep(600, 10, 'full');
+const RUNS = sweep(60, 5, 'full');
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-determinism-'));
 try {

@@ -21,8 +21,9 @@ file.write_text(before + repair + after)
 PYTHON
 
 node bin/whitewater.js check-adapter "$original"
-# These are the first runs of the default session. Other defects fail some of them too.
-for run in 1.{0..19}; do
+# These are the first runs of the default session, from the one that last showed the defect.
+# Other defects fail some of them too.
+for run in 1.{12..19} 1.{0..11}; do
   status=0
   node bin/whitewater.js replay "$run" --no-cause --adapter "$original" >"$scratch/report" || status=$?
   if ((status == 1)) && grep -qi 'state.machine.safety' "$scratch/report" &&

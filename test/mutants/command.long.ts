@@ -6,6 +6,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { tier } from '../setup/tier.ts';
 
 const GOOD = readFileSync('fixtures/mutants/first/etcd-vote-not-loaded.json', 'utf8');
 
@@ -23,6 +24,7 @@ function mutants(
 const hasGo = spawnSync('go', ['version']).status === 0;
 
 test.runIf(hasGo)('a broken bug is never found', () => {
+  tier('full');
   const { status, stdout } = mutants({
     good: GOOD,
     misplaced: GOOD.replace('GetVote', 'GetBallot'),

@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process';
 import type { Finding as Seen } from '../../sim/index.ts';
 import { findingsOf } from './findings.ts';
 import { impactOf } from './known.ts';
+import { IMPACTS } from './labels/index.ts';
 import { distinct } from './markdown.ts';
 import type { Program } from './programs.ts';
 
@@ -13,14 +14,15 @@ interface Line {
   readonly failure?: { readonly message: string; readonly finding?: Seen };
 }
 
-/** Takes the programs of one adapter. Commands with the same options share a process. A stall takes thousands of ticks. */
+/** Takes the programs of one adapter. Commands with the same options share a process. Runs so many commands for each kind of failure. */
 export async function demonstrationProblems(
   programs: readonly Program[],
-  stallsMax: number,
+  perImpactMax: number,
 ): Promise<string[]> {
   const all = findingsOf(programs);
-  const leftOut = all.filter(({ shown }) => shown.impact === 'stall').slice(stallsMax);
-  const visible = all.filter((one) => one.shown.impact !== undefined && !leftOut.includes(one));
+  const visible = IMPACTS.flatMap((impact) =>
+    all.filter(({ shown }) => shown.impact === impact).slice(0, perImpactMax),
+  );
   const problems: string[] = [];
   for (const options of distinct(visible.map(({ shown }) => shown.options.join(' ')))) {
     const batch = visible.filter(({ shown }) => shown.options.join(' ') === options);

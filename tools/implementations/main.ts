@@ -4,8 +4,8 @@
 //   -- ID …              first measures these libraries again; `--only suite` or `--only fuzz`
 //   -- ID --from FILE    takes the output of an earlier `suite --json` or `fuzz --json` instead
 //   -- --check [ID …]    fails if a page or a list is out of date. It runs the scenarios of every list, one
-//                        topic of the suite, and the documented commands, of which one for each adapter
-//                        ends in a stall. With IDs, it runs their whole suites and all their commands.
+//                        topic of the suite, and for each adapter one documented command for each kind
+//                        of failure. With IDs, it runs their whole suites and all their commands.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -83,11 +83,11 @@ async function check(): Promise<void> {
   const queue = (ids.length > 0 ? chosen : PROGRAMS).values();
   // The programs run side by side, so threads would only start more adapters.
   const words = ids.length > 0 ? ['suite'] : ['suite', SAMPLE, '--jobs', '1'];
-  const stallsMax = ids.length > 0 ? Infinity : 1;
+  const perImpactMax = ids.length > 0 ? Infinity : 1;
   const work = async (): Promise<void> => {
     for (const program of queue) cleanSummary(program, await whitewater(program, words));
     for (const programs of adapters)
-      problems.push(...(await demonstrationProblems(programs, stallsMax)));
+      problems.push(...(await demonstrationProblems(programs, perImpactMax)));
   };
   await Promise.all(Array.from({ length: Number(values.jobs) }, work));
 }

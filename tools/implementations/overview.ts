@@ -43,7 +43,7 @@ Type \`node bin/whitewater.js\` for \`whitewater\`. This command shows the ${wor
 Type \`view\` instead of \`run\` to step through the run in [the viewer](debugging.md#the-viewer). Every scenario passes on the built-in Raft, so drop \`--adapter\` to see the correct behaviour.`,
     'To search for new bugs, give the library its list of [known bugs](ci.md#known-bugs). The lists are probably incomplete, so a long fuzz session may find more:',
     commands(['suite', ...optionsOf(programs[0])], ['fuzz', ...optionsOf(programs[0])]),
-    '`adapters/reports.sh` runs the tests of the reports. `npm run implementations -- --check` checks that the command of every user-visible finding still ends at its failure.',
+    '`adapters/reports.sh` runs the tests of the reports. `npm run implementations -- --check etcd-3.7.0` checks that the command of every user-visible finding of that library still ends at its failure.',
   ].join('\n\n');
 }
 

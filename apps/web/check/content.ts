@@ -81,7 +81,7 @@ check(
   'shipped scenarios open from their links, with the hash that Node computes',
   async (page) => {
     const all = globSync('scenarios/**/*.raft', { cwd: ROOT }).sort();
-    const files = sampleOf(all, Math.ceil(all.length / 10), 'full');
+    const files = sampleOf(all, 20, 'full');
     assert.ok(files.length > 0);
     for (const file of files) {
       await visit(page, await linkTo(read(file), { file }));
