@@ -4,7 +4,6 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
-import type * as Language from '../../dsl/index.ts';
 import type {
   Diagnostic,
   FilePort,
@@ -13,18 +12,25 @@ import type {
   TestCase,
   TestResult,
 } from '../../dsl/index.ts';
-import type * as Storms from '../../fuzz/index.ts';
-import type { Implementation, RaftFactory, TraceEvent } from '../../sim/index.ts';
+import {
+  type Implementation,
+  type KnownPattern,
+  patternsIn,
+  type RaftFactory,
+  rulesAmong,
+  type TraceEvent,
+} from '../../sim/index.ts';
 import type { Tested } from '../../sim/view/index.ts';
 import type { openAdapter } from './adapter/command.ts';
 import { loadPlanting } from './clone.ts';
 import { UsageError } from './exit.ts';
 import { isSealed } from './files/seal.ts';
 import type { KnownFindings } from './known/list.ts';
-import { type KnownPattern, patternsIn, rulesAmong } from './known/match.ts';
 import { placeOfTest } from './known/own-tests.ts';
 import { editionFor, nearProject } from './project-search.ts';
 import { withOptions } from './with-options.ts';
+import type * as Language from '../../dsl/index.ts';
+import type * as Storms from '../../fuzz/index.ts';
 
 /** What is tested, and how. Plain data. */
 export interface EngineOptions extends Tested {

@@ -1,20 +1,64 @@
-// Which failure a list accepts. One defect can break several rules in a row, and such a chain stays
-// within its entry.
+// Which failure a list accepts. When in doubt, a finding is new. One defect can break several rules
+// in a row, and such a chain stays within its entry.
 
 import { levelOf } from '../checks/catalogue.ts';
 import {
   type Finding,
   type FindingPattern,
+  findingsOf,
   isPanic,
   ruleName,
 } from '../common/findings/finding.ts';
-import {
-  differInFewWords,
-  haveOneTemplate,
-  isCommonplace,
-  shareHalfTheirWords,
-} from '../common/findings/panic-message.ts';
-import { PROPERTIES, type PropertyId } from '../common/findings/properties.ts';
+import type { PropertyId } from '../common/findings/properties.ts';
+import type { RunOutcome } from './grouped.ts';
+import { isSpecific, matchesFinding } from './same-finding.ts';
+
+/** A test, with the absolute path of its file. */
+export interface TestName {
+  readonly path: string;
+  readonly test: string;
+}
+
+export interface TestPlace extends TestName {
+  /** The name of a test of the suite, as `alsoIn` has it. */
+  readonly suiteName: string | undefined;
+  /** What a case needs to count in a test that the user wrote. */
+  readonly needs?: 'name' | 'signature';
+}
+
+/** A case of the list, ready to be matched, with the test that shows its bug. Plain data. */
+export interface KnownPattern extends FindingPattern, TestName {
+  readonly entry: number;
+  /** Further tests of the suite in which the case counts. */
+  readonly alsoIn?: readonly string[];
+  /** The user's own tests in which the case counts. */
+  readonly alsoAt?: readonly TestName[];
+  /** Whether the case's list has rates, which notice a look-alike where no test can. */
+  readonly isRated?: boolean;
+}
+
+/** A bug that shows in so many tests of the suite needs nothing that those tests set up. */
+const EVERYWHERE = 20;
+/** The topic whose tests are random runs. */
+const RANDOM_TOPIC = 'random/';
+
+/** What is known about a result. */
+export interface Match {
+  /** The places of the entries that the result shows, each once. The entry of an accepted failure comes last. */
+  readonly entries: readonly number[];
+  /** Whether the run failed, and in a way that is known. */
+  readonly isAccepted: boolean;
+  readonly inexact?: Inexact;
+}
+
+/** The actual message of a panic, and the index of the entry that has accepted it. */
+export interface Inexact {
+  readonly entry: number;
+  readonly message: string;
+}
+
+/** The most characters that are quoted from a panic. */
+const LENGTH_MAX = 500;
 
 /** Once one of these properties is violated, nodes disagree about their leader or their log, and Raft promises no timing. */
 const CORRUPTING: readonly string[] = [
@@ -32,6 +76,64 @@ const TIMED: readonly PropertyId[] = [
   'convergence',
   'no-disruption',
 ];
+
+/** The cases that a world must know of: a line is matched by its test, and a case without a rule only afterwards. */
+export function rulesAmong(patterns: readonly KnownPattern[]): KnownPattern[] {
+  return patterns.filter(({ property, rule }) => property !== 'statement' && rule !== '');
+}
+
+/** The patterns that count in a test. A random run has no place. */
+export function patternsIn(patterns: readonly KnownPattern[], place?: TestPlace): KnownPattern[] {
+  const name = place?.suiteName;
+  const needsName = name !== undefined || place?.needs === 'name';
+  return patterns.filter(
+    (one) => namesTest(one, place) || (isSpecific(one) && (!needsName || countsIn(one, name))),
+  );
+}
+
+/** Whether a test is the scenario of a case, or one of the user's own tests that the case names. */
+export function namesTest(one: KnownPattern, place?: TestPlace): boolean {
+  return (
+    isAt(one, place) || (one.alsoAt?.some((also) => isAt(also, place)) === true && isSpecific(one))
+  );
+}
+
+/** Where timing alone decides which test meets a bug, any refactoring moves the bug, so only its rate tells the bug from a look-alike. */
+function countsIn({ version, alsoIn = [], isRated = false }: KnownPattern, name = ''): boolean {
+  if (version === undefined || alsoIn.includes(name)) return true;
+  return isRated && (alsoIn.length >= EVERYWHERE || name.startsWith(RANDOM_TOPIC));
+}
+
+/** The entries that a result shows. A random run has no place. */
+export function matchOf(
+  patterns: readonly KnownPattern[],
+  result: RunOutcome,
+  place?: TestPlace,
+): Match {
+  const acceptors = acceptorsOf(patternsIn(patterns, place), findingsOf(result));
+  // Of several entries, the one that names this test is meant, or else the one that explains most of the run.
+  const weightOf = (one: KnownPattern): number =>
+    (namesTest(one, place) ? acceptors.length : 0) +
+    acceptors.filter((some) => some.some(({ entry }) => entry === one.entry)).length;
+  const entries = acceptors.flatMap((some) => {
+    const best = some.toSorted((one, other) => weightOf(other) - weightOf(one)).slice(0, 1);
+    return [...some.filter(({ version }) => version === undefined), ...best].map(
+      (one) => one.entry,
+    );
+  });
+  const isAccepted = result.failure?.finding !== undefined && acceptors.at(-1)?.length !== 0;
+  const last = isAccepted ? entries.slice(-1) : [];
+  const message = isAccepted ? inexactMessage(result, acceptors.at(-1) ?? []) : undefined;
+  return {
+    entries: [...new Set(entries.filter((entry) => !last.includes(entry))), ...last],
+    isAccepted,
+    ...(message !== undefined && { inexact: { entry: last[0], message } }),
+  };
+}
+
+function isAt({ path, test }: TestName, place?: TestPlace): boolean {
+  return path === place?.path && test.normalize() === place.test.normalize();
+}
 
 /** For each finding of a run, in their order, the patterns that accept it. */
 export function acceptorsOf<Pattern extends FindingPattern>(
@@ -66,54 +168,15 @@ export function isCorrupting({ version, property }: FindingPattern): boolean {
   return version !== undefined && CORRUPTING.includes(property);
 }
 
-/** Whether the rule and all facts are the same, the finding has the pattern's details, and what must come first did. */
-export function matchesFinding(pattern: FindingPattern, finding: Finding): boolean {
-  if (pattern.property !== finding.property || pattern.rule !== finding.rule) return false;
-  const covers = ({ facts }: Finding, other: Finding): boolean =>
-    other.facts.every((fact) => facts.includes(fact) || pattern.ignoring?.includes(fact));
-  const hasFacts = covers(pattern, finding) && covers(finding, pattern);
-  return (
-    (hasFacts ? !isPanicElsewhere(pattern, finding) : hasOtherValues(pattern, finding)) &&
-    (pattern.details ?? []).every((detail) => finding.details?.includes(detail)) &&
-    pattern.after.every((name) => finding.after.includes(name))
-  );
-}
-
-/**
- * Whether two panics with the same message come from different assertions. In different functions,
- * that holds only for a commonplace message, such as none, because a library's own error can
- * surface in several functions.
- */
-function isPanicElsewhere(one: Finding, other: Finding): boolean {
-  if (!isPanic(one) || one.facts[0] !== other.facts[0]) return false;
-  return differ(one.site, other.site) ? isCommonplace(one.facts[0]) : differ(one.line, other.line);
-}
-
-/** Whether two panics with different messages come from one assertion. */
-function hasOtherValues(one: Finding, other: Finding): boolean {
-  if (!isPanic(one) || !isPanic(other)) return false;
-  if (differ(one.site, other.site) || differ(one.line, other.line)) return false;
-  const [[ours], [theirs]] = [one.facts, other.facts];
-  const isOneLine = one.line !== undefined && one.line === other.line;
-  return haveOneTemplate(ours, theirs) || (isOneLine && shareHalfTheirWords(ours, theirs));
-}
-
-/** Whether the scenario of a listed panic still ends in that panic, although its function may have moved or have another name. */
-export function isOwnPanic(listed: Finding, found: Finding): boolean {
-  if (!isPanic(listed) || !isPanic(found)) return false;
-  const [[ours], [theirs]] = [listed.facts, found.facts];
-  if (differ(listed.site, found.site)) return ours === theirs;
-  return haveOneTemplate(ours, theirs) || differInFewWords(ours, theirs);
-}
-
-/** Whether both values are known, and not the same. */
-function differ<Part>(one: Part | undefined, other: Part | undefined): boolean {
-  return one !== undefined && other !== undefined && one !== other;
-}
-
-/** Whether a finding says enough about its cause to be recognised outside its own test. */
-export function isSpecific({ property, rule, facts, ignoring = [] }: FindingPattern): boolean {
-  const id = PROPERTIES.find((one) => one.id === property)?.id;
-  if (id === undefined || rule === '') return false;
-  return levelOf(id, rule) !== 'harm' || facts.some((fact) => !ignoring.includes(fact));
+/** The message of an accepted failure; undefined if an accepting case has the same message, apart from numbers. */
+export function inexactMessage(
+  { failure }: RunOutcome,
+  cases: readonly Finding[],
+): string | undefined {
+  if (failure?.finding === undefined || !isPanic(failure.finding)) return undefined;
+  const { facts, site } = failure.finding;
+  const same = cases.filter((one) => one.facts.includes(facts[0]));
+  if (same.some((one) => site === undefined || (one.site ?? site) === site)) return undefined;
+  const [line] = failure.message.slice(0, LENGTH_MAX).split('\n', 1);
+  return same.length === 0 ? line : `${line}, in ${site ?? ''}`;
 }

@@ -5,25 +5,86 @@ import {
   AMBIGUOUS,
   detailedName,
   type Finding,
-  type FindingPattern,
   findingsOf,
   isPanic,
   type RunFindings,
 } from '../common/findings/finding.ts';
-import { acceptorsOf, isCorrupting, matchesFinding } from './accepted.ts';
+import { acceptorsOf, isCorrupting, type KnownPattern, matchOf } from './accepted.ts';
+import { bugKeyOf, type RunOutcome } from './grouped.ts';
+import { matchesFinding } from './same-finding.ts';
 
-/** What a run says about a bug. A failure is `unexplained` unless it is that of another bug which the user knows of. */
-export type Bearing = 'shows' | 'silent' | 'other-bug' | 'unexplained';
+/** What a run says about a bug. `doubt` is a clause about a failure that may or may not be that bug. */
+export type Bearing = 'shows' | 'silent' | 'other-bug' | { readonly doubt: string };
 
-/** What a neighbour says about a bug. `doubt` is a clause about a failure that may or may not be that bug. */
-export type Likeness = 'shows' | 'silent' | 'other-bug' | { readonly doubt: string };
+/** How a run differs from the bug's scenario: by one more fault, by edits, or by random faults. */
+export type Variation = 'faults' | 'edits' | 'related';
 
-type ListedCase = FindingPattern & { readonly entry: number };
-
-/** A finding of a run, and the entries that fit it best. */
+/** A finding of a run, and the entries that fit the finding best. */
 interface Attribution {
   readonly finding: Finding;
   readonly entries: readonly number[];
+}
+
+/** A violation of these properties leaves the nodes as they would be without the violation. */
+const ONLY_READS: readonly string[] = ['confirmed-reads'];
+
+/**
+ * What a varied run says about an entry. A run with one more fault stays near the entry's scenario, so
+ * its failure is suspect unless another entry explains that failure. Other runs also meet unlisted
+ * bugs, so their failure is suspect only if it is more like this entry than like any other.
+ */
+export function bearingOn(
+  entry: number,
+  patterns: readonly KnownPattern[],
+  result: RunFindings,
+  variation: Variation,
+): Bearing {
+  const isNear = variation === 'faults';
+  const all = attributionsIn(patterns, result);
+  const fitting = all.filter(({ entries }) => entries.includes(entry));
+  if (fitting.some(({ finding }) => finding.details?.includes(AMBIGUOUS))) return 'other-bug';
+  const isOtherRead = (one: Attribution): boolean =>
+    one.entries.length > 0 && !fitting.includes(one) && ONLY_READS.includes(one.finding.property);
+  // Far from the scenario, a finding may only be the effect of an earlier finding, so the first decides.
+  const decisive = isNear
+    ? (fitting.find(({ entries }) => entries.length === 1) ??
+      (result.failure?.finding ? all : fitting).at(-1))
+    : all.find((one) => !isOtherRead(one));
+  if (decisive === undefined) return 'silent';
+  const { finding, entries } = decisive;
+  const own = patterns.filter((one) => one.entry === entry);
+  const others = patterns.filter((one) => one.entry !== entry);
+  if (entries.length === 0) {
+    if (isNear && !hasSignatureOf(others, finding)) return doubtAbout(finding);
+    if (!isNear && leastDistance(own, finding) < leastDistance(others, finding))
+      return doubtAbout(finding, 'which is unlisted and most like this bug');
+  }
+  if (!entries.includes(entry)) return 'other-bug';
+  if (entries.length > 1)
+    return variation === 'edits' && areListedAlike(own, others, finding)
+      ? doubtAbout(finding, 'which another entry lists too')
+      : 'other-bug';
+  return !isNear && sharesStall(others, finding)
+    ? doubtAbout(finding, 'and another entry lists a similar stall')
+    : 'shows';
+}
+
+/** What a run with one more fault says about a saved failure, which has a key instead of cases. */
+export function bearingOnSaved(
+  isOwnKey: (key: string) => boolean,
+  otherKeys: readonly string[],
+  patterns: readonly KnownPattern[],
+  result: RunOutcome,
+): Bearing {
+  if (findingsOf(result).map(bugKeyOf).some(isOwnKey)) return 'shows';
+  const { finding } = result.failure ?? {};
+  if (finding === undefined) return 'silent';
+  const isExplained = matchOf(patterns, result).isAccepted || otherKeys.includes(bugKeyOf(finding));
+  return isExplained ? 'other-bug' : doubtAbout(finding);
+}
+
+function doubtAbout(finding: Finding, clause = 'which no other bug explains'): Bearing {
+  return { doubt: `it fails by ${detailedName(finding)}, ${clause}` };
 }
 
 /**
@@ -31,7 +92,7 @@ interface Attribution {
  * disagree, anything can follow, so later findings are left out.
  */
 export function attributionsIn(
-  patterns: readonly ListedCase[],
+  patterns: readonly KnownPattern[],
   result: RunFindings,
 ): Attribution[] {
   const findings = findingsOf(result);
@@ -44,120 +105,47 @@ export function attributionsIn(
   });
 }
 
-/** The first finding of a run that only this entry fits best. */
-export function ownFinding(
-  entry: number,
-  patterns: readonly ListedCase[],
-  result: RunFindings,
-): Finding | undefined {
-  return attributionsIn(patterns, result).find(
-    ({ entries }) => entries.length === 1 && entries[0] === entry,
-  )?.finding;
-}
-
-/** Whether a finding fits this entry, but its rule could not tell which mistake it shows. */
-function isAmbiguous(entry: number, attributions: readonly Attribution[]): boolean {
-  return attributions.some(
-    ({ finding, entries }) => entries.includes(entry) && finding.details?.includes(AMBIGUOUS),
-  );
-}
-
-/** What a run with one more fault says about an entry. */
-export function bearingOn(
-  entry: number,
-  patterns: readonly ListedCase[],
-  result: RunFindings,
-): Bearing {
-  const attributions = attributionsIn(patterns, result);
-  if (isAmbiguous(entry, attributions)) return 'other-bug';
-  if (ownFinding(entry, patterns, result) !== undefined) return 'shows';
-  const isShared = attributions.some(({ entries }) => entries.includes(entry));
-  const { finding } = result.failure ?? {};
-  if (finding === undefined) return isShared ? 'other-bug' : 'silent';
-  const acceptors = acceptorsOf(patterns, findingsOf(result));
-  // An added fault changes the circumstances, so the signature of another entry is enough.
-  const isOfOther = (one: ListedCase): boolean =>
-    one.entry !== entry && matchesFinding({ ...one, details: [], after: [] }, finding);
-  const isExplained = acceptors.flat().some(isCorrupting) || patterns.some(isOfOther);
-  return isExplained ? 'other-bug' : 'unexplained';
-}
-
-/** Whether a case needs all the circumstances that another needs, and more. */
-function isNarrower(one: ListedCase, other: ListedCase): boolean {
-  const [own, others] = [one, other].map(({ details = [], after }) => [...details, ...after]);
+/** Whether a case needs all the circumstances that another case needs, and more. */
+function isNarrower(one: KnownPattern, other: KnownPattern): boolean {
+  const [own, others] = [one, other].map(circumstancesOf);
   return own.length > others.length && others.every((name) => own.includes(name));
 }
 
-/** A violation of these properties leaves the nodes as they would be without it. */
-const ONLY_READS: readonly string[] = ['confirmed-reads'];
-
-/**
- * What a neighbour says about an entry. A neighbour can also meet unlisted bugs, so a failure counts
- * only if it is more like this entry than like any other. `isEdit` is false for a random run.
- */
-export function likenessOf(
-  entry: number,
-  patterns: readonly ListedCase[],
-  result: RunFindings,
-  isEdit: boolean,
-): Likeness {
-  const attributions = attributionsIn(patterns, result);
-  if (isAmbiguous(entry, attributions)) return 'other-bug';
-  for (const { finding, entries } of attributions) {
-    const name = detailedName(finding);
-    if (entries.length === 0)
-      return isNearest(entry, patterns, finding)
-        ? { doubt: `it fails by ${name}, which is unlisted and most like this bug` }
-        : 'other-bug';
-    if (entries.includes(entry)) {
-      if (entries.length === 1)
-        return isCommonStall(entry, patterns, finding)
-          ? { doubt: `it fails by ${name}, and another entry lists a similar stall` }
-          : 'shows';
-      const hasDoubt = isEdit && hasNothingOwn(entry, patterns, finding);
-      return hasDoubt
-        ? { doubt: `it fails by ${name}, which another entry lists too` }
-        : 'other-bug';
-    }
-    if (!ONLY_READS.includes(finding.property)) return 'other-bug';
-  }
-  return attributions.length === findingsOf(result).length ? 'silent' : 'other-bug';
+function circumstancesOf({ details = [], after }: KnownPattern): string[] {
+  return [...details, ...after];
 }
 
-/**
- * Whether a finding is a stall that shares a fact with a stall of another entry. The facts of a
- * stall are only symptoms, so a bug that is listed with some of them can cause them all.
- */
-function isCommonStall(entry: number, patterns: readonly ListedCase[], finding: Finding): boolean {
-  const isAlike = (one: ListedCase): boolean =>
-    one.property === finding.property && one.facts.some((fact) => finding.facts.includes(fact));
+/** An added fault changes the circumstances, so the signature of a case is enough to explain a finding. */
+function hasSignatureOf(cases: readonly KnownPattern[], finding: Finding): boolean {
+  return cases.some((one) => matchesFinding({ ...one, details: [], after: [] }, finding));
+}
+
+/** The facts of a stall are only symptoms, so a bug that is listed with some of those facts can cause them all. */
+function sharesStall(cases: readonly KnownPattern[], finding: Finding): boolean {
   return (
     finding.property === 'convergence' &&
-    patterns.some((one) => one.entry !== entry && isAlike(one))
+    cases.some((one) => one.property === finding.property && sharesFact(one, finding))
   );
 }
 
-/** Whether other entries have the very cases that accept a finding. No run could then count against this entry alone. */
-function hasNothingOwn(entry: number, patterns: readonly ListedCase[], finding: Finding): boolean {
-  const fitting = patterns.filter((one) => matchesFinding(one, finding));
-  const keyOf = ({ details = [], after }: ListedCase): string => [...details, ...after].join();
-  const others = fitting.filter((one) => one.entry !== entry).map(keyOf);
-  return fitting.every((one) => one.entry !== entry || others.includes(keyOf(one)));
+function sharesFact(one: KnownPattern, { facts }: Finding): boolean {
+  return one.facts.some((fact) => facts.includes(fact));
 }
 
-/** Whether a case of this entry differs less from a finding than any case of another. */
-function isNearest(entry: number, patterns: readonly ListedCase[], finding: Finding): boolean {
-  const least = (isOwn: boolean): number =>
-    Math.min(
-      ...patterns
-        .filter((one) => (one.entry === entry) === isOwn)
-        .map((one) => distance(one, finding)),
-    );
-  return least(true) < least(false);
+/** Whether other entries have the very cases that accept a finding. No run could then count against one entry alone. */
+function areListedAlike(own: KnownPattern[], others: KnownPattern[], finding: Finding): boolean {
+  const [ours, theirs] = [own, others].map((cases) =>
+    cases.filter((one) => matchesFinding(one, finding)).map((one) => circumstancesOf(one).join()),
+  );
+  return ours.every((key) => theirs.includes(key));
+}
+
+function leastDistance(cases: readonly KnownPattern[], finding: Finding): number {
+  return Math.min(...cases.map((one) => distance(one, finding)));
 }
 
 /** How far a finding is from a listed case. Infinite if the two have too little in common. */
-function distance(one: ListedCase, finding: Finding): number {
+function distance(one: KnownPattern, finding: Finding): number {
   if (one.property !== finding.property) return Infinity;
   if (isPanic(finding)) {
     const isAlike = one.facts[0] === finding.facts[0] || (one.site ?? null) === finding.site;
@@ -165,8 +153,7 @@ function distance(one: ListedCase, finding: Finding): number {
   }
   const lacking = (wanted: readonly string[], had: readonly string[] = []): number =>
     wanted.filter((name) => !had.includes(name) && one.ignoring?.includes(name) !== true).length;
-  const sharesFact = one.facts.some((fact) => finding.facts.includes(fact));
-  if (one.rule !== finding.rule && !sharesFact) return Infinity;
+  if (one.rule !== finding.rule && !sharesFact(one, finding)) return Infinity;
   return (
     Number(one.rule !== finding.rule) +
     lacking(one.facts, finding.facts) +

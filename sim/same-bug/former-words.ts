@@ -1,4 +1,4 @@
-// Signatures are stored in fuzz sessions and shards, and programs read them. So they keep the words that messages had in 0.6.
+// Signatures are stored in fuzz sessions and shards, and programs read them. So signatures keep the words that messages had in 0.6.
 // This table is frozen, and a test pins it. To say something in other words, give the failure a `headline` or a `story`.
 
 const FORMER: readonly (readonly [now: RegExp, then: string])[] = [

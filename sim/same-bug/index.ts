@@ -1,15 +1,10 @@
-// "The same bug" is three questions, and each has one file:
-// - grouped.ts: which failures of a session are reported as one bug?
-// - accepted.ts: which failure does a list of known bugs accept?
-// - attributed.ts: whose bug does a run show that varies an entry's scenario?
+// "The same bug" is three questions:
+// - grouped.ts: which failures are reported as one bug? `idOf` says, and for a course, `topicOf`.
+// - accepted.ts: which failure does a list of known bugs accept? `matchOf` says.
+// - attributed.ts: whose bug does a run show that varies a bug's scenario? `bearingOn` says.
 
-export { acceptorsOf, isOwnPanic, isSpecific, matchesFinding } from './accepted.ts';
-export {
-  attributionsIn,
-  type Bearing,
-  bearingOn,
-  type Likeness,
-  likenessOf,
-  ownFinding,
-} from './attributed.ts';
-export { bugIdOf, bugKeyOf, signatureOf } from './grouped.ts';
+export * from './accepted.ts';
+export * from './attributed.ts';
+export * from './grouped.ts';
+export * from './same-finding.ts';
+export * from './topics.ts';

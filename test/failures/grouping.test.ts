@@ -4,11 +4,10 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FailureFolder } from '../../apps/system/failures/folder.ts';
-import { joinedGroups, keyOf, type Symptom } from '../../apps/system/failures/grouping.ts';
 import { blocksOf, bySeverity } from '../../apps/system/failures/ranking.ts';
 import { remarksIn, withRemarks } from '../../apps/system/failures/remarks.ts';
 import { asReady } from '../../apps/system/failures/triage.ts';
-import { findRule, levelOf } from '../../sim/index.ts';
+import { findRule, joinedGroups, keyOf, levelOf, type Symptom } from '../../sim/index.ts';
 import { folderWith } from '../cli/surroundings.ts';
 
 function symptom(code: string, facts: string[] = [], site?: string): Symptom {

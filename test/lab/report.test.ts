@@ -9,9 +9,9 @@ import { Results } from '../../apps/cli/lab/results.ts';
 import { TOPICS } from '../../apps/cli/lab/topics.ts';
 import { Wording } from '../../apps/cli/lab/wording.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import { findRule } from '../../sim/index.ts';
+import { findRule, TOPIC_CODES } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
-import { CHANGES, type Change } from './changes.ts';
+import { type Change, CHANGES } from './changes.ts';
 import { layOut } from './course.ts';
 
 const BUILT = { rpcs: { 'append-request': 'Replicate' }, timing: { timeoutMs: 300 } };
@@ -41,9 +41,12 @@ test('each topic names a figure or the course, and only rules and facts that exi
       .filter((file) => file.endsWith('.ts'))
       .map((file) => readFileSync(`${folder}/${file}`, 'utf8')),
   );
-  for (const { rule, shownBy } of Object.values(TOPICS)) {
+  expect(Object.keys(TOPICS)).toEqual(Object.keys(TOPIC_CODES));
+  for (const [id, { rule }] of Object.entries(TOPICS)) {
     expect(rule).toMatch(/Figures? (2|13)|course/);
-    const codes = shownBy.filter((code) => code.includes('-') && findRule(code) === undefined);
+    const codes = TOPIC_CODES[id].filter(
+      (code) => code.includes('-') && findRule(code) === undefined,
+    );
     for (const code of codes) expect(facts.join()).toContain(`'${code}'`);
   }
 });

@@ -3,9 +3,8 @@
 import { join } from 'node:path';
 import { loadModules, type Modules } from '../../apps/system/engine-loader.ts';
 import { UsageError } from '../../apps/system/exit.ts';
-import { brokenBy } from '../../apps/system/failures/signature.ts';
 import type { TestResult } from '../../dsl/index.ts';
-import { findingName } from '../../sim/index.ts';
+import { brokenBy, findingName } from '../../sim/index.ts';
 import { quoted } from '../../sim/view/index.ts';
 import type { LibraryCopy } from '../mutants/copy.ts';
 import { finish } from '../mutants/scenario.ts';

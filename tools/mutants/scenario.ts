@@ -6,8 +6,9 @@ import { engineOf, type Modules, type RunningTest } from '../../apps/system/engi
 import { runToEnd } from '../../apps/system/execute.ts';
 import { portFor } from '../../apps/system/files/port.ts';
 import { breathe } from '../../apps/system/host.ts';
-import { matchOf } from '../../apps/system/known/match.ts';
+import { testAt } from '../../apps/system/known/suite-tests.ts';
 import type { ParsedFile, TestCase, TestResult } from '../../dsl/index.ts';
+import { matchOf } from '../../sim/index.ts';
 import type { Outcome } from './catches.ts';
 
 export function readScenario(
@@ -27,7 +28,8 @@ export async function outcomeOf(
   signal: AbortSignal,
 ): Promise<Outcome> {
   const result = await finish(engineOf(modules).start(test, { seed: '1', trace: false }), signal);
-  const { isAccepted } = matchOf(modules.patterns ?? [], result, resolve(root, test.file));
+  const place = testAt(resolve(root, test.file), result.test);
+  const { isAccepted } = matchOf(modules.patterns ?? [], result, place);
   return { ...result, isAccepted };
 }
 

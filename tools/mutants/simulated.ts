@@ -1,12 +1,11 @@
 // Whitewater as a judge: the suite, or the runs of a fuzz session, with the library's known findings.
 
 import { join } from 'node:path';
-import { brokenBy } from '../../apps/system/failures/signature.ts';
-import type { TestResult } from '../../dsl/index.ts';
-import { findingName, isSpecific, signatureOf } from '../../sim/index.ts';
 import { loadModules, type Modules } from '../../apps/system/engine-loader.ts';
 import { UsageError } from '../../apps/system/exit.ts';
-import { matchOf } from '../../apps/system/known/match.ts';
+import { testAt } from '../../apps/system/known/suite-tests.ts';
+import type { TestResult } from '../../dsl/index.ts';
+import { brokenBy, findingName, isSpecific, matchOf, signatureOf } from '../../sim/index.ts';
 import { quoted } from '../../sim/view/index.ts';
 import type { LibraryCopy } from './copy.ts';
 import type { Failure, Judge } from './hunt.ts';
@@ -58,7 +57,9 @@ export async function simulatedJudge(
           'the text that an edit adds must change nothing unless BUG is true',
         );
       }
-      const { isAccepted } = matchOf(patterns, result, trials.get(trial)?.path);
+      const path = trials.get(trial)?.path;
+      const place = path === undefined ? undefined : testAt(path, result.test);
+      const { isAccepted } = matchOf(patterns, result, place);
       return { struck, failure: failureOf(result, isAccepted) };
     },
     close() {

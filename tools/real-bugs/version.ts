@@ -4,9 +4,9 @@
 import { join, relative, resolve } from 'node:path';
 import { loadModules, type Modules, type RunningTest } from '../../apps/system/engine-loader.ts';
 import { UsageError } from '../../apps/system/exit.ts';
-import { matchOf } from '../../apps/system/known/match.ts';
+import { testAt } from '../../apps/system/known/suite-tests.ts';
 import type { RandomProfile, TestResult } from '../../dsl/index.ts';
-import { bugIdOf, type EditionName } from '../../sim/index.ts';
+import { bugIdOf, type EditionName, matchOf } from '../../sim/index.ts';
 import { quoted } from '../../sim/view/index.ts';
 import { finish, outcomeOf, readScenario } from '../mutants/scenario.ts';
 import { randomTrials, suiteTrials } from '../mutants/trials.ts';
@@ -110,7 +110,8 @@ export class Version {
       for (const { trial, path, start } of this.attempts(search, modules)) {
         const result = await finish(start(modules), this.surroundings.signal);
         if (!FAILED.includes(result.verdict)) continue;
-        if (matchOf(modules.patterns ?? [], result, path).isAccepted) continue;
+        const where = path === undefined ? undefined : testAt(path, result.test);
+        if (matchOf(modules.patterns ?? [], result, where).isAccepted) continue;
         const { finding, message = '' } = result.failure ?? {};
         if ('run' in trial && finding !== undefined) {
           const key = `${Math.trunc(trial.run / SESSION_RUNS)} ${bugIdOf(finding)}`;

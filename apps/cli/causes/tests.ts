@@ -1,10 +1,9 @@
 // The failures of `run` and `suite`, grouped by their cause.
 
 import { type Failure, printStatements, type TestCase, withValues } from '../../../dsl/index.ts';
-import { signatureOf } from '../../../sim/index.ts';
+import { keyOf, signatureOf, symptomOf } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
 import { isSilent, runToEnd } from '../../system/execute.ts';
-import { keyOf, symptomOf } from '../../system/failures/grouping.ts';
 import { bySize } from '../report/by-cause.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 import { isAccepted, type TestOutcome } from '../report/reporter.ts';

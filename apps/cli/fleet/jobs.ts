@@ -1,8 +1,7 @@
 // What goes through a queue: jobs, and their results. Neither side trusts what the other has sent.
 
 import { Type } from '@sinclair/typebox';
-import { isSpecific } from '../../../sim/index.ts';
-import type { KnownPattern } from '../../system/known/match.ts';
+import { isSpecific, type KnownPattern } from '../../../sim/index.ts';
 import {
   FindingSchema,
   type Identity,

@@ -1,6 +1,6 @@
 // What a fuzz session asks the implementation besides its runs: what saved scenarios come to, and what is known.
 
-import { atStage, CORE, type RaftFactory } from '../../../sim/index.ts';
+import { atStage, CORE, type RaftFactory, symptomOf } from '../../../sim/index.ts';
 import { type Engine, engineOf, type Modules } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import type { Rates } from '../../system/known/format.ts';
@@ -9,8 +9,9 @@ import { pageKeeper } from '../../system/page/keep.ts';
 import { isFailure } from '../report/reporter.ts';
 import { listedFailures } from '../run/listed-failures.ts';
 import { type Reach, reachOf } from './coverage.ts';
-import type { FuzzOptions } from './options.ts';
 import { kindOf, sampleOf } from './known/rises.ts';
+import { updateKnown } from './known/update-known.ts';
+import type { FuzzOptions } from './options.ts';
 import {
   failingIn,
   runSaved,
@@ -19,9 +20,7 @@ import {
   type SavedRun,
 } from './saved/saved.ts';
 import type { FailedRun, FuzzSession, Totals } from './schemas.ts';
-import { signatureIn } from '../../system/failures/signature.ts';
 import type { Subject } from './subject.ts';
-import { updateKnown } from './known/update-known.ts';
 import type { AnswerOf, OrderOf, Workers } from './threads/workers.ts';
 
 export interface Examiner {
@@ -77,7 +76,7 @@ export async function localExaminer(
     async examine(file, failed, skipsCause) {
       const ran = await run(file, { skipsCause });
       const failing = failingIn(ran).at(0);
-      const signature = failing ? signatureIn(session, failing.result) : failed.signature;
+      const signature = failing ? symptomOf(failing.result, session).signature : failed.signature;
       return { signature, outcome: ran.kind === 'ran' ? (ran.outcomes[0] ?? null) : null };
     },
     async withPage(outcome) {

@@ -2,7 +2,8 @@
 
 import { basename } from 'node:path';
 import { allotWork, BUDGET_RUNS } from '../../../fuzz/index.ts';
-import { keyOf, symptomOf } from '../../system/failures/grouping.ts';
+import { keyOf, type StageSuggestion, symptomOf } from '../../../sim/index.ts';
+import { shortFormOf, testedIn } from '../../../sim/view/index.ts';
 import {
   blocksOf,
   familiesOf,
@@ -13,18 +14,16 @@ import {
 import { optionsIn, statementLines, statementsIn } from '../../system/failures/statements.ts';
 import { asReady, Triage } from '../../system/failures/triage.ts';
 import { type Progress as Bar, whileShowing } from '../../system/progress.ts';
-import { shortFormOf, testedIn } from '../../../sim/view/index.ts';
 import type { CommonCause } from '../report/common-cause.ts';
+import { stageAdvice } from '../report/suggested-stage.ts';
 import { commonCauseOfRuns } from './common-cause.ts';
-import type { EarlierFiles } from './saved/earlier-files.ts';
 import type { BugReport } from './reports/report.ts';
 import type { Tools } from './run-session.ts';
+import type { EarlierFiles } from './saved/earlier-files.ts';
 import type { SavedOutcome } from './saved/saved.ts';
 import type { Bug, FailedRun, Progress, Small, Totals } from './schemas.ts';
 import { filesOf, searchText } from './session.ts';
 import { groupIn, groupOf } from './totals.ts';
-import type { StageSuggestion } from '../../../sim/index.ts';
-import { stageAdvice } from '../report/suggested-stage.ts';
 
 /** An earlier file shows the bug, so it gets none of its own. */
 const UNSAVED = { plan: null, shrunk: null, text: null, outcome: null } as const;

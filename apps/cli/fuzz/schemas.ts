@@ -184,7 +184,7 @@ const FailedRunSchema = closed({
   message: Text,
   /** The same in a few words. Absent before version 0.8.0. */
   headline: optional(Text),
-  /** See `signatureIn`. */
+  /** See `symptomOf`. */
   signature: Text,
   ticks: Count,
   hash: Type.String({ pattern: '^[0-9a-f-]{16}$' }),

@@ -2,8 +2,15 @@
 // same result on one thread and on many.
 
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
-import { Coverage, type CoverageData, EDITIONS, foldText } from '../../../sim/index.ts';
-import { idOf, joinedGroups, type Symptom } from '../../system/failures/grouping.ts';
+import {
+  Coverage,
+  type CoverageData,
+  EDITIONS,
+  foldText,
+  idOf,
+  joinedGroups,
+  type Symptom,
+} from '../../../sim/index.ts';
 import { joinedInexact } from '../../system/known/inexact.ts';
 import { joinedTallies } from '../../system/known/rates.ts';
 import { joinedGaps, joinedWaivers } from '../report/account.ts';

@@ -1,15 +1,15 @@
 // `whitewater lab`: builds a student's Raft, repeats the saved failures, searches for others, and reports.
 
 import { join, resolve } from 'node:path';
+import { keyOf } from '../../../sim/index.ts';
+import { commandName, printable, quoted } from '../../../sim/view/index.ts';
 import { openAdapter } from '../../system/adapter/command.ts';
 import { loadEngine } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus } from '../../system/exit.ts';
-import { keyOf } from '../../system/failures/grouping.ts';
 import type { Recheck } from '../../system/failures/recheck.ts';
 import { remarksIn, type SearchRate } from '../../system/failures/remarks.ts';
 import type { Host } from '../../system/host.ts';
 import { createProgress } from '../../system/progress.ts';
-import { commandName, printable, quoted } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import { loadFile } from '../run/load.ts';
 import { Budget } from './budget.ts';

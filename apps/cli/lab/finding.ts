@@ -2,8 +2,7 @@
 
 import * as language from '../../../dsl/index.ts';
 import { createRandomPort, Shrinker } from '../../../fuzz/index.ts';
-import type { Implementation } from '../../../sim/index.ts';
-import { idOf } from '../../system/failures/grouping.ts';
+import { idOf, type Implementation } from '../../../sim/index.ts';
 import { withRemarks } from '../../system/failures/remarks.ts';
 import { shrinkText } from '../../system/failures/shrinking.ts';
 import { statementsIn } from '../../system/failures/statements.ts';

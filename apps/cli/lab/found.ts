@@ -2,7 +2,7 @@
 // fewer topics than the simulator has rules.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { type Group, idOf, joinedGroups } from '../../system/failures/grouping.ts';
+import { type Group, idOf, joinedGroups } from '../../../sim/index.ts';
 import { familiesOf, isCommon } from '../../system/failures/ranking.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 import type { Sighting } from './sightings.ts';

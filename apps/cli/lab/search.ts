@@ -19,6 +19,7 @@ import {
   NEWEST_EDITION,
   type RaftFactory,
   REPORTS,
+  TOPIC_CODES,
 } from '../../../sim/index.ts';
 import type { Engine, RunningTest } from '../../system/engine-loader.ts';
 import { runToEnd } from '../../system/execute.ts';
@@ -37,7 +38,6 @@ import { DRILLS } from './drills.ts';
 import { type Bug, type Example, type Found, foundIn, withExample } from './found.ts';
 import { SCENARIO_LINES_MAX } from './report.ts';
 import { failedClaim, NEVER_SETTLES, sightingsIn, SILENT } from './sightings.ts';
-import { TOPICS } from './topics.ts';
 
 export interface Tools {
   readonly engine: Engine;
@@ -270,7 +270,7 @@ export function isShrunk(text: string): boolean {
 
 /** Before 0.8.0, a file has only its topic. If the adapter reports less than all, every rule of that must be on. */
 function ruleOfTopic(topic: string, implementation: Implementation): RuleId {
-  const codes = topic in TOPICS ? TOPICS[topic].shownBy : [topic];
+  const codes = topic in TOPIC_CODES ? TOPIC_CODES[topic] : [topic];
   const rules = codes
     .flatMap((code) => findRule(code) ?? [])
     .map(({ property, code }) => ({ property, rule: code }));

@@ -1,9 +1,15 @@
 // What one run has shown: its failure, and the rules that it went on past.
 
 import type { Failure, TestResult } from '../../../dsl/index.ts';
-import { findRule, levelOf, type RuleWarning, signatureOf } from '../../../sim/index.ts';
-import { type Symptom, symptomOf } from '../../system/failures/grouping.ts';
-import { topicOf } from './topics.ts';
+import {
+  findRule,
+  levelOf,
+  type RuleWarning,
+  signatureOf,
+  type Symptom,
+  symptomOf,
+  topicOf,
+} from '../../../sim/index.ts';
 
 export interface Sighting {
   /** The same for all sightings of one mistake: the topic, and after `_` its place in the student's code. */

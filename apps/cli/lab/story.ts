@@ -1,14 +1,14 @@
 // A finding as data for a student: what happened, which rule that breaks, the scenario, and a timeline with their log.
 
 import { printStatements, type TestCase } from '../../../dsl/index.ts';
-import { findRule } from '../../../sim/index.ts';
+import { findRule, topicOf } from '../../../sim/index.ts';
 import { stacksOf } from '../../../sim/view/index.ts';
 import type { Built } from './build.ts';
 import type { Finding } from './finding.ts';
 import { LOCKING_RULE, pauseStories } from './pauses.ts';
 import { CLAIM, SILENT, topicIn } from './sightings.ts';
 import { type Moment, timelineOf } from './timeline.ts';
-import { topicOf, TOPICS } from './topics.ts';
+import { TOPICS } from './topics.ts';
 import { Wording } from './wording.ts';
 
 export interface Story {

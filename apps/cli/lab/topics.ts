@@ -1,12 +1,10 @@
-// What can be wrong with a course's Raft, in the words of the paper's Figures 2 and 13. Rules of the simulator that
-// see the same mistake share a topic. A topic explains what must be true, and never how to write it.
+// What can be wrong with a course's Raft, in the words of the paper's Figures 2 and 13. Each topic of
+// `TOPIC_CODES` has its words here. A topic explains what must be true, and never how to write it.
 
 export interface Topic {
   readonly title: string;
-  /** Where the paper or the course says so, and what it says. */
+  /** The rule that is broken, with its place in the paper or the course. */
   readonly rule: string;
-  /** Codes of the simulator's rules, facts of a stall, or the kinds of failure that only the adapter sees. */
-  readonly shownBy: readonly string[];
 }
 
 const STALLS = 'After all faults have ended';
@@ -15,199 +13,145 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
   'different-commands': {
     title: 'Servers apply different commands',
     rule: 'Figure 3, State Machine Safety: no two servers apply different commands at one index. Figure 2, All Servers: a server applies only entries up to its commitIndex.',
-    shownBy: [
-      ...['other-entry-applied', 'other-entry-committed', 'commands-differ', 'states-differ'],
-      ...['command-not-proposed', 'request-applied-twice', 'stale-read', 'unexplained-answer'],
-    ],
   },
   'committed-entry-lost': {
     title: 'A committed entry is lost',
     rule: 'Figure 2, AppendEntries, step 3: a server deletes entries only from the first one that conflicts with the leader’s. Figure 3: every later leader has each committed entry.',
-    shownBy: ['entry-removed', 'entry-replaced', 'covered-entry-replaced', 'leader-lacks-entry'],
   },
   'snapshot-lost': {
     title: 'A saved snapshot is lost, or goes backwards',
     rule: 'Figure 13, step 5: a saved snapshot is replaced only by one with a higher index. It must cover every entry that the log has dropped, also after a restart.',
-    shownBy: ['lost snapshot', 'gap-before-log', 'compacted-beyond-snapshot'],
   },
   'snapshot-keeps-conflict': {
     title: 'A received snapshot keeps conflicting entries',
     rule: 'Figure 13, steps 6 and 7: the entries after a snapshot stay only if the log has the snapshot’s last entry, with the same index and the same term. Otherwise the whole log goes.',
-    shownBy: ['conflict-kept-after-snapshot'],
   },
   'snapshot-wrong': {
     title: 'A snapshot does not match the log',
     rule: 'Figure 13, arguments: lastIncludedIndex and lastIncludedTerm are those of the last entry that the snapshot’s data covers, and that entry is committed.',
-    shownBy: ['snapshot-not-committed', 'other-index', 'other-content'],
   },
   'apply-order': {
     title: 'applyCh gets messages out of order',
     rule: 'Figure 2, All Servers: lastApplied grows by one entry at a time. Figure 13, step 8: a snapshot resets the service, so it must not be older than what was applied.',
-    shownBy: ['applyCh', 'entry-skipped', 'entry-applied-again', 'snapshot-behind-applied'],
   },
   'two-leaders': {
     title: 'Two leaders in one term',
     rule: 'Figure 2, Candidates: a server leads only with the votes of a majority, all from its current term. Figure 3, Election Safety: a term has at most one leader.',
-    shownBy: ['two-leaders'],
   },
   'sends-as-leader': {
     title: 'A server that is not the leader sends a leader’s RPCs',
     rule: 'Figure 2, Leaders: only the leader of a term sends AppendEntries or InstallSnapshot with that term. Their receivers obey whoever does.',
-    shownBy: ['sender-does-not-lead'],
   },
   panic: {
     title: 'Panic',
     rule: 'Figure 2 puts no limit on how late an RPC or its reply arrives, or on what has changed meanwhile. A server must survive each.',
-    shownBy: ['panic', 'crash'],
   },
   deadlock: {
     title: 'Deadlock',
     rule: 'Figure 2, Followers: a server answers the RPCs of candidates and leaders. It cannot while its goroutines wait for each other.',
-    shownBy: ['deadlock'],
   },
   'endless-loop': {
     title: 'A loop never blocks',
     rule: 'The course’s rule for loops: one that waits for an event must pause, or it takes the processor from the other goroutines.',
-    shownBy: ['endless loop'],
   },
   'endless-rpcs': {
     title: 'RPCs or entries never end',
     rule: 'Figure 2, Leaders: each retry of AppendEntries must make progress, and an idle leader sends only heartbeats.',
-    shownBy: ['endless-tick', 'endless-call', 'endless-log', 'flood'],
   },
   'rejects-before-snapshot': {
     title: 'A follower with a snapshot rejects AppendEntries for ever',
     rule: 'Figure 2, Leaders: after a rejection, retries must reach an index at which both logs agree. Figure 13: a follower’s snapshot can be ahead of the leader’s nextIndex, and all that it covers is committed.',
-    shownBy: ['member-refuses-entries-at-its-snapshot'],
   },
   'backs-up-for-ever': {
     title: 'Backing up after a conflict never ends',
     rule: 'Figure 2, Leaders: after a rejection, nextIndex falls until both logs agree. AppendEntries, step 2: a follower rejects only if it has no entry with prevLogIndex and prevLogTerm.',
-    shownBy: ['leader-repeats-refused-request', 'member-refuses-entries-that-fit'],
   },
   'snapshot-repeated': {
     title: 'The leader sends InstallSnapshot for ever',
     rule: 'Figure 13: a follower that lacks a snapshot’s entries installs it, and the leader then goes on with AppendEntries after that snapshot.',
-    shownBy: ['leader-repeats-snapshot'],
   },
   'no-leader': {
     title: 'No leader is elected, or none lasts',
     rule: `Figure 2, Followers and Candidates: a server that hears no leader for its random election timeout starts an election. ${STALLS}, one must win and stay leader.`,
-    shownBy: ['no-leader', 'leaders-change'],
   },
   'no-commit': {
     title: 'A new command is never committed',
     rule: `Figure 2, Leaders: an entry of the current term is committed once a majority has it. ${STALLS}, that must happen to a new command.`,
-    shownBy: ['no-write', 'unanswered-command'],
   },
   'follower-behind': {
     title: 'A follower never catches up',
     rule: `Figure 2, Leaders: a follower is sent all entries from its nextIndex on. AppendEntries, step 5: it learns the commitIndex. ${STALLS}, every server must apply what is committed, and then a new command.`,
-    shownBy: ['member-behind', 'idle-member-behind'],
   },
   'logs-differ': {
     title: 'Logs differ before an entry that they share',
     rule: 'Figure 2, AppendEntries, steps 2 to 4, and Figure 13, step 6: a server takes entries only after one that matches the leader’s, and deletes those that conflict.',
-    shownBy: [
-      ...['position-reused', 'earlier-entries-differ', 'term-falls-along-log'],
-      'acknowledges-other-entries',
-    ],
   },
   'acknowledged-entry-deleted': {
     title: 'A follower deletes entries that do not conflict',
     rule: 'Figure 2, AppendEntries, step 3, and Figure 13, step 6: only a conflict lets a follower delete entries. A request that arrives late can be shorter than its log.',
-    shownBy: ['acknowledged-entry-removed'],
   },
   'leader-deletes-entries': {
     title: 'A leader changes its own log',
     rule: 'Figure 3, Leader Append-Only: a leader only appends. Figure 2, All Servers: it becomes a follower before it obeys a later term.',
-    shownBy: ['leader-replaces-entries', 'leader-drops-claimed-entry'],
   },
   'old-term-committed': {
     title: 'A leader commits an entry of an earlier term by counting copies',
     rule: 'Figure 2, Leaders, last rule: commitIndex moves to N only if the entry at N is of the current term. Figure 8 shows why.',
-    shownBy: ['earlier-term-counted'],
   },
   'commit-without-majority': {
     title: 'An entry is committed too early',
     rule: 'Figure 2, Leaders, last rule: a majority must have confirmed an entry, in replies to requests of this term. AppendEntries, step 5: a follower commits only up to the last entry that the request has confirmed.',
-    shownBy: [
-      ...['no-quorum', 'not-acknowledged', 'match-not-acknowledged', 'no-leader-committed'],
-      'uncommitted-entry-applied',
-    ],
   },
   'two-votes': {
     title: 'A server forgets or changes its vote',
     rule: 'Figure 2, RequestVote, step 2: a server votes for one candidate in a term. votedFor is cleared only when currentTerm grows.',
-    shownBy: ['two-votes', 'vote-cleared', 'vote-changed', 'sent-vote-erased'],
   },
   'vote-for-older-log': {
     title: 'A candidate with an older log gets a vote',
     rule: 'Figure 2, RequestVote, step 2: the candidate’s log must be at least as up to date as the voter’s, by the term of the last entry and then by its index. That entry can be in a snapshot.',
-    shownBy: ['vote-for-shorter-log', 'claims-better-log'],
   },
   'leader-without-majority': {
     title: 'A server leads without the votes of a majority',
     rule: 'Figure 2, Candidates: a server leads only with the votes of a majority, all from its current term. A reply can arrive after the term of its request has ended.',
-    shownBy: ['too-few-votes', 'votes-not-arrived', 'vote-not-asked-for'],
   },
   'old-term-obeyed': {
     title: 'A server acts on an earlier term',
     rule: 'Step 1 of each RPC in Figures 2 and 13: a request from an earlier term is rejected, and changes nothing. Figure 2, State: currentTerm never decreases.',
-    shownBy: ['old-leader-obeyed', 'vote-in-old-term', 'answers-below-vote', 'term-falls'],
   },
   'vote-not-saved': {
     title: 'A vote is sent before persist() has saved it',
     rule: 'Figure 2, Persistent state: votedFor is saved before a server sends anything that depends on it. Otherwise the server can restart, and vote twice in one term.',
-    shownBy: ['vote-not-durable', 'own-vote-not-durable'],
   },
   'term-not-saved': {
     title: 'A term is sent before persist() has saved it',
     rule: 'Figure 2, Persistent state: currentTerm is saved before a server sends anything in that term. Otherwise the server can restart in an earlier term.',
-    shownBy: ['term-not-durable'],
   },
   'entries-not-saved': {
     title: 'Entries are confirmed before persist() has saved them',
     rule: 'Figure 2, Persistent state: the log is saved before a follower confirms it, and before a leader counts its own copy.',
-    shownBy: ['entries-not-durable', 'own-write-counted-early'],
   },
   'not-restored': {
     title: 'A restart does not bring back what was saved',
     rule: 'Figure 2, Persistent state: currentTerm, votedFor and the log survive a restart.',
-    shownBy: ['persist', 'restart-loses-term', 'restart-loses-vote'],
   },
   'start-result': {
     title: 'Start returns a wrong index or term',
     rule: 'Figure 2, Leaders: a leader appends a command to its log. The course’s Start returns that entry’s index and term.',
-    shownBy: ['Start'],
   },
   'busy-rpcs': {
     title: 'RPCs go back and forth without a pause',
     rule: 'Figure 2, Leaders: a retry of AppendEntries has a lower nextIndex, and an idle leader sends only heartbeats. The course’s tests count RPCs.',
-    shownBy: ['endless-exchange'],
   },
   'candidate-stays': {
     title: 'A candidate stays one after it has heard the leader',
     rule: 'Figure 2, Candidates: AppendEntries from the leader of its term makes a candidate a follower.',
-    shownBy: ['candidate-stays'],
   },
   'early-election': {
     title: 'A follower starts an election early',
     rule: 'Figure 2, Followers: the election timeout starts anew with AppendEntries from the current leader, and with a granted vote.',
-    shownBy: ['times-out-early', 'vote-restarts-no-timer'],
   },
   'index-falls': {
     title: 'commitIndex or matchIndex decreases',
     rule: 'Figure 2, Volatile state: commitIndex never decreases, and neither does matchIndex within a term.',
-    shownBy: ['commit-falls', 'match-falls', 'next-not-above-match'],
   },
 };
-
-const BY_CODE = new Map(
-  Object.entries(TOPICS).flatMap(([id, { shownBy }]) => shownBy.map((code) => [code, id] as const)),
-);
-
-/** The id of the topic of the first of these codes that has one. */
-export function topicOf(codes: readonly string[]): string | undefined {
-  return codes.map((code) => BY_CODE.get(code)).find((id) => id !== undefined);
-}

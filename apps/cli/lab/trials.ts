@@ -1,9 +1,10 @@
 // Panics, deadlocks and endless loops in the trial runs with which the adapter learns a student's fields. Only those
 // runs call GetState, PersistBytes and Kill.
 
+import { topicOf } from '../../../sim/index.ts';
 import type { Built, TrialFailure } from './build.ts';
 import type { FindingItem } from './report.ts';
-import { topicOf, TOPICS } from './topics.ts';
+import { TOPICS } from './topics.ts';
 
 const NO_SCENARIO =
   'This happened in a trial run, before the tests, so there is no scenario. The same command repeats it';

@@ -3,7 +3,7 @@
 
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
 import type { Survey, Variants } from '../../../fuzz/index.ts';
-import { type Bearing, detailedName } from '../../../sim/index.ts';
+import type { Bearing, Variation } from '../../../sim/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
 import { breathe } from '../host.ts';
@@ -15,7 +15,7 @@ import { type Checked, INTERRUPTED, type Recheck } from './recheck.ts';
 export interface FaultSearch<Scenario> {
   readonly modules: Modules;
   readonly scenarios: readonly ScenarioTest<Scenario>[];
-  bearingOf(scenario: Scenario, result: TestResult): Bearing;
+  bearingOf(scenario: Scenario, result: TestResult, variation: Variation): Bearing;
   readonly signal: AbortSignal;
 }
 
@@ -33,7 +33,7 @@ const RECOVERY = 'calm\ntick 3 timeouts\n';
 /** About so many of the rarest moments get all their faults. */
 const EVEN_MOMENTS = 10;
 
-/** `checked`: what has passed so far. An unexplained failure does not end the search, because a later run may show the bug itself. */
+/** `checked`: what has passed so far. A doubt does not end the search, because a later run may show the bug itself. */
 export async function withOneMoreFault<Scenario>(
   search: FaultSearch<Scenario>,
   checked: Checked,
@@ -54,17 +54,18 @@ export async function withOneMoreFault<Scenario>(
     const { text, fault, staysInModel } = variants.at(at);
     const { scenario, options } = origins.get(variants.scriptAt(at)) ?? scenarios[0];
     const variant = { text, fault: fault ?? '' };
-    const run = (impatient: boolean) =>
-      resultOf(text, { known: options.known, staysInModel, impatient }, search);
+    const run = async (impatient: boolean) =>
+      (await runText(text, { known: options.known, staysInModel, impatient }, search)).result;
     // The stalls of other bugs would use up the budget, so only a failure that counts gets the whole time to recover.
     const quick = await run(true);
-    const counts = quick.failure !== undefined && search.bearingOf(scenario, quick) !== 'other-bug';
+    const counts =
+      quick.failure !== undefined && search.bearingOf(scenario, quick, 'faults') !== 'other-bug';
     const result = counts ? await run(false) : quick;
     if (signal.aborted || ticks > BUDGETS.faults.ticks) break;
     ticks += result.ticks;
     // An added fault can take a run out of the library's model.
     if (result.skipped !== undefined) continue;
-    const bearing = search.bearingOf(scenario, result);
+    const bearing = search.bearingOf(scenario, result, 'faults');
     if (bearing === 'shows') return { answer: 'still-fails', shown: { scenario, result, variant } };
     if (bearing === 'silent') silent += 1;
     const cannotTell = (what: string): Recheck<Scenario> => ({
@@ -72,12 +73,10 @@ export async function withOneMoreFault<Scenario>(
       reason: `with ${variant.fault}, ${what}`,
       next: { kind: 'more-faults', scenario },
     });
-    const { finding } = result.failure ?? {};
     const noAnswer = whyNoAnswer(result);
     // Each further run might wait for the adapter as long.
     if (noAnswer !== undefined && result.failure !== undefined) return cannotTell(noAnswer);
-    if (bearing === 'unexplained' && finding !== undefined)
-      doubt ??= cannotTell(`it fails by ${detailedName(finding)}, which no other bug explains`);
+    if (typeof bearing === 'object') doubt ??= cannotTell(bearing.doubt);
   }
   if (signal.aborted) return { answer: 'cannot-tell', reason: INTERRUPTED.reason };
   return doubt ?? { answer: 'fixed', checked: { ...checked, faults: silent } };
@@ -138,20 +137,21 @@ export async function surveyOf(
   return signal.aborted ? { outcome: 'skipped', reason: INTERRUPTED.reason } : run.survey();
 }
 
-async function resultOf<Scenario>(
+export async function runText<Scenario>(
   text: string,
   options: RunOptions,
   { modules, signal }: FaultSearch<Scenario>,
-): Promise<TestResult> {
-  const run = new modules.TestRun(testIn(text, modules), { ...options, raft: modules.raft });
+) {
+  const test = testIn(text, modules);
+  const run = new modules.TestRun(test, { ...options, raft: modules.raft });
   const result = await runToEnd(run, signal, {});
   // Ctrl-C also ends the adapter, which is not a finding. Yield twice, because the first turn of
   // the event loop may end before signals are read.
   await breathe();
   await breathe();
-  return result;
+  return { test, run, result };
 }
 
-export function testIn(text: string, modules: Modules): TestCase {
+function testIn(text: string, modules: Modules): TestCase {
   return modules.parseFile('variant', text, { read: () => undefined }).tests[0];
 }

@@ -1,7 +1,13 @@
 // The order in which bugs are reported, and which of them share a block.
 
-import { EVIDENCE_KINDS, followsInvalidRequest, type Level, ruleName } from '../../../sim/index.ts';
-import type { Symptom } from './grouping.ts';
+import {
+  EVIDENCE_KINDS,
+  followsInvalidRequest,
+  type Level,
+  ruleName,
+  type Symptom,
+  symptomOf,
+} from '../../../sim/index.ts';
 
 const LEVELS: readonly (Level | undefined)[] = ['harm', 'rule', 'expectation', undefined];
 /** Among user-visible failures, wrong data comes first, then a crash, and then a stall. */

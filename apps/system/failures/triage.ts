@@ -1,7 +1,7 @@
 // Takes the bugs of a search to their files: saves each recorded run, shrinks it, and runs the result once more.
 
+import { keyOf, type Symptom } from '../../../sim/index.ts';
 import type { BugFiles, FailureFolder } from './folder.ts';
-import { keyOf, type Symptom } from './grouping.ts';
 import { remarksIn, type SearchRate, withRemarks } from './remarks.ts';
 import { statementsIn } from './statements.ts';
 

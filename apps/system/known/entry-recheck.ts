@@ -2,7 +2,7 @@
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { type FaultSearch, withOneMoreFault } from '../failures/more-faults.ts';
-import { inNeighbours, type NeighbourSearch } from '../failures/neighbours.ts';
+import { inNeighbours } from '../failures/neighbours.ts';
 import type { Checks } from '../failures/recheck-run.ts';
 import {
   type Rate,
@@ -28,7 +28,7 @@ export interface SuspectEntry extends Pick<
   /** Whether a run of a case's scenario shows any case of the entry. */
   shows(one: KnownCase, result: TestResult): boolean;
   /** How to run the scenarios of some cases with one more fault, and their neighbours. */
-  faultSearch(cases: readonly KnownCase[]): FaultSearch<KnownCase> & NeighbourSearch<KnownCase>;
+  faultSearch(cases: readonly KnownCase[]): FaultSearch<KnownCase>;
 }
 
 /** Each case has a rule of its own, which must be silent in its own scenario. */

@@ -1,30 +1,9 @@
 // A known panic whose message or function is not the listed one may be another bug, so reports quote it.
 
-import type { TestResult } from '../../../dsl/index.ts';
-import { crashFacts, type Finding, isPanic } from '../../../sim/index.ts';
+import { crashFacts, type Inexact } from '../../../sim/index.ts';
 
-/** The actual message of a panic, and the index of the entry that has accepted it. */
-export interface Inexact {
-  readonly entry: number;
-  readonly message: string;
-}
-
-/** Messages for each entry, because one with a random word is new in every run. */
+/** The most messages that are quoted for an entry, because a message with a random word is new in every run. */
 const QUOTED_MAX = 5;
-const LENGTH_MAX = 500;
-
-/** The message of an accepted failure; undefined if one of the cases that accept it has that, apart from numbers. */
-export function inexactMessage(
-  { failure }: TestResult,
-  cases: readonly Finding[],
-): string | undefined {
-  if (failure?.finding === undefined || !isPanic(failure.finding)) return undefined;
-  const { facts, site } = failure.finding;
-  const same = cases.filter((one) => one.facts.includes(facts[0]));
-  if (same.some((one) => site === undefined || (one.site ?? site) === site)) return undefined;
-  const [line] = failure.message.slice(0, LENGTH_MAX).split('\n', 1);
-  return same.length === 0 ? line : `${line}, in ${site ?? ''}`;
-}
 
 /** The first messages of each entry that differ in more than numbers. `index` is that of a random run. */
 export function joinedInexact<One extends Inexact & { readonly index?: number }>(

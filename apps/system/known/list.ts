@@ -7,10 +7,15 @@ import {
   detailedName,
   type Finding,
   findingsOf,
+  type Inexact,
   isPanic,
   isSpecific,
+  type KnownPattern,
+  type Match,
   matchesFinding,
+  matchOf,
   type Report,
+  type TestName,
 } from '../../../sim/index.ts';
 import type { EngineOptions, Modules } from '../engine-loader.ts';
 import { UsageError } from '../exit.ts';
@@ -21,8 +26,7 @@ import { targetPath } from '../files/target.ts';
 import { casesOf, isOfLine, patternOf, referenceOf, signaturesOf, titleOf } from './cases.ts';
 import { rateOf, wordsOf } from './entry-recheck.ts';
 import { FORMAT, type KnownCase, type KnownFile, type Rates, readKnownFile } from './format.ts';
-import { type Inexact, joinedInexact } from './inexact.ts';
-import { type KnownPattern, type Match, matchOf } from './match.ts';
+import { joinedInexact } from './inexact.ts';
 import { finalCheckNotes, runFinalCheck, signatureNotes } from './own-test-notes.ts';
 import { placeOfTest } from './own-tests.ts';
 import { ratesFor, type Sample, whyNoneApply } from './rates.ts';
@@ -31,7 +35,7 @@ import { lostReports, reliesOn, reportsField } from './reports.ts';
 import { saveList } from './save.ts';
 import { type ScenarioRun, Scenarios } from './scenarios.ts';
 import { type Standing, standingOf } from './standing.ts';
-import { shippedNameOf, type TestPlace } from './suite-tests.ts';
+import { shippedNameOf, testAt } from './suite-tests.ts';
 import type { KnownSummary } from './summary.ts';
 import { Updater } from './updater.ts';
 import { Verifier } from './verifier.ts';
@@ -40,7 +44,7 @@ import { Verifier } from './verifier.ts';
 export type KnownMatch = Match & { readonly reasons: readonly string[] };
 
 /** The scenario of an entry, which now ends in a user-visible failure that the list does not have. */
-export interface FailingScenario extends TestPlace {
+export interface FailingScenario extends TestName {
   readonly title: string;
   /** Its place among the tests of the file. */
   readonly index: number;
@@ -213,7 +217,9 @@ export class KnownFindings {
 
   /** The known findings of a test from a file, with their reasons. A test that the user wrote must be given. */
   match(result: TestResult, test?: TestCase): KnownMatch {
-    const where = test ? placeOfTest(test, this.folder) : resolve(this.folder, result.file);
+    const where = test
+      ? placeOfTest(test, this.folder)
+      : testAt(resolve(this.folder, result.file), result.test);
     const match = matchOf(this.patterns, result, where);
     if (!match.isAccepted && result.failure?.finding) this.meet([result.failure.finding]);
     if (match.inexact) this.inexact = joinedInexact([...this.inexact, match.inexact]);

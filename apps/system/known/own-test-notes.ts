@@ -1,11 +1,17 @@
 // Notes for a user's own test that looks like a listed bug. An equal signature does not prove an equal cause.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
+import {
+  type KnownPattern,
+  matchOf,
+  namesTest,
+  patternsIn,
+  rulesAmong,
+  type TestPlace,
+} from '../../../sim/index.ts';
 import { quoted } from '../../../sim/view/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
-import { type KnownPattern, matchOf, names, patternsIn, rulesAmong } from './match.ts';
-import type { TestPlace } from './suite-tests.ts';
 
 interface List {
   readonly patterns: readonly KnownPattern[];
@@ -22,7 +28,7 @@ export function signatureNotes(list: List, result: TestResult, place: TestPlace)
   const stricter =
     place.needs === 'name' ? '' : `; with \`edition 1.0\`, ${quoted(shown)} must name the test`;
   const notes = entries
-    .filter((entry) => !patterns.some((one) => one.entry === entry && names(one, place)))
+    .filter((entry) => !patterns.some((one) => one.entry === entry && namesTest(one, place)))
     .map(
       (entry) =>
         `only the signature matched “${titles[entry]}”, so this can be another bug${stricter}`,

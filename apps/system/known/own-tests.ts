@@ -2,19 +2,19 @@
 
 import { dirname, relative, resolve } from 'node:path';
 import type { TestCase } from '../../../dsl/index.ts';
-import { DEFAULT_EDITION, EDITIONS } from '../../../sim/index.ts';
+import { DEFAULT_EDITION, EDITIONS, type TestName, type TestPlace } from '../../../sim/index.ts';
 import { STANDARD_INPUT } from '../../../sim/view/index.ts';
 import { withSlashes } from '../files/port.ts';
 import { isSealed } from '../files/seal.ts';
 import { isOwnScenario } from '../project-search.ts';
-import type { TestPlace } from './suite-tests.ts';
+import { testAt } from './suite-tests.ts';
 
 const OWN_NAME = /^(\.\.?\/.+?\.raft): (.+)$/is;
 
 /** `folder` is the current folder. A variant, a recorded run and a saved failure are matched as random runs are. */
 export function placeOfTest(test: TestCase, folder: string): TestPlace {
   const { file, name, sources, edition = DEFAULT_EDITION } = test;
-  const place = { path: resolve(folder, file), test: name };
+  const place = testAt(resolve(folder, file), name);
   const text = sources.get(file) ?? '';
   const isFile = /\.raft$/i.test(file) || file === STANDARD_INPUT;
   if (!isFile || test.plan || isSealed(text) || !isOwnScenario(place.path, text)) return place;
@@ -28,7 +28,7 @@ export function ownNameOf({ path, test }: TestPlace, list: string): string {
 }
 
 /** The reverse of `ownNameOf`. Undefined for a test of the suite. */
-export function ownPlaceOf(name: string, list: string): TestPlace | undefined {
+export function ownPlaceOf(name: string, list: string): TestName | undefined {
   const found = OWN_NAME.exec(name);
   return found === null ? undefined : { path: resolve(dirname(list), found[1]), test: found[2] };
 }

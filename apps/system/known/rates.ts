@@ -2,9 +2,14 @@
 // every single run, and shows only by making that signature more frequent.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { acceptorsOf, findingName, findingsOf } from '../../../sim/index.ts';
+import {
+  acceptorsOf,
+  findingName,
+  findingsOf,
+  type KnownPattern,
+  patternsIn,
+} from '../../../sim/index.ts';
 import type { Rates } from './format.ts';
-import { type KnownPattern, patternsIn } from './match.ts';
 
 /** The runs of a fuzz session that showed a known signature, and the first of them. */
 interface Tally {

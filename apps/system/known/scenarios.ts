@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { dirname, isAbsolute, join, parse, relative, resolve } from 'node:path';
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
-import type { FindingPattern } from '../../../sim/index.ts';
+import type { FindingPattern, KnownPattern, TestPlace } from '../../../sim/index.ts';
 import { type Replay, replayOf } from '../../../sim/view/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { type RunListener, runToEnd } from '../execute.ts';
@@ -15,9 +15,8 @@ import { readText } from '../files/read.ts';
 import { replaceFile } from '../files/replace.ts';
 import { breathe } from '../host.ts';
 import type { KnownCase } from './format.ts';
-import type { KnownPattern } from './match.ts';
 import { ownNameOf, ownPlaceOf } from './own-tests.ts';
-import { shippedFolder, shippedNameOf, suiteNameOf, type TestPlace } from './suite-tests.ts';
+import { shippedFolder, shippedNameOf } from './suite-tests.ts';
 
 /** Stands for the scenarios that ship, wherever the package is installed. */
 const SHIPPED = 'whitewater:scenarios/';
@@ -78,7 +77,7 @@ export class Scenarios {
 
   /** How `alsoIn` names a test. Undefined if a case counts there without a name. */
   nameOf(place: TestPlace): string | undefined {
-    return place.needs === 'name' ? ownNameOf(place, this.list) : suiteNameOf(place);
+    return place.needs === 'name' ? ownNameOf(place, this.list) : place.suiteName;
   }
 
   /** The tests in a case's `alsoIn`: those of the suite, and the user's own. */

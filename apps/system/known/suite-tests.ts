@@ -1,16 +1,9 @@
 // How a list of known findings names the scenarios that ship, wherever the package is installed.
 
 import { isAbsolute, join } from 'node:path';
+import type { TestPlace } from '../../../sim/index.ts';
 import { shownPath } from '../files/port.ts';
 import { packageRoot } from '../version.ts';
-
-/** A test, with the absolute path of its file. */
-export interface TestPlace {
-  readonly path: string;
-  readonly test: string;
-  /** Of a test that the user wrote: what a case needs to count there. */
-  readonly needs?: 'name' | 'signature';
-}
 
 let folder: string | undefined;
 
@@ -24,8 +17,8 @@ export function shippedNameOf(path: string): string | undefined {
   return isAbsolute(inside) ? undefined : inside;
 }
 
-/** A test as `alsoIn` names it; undefined if it does not ship. */
-export function suiteNameOf({ path, test }: TestPlace): string | undefined {
+/** `path` is the absolute path of the test's file. */
+export function testAt(path: string, test: string): TestPlace {
   const scenario = shippedNameOf(path);
-  return scenario && `${scenario}: ${test}`;
+  return { path, test, suiteName: scenario && `${scenario}: ${test}` };
 }

@@ -1,8 +1,8 @@
 // What a command has to say about its list of known findings. Plain data.
 
+import type { Inexact } from '../../../sim/index.ts';
 import type { Checked } from '../failures/recheck.ts';
 import type { Rates } from './format.ts';
-import type { Inexact } from './inexact.ts';
 import type { Rise } from './rates.ts';
 
 export interface KnownSummary extends Update {

@@ -3,12 +3,15 @@
 import type { TestResult } from '../../../dsl/index.ts';
 import {
   acceptorsOf,
+  attributionsIn,
   type Finding,
   findingsOf,
   isSpecific,
+  type KnownPattern,
   matchesFinding,
-  ownFinding,
+  patternsIn,
   ruleName,
+  type TestPlace,
 } from '../../../sim/index.ts';
 import {
   casesOf,
@@ -20,9 +23,8 @@ import {
   signaturesOf,
 } from './cases.ts';
 import { FORMAT, type KnownCase, type KnownFile, UNEXPLAINED } from './format.ts';
-import { type KnownPattern, patternsIn } from './match.ts';
 import type { Reference, Scenarios } from './scenarios.ts';
-import type { TestPlace } from './suite-tests.ts';
+import { testAt } from './suite-tests.ts';
 import type { Verifier } from './verifier.ts';
 
 /** What a test has shown. */
@@ -119,7 +121,9 @@ export class Updater {
     for (const [entry, found] of verifier.answers) {
       const shown = found.answer === 'still-fails' ? found.shown : undefined;
       if (shown?.variant === undefined) continue;
-      const finding = ownFinding(entry, verifier.rulesFor(shown.scenario), shown.result);
+      const finding = attributionsIn(verifier.rulesFor(shown.scenario), shown.result).find(
+        ({ entries }) => entries.length === 1 && entries[0] === entry,
+      )?.finding;
       const { cases } = file.findings[entry];
       const like = finding && cases.find((one) => matchesFinding(patternOf(one), finding));
       if (like === undefined) continue;
@@ -229,7 +233,7 @@ export class Updater {
   }
 
   private sightingOf(reference: Reference, result: TestResult): Sighting {
-    const place = { path: this.scenarios.pathOf(reference), test: result.test };
+    const place = testAt(this.scenarios.pathOf(reference), result.test);
     return { reference, place, findings: findingsOf(result) };
   }
 

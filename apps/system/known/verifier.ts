@@ -10,22 +10,26 @@ import {
   detailedName,
   type Finding,
   findingsOf,
+  type Inexact,
+  inexactMessage,
   isOwnPanic,
   isSpecific,
-  likenessOf,
+  type KnownPattern,
   matchesFinding,
+  matchOf,
+  patternsIn,
+  rulesAmong,
+  type Variation,
 } from '../../../sim/index.ts';
 import type { FaultSearch } from '../failures/more-faults.ts';
-import type { NeighbourSearch } from '../failures/neighbours.ts';
 import { type Checks, isKilled, onlyWarns } from '../failures/recheck-run.ts';
 import type { Recheck, Search } from '../failures/recheck.ts';
 import { casesOf, formsOf, isOfLine, type Listed, patternOf, restate, runKeyOf } from './cases.ts';
 import { recheckEntry, searchFor } from './entry-recheck.ts';
 import type { KnownCase, KnownFile } from './format.ts';
-import { type Inexact, inexactMessage } from './inexact.ts';
-import { type KnownPattern, matchOf, patternsIn, rulesAmong } from './match.ts';
 import { movedFinding } from './moved.ts';
 import type { ScenarioRun, Scenarios } from './scenarios.ts';
+import { testAt } from './suite-tests.ts';
 
 /** What the scenario of a case does instead, on its own seed. */
 export interface Stale {
@@ -114,7 +118,8 @@ export class Verifier {
       .filter(({ one, result }) => {
         const { level, evidence } = result.failure ?? {};
         if (level !== 'harm' && evidence !== 'outcome') return false;
-        return !matchOf(this.listedFor(one), result, this.scenarios.pathOf(one)).isAccepted;
+        const place = testAt(this.scenarios.pathOf(one), result.test);
+        return !matchOf(this.listedFor(one), result, place).isAccepted;
       });
   }
 
@@ -199,7 +204,7 @@ export class Verifier {
     entry: number,
     cases: readonly KnownCase[],
     signal = new AbortController().signal,
-  ): FaultSearch<KnownCase> & NeighbourSearch<KnownCase> {
+  ): FaultSearch<KnownCase> {
     const scenarios = cases.flatMap((scenario) => {
       const test = this.scenarios.testOf(scenario);
       const known = { rules: rulesAmong(this.rulesFor(scenario)), lines: [] };
@@ -207,17 +212,15 @@ export class Verifier {
         ? []
         : { scenario, ...this.scenarios.runOf(scenario, test, known) };
     });
-    const bearingOf = (one: KnownCase, result: TestResult): Bearing => {
+    const specific = this.rulesFor(cases[0]).filter(isSpecific);
+    const bearingOf = (one: KnownCase, result: TestResult, variation: Variation): Bearing => {
+      if (variation !== 'faults') return bearingOn(entry, specific, result, variation);
       const patterns = this.rulesFor(one);
       for (const { finding, entries } of attributionsIn(patterns, result))
         for (const other of entries) this.metWithFaults.set(other, { finding, scenario: one });
-      return bearingOn(entry, patterns, result);
+      return bearingOn(entry, patterns, result, variation);
     };
-    const specific = this.rulesFor(cases[0]).filter(isSpecific);
-    return {
-      ...{ modules: this.scenarios.modules, scenarios, bearingOf, signal },
-      likenessOf: (result, isEdit) => likenessOf(entry, specific, result, isEdit),
-    };
+    return { modules: this.scenarios.modules, scenarios, bearingOf, signal };
   }
 
   /** The cases for a run that is like a scenario: those that count anywhere, and those of that scenario. */
@@ -253,7 +256,7 @@ export class Verifier {
     const { place, patterns, known } = this.knownFor(one, test);
     const result = await this.scenarios.run(one, test, known, signal, seed);
     const hasCrashed = isKilled(result) || result.failure?.finding?.rule === 'crash';
-    if (!hasCrashed || matchOf(patterns, result, place.path).isAccepted) return result;
+    if (!hasCrashed || matchOf(patterns, result, place).isAccepted) return result;
     return this.scenarios.run(one, test, known, signal, seed);
   }
 
@@ -268,7 +271,7 @@ export class Verifier {
   }
 
   private knownFor(one: KnownCase, test: TestCase) {
-    const place = { path: this.scenarios.pathOf(one), test: test.name };
+    const place = testAt(this.scenarios.pathOf(one), test.name);
     const patterns = patternsIn(this.listedFor(one), place);
     const known = { rules: rulesAmong(patterns), lines: patterns.filter(isOfLine) };
     return { place, patterns, known };

@@ -4,10 +4,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
+import { shippedFolder, testAt } from '../../../apps/system/known/suite-tests.ts';
 import { parseFile } from '../../../dsl/index.ts';
-import { crashFacts, type Finding, type FindingPattern } from '../../../sim/index.ts';
-import { matchOf, patternsIn } from '../../../apps/system/known/match.ts';
-import { shippedFolder } from '../../../apps/system/known/suite-tests.ts';
+import {
+  crashFacts,
+  type Finding,
+  type FindingPattern,
+  matchOf,
+  patternsIn,
+} from '../../../sim/index.ts';
 import { failureOf, resultOf } from '../surroundings.ts';
 
 const READ: Finding = {
@@ -56,7 +61,7 @@ test.each<[string, number, boolean, boolean]>([
 ])('in %s, with %i other tests, and rates %s: %s', (scenario, count, isRated, counts) => {
   const alsoIn = Array.from({ length: count }, (_, at) => `other.raft: ${at}`);
   const own = { entry: 0, path: '/a.raft', test: 'a', version: 2 as const };
-  const place = { path: join(shippedFolder(), scenario), test: 'b' };
+  const place = testAt(join(shippedFolder(), scenario), 'b');
   expect(patternsIn([{ ...READ, ...own, alsoIn, isRated }], place).length === 1).toBe(counts);
 });
 

@@ -6,12 +6,17 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { BUDGETS } from '../../../apps/system/failures/budget.ts';
 import { checkedText } from '../../../apps/system/failures/verdict-words.ts';
 import { FORMAT } from '../../../apps/system/known/format.ts';
-import type { KnownPattern } from '../../../apps/system/known/match.ts';
 import type { KnownSummary } from '../../../apps/system/known/summary.ts';
-import { AMBIGUOUS, type Finding, likenessOf, type World } from '../../../sim/index.ts';
+import {
+  AMBIGUOUS,
+  bearingOn,
+  type Finding,
+  type KnownPattern,
+  type World,
+} from '../../../sim/index.ts';
+import { tier } from '../../setup/tier.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
 import { inject } from './injected.ts';
 
 tier('slow');
@@ -106,7 +111,7 @@ describe('a failure of a neighbour', () => {
       test: '',
     }));
     const result = { tolerated: findings.slice(0, -1), failure: { finding: findings.at(-1) } };
-    const answer = likenessOf(0, patterns, result, isEdit);
+    const answer = bearingOn(0, patterns, result, isEdit ? 'edits' : 'related');
     return typeof answer === 'string' ? answer : 'doubt';
   }
 

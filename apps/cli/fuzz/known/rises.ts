@@ -1,8 +1,8 @@
 // A fuzz session against the rates of its list of known bugs: what has become more frequent, with an example of each.
 
 import { allotWork, BUDGET_RUNS } from '../../../../fuzz/index.ts';
+import { keyOf } from '../../../../sim/index.ts';
 import { commandName, replayLine, testedIn } from '../../../../sim/view/index.ts';
-import { keyOf } from '../../../system/failures/grouping.ts';
 import { withRemarks } from '../../../system/failures/remarks.ts';
 import { statementLines } from '../../../system/failures/statements.ts';
 import { largeRisesIn, type Rise, type Sample } from '../../../system/known/rates.ts';

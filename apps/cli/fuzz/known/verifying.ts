@@ -2,12 +2,17 @@
 // are verified, so it is what they would have answered with a verified list.
 
 import type { TestResult } from '../../../../dsl/index.ts';
-import { type Finding, findingsOf, isPanic, matchesFinding } from '../../../../sim/index.ts';
+import {
+  type Finding,
+  findingsOf,
+  isPanic,
+  type KnownPattern,
+  matchesFinding,
+} from '../../../../sim/index.ts';
 import type { KnownFindings } from '../../../system/known/list.ts';
-import type { KnownPattern } from '../../../system/known/match.ts';
 import type { Batch } from '../threads/tasks.ts';
-import type { Surveyed } from '../variants/survey-task.ts';
 import type { TaskName, Workers } from '../threads/workers.ts';
+import type { Surveyed } from '../variants/survey-task.ts';
 
 export function verifying(workers: Workers, known: KnownFindings, signal: AbortSignal): Workers {
   return {

@@ -1,22 +1,22 @@
 // What a fuzz session reports, in this order: how it begins, what was saved before, new ways to fail as they are found, the
 // bugs, the coverage, and the end. Here as JSON lines for programs.
 
+import { keyOf } from '../../../../sim/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
 import type { ExitStatus } from '../../../system/exit.ts';
-import { keyOf } from '../../../system/failures/grouping.ts';
 import type { SavedBug } from '../../../system/failures/triage.ts';
 import { type Host, writeJson } from '../../../system/host.ts';
 import type { Account } from '../../report/account.ts';
 import type { CommonCause } from '../../report/common-cause.ts';
 import { reporterOn } from '../../report/create.ts';
 import type { MissingCoverage } from '../coverage.ts';
-import { OLD_FIELDS } from './old-fields.ts';
 import type { FuzzOptions } from '../options.ts';
 import type { SavedRecheck } from '../saved/recheck-saved.ts';
 import type { SavedOutcome, SavedRun } from '../saved/saved.ts';
 import type { DifferentRun, FailedRun, FuzzSession, Totals } from '../schemas.ts';
 import { hashText } from '../totals.ts';
 import type { Moments, SkippedTest } from '../variants/moments.ts';
+import { OLD_FIELDS } from './old-fields.ts';
 import { subjectName } from './subject-name.ts';
 
 /** How a fuzz session begins. */

@@ -1,6 +1,7 @@
 // A fuzz session as text for people. Each bug gets a part of one screen, and `--verbose` adds all else.
 
 import { FAULT_RECORDS, RANDOM_FAULTS, type RandomFault } from '../../../../dsl/index.ts';
+import { symptomOf } from '../../../../sim/index.ts';
 import {
   type Column,
   commandName,
@@ -21,29 +22,28 @@ import {
 } from '../../../../sim/view/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
 import { isRecordedRun } from '../../../system/failures/folder.ts';
-import { symptomOf } from '../../../system/failures/grouping.ts';
-import { checkedText } from '../../../system/failures/verdict-words.ts';
 import { needsSeed, remarksIn } from '../../../system/failures/remarks.ts';
+import { checkedText } from '../../../system/failures/verdict-words.ts';
 import { type Host, lineWidth } from '../../../system/host.ts';
 import { paintFor } from '../../paint.ts';
 import { type CommonCause, commonCauseLines } from '../../report/common-cause.ts';
 import { reporterOn } from '../../report/create.ts';
 import { type ReportLook, reportLook } from '../../report/failure.ts';
 import type { Reporter } from '../../report/reporter.ts';
-import type { SavedRecheck } from '../saved/recheck-saved.ts';
-import { shardText } from '../shard.ts';
-import { alsoLines, bugListLines } from './bug-list.ts';
-import { bugLines } from './bug-text.ts';
 import { isMissing, type MissingCoverage } from '../coverage.ts';
-import type { BugReport, FuzzReporter, FuzzSessionHead, FuzzSessionSummary } from './report.ts';
 import { seedReplayLine } from '../run-seed.ts';
+import type { SavedRecheck } from '../saved/recheck-saved.ts';
 import { failingIn, type SavedOutcome, type SavedRun } from '../saved/saved.ts';
 import type { DifferentRun, Totals } from '../schemas.ts';
 import { specOf } from '../session.ts';
-import { type SavedCounts, summaryLines } from './summary-text.ts';
+import { shardText } from '../shard.ts';
 import { groupIn } from '../totals.ts';
 import { skippedText } from '../variants/moments.ts';
+import { alsoLines, bugListLines } from './bug-list.ts';
+import { bugLines } from './bug-text.ts';
+import type { BugReport, FuzzReporter, FuzzSessionHead, FuzzSessionSummary } from './report.ts';
 import { subjectName } from './subject-name.ts';
+import { type SavedCounts, summaryLines } from './summary-text.ts';
 
 export function textReporter(engine: Engine, host: Host): FuzzReporter {
   let report: TextReport;

@@ -1,15 +1,14 @@
 // The scenarios that were in the folder before a fuzz session began, and those of its list of known bugs.
 
-import { bugKeyOf } from '../../../../sim/index.ts';
-import { symptomOf } from '../../../system/failures/grouping.ts';
+import { bugKeyOf, symptomOf } from '../../../../sim/index.ts';
 import { isSealed } from '../../../system/files/seal.ts';
 import { type Progress as Bar, whileShowing } from '../../../system/progress.ts';
 import { isFailure } from '../../report/reporter.ts';
-import { recheckSaved } from './recheck-saved.ts';
 import type { Tools } from '../run-session.ts';
-import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
 import type { Totals } from '../schemas.ts';
 import { groupIn } from '../totals.ts';
+import { recheckSaved } from './recheck-saved.ts';
+import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
 
 export class EarlierFiles {
   /** Each file, and what became of it. */

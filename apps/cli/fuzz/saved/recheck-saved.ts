@@ -4,26 +4,26 @@ import { basename } from 'node:path';
 import { joinedStrictness, type TestResult } from '../../../../dsl/index.ts';
 import {
   type Bearing,
+  bearingOnSaved,
   bugKeyOf,
   findingsOf,
   isEarlierStage,
+  keyOf,
   RULES,
 } from '../../../../sim/index.ts';
 import { printable, reproduceLine, testedIn } from '../../../../sim/view/index.ts';
 import { knownIn } from '../../../system/engine-loader.ts';
 import { filesNamed, isRecordedRun, stemOf } from '../../../system/failures/folder.ts';
-import { keyOf } from '../../../system/failures/grouping.ts';
 import { withOneMoreFault } from '../../../system/failures/more-faults.ts';
 import { type Checks, type RuleId, whyOff } from '../../../system/failures/recheck-run.ts';
 import { type Recheck, recheck } from '../../../system/failures/recheck.ts';
 import { needsSeed, remarksIn, ruleIn, withRemarks } from '../../../system/failures/remarks.ts';
 import { commandFor, isPlainSearch } from '../../../system/failures/verdict-words.ts';
-import { matchOf } from '../../../system/known/match.ts';
 import { otherLibraryNote } from '../../../system/other-library.ts';
 import type { Tools } from '../run-session.ts';
-import type { SavedOutcome } from './saved.ts';
 import type { Totals } from '../schemas.ts';
 import { searchText } from '../session.ts';
+import type { SavedOutcome } from './saved.ts';
 
 /**
  * The result of rechecking a saved failure, with file names for its scenarios. `command` would tell
@@ -111,15 +111,8 @@ async function answerFor(
   });
   const { modules } = examiner;
   if (found.answer !== 'fixed' || modules === undefined) return found;
-  const bearingOf = (_: string, result: TestResult): Bearing => {
-    if (shows(result)) return 'shows';
-    const { finding } = result.failure ?? {};
-    if (finding === undefined) return 'silent';
-    const isListed = matchOf(modules.patterns ?? [], result).isAccepted;
-    return isListed || [...met, ...others].includes(bugKeyOf(finding))
-      ? 'other-bug'
-      : 'unexplained';
-  };
+  const bearingOf = (_: string, result: TestResult): Bearing =>
+    bearingOnSaved(isBug, [...met, ...others], modules.patterns ?? [], result);
   const known = knownIn(modules.patterns ?? [], host.folder);
   const own = { scenario: file, test: outcome.test, options: { seed: outcome.result.seed, known } };
   const search = { modules, scenarios: [own], bearingOf, signal: host.interrupted };

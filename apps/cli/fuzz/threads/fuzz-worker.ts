@@ -1,7 +1,7 @@
 // A thread of a fuzz session: does its tasks on an engine that it loads once.
 
+import type { KnownPattern } from '../../../../sim/index.ts';
 import { loadModules, type Modules } from '../../../system/engine-loader.ts';
-import type { KnownPattern } from '../../../system/known/match.ts';
 import { type Heartbeat, serve } from '../../../system/workers/index.ts';
 import { type Asked, doTask, type Prepare } from './workers.ts';
 

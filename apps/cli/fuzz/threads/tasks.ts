@@ -2,16 +2,23 @@
 
 import type { TestCase, TestResult } from '../../../../dsl/index.ts';
 import type { Variant } from '../../../../fuzz/index.ts';
-import { type Finding, findingsOf, nameOf, type TraceEvent } from '../../../../sim/index.ts';
+import {
+  brokenBy,
+  type Finding,
+  findingsOf,
+  type KnownPattern,
+  matchOf,
+  nameOf,
+  symptomOf,
+  type TraceEvent,
+} from '../../../../sim/index.ts';
 import { shortFormOf } from '../../../../sim/view/index.ts';
 import { engineOf, type Modules } from '../../../system/engine-loader.ts';
 import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../../system/execute.ts';
 import { withRemarks } from '../../../system/failures/remarks.ts';
 import { shrinkText } from '../../../system/failures/shrinking.ts';
-import { brokenBy, signatureIn } from '../../../system/failures/signature.ts';
 import { statementsIn } from '../../../system/failures/statements.ts';
 import type { ShrinkAnswer } from '../../../system/failures/triage.ts';
-import { type KnownPattern, matchOf } from '../../../system/known/match.ts';
 import { patternsAgainst, signaturesIn } from '../../../system/known/rates.ts';
 import { withOptions } from '../../../system/with-options.ts';
 import type { Heartbeat } from '../../../system/workers/index.ts';
@@ -19,11 +26,11 @@ import { countedGaps, countedWaivers } from '../../report/account.ts';
 import { countedWarnings } from '../../report/warnings.ts';
 import { listedScenario, suiteTest } from '../../suite/test-task.ts';
 import type { FailedRun, FuzzSession, Range, Search, ShrinkOrder, Totals } from '../schemas.ts';
-import { finish } from './finish.ts';
 import { replayIdIn } from '../session.ts';
-import { type RunOrder, type SessionRun, startRun } from './start-run.ts';
-import { survey } from '../variants/survey-task.ts';
 import { bugOf, digestOf, NOTHING, sumOf } from '../totals.ts';
+import { survey } from '../variants/survey-task.ts';
+import { finish } from './finish.ts';
+import { type RunOrder, type SessionRun, startRun } from './start-run.ts';
 
 /** If the fuzz session repeats tests, it has a variant for each run of the range. */
 export type BatchOrder = Search & Range & { readonly variants?: readonly Variant[] | undefined };
@@ -229,7 +236,7 @@ function failedRun({ session, index, variant }: RunOrder, run: SessionRun): Fail
   const message = failure?.message ?? verdict;
   const ticket = replayIdIn(session, index);
   const plan = run.planText(`${property}: ${message}`);
-  const signature = signatureIn(session, result);
+  const { signature } = symptomOf(result, session);
   const statements = statementsIn(plan);
   const { level, evidence, finding } = failure ?? {};
   return {

@@ -2,10 +2,10 @@
 
 import { parseFile } from '../../../../dsl/index.ts';
 import type { Survey } from '../../../../fuzz/index.ts';
-import { type EditionName, type Finding, findingsOf } from '../../../../sim/index.ts';
+import { type EditionName, type Finding, findingsOf, matchOf } from '../../../../sim/index.ts';
 import { knownIn, type Modules } from '../../../system/engine-loader.ts';
 import { isSilent } from '../../../system/execute.ts';
-import { matchOf } from '../../../system/known/match.ts';
+import { testAt } from '../../../system/known/suite-tests.ts';
 import type { Heartbeat } from '../../../system/workers/index.ts';
 import { finish } from '../threads/finish.ts';
 
@@ -50,7 +50,9 @@ export function survey(
   const run = new modules.SurveyRun(modules, isChosen ? { ...test, edition } : test, options);
   if (!finish(run, heartbeat)) return null;
   const [made, result] = [run.survey(), run.result()];
-  const isKnown = [undefined, path].some((place) => matchOf(patterns, result, place).isAccepted);
+  const isKnown = [undefined, testAt(path, result.test)].some(
+    (place) => matchOf(patterns, result, place).isAccepted,
+  );
   const reason = 'it ends in a known finding';
   return {
     survey: made.outcome === 'failed' && isKnown ? { outcome: 'skipped', reason } : made,

@@ -1,0 +1,63 @@
+// Compares one finding with one case of a list. All three questions build on this comparison.
+
+import { levelOf } from '../checks/catalogue.ts';
+import { type Finding, type FindingPattern, isPanic } from '../common/findings/finding.ts';
+import {
+  differInFewWords,
+  haveOneTemplate,
+  isCommonplace,
+  shareHalfTheirWords,
+} from '../common/findings/panic-message.ts';
+import { PROPERTIES } from '../common/findings/properties.ts';
+
+/** Whether the rule and all facts are the same, the finding has the pattern's details, and what must come first did. */
+export function matchesFinding(pattern: FindingPattern, finding: Finding): boolean {
+  if (pattern.property !== finding.property || pattern.rule !== finding.rule) return false;
+  const covers = ({ facts }: Finding, other: Finding): boolean =>
+    other.facts.every((fact) => facts.includes(fact) || pattern.ignoring?.includes(fact));
+  const hasFacts = covers(pattern, finding) && covers(finding, pattern);
+  return (
+    (hasFacts ? !isPanicElsewhere(pattern, finding) : hasOtherValues(pattern, finding)) &&
+    (pattern.details ?? []).every((detail) => finding.details?.includes(detail)) &&
+    pattern.after.every((name) => finding.after.includes(name))
+  );
+}
+
+/**
+ * Whether two panics with the same message come from different assertions. In different functions,
+ * that holds only for a commonplace message, such as none, because a library's own error can
+ * surface in several functions.
+ */
+function isPanicElsewhere(one: Finding, other: Finding): boolean {
+  if (!isPanic(one) || one.facts[0] !== other.facts[0]) return false;
+  return differ(one.site, other.site) ? isCommonplace(one.facts[0]) : differ(one.line, other.line);
+}
+
+/** Whether two panics with different messages come from one assertion. */
+function hasOtherValues(one: Finding, other: Finding): boolean {
+  if (!isPanic(one) || !isPanic(other)) return false;
+  if (differ(one.site, other.site) || differ(one.line, other.line)) return false;
+  const [[ours], [theirs]] = [one.facts, other.facts];
+  const isOneLine = one.line !== undefined && one.line === other.line;
+  return haveOneTemplate(ours, theirs) || (isOneLine && shareHalfTheirWords(ours, theirs));
+}
+
+/** Whether the scenario of a listed panic still ends in that panic, although its function may have moved or have another name. */
+export function isOwnPanic(listed: Finding, found: Finding): boolean {
+  if (!isPanic(listed) || !isPanic(found)) return false;
+  const [[ours], [theirs]] = [listed.facts, found.facts];
+  if (differ(listed.site, found.site)) return ours === theirs;
+  return haveOneTemplate(ours, theirs) || differInFewWords(ours, theirs);
+}
+
+/** Whether both values are known, and not the same. */
+function differ<Part>(one: Part | undefined, other: Part | undefined): boolean {
+  return one !== undefined && other !== undefined && one !== other;
+}
+
+/** Whether a finding says enough about its cause to be recognised outside its own test. */
+export function isSpecific({ property, rule, facts, ignoring = [] }: FindingPattern): boolean {
+  const id = PROPERTIES.find((one) => one.id === property)?.id;
+  if (id === undefined || rule === '') return false;
+  return levelOf(id, rule) !== 'harm' || facts.some((fact) => !ignoring.includes(fact));
+}
