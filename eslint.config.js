@@ -114,6 +114,16 @@ export default defineConfig(
     },
   },
   {
+    files: ['adapters/javascript/**/server/*.mjs'],
+    languageOptions: {
+      globals: Object.fromEntries(
+        'fetch AbortSignal URLSearchParams setTimeout clearTimeout setInterval setImmediate'
+          .split(' ')
+          .map((name) => [name, 'readonly']),
+      ),
+    },
+  },
+  {
     files: ['**/*.cjs', 'bin/*.js'],
     languageOptions: {
       sourceType: 'commonjs',

@@ -9,7 +9,7 @@ import timers from 'node:timers';
 import promises from 'node:timers/promises';
 import { Timer } from './clock.mjs';
 
-/** @typedef {{ clock: import('./clock.mjs').Clock, random: () => number }} Surroundings */
+/** @typedef {import('./node.mjs').Node} Surroundings */
 
 /** The date at which every node starts. */
 const START = Date.UTC(2030, 0);
@@ -22,8 +22,12 @@ export const idle = promises.setImmediate;
 
 /** @param {Surroundings | undefined} node */
 export function switchTo(node) {
+  current?.program?.leave();
   current = node;
+  current?.program?.enter();
 }
+
+export const runningNode = () => current;
 
 /**
  * @param {object[]} owners

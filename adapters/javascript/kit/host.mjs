@@ -197,6 +197,14 @@ export class Host {
   }
 
   /**
+   * The library has served a read. Whitewater answers it from what the node has applied by now.
+   * @param {string} request That of the call `read`.
+   */
+  confirmRead(request) {
+    (this.out.reads ??= []).push({ request, index: this.#storage.applied });
+  }
+
+  /**
    * Reports a violation of a rule of your own, with the stack. The node goes on.
    * @param {string} rule A name such as `applies-in-order`.
    * @param {string} message

@@ -1,7 +1,10 @@
 // Reads and writes that block.
 
 import { Buffer } from 'node:buffer';
-import { readSync, writeSync } from 'node:fs';
+import fs from 'node:fs';
+
+// The kit for servers replaces these later.
+const { readSync, writeSync } = fs;
 
 /**
  * Reads from standard input. Returns the number of bytes, or 0 at its end.

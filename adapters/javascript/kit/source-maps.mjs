@@ -1,11 +1,14 @@
 // Leads from compiled code back to its source. Node does that only with `--enable-source-maps`.
 
 import { Buffer } from 'node:buffer';
-import { readFileSync } from 'node:fs';
+import fs from 'node:fs';
 import { SourceMap } from 'node:module';
 import { fileURLToPath, pathToFileURL, URL } from 'node:url';
 
 /** @typedef {{ file: string, line: number, column: number }} Place Both numbers begin at 1. */
+
+// The kit for servers replaces it later.
+const { readFileSync } = fs;
 
 /** By compiled file. @type {Map<string, { map: SourceMap, base: URL } | undefined>} */
 const maps = new Map();
@@ -33,7 +36,7 @@ function mapOf(file) {
     if (link === undefined) return undefined;
     const [, inline] = /^data:.*;base64,(.*)/.exec(link) ?? [];
     const base = new URL(inline === undefined ? link : '', pathToFileURL(file));
-    const text = inline === undefined ? readFileSync(base) : Buffer.from(inline, 'base64');
+    const text = inline === undefined ? readFileSync(base, 'utf8') : Buffer.from(inline, 'base64');
     return { map: new SourceMap(JSON.parse(text.toString())), base };
   } catch {
     // A stack of compiled code is better than none.

@@ -2,22 +2,25 @@
 
 /** @import { Frame, Output, Stack, Violation } from './messages.mjs' */
 
-import { basename, dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { sourceOf } from './source-maps.mjs';
 
 const FRAMES_MAX = 12;
 /** The files of the kit that call the adapter. Frames below them are not part of the call. */
-const CALLERS = ['plain.mjs', 'promises.mjs'];
+const CALLERS = ['plain.mjs', 'promises.mjs', 'node.mjs'];
 /** It is read from a stack, because source maps change the paths there. */
 const KIT = dirname(framesOf(new Error()).at(0)?.file ?? '');
+
+/** @param {string} file */
+const isOfKit = (file) => [KIT, join(KIT, 'server')].includes(dirname(file));
 
 /**
  * The file that has called the kit, and others that the adapter names.
  * @param {(string | URL)[]} others
  */
 export function adapterFilesOf(others) {
-  const caller = framesOf(new Error()).find(({ file }) => dirname(file) !== KIT);
+  const caller = framesOf(new Error()).find(({ file }) => !isOfKit(file));
   return [...(caller ? [caller.file] : []), ...others.map((other) => pathOf(String(other)))];
 }
 
@@ -36,7 +39,7 @@ export function foreignFramesOf(error) {
   const end = all.findIndex(
     ({ file }) => dirname(file) === KIT && CALLERS.includes(basename(file)),
   );
-  return (end < 0 ? all : all.slice(0, end)).filter(({ file }) => dirname(file) !== KIT);
+  return (end < 0 ? all : all.slice(0, end)).filter(({ file }) => !isOfKit(file));
 }
 
 /**
@@ -65,7 +68,7 @@ export function violation(rule, message) {
 }
 
 /** The kit and the adapter alone can fill the ten frames that an error keeps. */
-function deepError() {
+export function deepError() {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 3 * FRAMES_MAX;
   const error = new Error();

@@ -183,6 +183,12 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     sources: ['**/*.{ts,mts,cts,js,mjs,cjs}', '**/{package,tsconfig}*.json', '!**/dist'],
     kitFile: 'kit/plain.mjs',
     ignored: ['node_modules/', 'dist/'],
+    server: {
+      edit: 'server/adapter.mjs',
+      commands: (below) => ({
+        adapter: `node --experimental-vm-modules ${posix.join(below, 'server/adapter.mjs')}`,
+      }),
+    },
   },
   c: {
     folder: 'c',

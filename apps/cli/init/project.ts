@@ -99,7 +99,6 @@ function placed(
 function reachingUp(tsconfig: string): string {
   return tsconfig
     .replace('"rootDir": "."', '"rootDir": ".."')
-    .replace('"checkJs": true', '"resolveJsonModule": true')
     .replace('  "include"', '  "files": ["package.json", "../package.json"],\n$&');
 }
 

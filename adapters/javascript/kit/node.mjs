@@ -1,0 +1,203 @@
+// One life of a node whose library uses promises: from its start to its crash.
+
+/** @import { About, Call, Output, StartCall } from './messages.mjs' */
+/** @import { Envelope } from './host.mjs' */
+/** @import { Library, Served, Start } from './promises.mjs' */
+
+import { endOperation, fitted, isReported, methodOf, refuseLate, Reported } from './answers.mjs';
+import { Clock } from './clock.mjs';
+import { answerToError, Mistake } from './errors.mjs';
+import { idle, switchTo } from './globals.mjs';
+import { Held } from './held.mjs';
+import { Host, NoResponse } from './host.mjs';
+import { OwnValues } from './own.mjs';
+import { listen, withPrinted } from './printed.mjs';
+import { randomFractions } from './random.mjs';
+
+/**
+ * A whole server that runs on the node. `enter` and `leave` surround each call. `uncaught` gives it
+ * an error that nothing has caught.
+ * @typedef {{
+ *   enter(): void, leave(): void, stop(): void, uncaught(error: unknown, origin: string): void
+ * }} Guest
+ */
+
+/** A library whose timers go on without any time passing would never answer. */
+const TIMERS_MAX = 100_000;
+
+const BUSY =
+  'it calls `setImmediate` without an end: a Raft that polls in a busy loop cannot be simulated';
+
+export class Node {
+  clock = new Clock();
+  reported = new Reported();
+  own = new OwnValues();
+  /** @type {Library | undefined} */
+  library;
+  /**
+   * The call whose answer can still refuse it.
+   * @type {Call | undefined}
+   */
+  call;
+  /**
+   * As over TCP, a running node serves a request only once.
+   * @type {Set<string>}
+   */
+  served = new Set();
+  /** @type {Output | undefined} */
+  failure;
+  /** @type {Guest | undefined} */
+  program;
+  /**
+   * Each is called once the node can do no more without time or a message.
+   * @type {((value: void) => void)[]}
+   */
+  atRest = [];
+
+  /**
+   * @param {About} about
+   * @param {string[]} files
+   * @param {Start} start
+   * @param {StartCall} call
+   */
+  constructor(about, files, start, call) {
+    this.about = about;
+    this.files = files;
+    this.start = start;
+    this.host = new Host(call, files, isReported(about, 'writes'));
+    this.held = new Held(about, call);
+    this.random = randomFractions(call.seed);
+    this.isVerbose = call.verbose;
+  }
+
+  /** @param {Call} call */
+  async answer(call) {
+    if (this.failure !== undefined) return {};
+    listen(this.isVerbose);
+    const out = await this.held.answer(call, (next) => this.run(next));
+    return withPrinted(this.own.addTo(this.reported.news(fitted(out, this.about))));
+  }
+
+  /**
+   * Makes a call to the library, and returns what follows from it, split after each `storeSync`.
+   * @param {Call} call
+   * @returns {Promise<Output[]>}
+   */
+  async run(call) {
+    const { host } = this;
+    switchTo(this);
+    this.call = call;
+    try {
+      if (call.call === 'tick') await this.tick();
+      else if (call.call !== 'written') await this.settle(this.take(call));
+      else if (host.isWriting) await host.endWrite(() => this.settle());
+      if (this.library === undefined) {
+        throw new Mistake('`start` waits for time, the disk or a peer: do not await that part');
+      }
+      if (isReported(this.about, 'status')) methodOf(this.library, 'report')(host.out);
+      else this.library.report?.(host.out);
+      this.own.collect(this.library);
+    } catch (error) {
+      this.fail(error);
+    }
+    switchTo(undefined);
+    const parts = host.takeParts();
+    if (this.failure === undefined) return parts;
+    const violations = parts.flatMap((part) => part.violations ?? []);
+    return [{ log: parts.flatMap(({ log = [] }) => log), violations, ...this.failure }];
+  }
+
+  async tick() {
+    await this.runTimers(this.clock.now + this.host.tickMilliseconds);
+    if (this.library?.tick !== undefined) await this.settle(Promise.resolve(this.library.tick()));
+  }
+
+  /**
+   * Only the first error is reported, because later ones may follow from it.
+   * @param {unknown} error
+   */
+  fail(error) {
+    this.failure ??= answerToError(error, this.files, this.about.protocol);
+  }
+
+  /**
+   * @param {unknown} error
+   * @param {string} origin
+   */
+  failUnlessHandled(error, origin = 'uncaughtException') {
+    try {
+      if (this.program === undefined) this.fail(error);
+      else this.program.uncaught(error, origin);
+    } catch (ofHandler) {
+      this.fail(ofHandler);
+    }
+  }
+
+  /** @param {Promise<unknown>} [work] It may go on in later calls. */
+  async settle(work) {
+    work?.catch((error) => this.fail(error));
+    await idle();
+    await this.runTimers(this.clock.now);
+  }
+
+  /** @param {number} end */
+  async runTimers(end) {
+    for (let count = 0, fire; (fire = this.next(end)); count++) {
+      if (count === TIMERS_MAX) throw new Error(BUSY);
+      try {
+        fire();
+      } catch (error) {
+        this.failUnlessHandled(error);
+      }
+      await idle();
+    }
+  }
+
+  /** @param {number} end */
+  next(end) {
+    return this.failure === undefined ? (this.clock.next(end) ?? this.atRest.shift()) : undefined;
+  }
+
+  /** @param {Call} call */
+  async take(call) {
+    const { host, library = {} } = this;
+    if (call.call === 'start') {
+      this.library = await this.start(host, call);
+    } else if (call.call === 'step') {
+      await this.receive(library, /** @type {Envelope} */ (call.body));
+    } else if (call.call === 'lost') {
+      const { request = '' } = /** @type {Envelope} */ (call.body);
+      host.respond(request, new NoResponse('the connection was lost'));
+    } else if (call.call !== 'delivered' || 'delivered' in library) {
+      const why = await methodOf(library, call.call)(call);
+      if (call.call === 'operate') endOperation(host.out, call, why);
+      else if (typeof why === 'string') this.refuse(call, why);
+    }
+  }
+
+  /**
+   * @param {Call} call
+   * @param {string} why
+   */
+  refuse(call, why) {
+    if (call === this.call) this.host.out.refused = why;
+    else refuseLate(this.host.out, call, why);
+  }
+
+  /**
+   * @param {Partial<Library>} library
+   * @param {Envelope} envelope
+   */
+  async receive(library, envelope) {
+    const { from, body, request, response } = envelope;
+    if (response !== undefined) {
+      this.host.respond(response, envelope);
+    } else if (request === undefined) {
+      await methodOf(library, 'receive')(body, from);
+    } else if (!this.served.has(request)) {
+      this.served.add(request);
+      const message = /** @type {Served} */ (await methodOf(library, 'serve')(body, from));
+      if (message !== undefined) this.host.post({ ...message, to: from }, { response: request });
+    }
+  }
+}

@@ -1,0 +1,125 @@
+// The kit for a whole server, which opens its own sockets and files. Each node gets a fresh copy of
+// the server's modules, a `process` and files of its own, and HTTP over Whitewater's network.
+// It is no sandbox: a native module can still reach the real machine.
+
+/** @import { About, Message, StartCall } from './messages.mjs' */
+/** @import { Host, Library } from './promises.mjs' */
+/** @import { HttpRequest } from './server/network.mjs' */
+
+import { adapterFor, serve } from './promises.mjs';
+import { dirname, resolve } from 'node:path';
+import { Mistake } from './errors.mjs';
+import { runningNode } from './globals.mjs';
+import './server/fetch.mjs';
+import './server/fs.mjs';
+import './server/http-client.mjs';
+import './server/limits.mjs';
+import { Program } from './server/program.mjs';
+import { programFor } from './server/running.mjs';
+
+export { currentHost } from './promises.mjs';
+
+/**
+ * @typedef {object} Settings
+ * @property {number} electionMilliseconds The server's shortest election timeout.
+ * @property {number} heartbeatMilliseconds
+ * @property {(id: number) => string} [address] Such as `localhost:8001`. Node 1 is also the host `n1`.
+ * @property {boolean} [powerCuts] A crash loses what was not synced.
+ * @property {RegExp} [logFiles] Paths of files that nothing reads. What is written to them is dropped.
+ * @property {string[]} [sharedPackages] Packages without a node's state, to load only once.
+ * @property {(path: string, request: any, response?: any) => Partial<Message> | undefined} [describe]
+ *   The kind and fields of a request or its response, from their JSON, for `messages` in `reports`.
+ */
+
+/** With so many ticks in an election timeout, a message is fast enough for a server's fixed times. */
+const ELECTION_TICKS = 10;
+
+/**
+ * Runs the adapter of a server, until its input ends.
+ * @param {Settings & Pick<About, 'name'> & Partial<About>} declared Settings, and fields of `hello`.
+ * @param {(host: Host, call: StartCall) => Promise<Library>} start Starts one node with `run`.
+ */
+export function connect(declared, start) {
+  const { electionMilliseconds, heartbeatMilliseconds, address, describe, ...rest } = declared;
+  const { powerCuts, logFiles, sharedPackages, ...about } = rest;
+  if (!(heartbeatMilliseconds > 0 && electionMilliseconds > heartbeatMilliseconds)) {
+    const got = `${electionMilliseconds} and ${heartbeatMilliseconds}`;
+    throw new Mistake(
+      `electionMilliseconds must be greater than heartbeatMilliseconds (got ${got})`,
+    );
+  }
+  const settings = {
+    electionMilliseconds,
+    heartbeatMilliseconds,
+    address,
+    describe,
+    powerCuts,
+    logFiles,
+    sharedPackages,
+  };
+  const adapter = adapterFor(helloOf(about, settings), async (host, call) => {
+    host.tickMilliseconds = electionMilliseconds / call.options.electionTimeoutTicksMin;
+    const { network } = new Program(
+      /** @type {import('./node.mjs').Node} */ (runningNode()),
+      call,
+      settings,
+    );
+    const library = await start(host, call);
+    if (typeof library !== 'object')
+      throw new Mistake('the function for `connect` must return an object with `propose`');
+    library.serve = (body, from) => network.serve(/** @type {HttpRequest} */ (body), from);
+    return library;
+  });
+  return serve(adapter);
+}
+
+/**
+ * Runs a file on this node, as `node FILE ARGUMENTS…` would, until it waits for time or a peer.
+ * Resolves to its variables, as `load` does.
+ * @param {string} file Relative to the adapter.
+ * @param {(string | number)[]} args
+ */
+export function run(file, ...args) {
+  const program = programFor('`run`');
+  const path = resolve(dirname(program.node.files[0]), file);
+  process.argv = [process.execPath, path, ...args.map(String)];
+  return program.load(path);
+}
+
+/**
+ * Resolves to the top-level variables and the exports of this node's copy of a module. They are
+ * live, and can be assigned.
+ * @param {string} file Relative to the adapter.
+ */
+export function load(file) {
+  const program = programFor('`load`');
+  return program.load(resolve(dirname(program.node.files[0]), file));
+}
+
+/**
+ * @param {Pick<About, 'name'> & Partial<About>} about
+ * @param {Settings} settings
+ * @returns {About}
+ */
+function helloOf(about, { electionMilliseconds, heartbeatMilliseconds, powerCuts, describe }) {
+  const heartbeatsPerTimeout = Math.max(
+    2,
+    Math.floor(electionMilliseconds / heartbeatMilliseconds),
+  );
+  return {
+    protocol: 5,
+    version: 'server',
+    reports: describe === undefined ? ['status'] : ['status', 'messages'],
+    can: [],
+    options: [],
+    ...(!powerCuts && { unseenSyncs: "the node's own files" }),
+    ...about,
+    contract: { heartbeatsPerTimeout, ...about.contract },
+    model: {
+      electionTimeoutTicksMin: ELECTION_TICKS,
+      ...about.model,
+      // The server ignores the options, so different ones would only make its clocks drift.
+      excludes: ['mixed-options', ...(about.model?.excludes ?? [])],
+    },
+  };
+}

@@ -1,0 +1,153 @@
+// A node's files. It can read the real ones, such as its configuration, but all that it changes stays
+// in memory, and goes to Whitewater as the node's `state`.
+
+/** @import { Host } from '../host.mjs' */
+/** @import { Settings } from '../server.mjs' */
+
+import fs from 'node:fs';
+import { posix } from 'node:path';
+import { fail, isOfPackage, outsideNode, placeOf, systemError } from './running.mjs';
+
+/**
+ * Contents have one character for each byte. `real` is the path of a file that the node has not changed.
+ * @typedef {{ content: string, synced: string, real?: string, isLog?: boolean }} File
+ * @typedef {File | 'folder' | 'missing'} Item
+ */
+
+const MEANINGS = {
+  ENOENT: 'no such file or directory',
+  EEXIST: 'file already exists',
+  EISDIR: 'illegal operation on a directory',
+  ENOTDIR: 'not a directory',
+  ENOTEMPTY: 'directory not empty',
+  EBADF: 'bad file descriptor',
+};
+
+/**
+ * @param {keyof typeof MEANINGS} code
+ * @param {string} syscall
+ * @param {string} path
+ */
+export const fileError = (code, syscall, path) =>
+  systemError(code, `${code}: ${MEANINGS[code]}, ${syscall} '${path}'`, { syscall, path });
+
+/** All paths are relative to the working directory, with `/`. */
+export class Disk {
+  /** By descriptor. @type {Map<number, { path: string, item: Item, flags: number, position: number }>} */
+  opened = new Map();
+  /** Far above the real descriptors. */
+  lastDescriptor = 1_000_000;
+  /** What differs from the real disk. @type {Map<string, Item>} */
+  #changed = new Map();
+  /** @type {Map<string, Item>} */
+  #real = new Map();
+  /** The real files that the node has read. @type {Set<string>} */
+  #read = new Set();
+  #host;
+  #state;
+  #settings;
+
+  /**
+   * @param {Host} host
+   * @param {string | undefined} state
+   * @param {Settings} settings
+   */
+  constructor(host, state = '[]', settings) {
+    this.#host = host;
+    this.#state = state;
+    this.#settings = settings;
+    for (const [path, kind, content] of JSON.parse(state)) {
+      this.#changed.set(path, kind === 'file' ? { content, synced: content } : kind);
+      if (content === '') host.log(`(${path} is empty after the crash)`);
+    }
+  }
+
+  /**
+   * @param {string} path
+   * @returns {Item}
+   */
+  find(path) {
+    const known = this.#changed.get(path) ?? this.#real.get(path);
+    if (known !== undefined) return known;
+    const item = outsideNode(() => realItem(path));
+    this.#real.set(path, item);
+    return item;
+  }
+
+  /**
+   * The names in a folder, sorted.
+   * @param {string} path
+   */
+  list(path) {
+    const real = outsideNode(() => (realItem(path) === 'folder' ? fs.readdirSync(path) : []));
+    const own = [...this.#changed.keys()].filter((one) => posix.dirname(one) === path);
+    const names = new Set([...real, ...own.map((one) => posix.basename(one))]);
+    return [...names].filter((name) => this.find(posix.join(path, name)) !== 'missing').sort();
+  }
+
+  /**
+   * @param {string} path
+   * @param {Item} item
+   * @param {string} syscall
+   */
+  put(path, item, syscall) {
+    const parent = this.find(posix.dirname(path));
+    if (parent !== 'folder')
+      throw fileError(parent === 'missing' ? 'ENOENT' : 'ENOTDIR', syscall, path);
+    if (this.#read.has(path)) {
+      fail(
+        `${placeOf()} changes ${path}, which it has read from the real disk: move that file away, because a node must not start with the state of an earlier run`,
+      );
+    }
+    this.#changed.delete(path);
+    if (item !== 'missing' || this.find(path) !== 'missing') this.#changed.set(path, item);
+  }
+
+  /**
+   * @param {string} path
+   * @returns {File}
+   */
+  create(path) {
+    const { logFiles } = this.#settings;
+    const file = {
+      content: '',
+      synced: '',
+      isLog: logFiles !== undefined && path.search(logFiles) >= 0,
+    };
+    this.put(path, file, 'open');
+    return file;
+  }
+
+  /** @param {File} file */
+  contentOf(file) {
+    const { real } = file;
+    if (real === undefined || this.#read.has(real)) return file.content;
+    this.#read.add(real);
+    if (!isOfPackage(`/${real}`)) this.#host.log(`(reads ${real} from the real disk)`);
+    return (file.content = outsideNode(() => fs.readFileSync(real, 'latin1')));
+  }
+
+  /** Stores what would survive a crash now, if that has changed. */
+  save() {
+    const items = [...this.#changed].sort(([one], [other]) => (one < other ? -1 : 1));
+    const state = JSON.stringify(
+      items.flatMap(([path, item]) => {
+        if (typeof item === 'string') return [[path, item]];
+        return item.isLog
+          ? []
+          : [[path, 'file', this.#settings.powerCuts ? item.synced : item.content]];
+      }),
+    );
+    if (state !== this.#state) this.#host.storeSync({ state });
+    this.#state = state;
+  }
+}
+
+/**
+ * @param {string} path
+ * @returns {Item}
+ */
+function realItem(path) {
+  if (!fs.existsSync(path)) return 'missing';
+  return fs.statSync(path).isDirectory() ? 'folder' : { content: '', synced: '', real: path };
+}

@@ -1,0 +1,164 @@
+// HTTP between nodes. A request is one message and its response another, so a connection costs nothing.
+
+/** @import { Server } from 'node:http' */
+/** @import { Node } from '../node.mjs' */
+/** @import { Settings } from '../server.mjs' */
+
+import { Buffer } from 'node:buffer';
+import { isIP } from 'node:net';
+import { respond } from './http-server.mjs';
+import { fail, systemError } from './running.mjs';
+
+/**
+ * A `body` has one character for each byte. Names of headers are in lower case.
+ * @typedef {{ headers: Record<string, string>, body: string }} Content
+ * @typedef {Content & { port: number, method: string, path: string }} HttpRequest
+ * @typedef {Content & { status: number }} HttpResponse
+ * @typedef {HttpResponse | { error: string }} Outcome
+ */
+
+/** After so many election timeouts without a response, the connection breaks. */
+const TIMEOUTS_MAX = 10;
+const LOCAL = ['localhost', '127.0.0.1', '0.0.0.0', '::1', '[::1]', '::', '[::]'];
+
+export class Network {
+  /** By port. @type {Map<number, Server>} */
+  servers = new Map();
+  /** Each frees what Node holds for an open request. @type {Set<() => void>} */
+  cleanUps = new Set();
+  #node;
+  #settings;
+  #addresses;
+
+  /**
+   * @param {Node} node
+   * @param {number[]} ids
+   * @param {Settings} settings
+   */
+  constructor(node, ids, settings) {
+    this.#node = node;
+    this.#settings = settings;
+    this.#addresses = ids.map((id) => ({ id, ...parsed(settings.address?.(id) ?? `n${id}`) }));
+  }
+
+  /**
+   * Rejects with the error of a real network.
+   * @param {string} hostname
+   * @param {HttpRequest} request
+   * @returns {Promise<HttpResponse>}
+   */
+  async send(hostname, request) {
+    const { host } = this.#node;
+    const { port } = request;
+    const to = this.#nodeAt(hostOf(hostname), port);
+    // Compression would run on other threads.
+    delete request.headers['accept-encoding'];
+    const outcome = await (to === undefined
+      ? { error: isIP(hostname) ? 'EHOSTUNREACH' : 'ENOTFOUND' }
+      : to === host.id
+        ? this.#deliver(request, to)
+        : this.#request(to, request));
+    if (!('error' in outcome)) return outcome;
+    const { error: code } = outcome;
+    if (to === undefined || to === host.id) {
+      host.log(`(${code}: no other node has the address ${hostname}:${port})`);
+      // A program that retries at once is then reported as a busy loop, and does not hang.
+      await new Promise((go) => setImmediate(go));
+    }
+    if (code === 'ENOTFOUND')
+      throw systemError(code, `getaddrinfo ${code} ${hostname}`, {
+        syscall: 'getaddrinfo',
+        hostname,
+      });
+    throw systemError(code, `connect ${code} ${hostname}:${port}`, {
+      syscall: 'connect',
+      address: hostname,
+      port,
+    });
+  }
+
+  /**
+   * @param {HttpRequest} request
+   * @param {number} from
+   */
+  async serve(request, from) {
+    const body = await this.#deliver(request, from);
+    const fields =
+      'error' in body || body.status >= 500 ? undefined : this.#describe(request, body);
+    return { ...fields, body };
+  }
+
+  stop() {
+    for (const cleanUp of this.cleanUps) cleanUp();
+  }
+
+  /**
+   * @param {number} to
+   * @param {HttpRequest} body
+   */
+  #request(to, body) {
+    const timeout = TIMEOUTS_MAX * this.#settings.electionMilliseconds;
+    const response = this.#node.host.request({ ...this.#describe(body), to, body }, timeout);
+    return /** @type {Promise<Outcome>} */ (response.catch(() => ({ error: 'ETIMEDOUT' })));
+  }
+
+  /**
+   * @param {HttpRequest} request
+   * @param {number} from
+   * @returns {Promise<Outcome>}
+   */
+  async #deliver(request, from) {
+    const server = this.servers.get(request.port);
+    if (server === undefined) return { error: 'ECONNREFUSED' };
+    const { host = `n${from}` } = this.#addresses.find(({ id }) => id === from) ?? {};
+    return respond(server, request, host === 'localhost' ? '127.0.0.1' : host);
+  }
+
+  /**
+   * @param {string} host
+   * @param {number} port
+   */
+  #nodeAt(host, port) {
+    const there = this.#addresses.filter((one) => one.host === host || `n${one.id}` === host);
+    const exact = there.find((one) => one.port === port);
+    return exact?.id ?? (host === 'localhost' ? this.#node.host.id : there.at(0)?.id);
+  }
+
+  /**
+   * @param {HttpRequest} request
+   * @param {HttpResponse} [response]
+   */
+  #describe(request, response) {
+    try {
+      return this.#settings.describe?.(request.path, jsonOf(request), response && jsonOf(response));
+    } catch (error) {
+      // The program would take the adapter's error for one of the network.
+      return void this.#node.fail(error);
+    }
+  }
+}
+
+/** @param {string} hostname */
+const hostOf = (hostname) => (LOCAL.includes(hostname) ? 'localhost' : hostname.toLowerCase());
+
+/** @param {string} address */
+function parsed(address) {
+  const url = `http://${String(address).replace(/^http:\/\//, '')}`;
+  if (typeof address !== 'string' || !URL.canParse(url)) {
+    fail(
+      `\`address\` must return a text such as "localhost:8001", but got ${JSON.stringify(address)}`,
+    );
+  }
+  const { hostname, port } = new URL(url);
+  return { host: hostOf(hostname), port: Number(port || 80) };
+}
+
+/** @param {Content} content */
+function jsonOf({ body }) {
+  const text = Buffer.from(body, 'latin1').toString();
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+}

@@ -1,0 +1,99 @@
+// The program that runs now, and how a function of Node is redirected to it or refused.
+
+/** @import { Program } from './program.mjs' */
+
+import { syncBuiltinESMExports } from 'node:module';
+import { relative } from 'node:path';
+import { Mistake } from '../errors.mjs';
+import { runningNode, switchTo } from '../globals.mjs';
+import { sourceOf } from '../source-maps.mjs';
+import { deepError, foreignFramesOf } from '../stacks.mjs';
+
+export const runningProgram = () => /** @type {Program | undefined} */ (runningNode()?.program);
+
+/** @param {string} file */
+export const isOfPackage = (file) => /[\\/]node_modules[\\/]/.test(file);
+
+/** @param {string} path */
+export const shown = (path) => relative('.', path).replaceAll('\\', '/');
+
+/** @param {string} what What needs a node. */
+export function programFor(what) {
+  const advice = 'do not import the server, but `run` it in the function for `connect`';
+  return runningProgram() ?? fail(`${what} is used outside a node, at ${placeOf()}: ${advice}`);
+}
+
+/**
+ * Runs a function with the real clock, files and `process`.
+ * @template Result
+ * @param {() => Result} work
+ */
+export function outsideNode(work) {
+  const node = runningNode();
+  switchTo(undefined);
+  try {
+    return work();
+  } finally {
+    switchTo(node);
+  }
+}
+
+/**
+ * Replaces functions while a program runs. Names that this version of Node lacks are left out.
+ * @param {any} owner
+ * @param {Record<string, (program: Program, ...values: any[]) => unknown>} simulated
+ */
+export function redirect(owner, simulated) {
+  for (const [name, instead] of Object.entries(simulated)) {
+    if (typeof owner[name] !== 'function') continue;
+    owner[name] = new Proxy(owner[name], {
+      apply(real, self, values) {
+        const program = runningProgram();
+        return program ? instead(program, ...values) : Reflect.apply(real, self, values);
+      },
+      construct(real, values, target) {
+        const program = runningProgram();
+        return program
+          ? Object(instead(program, ...values))
+          : Reflect.construct(real, values, target);
+      },
+    });
+  }
+  syncBuiltinESMExports();
+}
+
+/**
+ * @param {string} what
+ * @returns {never}
+ */
+export function refuse(what, limit = 'the JavaScript kit carries only HTTP') {
+  return fail(`${what} is not simulated, at ${placeOf()}: ${limit} (see docs/connecting.md)`);
+}
+
+/**
+ * Ends the node with an adapter error, even if the program catches the exception.
+ * @param {string} message
+ * @returns {never}
+ */
+export function fail(message) {
+  const mistake = new Mistake(message);
+  runningNode()?.fail(mistake);
+  throw mistake;
+}
+
+/** The innermost line of the program's own files, or else of a package. */
+export function placeOf(error = deepError()) {
+  const frames = foreignFramesOf(error);
+  const frame = frames.find(({ file }) => !isOfPackage(file)) ?? frames.at(0);
+  if (frame === undefined) return 'an unknown line';
+  const { file, line } = sourceOf(frame);
+  return `${shown(file)}:${line}`;
+}
+
+/**
+ * An error as Node makes it for a failed system call.
+ * @param {string} code
+ * @param {string} message
+ */
+export const systemError = (code, message, fields = {}) =>
+  Object.assign(new Error(message), { code }, fields);

@@ -1,0 +1,47 @@
+// Connects server.mjs, unedited. To connect your server, follow docs/connecting.md in Whitewater's package.
+
+import { connect, run } from '../kit/server.mjs';
+
+const address = (id) => `localhost:${8000 + id}`;
+const about = {
+  name: 'example',
+  address,
+  // The server's own times: its shortest election timeout, and its heartbeat interval.
+  electionMilliseconds: 300,
+  heartbeatMilliseconds: 100,
+  // Whether a new leader appends an empty entry.
+  fixed: { noOp: true },
+  can: ['reads'],
+};
+
+await connect(about, async (host, { id, members }) => {
+  process.env.CLUSTER = members.voters.map(address).join(',');
+  // Like `node server.mjs ID`. The result has the file's top-level variables, exported or not.
+  const raft = await run('./server.mjs', id);
+  const ask = (path, init) =>
+    fetch(`http://${address(id)}${path}`, { redirect: 'manual', ...init });
+  let reported = 0;
+  return {
+    async propose({ data }) {
+      // Return a reason only if the command can never take effect.
+      if (raft.role !== 'leader') return 'not the leader';
+      const headers = { 'content-type': 'application/json' };
+      await ask('/set', {
+        method: 'POST',
+        headers,
+        body: JSON.stringify({ key: 'k', value: data }),
+      });
+    },
+    async read({ request }) {
+      const { ok, status } = await ask('/get?key=k');
+      return ok ? host.confirmRead(request) : `status ${status}`;
+    },
+    report(out) {
+      while (reported < raft.lastApplied) {
+        const { command } = raft.log[++reported];
+        if (command) host.apply(command.value);
+      }
+      out.status = { role: raft.role, term: raft.term, leader: raft.leader ?? -1 };
+    },
+  };
+});
