@@ -18,6 +18,9 @@ type Host struct {
 	Out protocol.Output
 	// Log receives the library's log. It is io.Discard unless the run is traced.
 	Log io.Writer
+	// Intercept is for a transport such as the package sockets. It sees each call after `start` first,
+	// and returns true if it has handled the call. It must not block.
+	Intercept func(call *protocol.Call) bool
 
 	wantsStacks bool
 	disk        chan struct{} // full during a write

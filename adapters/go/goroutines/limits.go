@@ -48,7 +48,8 @@ func watch() {
 		}
 	}
 	fmt.Fprintf(os.Stderr, "The goroutines of a node did not all block within %v and %d MB. "+
-		"Make each loop sleep or wait for a channel, and use no real files, sockets or global channels.\n",
+		"Make each loop sleep or wait for a channel, and use no real files, sockets or global channels: "+
+		"a Raft that polls in a busy loop cannot be simulated.\n",
 		CallTimeMax, callBytesMax>>20)
 	// Whitewater would shrink an exit, and wait as long for each candidate. It gives up on silence.
 	// So this frees the memory and the processor, but stays until the input ends.

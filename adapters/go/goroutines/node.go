@@ -99,6 +99,9 @@ func (n *node) begin(call *protocol.Call) {
 	if n.library == nil && call.Call != "start" {
 		return
 	}
+	if n.host.Intercept != nil && n.host.Intercept(call) {
+		return
+	}
 	switch call.Call {
 	case "start":
 		n.host.open(call)

@@ -65,7 +65,19 @@ func findAdapterFiles(about *About) {
 		for _, pattern := range about.AdapterFiles {
 			adapterFiles = append(adapterFiles, path.Join(path.Dir(frames[0].File), pattern))
 		}
+	} else if about.Protocol >= 3 {
+		// The kit runs in the place of main, and has named the adapter's files by their paths.
+		adapterFiles = about.AdapterFiles
 	}
+}
+
+// Caller is the innermost frame of the calling goroutine that is of neither Go nor the kit.
+func Caller() (frame Frame, ok bool) {
+	frames := framesWhere(func(runtime.Frame) bool { return true })
+	if len(frames) == 0 {
+		return Frame{}, false
+	}
+	return frames[0], true
 }
 
 func isOfAdapter(frame runtime.Frame) bool {
@@ -84,7 +96,7 @@ func userFrames() (found []runtime.Frame) {
 	for {
 		frame, hasMore := frames.Next()
 		below := strings.TrimPrefix(path.Dir(frame.File), kit)
-		isOfKit := slices.Contains([]string{"/protocol", "/blocking", "/goroutines", "/folder"}, below) && !strings.HasSuffix(frame.File, "_test.go")
+		isOfKit := slices.Contains([]string{"/protocol", "/blocking", "/goroutines", "/folder", "/sockets"}, below) && !strings.HasSuffix(frame.File, "_test.go")
 		if !isOfKit && !isStandard(frame.Function, modules) {
 			found = append(found, frame)
 		}

@@ -1,8 +1,9 @@
 package main
 
 import (
-	_ "embed"
+	"embed"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -20,8 +21,10 @@ type version struct {
 	edits []edit
 }
 
-//go:embed _runtime/sim.go
-var addition string
+// additions are new files for the packages that their folders name.
+//
+//go:embed _runtime/*.go _net/*.go _os/*.go
+var additions embed.FS
 
 // An edit replaces a text that its file has exactly once. In the new text, $ is the old one.
 // None adds a line, so stack traces still match the installed source.
@@ -110,8 +113,13 @@ func (t toolchain) editedFiles() (map[string]string, error) {
 	if strings.HasPrefix(t.GOROOT, t.GOMODCACHE+string(filepath.Separator)) {
 		return nil, fmt.Errorf("%s is in the module cache, where go allows no overlay: %s", t.GOVERSION, advice)
 	}
-	files := map[string]string{filepath.Join(t.GOROOT, "src/runtime/sim.go"): addition}
-	for _, e := range slices.Concat(edits, versions[known].edits) {
+	files := map[string]string{}
+	added, _ := fs.Glob(additions, "*/*.go")
+	for _, name := range added {
+		text, _ := additions.ReadFile(name)
+		files[filepath.Join(t.GOROOT, "src", strings.TrimPrefix(name, "_"))] = string(text)
+	}
+	for _, e := range slices.Concat(edits, socketEdits, versions[known].edits) {
 		path := filepath.Join(t.GOROOT, "src", e.file)
 		if files[path] == "" {
 			text, err := os.ReadFile(path)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -16,7 +17,7 @@ func TestEveryVersionFixesTheHashKeysInItsOwnFile(t *testing.T) {
 	} {
 		root := t.TempDir()
 		texts := map[string]string{}
-		for _, e := range append(fixedHashKeys(file), edits...) {
+		for _, e := range slices.Concat(fixedHashKeys(file), edits, socketEdits) {
 			texts[filepath.Join(root, "src", e.file)] += e.old + "\n"
 		}
 		for path, text := range texts {

@@ -36,6 +36,7 @@ type simState struct {
 	hasCrashed bool
 	ahead      int64 // by how many nanoseconds time.Now is ahead of the timers
 	local      any
+	server     *simServer
 	// See SimClock. Without that call, tick is nil.
 	ticksBefore, skew int64
 	tick              *int64

@@ -1,0 +1,66 @@
+// simgo adds this file to the package net, and ../sockets.go makes the package call it.
+
+package net
+
+import (
+	"internal/poll"
+	"time"
+)
+
+// Sim takes the place of the system's network, unless it is nil.
+var Sim interface {
+	Dial(*TCPAddr) (SimConn, error)
+	Listen(*TCPAddr) (SimListener, error)
+	Lookup(host string) ([]IPAddr, error)
+	// Refuse does not return.
+	Refuse(what string)
+}
+
+// SimConn is beneath a TCPConn.
+type SimConn interface {
+	Conn
+	CloseRead() error
+	CloseWrite() error
+}
+
+// SimListener is beneath a TCPListener.
+type SimListener interface {
+	simSocket
+	Accept() (SimConn, error)
+	Addr() Addr
+}
+
+type simSocket interface {
+	Close() error
+	SetDeadline(time.Time) error
+}
+
+func (fd *netFD) simSocket() simSocket {
+	if fd.sim != nil {
+		return fd.sim
+	}
+	return fd.simListener
+}
+
+func simConn(c SimConn, err error) (*TCPConn, error) {
+	if err != nil {
+		return nil, err
+	}
+	fd := &netFD{sim: c, pfd: poll.FD{Sysfd: poll.SimSysfd}, net: "tcp", laddr: c.LocalAddr(), raddr: c.RemoteAddr()}
+	return &TCPConn{conn{fd}}, nil
+}
+
+func simListener(l SimListener, err error) (*TCPListener, error) {
+	if err != nil {
+		return nil, err
+	}
+	return &TCPListener{fd: &netFD{simListener: l, pfd: poll.FD{Sysfd: poll.SimSysfd}, net: "tcp", laddr: l.Addr()}}, nil
+}
+
+func simLookupHost(host string) (texts []string, err error) {
+	addresses, err := Sim.Lookup(host)
+	for _, address := range addresses {
+		texts = append(texts, address.String())
+	}
+	return texts, err
+}

@@ -1,0 +1,54 @@
+// simgo adds this file to Go's runtime, for nodes that are whole servers. ../sockets.go makes the runtime call it.
+
+package runtime
+
+// SimRange is the memory of a package variable that has another value in each node.
+type SimRange struct{ Start, Size uintptr }
+
+type simServer struct {
+	variables []SimRange
+	// The goroutines that wait for a lock in those variables. The runtime's table goes by address
+	// alone, so it would mix the goroutines of all nodes.
+	waiting semaRoot
+}
+
+var (
+	simOtherMain func()
+	simIsInMain  bool
+)
+
+// SimMain runs f: at once if main has begun, or else in the place of main.
+func SimMain(f func()) {
+	if simOtherMain = f; simIsInMain {
+		f()
+	}
+}
+
+func simMain() func() {
+	if simIsInMain = true; simOtherMain != nil {
+		return simOtherMain
+	}
+	return main_main
+}
+
+// SimServe makes this node a server.
+func SimServe(variables []SimRange) { getg().bubble.sim.server = &simServer{variables: variables} }
+
+// SimIsServer reports whether this is a node that has called SimServe.
+func SimIsServer() bool {
+	b := getg().bubble
+	return b != nil && b.sim.server != nil
+}
+
+func simRootFor(address uintptr) *semaRoot {
+	if !SimIsServer() {
+		return nil
+	}
+	server := getg().bubble.sim.server
+	for _, variable := range server.variables {
+		if address-variable.Start < variable.Size {
+			return &server.waiting
+		}
+	}
+	return nil
+}

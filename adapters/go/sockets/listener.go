@@ -1,0 +1,77 @@
+//go:build simgo
+
+package sockets
+
+import (
+	"net"
+	"os"
+	"time"
+)
+
+type listener struct {
+	network  *network
+	address  *net.TCPAddr
+	backlog  []*conn
+	deadline time.Time
+	isClosed bool
+	waiters
+}
+
+func (l *listener) Accept() (net.SimConn, error) {
+	for {
+		switch {
+		case l.isClosed:
+			return nil, net.ErrClosed
+		case hasPassed(l.deadline):
+			return nil, os.ErrDeadlineExceeded
+		case len(l.backlog) > 0:
+			c := l.backlog[0]
+			l.backlog = l.backlog[1:]
+			return c, nil
+		}
+		l.wait(l.deadline)
+	}
+}
+
+func (l *listener) Close() error {
+	if l.isClosed {
+		return net.ErrClosed
+	}
+	l.isClosed = true
+	delete(l.network.listeners, l.address.Port)
+	for _, c := range l.backlog {
+		c.abort(resets)
+	}
+	l.wake()
+	return nil
+}
+
+func (l *listener) Addr() net.Addr { return l.address }
+
+func (l *listener) SetDeadline(deadline time.Time) error {
+	l.deadline = deadline
+	l.wake()
+	return nil
+}
+
+// waiters are the goroutines that wait for a socket to change.
+type waiters struct{ changed chan struct{} }
+
+func (w *waiters) wait(deadline time.Time) {
+	if w.changed == nil {
+		w.changed = make(chan struct{})
+	}
+	if !deadline.IsZero() {
+		defer time.AfterFunc(time.Until(deadline), w.wake).Stop()
+	}
+	<-w.changed
+}
+
+func (w *waiters) wake() {
+	if w.changed != nil {
+		close(w.changed)
+		w.changed = nil
+	}
+}
+
+func hasPassed(deadline time.Time) bool { return !deadline.IsZero() && !time.Now().Before(deadline) }

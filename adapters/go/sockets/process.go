@@ -1,0 +1,69 @@
+//go:build simgo
+
+package sockets
+
+// What the standard library has once in a process, and each node needs for itself.
+
+import (
+	"encoding/gob"
+	"flag"
+	"io"
+	"log"
+	"net/http"
+	"net/rpc"
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+	"syscall"
+)
+
+func processVariables() []any {
+	for _, name := range []string{"http_proxy", "https_proxy"} {
+		os.Unsetenv(name)
+		os.Unsetenv(strings.ToUpper(name))
+	}
+	os.Unsetenv("TMPDIR")
+	if log.Flags() == log.LstdFlags {
+		log.SetFlags(0) // Each line gets its tick.
+	}
+	pointers := []any{
+		&http.DefaultServeMux, &http.DefaultTransport, &http.DefaultClient, &rpc.DefaultServer,
+		&os.Args, &flag.CommandLine, flag.CommandLine, log.Default(),
+	}
+	flag.VisitAll(func(f *flag.Flag) {
+		if reflect.ValueOf(f.Value).Kind() == reflect.Pointer {
+			pointers = append(pointers, f.Value)
+		}
+	})
+	// The package gob numbers types as it first meets them, and sends those numbers.
+	return slices.Concat(pointers, gob.SimTypes(), syscall.SimEnvironment())
+}
+
+// renewProcess replaces what those variables point to.
+func renewProcess() {
+	client := *http.DefaultClient
+	http.DefaultClient, http.DefaultServeMux, rpc.DefaultServer = &client, http.NewServeMux(), rpc.NewServer()
+	for pattern, handler := range http.SimRoutes {
+		http.Handle(pattern, handler)
+	}
+	if transport, ok := http.DefaultTransport.(*http.Transport); ok {
+		http.DefaultTransport = transport.Clone()
+	}
+}
+
+// ownTransport keeps the connections of nodes apart, even if a package variable holds the transport.
+func ownTransport(shared *http.Transport) *http.Transport {
+	n := running()
+	if n.transports[shared] == nil {
+		n.transports[shared] = shared.Clone()
+	}
+	return n.transports[shared]
+}
+
+// keepLogVisible leads the package log back from a file, where it would fill the node's disk unseen.
+func keepLogVisible() {
+	if writer := log.Writer(); writer != os.Stderr && writer != io.Discard {
+		log.SetOutput(os.Stderr)
+	}
+}

@@ -1,0 +1,97 @@
+//go:build simgo
+
+package sockets
+
+import (
+	"bytes"
+	"encoding/binary"
+	"regexp"
+)
+
+// A segment is the body of one message: all that a node writes to one connection after one event.
+type segment struct {
+	flags flags
+	from  end
+	// The seed of the accepting node plus one, or 0 while the dialer has heard nothing.
+	acceptorLife int
+	// How many segments the sender had sent before this one, and how many it had received.
+	sent, received int
+	// The term in which the sender leads, or 0.
+	leads int
+	data  []byte
+}
+
+type flags byte
+
+const (
+	endsWrites flags = 1 << iota
+	endsReads
+	// Segments with these flags are not counted.
+	probes
+	resets
+	refuses
+)
+
+// An end names one side of a connection.
+type end struct {
+	dialer, dialerLife, number int
+	acceptor, port             int
+	isAcceptor                 bool
+}
+
+func (e end) other() end {
+	e.isAcceptor = !e.isAcceptor
+	return e
+}
+
+func (e end) peer() int {
+	if e.isAcceptor {
+		return e.dialer
+	}
+	return e.acceptor
+}
+
+func (s *segment) numbers() [9]*int {
+	e := &s.from
+	return [...]*int{&e.dialer, &e.dialerLife, &e.number, &e.acceptor, &e.port, &s.acceptorLife, &s.sent, &s.received, &s.leads}
+}
+
+// encode puts the flags first and the data last, so that both can be added to.
+func (s segment) encode() []byte {
+	body := append(make([]byte, 0, 24+len(s.data)), byte(s.flags), 0)
+	if s.from.isAcceptor {
+		body[1] = 1
+	}
+	for _, number := range s.numbers() {
+		body = binary.AppendUvarint(body, uint64(*number))
+	}
+	return append(body, s.data...)
+}
+
+func decode(body []byte) segment {
+	s := segment{flags: flags(body[0]), from: end{isAcceptor: body[1] == 1}, data: body[2:]}
+	for _, number := range s.numbers() {
+		value, size := binary.Uvarint(s.data)
+		*number, s.data = int(value), s.data[size:]
+	}
+	return s
+}
+
+var requestLine = regexp.MustCompile(`^(GET|POST|PUT|DELETE|PATCH) /[\w./-]{0,30}`)
+
+// name is for traces and diagrams.
+func (s segment) name() string {
+	switch {
+	case s.flags&(resets|refuses) != 0:
+		return "TCP reset"
+	case s.flags&probes != 0:
+		return "TCP keep-alive"
+	case len(s.data) == 0 && s.flags != 0:
+		return "TCP close"
+	case s.from.isAcceptor:
+		return "response"
+	case bytes.Contains(s.data, []byte(" HTTP/1.1\r\n")) && requestLine.Match(s.data):
+		return string(requestLine.Find(s.data))
+	}
+	return "request"
+}

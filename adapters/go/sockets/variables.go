@@ -1,0 +1,107 @@
+//go:build simgo
+
+package sockets
+
+// Package variables with another value in each node. Only one node runs at a time, so the kit swaps the values.
+
+import (
+	"fmt"
+	"reflect"
+	"runtime"
+	"slices"
+	"strings"
+)
+
+type variables []variable
+
+// A variable has a place in the program. A node keeps its value while other nodes run.
+type variable struct{ place, kept reflect.Value }
+
+func isNoPointer(value any) bool {
+	pointer := reflect.ValueOf(value)
+	return pointer.Kind() != reflect.Pointer || pointer.IsNil()
+}
+
+func variablesAt(pointers []any) (all variables) {
+	for _, pointer := range pointers {
+		place := reflect.ValueOf(pointer).Elem()
+		all = append(all, variable{place, place})
+	}
+	return all.copy()
+}
+
+func (all variables) copy() (copies variables) {
+	for _, v := range all {
+		copies = append(copies, variable{v.place, copyOf(v.kept)})
+	}
+	return copies
+}
+
+func (all variables) save() {
+	for _, v := range all {
+		v.kept.Set(v.place)
+	}
+}
+
+func (all variables) load() {
+	for _, v := range all {
+		v.place.Set(v.kept)
+	}
+}
+
+func (all variables) ranges() (ranges []runtime.SimRange) {
+	for _, v := range all {
+		ranges = append(ranges, runtime.SimRange{Start: v.place.UnsafeAddr(), Size: v.place.Type().Size()})
+	}
+	return ranges
+}
+
+func copyOf(value reflect.Value) reflect.Value {
+	copied := reflect.New(value.Type()).Elem()
+	copied.Set(value)
+	unshare(copied)
+	return copied
+}
+
+// unshare replaces the maps and slices in a value with copies, and its channels with empty ones.
+func unshare(value reflect.Value) {
+	if value.IsZero() {
+		return
+	}
+	// This view can set unexported fields.
+	value = reflect.NewAt(value.Type(), value.Addr().UnsafePointer()).Elem()
+	switch value.Kind() {
+	case reflect.Struct:
+		for i := range value.NumField() {
+			unshare(value.Field(i))
+		}
+	case reflect.Slice:
+		value.Set(reflect.AppendSlice(reflect.MakeSlice(value.Type(), 0, value.Cap()), value))
+		fallthrough
+	case reflect.Array:
+		for i := range value.Len() {
+			unshare(value.Index(i))
+		}
+	case reflect.Map:
+		copied := reflect.MakeMap(value.Type())
+		for _, key := range sortedKeys(value) {
+			copied.SetMapIndex(key, copyOf(value.MapIndex(key)))
+		}
+		value.Set(copied)
+	case reflect.Chan:
+		value.Set(reflect.MakeChan(reflect.ChanOf(reflect.BothDir, value.Type().Elem()), value.Cap()))
+	}
+}
+
+// sortedKeys gives a copy the same order in every process, because a map's order depends on that of its insertions.
+func sortedKeys(table reflect.Value) []reflect.Value {
+	text := func(key reflect.Value) string {
+		if key.Kind() == reflect.String {
+			return key.String()
+		}
+		return fmt.Sprint(key)
+	}
+	keys := table.MapKeys()
+	slices.SortFunc(keys, func(a, b reflect.Value) int { return strings.Compare(text(a), text(b)) })
+	return keys
+}
