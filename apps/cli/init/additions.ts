@@ -1,7 +1,7 @@
 // What a user has to add to the files that were there before `init`, which never changes them.
 
 import { existsSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { DEFAULT_EDITION, NEWEST_EDITION } from '../../../sim/index.ts';
 import { quoted } from '../../../sim/view/index.ts';
@@ -120,7 +120,7 @@ export function linkToLibrary(folder: string, language: Language, below: string)
   switch (language.folder) {
     case 'go': {
       const module = nameIn('go.mod', /^module\s+"?([^\s"]+)/m, 'YOUR-MODULE');
-      const note = `Import your package in ${posix.relative(below, language.programs[0].edit)}, and run \`go mod tidy\` in ${below}.`;
+      const note = `Import your package in main.go, and run \`go mod tidy\` in ${below}.`;
       return add('go.mod', [`replace ${module} => ../`], note);
     }
     case 'rust': {

@@ -161,8 +161,7 @@ export function initCommand(
           '',
         ]
       : []),
-    // Only Go links a server into its adapter. The other kits load it by its path.
-    ...(below === '' || (server && name !== 'go')
+    ...(below === '' || server
       ? []
       : addition(linkToLibrary(path, language, below), 'To use your library, add')),
     'The CI workflows install Whitewater from a file. Create it in the project’s folder, and commit it:',

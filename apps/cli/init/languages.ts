@@ -61,11 +61,12 @@ export const SERVER_FOLDER = 'server/';
 
 const TICKED = 'a library that is driven by ticks and messages';
 const PLAIN = 'a library with asynchronous writes, like etcd’s raft';
+const GO: Tool = { name: 'Go', command: ['go', 'version'], needed: '1.22', from: 'https://go.dev/dl' };
 
 export const LANGUAGES: Readonly<Record<string, Language>> = {
   go: {
     folder: 'go',
-    tools: [{ name: 'Go', command: ['go', 'version'], needed: '1.22', from: 'https://go.dev/dl' }],
+    tools: [GO],
     programs: [
       { for: TICKED, edit: 'main.go', build: 'go build -o bin/adapter', adapter: 'bin/adapter' },
       {
@@ -83,6 +84,14 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     kitFile: 'protocol/run.go',
     ignored: ['bin/'],
     setUp: "uses: actions/setup-go@v6\n  with: { go-version: '1.26', cache: false }",
+    server: {
+      edit: 'server/adapter.go',
+      tools: [{ ...GO, needed: '1.25' }],
+      commands: (below) => ({
+        build: `go run ${below && `-C ${below} `}./goroutines/simgo build -o bin/adapter ./server`,
+        adapter: posix.join(below, 'bin/adapter'),
+      }),
+    },
   },
   rust: {
     folder: 'rust',
