@@ -72,6 +72,7 @@ export type { Cause, Failure, GoldenUpdate, TestResult, Verdict } from './run/re
 export { isInconclusive, unreachedText, isOnlyOfSuite } from './run/results/suite-lines.ts';
 export type { FilePort } from './syntax/source.ts';
 export type { TestCase } from './syntax/test-case.ts';
+export { NOWHERE, tokensIn } from './syntax/tokens.ts';
 export { traitsOf } from './syntax/traits.ts';
 export { clientIndex, nodeIndex } from './syntax/vocabulary.ts';
 

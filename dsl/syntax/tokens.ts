@@ -166,6 +166,11 @@ export function* linesOf(
   }
 }
 
+/** The tokens of a short text, without its comments. */
+export function tokensIn(text: string): { readonly image: string; readonly startOffset: number }[] {
+  return [...linesOf(text)].flatMap(({ tokens }) => tokens);
+}
+
 /** The tokens of whole lines, their places counted from the beginning of the file. */
 function readChunk(
   chunk: string,

@@ -1,8 +1,7 @@
 // The statements for the lines that the generator writes. Parsing a line costs as much as a few
 // ticks, so lines that differ only in their numbers or values are parsed once. Their spans mean nothing.
 
-import { parseStatement, type Statement } from '../../dsl/index.ts';
-import { NOWHERE } from '../scenario/language.ts';
+import { NOWHERE, parseStatement, type Statement } from '../../dsl/index.ts';
 
 const NUMBERS = /\d+/g;
 const WRITE = /^(client \d+ (?:writes \w =|sends) )(v[\w-]+)(.*)$/;

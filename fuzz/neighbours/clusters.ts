@@ -1,11 +1,22 @@
-// Edits that keep a scenario's statements, and give it another cluster: other settings, more nodes, or members that got
+// Edits that keep a scenario's statements, and give the scenario another cluster: other settings, more nodes, or members that got
 // their roles in another way.
 
 import type { Implementation } from '../../sim/index.ts';
-import { nameOf, type Option, resized, type Sizes, sizesOf } from '../scenario/cluster.ts';
-import { actionText, uncheckedCluster, uncheckedLine } from '../scenario/language.ts';
-import { withNodes } from '../scenario/renumber.ts';
-import { actionOf, type Scenario, spliced, verbOf } from '../scenario/scenario.ts';
+import {
+  actionText,
+  type Option,
+  optionsIn,
+  renumbered,
+  resized,
+  rewritten,
+  type Scenario,
+  type Sizes,
+  sizesOf,
+  spliced,
+  verbOf,
+  withAdded,
+  withOptions,
+} from '../scenario/index.ts';
 import { afterElection, type Edit, quote, upTo } from './edit.ts';
 
 const OPTIONS = [
@@ -37,39 +48,27 @@ export function clusterEdits(scenario: Scenario, about: Implementation): Edit[][
   return [settings(scenario, about), roles(scenario), sizes(scenario)];
 }
 
-export function isSameOption(one: Option, other: Option): boolean {
-  return one.kind === other.kind && nameOf(one) === nameOf(other);
-}
-
-export function withSizes(scenario: Scenario, sizes: Partial<Sizes>): Scenario {
-  return { ...scenario, cluster: uncheckedCluster(resized(scenario.cluster.action, sizes)) };
-}
-
 function settings(scenario: Scenario, about: Implementation): Edit[] {
   const { action } = scenario.cluster;
   const own = (about.settings ?? []).flatMap(({ name, min, max, usual, scripted }) =>
     [min, max].flatMap((value) => (value === usual || scripted ? [] : `setting ${name} ${value}`)),
   );
-  const all = uncheckedLine(
-    `cluster of 1 with ${[...OPTIONS, ...own].join(', ')}, durable state machine`,
-  );
-  const added = (actionOf(all, 'cluster')?.options ?? []).filter(
+  const added = optionsIn([...OPTIONS, ...own, 'durable state machine'].join(', ')).filter(
     (option) => option.kind !== 'setting' || (about.options?.has(option.name.text) ?? true),
   );
-  const changed = (option: Option, isAdded: boolean): Edit => {
-    const others = action.options.filter((one) => !isSameOption(one, option));
-    const cluster = uncheckedCluster({
-      ...action,
-      options: isAdded ? [...others, option] : others,
-    });
-    const [, text] = actionText({ ...action, options: [option] }).split(' with ');
-    return { scenario: { ...scenario, cluster }, what: `${isAdded ? '' : 'no '}${quote([text])}` };
+  const named = (option: Option): string =>
+    quote(
+      actionText({ ...action, options: [option] })
+        .split(' with ')
+        .slice(1),
+    );
+  const without = (option: Option): Edit => {
+    const others = action.options.filter((one) => one !== option);
+    return { scenario: withOptions(scenario, others), what: `no ${named(option)}` };
   };
   return [
-    ...added.map((option) => changed(option, true)),
-    ...action.options.flatMap((option) =>
-      option.kind === 'learners' ? [] : changed(option, false),
-    ),
+    ...added.map((option) => ({ scenario: withAdded(scenario, [option]), what: named(option) })),
+    ...action.options.filter(({ kind }) => kind !== 'learners').map(without),
     ...FIRST_LINES.map((line) => ({
       scenario: spliced(scenario, 0, 0, line),
       what: quote([line]),
@@ -79,9 +78,9 @@ function settings(scenario: Scenario, about: Implementation): Edit[] {
 
 /** The same members, of which one has got its role from a membership change. */
 function roles(scenario: Scenario): Edit[] {
-  const { voters, learners } = sizesOf(scenario.cluster.action);
+  const { voters, learners } = sizesOf(scenario);
   const changed = (sizes: Partial<Sizes>, line: string): Edit => ({
-    scenario: withSizes(spliced(scenario, afterElection(scenario), 0, line, 'tick 10'), sizes),
+    scenario: resized(spliced(scenario, afterElection(scenario), 0, line, 'tick 10'), sizes),
     what: `a role that comes from ${quote([line])}`,
   });
   const last = voters + learners - 1;
@@ -98,9 +97,9 @@ function roles(scenario: Scenario): Edit[] {
   ];
 }
 
-/** Each new node is the twin of an old one, and shares its faults. Otherwise the new node would mostly undo what the faults achieve. */
+/** Each new node is the twin of an old node, and shares its faults. Otherwise the new node would mostly undo what the faults achieve. */
 function sizes(scenario: Scenario): Edit[] {
-  const ids = upTo(sizesOf(scenario.cluster.action).voters);
+  const ids = upTo(sizesOf(scenario).voters);
   const pairs = ids.flatMap((one) => ids.slice(one + 1).map((other) => [one, other]));
   return [
     ...[...ids.map((id) => [id]), ...pairs].map((twins) => grown(scenario, 'voters', twins)),
@@ -109,16 +108,16 @@ function sizes(scenario: Scenario): Edit[] {
 }
 
 function grown(scenario: Scenario, role: 'voters' | 'learners', twins: readonly number[]): Edit {
-  const { voters, [role]: count } = sizesOf(scenario.cluster.action);
-  const lines = scenario.lines.map((line) =>
-    withNodes(line, (id) => {
+  const { voters, [role]: count } = sizesOf(scenario);
+  const shared = rewritten(scenario, (line) =>
+    renumbered([line], (id) => {
       if (id >= voters) return id + twins.length;
       const isShared = twins.includes(id) && SHARED.includes(verbOf(line));
       return isShared ? [id, voters + twins.indexOf(id)] : id;
     }),
   );
   return {
-    scenario: withSizes(spliced(scenario, 0, Infinity, ...lines), { [role]: count + twins.length }),
+    scenario: resized(shared, { [role]: count + twins.length }),
     what: `more ${role}, with the faults of ${twins.map((id) => `n${id}`).join(' and ')}`,
   };
 }

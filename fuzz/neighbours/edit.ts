@@ -1,13 +1,18 @@
 // An edit of a scenario, and the guesses about a scenario's run that aim the edits.
 
 import type { Operand } from '../../dsl/index.ts';
-import { nodesIn } from '../scenario/cluster.ts';
-import type { Line } from '../scenario/language.ts';
-import { numberIn, partsIn } from '../scenario/parts.ts';
-import { nodesNamedBy } from '../scenario/renumber.ts';
-import { actionOf, type Scenario, verbOf } from '../scenario/scenario.ts';
+import {
+  actionOf,
+  type Line,
+  nodesIn,
+  nodesNamedBy,
+  numberIn,
+  partsIn,
+  type Scenario,
+  verbOf,
+} from '../scenario/index.ts';
 
-/** A scenario, and how it differs from the one before, such as "`demote 0` for `remove 0`". */
+/** A scenario, and how that scenario differs from the original, such as "`demote 0` for `remove 0`". */
 export interface Edit {
   readonly scenario: Scenario;
   readonly what: string;

@@ -7,18 +7,28 @@ import {
   parseFile,
   printStatements,
   reachable,
-  type TestCase,
   withoutLacks,
 } from '../../dsl/index.ts';
 import { CORE, EDITIONS, type Implementation, NEWEST_EDITION } from '../../sim/index.ts';
 import { type Dice, streamsOf } from '../generate/dice.ts';
 import { drawPace } from '../generate/profile.ts';
 import { specText } from '../run/spec.ts';
-import { nameOf, type Option } from '../scenario/cluster.ts';
-import { uncheckedCluster, uncheckedLine } from '../scenario/language.ts';
-import { actionOf, type Scenario, spliced } from '../scenario/scenario.ts';
-import { fileOf, scenarioOf, type Script } from '../scenario/script.ts';
-import { clusterEdits, isSameOption, withSizes } from './clusters.ts';
+import {
+  actionOf,
+  fileOf,
+  nameOf,
+  type Option,
+  optionsOf,
+  resized,
+  type Scenario,
+  scenarioOf,
+  type Script,
+  spliced,
+  withAdded,
+  withLines,
+  withOptions,
+} from '../scenario/index.ts';
+import { clusterEdits } from './clusters.ts';
 import type { Edit } from './edit.ts';
 import { placeIn, randomEdit } from './random-edits.ts';
 import { relatedFaults } from './related-faults.ts';
@@ -38,7 +48,7 @@ const MISSES_MAX = 200;
 
 /**
  * Edits the scenarios in turn. Every second edit of a scenario is the next one from a fixed list,
- * until that is used up: a similar statement (siblings.ts) or another cluster (clusters.ts). The
+ * until that list is used up: a similar statement (siblings.ts) or another cluster (clusters.ts). The
  * other edits combine one to three edits of any kind.
  */
 export function editedScenarios(
@@ -60,7 +70,7 @@ export function editedScenarios(
   });
 }
 
-/** Half of the runs go on from some line of a scenario, and half begin with a random cluster. All are of the newest edition. */
+/** Half of the runs go on from some line of a scenario, and half begin with a random cluster. All runs are of the newest edition. */
 export function relatedRuns(scripts: readonly Script[], about = CORE.about): Iterable<Neighbour> {
   const dice = streamsOf('1', 'neighbours')('random runs');
   return distinct(scripts, about, (at, round) => {
@@ -73,12 +83,8 @@ export function relatedRuns(scripts: readonly Script[], about = CORE.about): Ite
     const random = `run random ${ticks} ticks with ${words.join(', ')}`;
     const edition = `edition ${NEWEST_EDITION}`;
     if (round % 2 === 1) {
-      const text = fileOf(
-        script,
-        randomCluster(own, seed, about, random),
-        edition,
-        `seed "${seed}"`,
-      );
+      const scenario = randomCluster(own, seed, about, random);
+      const text = fileOf(script, scenario, edition, `seed "${seed}"`);
       return { what: 'random faults in place of its statements', text };
     }
     const scenario = spliced(own, placeIn(own, dice), Infinity, `reseed "${seed}"`, random);
@@ -105,8 +111,10 @@ function* distinct(
 
 /** How many statements and options the implementation cannot do, or its model leaves out. Undefined for an invalid text. */
 function lacksIn(text: string, about: Implementation): number | undefined {
-  const test = testIn(text);
-  if (test === undefined) return undefined;
+  const { tests, diagnostics } = parseFile('neighbour', text, { read: () => undefined });
+  const test = tests.at(0);
+  if (test === undefined || diagnostics.some(({ severity }) => severity === 'error'))
+    return undefined;
   const edition = EDITIONS[test.edition ?? NEWEST_EDITION];
   const lacking = reachable(test.statements, test.define).filter(
     ({ action }) =>
@@ -116,20 +124,15 @@ function lacksIn(text: string, about: Implementation): number | undefined {
   return lacking.length + test.cluster.options.length - options.length;
 }
 
-function testIn(text: string): TestCase | undefined {
-  const { tests, diagnostics } = parseFile('neighbour', text, { read: () => undefined });
-  return diagnostics.some(({ severity }) => severity === 'error') ? undefined : tests.at(0);
-}
-
 /** Waits for a certain tick become waits of a certain length, so that an earlier edit does not use them up. */
 function editableOf(script: Script): Scenario {
   const { statements } = script;
   const scenario = scenarioOf(script, (lines, at) => {
     if (actionOf(lines.at(0), 'tickTo') === undefined) return lines;
-    return [uncheckedLine(`tick ${Math.max(1, statements[at + 1].tick - statements[at].tick)}`)];
+    return [`tick ${Math.max(1, statements[at + 1].tick - statements[at].tick)}`];
   });
   // Equal clusters must have equal texts, so the learners come first from the start.
-  return withSizes(scenario, {});
+  return resized(scenario, {});
 }
 
 function listedEdits(scenario: Scenario, about: Implementation): Edit[][] {
@@ -176,16 +179,11 @@ function randomCluster(
   const { cluster, statements } = withoutLacks(test, about);
   const isOfLeases = (option: Option): boolean =>
     option.kind === 'setting' && nameOf(option).startsWith('lease');
-  const kept = own.cluster.action.options.filter(
-    (option) => option.kind === 'own' || isOfLeases(option),
-  );
+  const kept = optionsOf(own).filter((option) => option.kind === 'own' || isOfLeases(option));
   const drawn = cluster.options.filter(
     (option) =>
-      !kept.some((one) => isSameOption(one, option)) &&
       !(kept.some(isOfLeases) && (isOfLeases(option) || nameOf(option) === 'checkquorum')),
   );
-  return {
-    cluster: uncheckedCluster({ ...cluster, options: [...drawn, ...kept] }),
-    lines: printStatements(statements).with(-1, random).map(uncheckedLine),
-  };
+  const scenario = withAdded(withOptions(own, drawn, cluster.size), kept);
+  return withLines(scenario, printStatements(statements).with(-1, random));
 }

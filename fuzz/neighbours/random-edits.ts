@@ -2,9 +2,14 @@
 // lines that are repeated, moved, dropped or given to another node.
 
 import type { Dice } from '../generate/dice.ts';
-import type { Line } from '../scenario/language.ts';
-import { nodesNamedBy, withNodes } from '../scenario/renumber.ts';
-import { actionOf, type Scenario, spliced } from '../scenario/scenario.ts';
+import {
+  actionOf,
+  type Line,
+  nodesNamedBy,
+  renumbered,
+  type Scenario,
+  spliced,
+} from '../scenario/index.ts';
 import { afterElection, type Edit, idsIn, leaderAt, quote } from './edit.ts';
 import { ABSENCES } from './siblings.ts';
 
@@ -73,7 +78,7 @@ function operationAt(scenario: Scenario, at: number, dice: Dice): string[] {
   ]);
 }
 
-/** A node is away for some lines, or for none. It may miss writes, and then need a snapshot. */
+/** A node is away for some lines, or for none. The node may miss writes, and then need a snapshot. */
 function absence(scenario: Scenario, dice: Dice): Edit {
   const from = dice.chance(20) ? 0 : placeIn(scenario, dice);
   const to = Math.min(scenario.lines.length, from + dice.pick([0, 1, 1, 2, 4]));
@@ -124,9 +129,7 @@ function traded(scenario: Scenario, some: readonly Line[], dice: Dice) {
   const [one = 0] = some.flatMap(nodesNamedBy);
   const ids = Math.max(2, idsIn(scenario));
   const other = (one + dice.between(1, ids - 1)) % ids;
-  const lines = some.map((line) =>
-    withNodes(line, (id) => (id === one ? other : id === other ? one : id)),
-  );
+  const lines = renumbered(some, (id) => (id === one ? other : id === other ? one : id));
   return { lines, what: `n${other} for n${one}` };
 }
 

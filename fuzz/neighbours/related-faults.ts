@@ -4,7 +4,7 @@ import { RANDOM_FAULTS, type RandomFault } from '../../dsl/index.ts';
 import { EDITIONS, type Implementation, NEWEST_EDITION } from '../../sim/index.ts';
 import type { Dice } from '../generate/dice.ts';
 import { canDoFault, isInModel } from '../generate/fault-kinds.ts';
-import type { Scenario } from '../scenario/scenario.ts';
+import type { Scenario } from '../scenario/index.ts';
 
 /** The terms that show a topic in a scenario (see `termsIn`), and the kinds of faults for that topic. */
 const TOPICS: readonly (readonly [readonly string[], readonly RandomFault[]])[] = [
@@ -92,7 +92,7 @@ const TOPICS: readonly (readonly [readonly string[], readonly RandomFault[]])[] 
 ];
 
 /**
- * Chooses kinds of faults for most topics of a scenario, and for some topics that it may lack. The
+ * Chooses kinds of faults for most topics of a scenario, and for some topics that the scenario may lack. The
  * path that an incomplete fix leaves open can need either.
  */
 export function relatedFaults(
@@ -104,10 +104,7 @@ export function relatedFaults(
     kinds.filter(
       (kind) => canDoFault(about, kind, EDITIONS[NEWEST_EDITION]) && isInModel(about, kind),
     );
-  const terms = termsIn([
-    scenario.cluster.action,
-    scenario.lines.map(({ statement }) => statement),
-  ]);
+  const terms = termsIn([scenario.cluster, ...scenario.lines].map(({ action }) => action));
   if (terms.filter((term) => term === 'elect').length > 1) terms.push('reelection');
   const own = TOPICS.filter(
     ([signs]) => signs.some((sign) => terms.includes(sign)) && dice.chance(80),

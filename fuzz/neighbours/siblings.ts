@@ -2,11 +2,21 @@
 
 import type { Action, Operand } from '../../dsl/index.ts';
 import type { Implementation } from '../../sim/index.ts';
-import { sizesOf } from '../scenario/cluster.ts';
-import { actionText, type Line, uncheckedLine } from '../scenario/language.ts';
-import { numberIn, textWith, withNumbers } from '../scenario/parts.ts';
-import { idsOf, nodesNamedBy } from '../scenario/renumber.ts';
-import { actionOf, actionsIn, type Scenario, spliced } from '../scenario/scenario.ts';
+import {
+  actionOf,
+  actionsIn,
+  actionText,
+  idsOf,
+  type Line,
+  nodesNamedBy,
+  numberIn,
+  rewritten,
+  type Scenario,
+  sizesOf,
+  spliced,
+  textWith,
+  withNumbers,
+} from '../scenario/index.ts';
 import { afterElection, type Edit, idsIn, leaderAt, quote, upTo } from './edit.ts';
 
 /** A line, and what its siblings may need to know. */
@@ -82,7 +92,7 @@ function prepared(place: Place, first: string, line: string): Edit {
 
 /** The voters before a line, if all earlier changes succeed. */
 function votersAt({ scenario, at }: Place): number[] {
-  let voters = upTo(sizesOf(scenario.cluster.action).voters);
+  let voters = upTo(sizesOf(scenario).voters);
   for (const line of scenario.lines.slice(0, at)) {
     const members = actionOf(line, 'reconfigure')?.members;
     const added = actionOf(line, 'add')?.learner ? undefined : arrivingIn(line);
@@ -155,7 +165,7 @@ function rowsFor(line: Line, rows: readonly (readonly string[])[]): string[][] {
   return rows.map((row) => row.map((text) => text.replace('#', String(id))));
 }
 
-/** The new absence ends where the old one did. */
+/** The new absence ends where the old absence did. */
 function absences(place: Place): Edit[] {
   const { scenario, at, line } = place;
   const action = actionOf(line, 'crash', 'isolate', 'shutDown', 'pause', 'hold', 'diskFull');
@@ -180,7 +190,7 @@ function absences(place: Place): Edit[] {
 /** Any other request to the same node. */
 function requests(place: Place): Edit[] {
   const { scenario, about, at, line } = place;
-  const { action } = line.statement;
+  const { action } = line;
   const named = numberIn('redirects' in action ? action.to : askedIn(line));
   // Commands for any node mostly just fill the log.
   if (named === undefined && action.kind !== 'clientReads' && action.kind !== 'transfer') return [];
@@ -219,7 +229,7 @@ function relatives(place: Place): Edit[] {
 }
 
 /** A line without its bound in ticks, the node that it asks, or the index that it compacts to. */
-function plainTextOf({ text, statement: { action } }: Line): string {
+function plainTextOf({ text, action }: Line): string {
   if (action.kind === 'elect' && action.bound && !('unit' in action.bound))
     return actionText({ ...action, bound: null });
   if (action.kind === 'transfer' && action.through?.kind === 'number')
@@ -239,10 +249,7 @@ function messages(place: Place): Edit[] {
   const kind = action.filter.message?.text ?? '';
   const others = MESSAGES.find((row) => row.includes(kind))?.filter((one) => one !== kind) ?? [];
   const renamed = others.map((other) => ({
-    scenario: {
-      ...scenario,
-      lines: scenario.lines.map(({ text }) => uncheckedLine(text.replace(` ${kind}`, ` ${other}`))),
-    },
+    scenario: rewritten(scenario, ({ text }) => text.replace(` ${kind}`, ` ${other}`)),
     what: `${quote([other])} for ${quote([kind])}`,
   }));
   const faults = [`hold ${filter}`, `drop all ${filter}`, `delay ${filter} by 2 timeouts`];

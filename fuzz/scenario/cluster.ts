@@ -1,57 +1,60 @@
 // The size and the options of a scenario's cluster.
 
 import type { ClusterAction } from '../../dsl/index.ts';
-import type { Language } from './language.ts';
+import { actionText, uncheckedLine } from './language.ts';
 import { numberIn, numberOperand } from './parts.ts';
-import type { Scenario } from './scenario.ts';
+import { actionOf, type Scenario } from './scenario.ts';
 
 export type Option = ClusterAction['options'][number];
 
 /** How many voters and learners a cluster starts with. */
 export type Sizes = Readonly<Record<'voters' | 'learners', number>>;
 
-export function sizesOf({ size, options }: ClusterAction): Sizes {
+export function sizesOf({ cluster }: Scenario): Sizes {
+  const { size, options } = cluster.action;
   const learners = options.find((option) => option.kind === 'learners');
   return { voters: numberIn(size) ?? 1, learners: numberIn(learners?.count) ?? 0 };
 }
 
-/** A cluster with other sizes. Its learners become the first option. */
-export function resized(cluster: ClusterAction, sizes: Partial<Sizes>): ClusterAction {
-  const { voters, learners } = { ...sizesOf(cluster), ...sizes };
-  const options: Option[] = cluster.options.filter(({ kind }) => kind !== 'learners');
+/** A scenario with other sizes. The learners become the first option. */
+export function resized<S extends Scenario>(scenario: S, sizes: Partial<Sizes>): S {
+  const { voters, learners } = { ...sizesOf(scenario), ...sizes };
+  const options: Option[] = optionsOf(scenario).filter(({ kind }) => kind !== 'learners');
   if (learners > 0) options.unshift({ kind: 'learners', count: numberOperand(learners) });
-  return { ...cluster, size: numberOperand(voters), options };
+  return withOptions(scenario, options, numberOperand(voters));
 }
 
 /** How many nodes a scenario starts with. */
-export function nodesIn({ cluster }: Scenario): number {
-  const { voters, learners } = sizesOf(cluster.action);
+export function nodesIn(scenario: Scenario): number {
+  const { voters, learners } = sizesOf(scenario);
   return voters + learners;
 }
 
-/** A scenario with other options; the same scenario when the options contradict each other. */
-export function withOptions<S extends Scenario>(
-  scenario: S,
-  options: ClusterAction['options'],
-  language: Language,
-): S {
-  const cluster = language.printedCluster({ ...scenario.cluster.action, options });
-  return cluster === null ? scenario : { ...scenario, cluster };
+export function optionsOf({ cluster }: Scenario): readonly Option[] {
+  return cluster.action.options;
 }
 
-/** Sets options of the cluster, given as text. Each replaces the option with the same name. */
-export function withNamedOptions<S extends Scenario>(
+/** A scenario with another cluster; the same scenario if that cluster is invalid. */
+export function withOptions<S extends Scenario>(
   scenario: S,
-  text: string,
-  language: Language,
+  options: readonly Option[],
+  size = scenario.cluster.action.size,
 ): S {
-  const added =
-    language.cluster(`cluster of ${nodesIn(scenario)} with ${text}`)?.action.options ?? [];
-  const names = added.map(nameOf);
-  const others = scenario.cluster.action.options.filter(
-    (option) => !names.includes(nameOf(option)),
-  );
-  return withOptions(scenario, [...others, ...added], language);
+  const action = { ...scenario.cluster.action, options, size };
+  const text = actionText(action);
+  return scenario.language(text) === null ? scenario : { ...scenario, cluster: { text, action } };
+}
+
+/** The options in a text such as `noop off, batch 1`. */
+export function optionsIn(text: string): readonly Option[] {
+  return actionOf(uncheckedLine(`cluster of 1 with ${text}`), 'cluster')?.options ?? [];
+}
+
+/** Each added option replaces the option with the same name. */
+export function withAdded<S extends Scenario>(scenario: S, added: readonly Option[]): S {
+  const isKept = (old: Option): boolean =>
+    !added.some((one) => one.kind === old.kind && nameOf(one) === nameOf(old));
+  return withOptions(scenario, [...optionsOf(scenario).filter(isKept), ...added]);
 }
 
 /** The name of an option, in lower case. */

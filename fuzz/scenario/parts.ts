@@ -1,12 +1,15 @@
 // Reads and replaces the parts of a statement, at any depth.
 
-import type { Action, Condition, Operand } from '../../dsl/index.ts';
-import { actionText, type Line, NOWHERE } from './language.ts';
+import { type Action, type Condition, NOWHERE, type Operand } from '../../dsl/index.ts';
+import { actionText, type Line } from './language.ts';
 
 export type Part = Action | Condition | Operand;
 
+/** The replacement of a part. Undefined keeps the part. */
+export type Change = (part: Part) => Part | undefined;
+
 /** A copy of a tree. A part for which `change` returns nothing is searched for further parts. */
-export function withParts<Tree>(tree: Tree, change: (part: Part) => Part | undefined): Tree {
+export function withParts<Tree>(tree: Tree, change: Change): Tree {
   if (typeof tree !== 'object' || tree === null) return tree;
   if (Array.isArray(tree)) return tree.map((item: unknown) => withParts(item, change)) as Tree;
   const changed = 'kind' in tree ? change(tree as unknown as Part) : undefined;
@@ -23,11 +26,7 @@ export function partsIn(tree: unknown): Part[] {
 }
 
 /** The text of a line with other parts. A line in which nothing changes keeps its wording. */
-export function textWith(
-  { text, statement }: Line,
-  change: (part: Part) => Part | undefined,
-): string {
-  const { action } = statement;
+export function textWith({ text, action }: Line, change: Change): string {
   return partsIn(action).some(change) ? actionText(withParts(action, change)) : text;
 }
 

@@ -1,16 +1,10 @@
-// Finds, renumbers and removes nodes, wherever statements name them.
+// Finds, renumbers and removes nodes, wherever statements name nodes.
 
-import {
-  type Action,
-  type ClusterAction,
-  nodeIndex,
-  type Operand,
-  traitsOf,
-} from '../../dsl/index.ts';
-import { sizesOf } from './cluster.ts';
-import { actionText, type Language, type Line } from './language.ts';
-import { numberOperand, textWith } from './parts.ts';
-import type { Scenario } from './scenario.ts';
+import { type Action, nodeIndex, type Operand, traitsOf } from '../../dsl/index.ts';
+import { type Option, optionsOf, sizesOf, withOptions } from './cluster.ts';
+import { actionText, type Line } from './language.ts';
+import { numberOperand } from './parts.ts';
+import { type Scenario, withLines } from './scenario.ts';
 
 /** The new number of a node, or several nodes in its place. Null removes the node. */
 type NewNumber = (node: number) => number | readonly number[] | null;
@@ -19,8 +13,8 @@ type NewNumber = (node: number) => number | readonly number[] | null;
 const REMOVED = Symbol('removed');
 
 /** The nodes that a line names by number, in the order of its words. */
-export function nodesNamedBy({ statement }: Line): number[] {
-  const operands = [...traitsOf(statement.action).nodes] as Operand[];
+export function nodesNamedBy({ action }: Line): number[] {
+  const operands = [...traitsOf(action).nodes] as Operand[];
   return operands.sort((one, other) => one.span.column - other.span.column).flatMap(idsOf);
 }
 
@@ -31,18 +25,12 @@ export function idsOf(operand: Operand): number[] {
   return id === undefined ? [] : [id];
 }
 
-/** The text of a line with new numbers for its nodes. */
-export function withNodes(line: Line, newNumber: NewNumber): string {
-  const { nodes } = traitsOf(line.statement.action);
-  return textWith(line, (part) =>
-    nodes.has(part) ? mapOperand(part as Operand, newNumber) : undefined,
-  );
-}
-
-/** Like `withNodes` for each line, but without the parts and lines that name no node afterwards. */
+/** The texts of some lines with new numbers for their nodes, without the parts and lines that lose all their nodes. */
 export function renumbered(lines: readonly Line[], newNumber: NewNumber): string[] {
-  return lines.flatMap(({ statement: { action } }) => {
-    const changed = mapTree(action, traitsOf(action).nodes, newNumber);
+  return lines.flatMap(({ text, action }) => {
+    const { nodes } = traitsOf(action);
+    if (nodes.size === 0) return text;
+    const changed = mapTree(action, nodes, newNumber);
     return changed === REMOVED ? [] : actionText(changed as Action);
   });
 }
@@ -50,10 +38,7 @@ export function renumbered(lines: readonly Line[], newNumber: NewNumber): string
 /** A part of a statement with new numbers for the operands in `nodes`. */
 function mapTree(tree: unknown, nodes: ReadonlySet<unknown>, newNumber: NewNumber): unknown {
   if (typeof tree !== 'object' || tree === null) return tree;
-  if (nodes.has(tree)) {
-    const operand = mapOperand(tree as Operand, newNumber);
-    return operand.kind === 'set' && operand.items.length === 0 ? REMOVED : operand;
-  }
+  if (nodes.has(tree)) return mapOperand(tree as Operand, newNumber);
   if (Array.isArray(tree)) {
     const parts = tree.map((item) => mapTree(item, nodes, newNumber));
     const items = parts.filter((item) => item !== REMOVED);
@@ -63,44 +48,31 @@ function mapTree(tree: unknown, nodes: ReadonlySet<unknown>, newNumber: NewNumbe
   return fields.some(([, part]) => part === REMOVED) ? REMOVED : Object.fromEntries(fields);
 }
 
-function mapOperand(operand: Operand, newNumber: NewNumber): Operand {
+function mapOperand(operand: Operand, newNumber: NewNumber): Operand | typeof REMOVED {
+  if (idsOf(operand).length === 0) return operand;
   const items = (operand.kind === 'set' ? operand.items : [operand]).flatMap((item): Operand[] => {
     const ids = idsOf(item);
     return ids.length === 0 ? [item] : ids.flatMap((id) => newNumber(id) ?? []).map(numberOperand);
   });
+  if (items.length === 0) return REMOVED;
   return operand.kind === 'set' || items.length !== 1
     ? { kind: 'set', items, span: operand.span }
     : items[0];
 }
 
-/** Removes an initial member; null when it is the last voter. */
-export function removeNode<S extends Scenario>(
-  scenario: S,
-  removed: number,
-  language: Language,
-): S | null {
-  const { action } = scenario.cluster;
-  const { voters, learners } = sizesOf(action);
+/** Removes an initial member. Null if that leaves no valid cluster. */
+export function removeNode<S extends Scenario>(scenario: S, removed: number): S | null {
+  const { voters, learners } = sizesOf(scenario);
   const isVoter = removed < voters;
   if (isVoter && voters === 1) return null;
-  const options = action.options.flatMap((option): ClusterAction['options'] => {
-    if (option.kind === 'learners' && !isVoter) {
-      if (learners === 1) return [];
-      return [{ ...option, count: numberOperand(learners - 1) }];
-    }
+  const options = optionsOf(scenario).flatMap((option): Option[] => {
+    if (option.kind === 'learners' && !isVoter)
+      return learners === 1 ? [] : [{ ...option, count: numberOperand(learners - 1) }];
     if (option.kind !== 'logs') return [option];
     const logs = option.logs.toSpliced(removed, 1);
     return logs.length === 0 ? [] : [{ ...option, logs }];
   });
-  const size = isVoter ? numberOperand(voters - 1) : action.size;
-  const cluster = language.printedCluster({ ...action, size, options });
-  const newNumber: NewNumber = (node) =>
-    node === removed ? null : node > removed ? node - 1 : node;
-  return (
-    cluster && {
-      ...scenario,
-      cluster,
-      lines: language.valid(renumbered(scenario.lines, newNumber)),
-    }
-  );
+  const smaller = withOptions(scenario, options, numberOperand(isVoter ? voters - 1 : voters));
+  const newNumber: NewNumber = (id) => (id === removed ? null : id > removed ? id - 1 : id);
+  return smaller === scenario ? null : withLines(smaller, renumbered(scenario.lines, newNumber));
 }

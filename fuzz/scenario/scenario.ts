@@ -1,32 +1,47 @@
-// The model of a scenario that the shrinker, neighbours and variants edit. Each line has its text
-// and its statement: an edit reads the statement, and writes a new line as text or as a statement.
+// A scenario, and the edits of its lines. Each edit leaves out the new lines that are invalid.
 
-import { type Action, reachable } from '../../dsl/index.ts';
-import { type ClusterLine, type Line, uncheckedLine } from './language.ts';
+import { type Action, type ClusterAction, NOWHERE, reachable } from '../../dsl/index.ts';
+import type { Language, Line } from './language.ts';
 import { numberIn } from './parts.ts';
 
 export interface Scenario {
-  readonly cluster: ClusterLine;
+  readonly language: Language;
+  readonly cluster: Line<ClusterAction>;
   readonly lines: readonly Line[];
 }
+
+/** A line, or the text of a new line. */
+export type Written = Line | string;
 
 export function scenarioText({ cluster, lines }: Scenario): string {
   return [cluster, ...lines].map(({ text }) => text).join('\n');
 }
 
-export function withLines<S extends Scenario>(scenario: S, lines: readonly Line[]): S {
-  return { ...scenario, lines };
+export function linesIn({ language }: Scenario, written: readonly Written[]): Line[] {
+  return written.flatMap((line) => (typeof line === 'string' ? (language(line) ?? []) : line));
+}
+
+export function withLines<S extends Scenario>(scenario: S, lines: readonly Written[]): S {
+  return { ...scenario, lines: linesIn(scenario, lines) };
 }
 
 /** A scenario in which other lines replace `count` lines from `at` on. */
 export function spliced<S extends Scenario>(
-  scenario: S,
+  from: S,
   at: number,
   count: number,
-  ...by: readonly (Line | string)[]
+  ...by: Written[]
 ): S {
-  const lines = by.map((line) => (typeof line === 'string' ? uncheckedLine(line) : line));
-  return withLines(scenario, scenario.lines.toSpliced(at, count, ...lines));
+  return { ...from, lines: from.lines.toSpliced(at, count, ...linesIn(from, by)) };
+}
+
+/** A scenario in which each line is replaced. A line for which `change` returns nothing stays. */
+export function rewritten<S extends Scenario>(
+  scenario: S,
+  change: (line: Line, at: number) => Written | readonly Written[] | undefined,
+): S {
+  const lines = scenario.lines.flatMap((line, at) => change(line, at) ?? line);
+  return withLines(scenario, lines);
 }
 
 /** The action of a line, if the action has one of these kinds. */
@@ -34,15 +49,15 @@ export function actionOf<Kind extends Action['kind']>(
   line: Line | undefined,
   ...kinds: readonly Kind[]
 ) {
-  const action = line?.statement.action;
+  const action = line?.action;
   return kinds.includes(action?.kind as Kind)
     ? (action as Extract<Action, { kind: Kind }>)
     : undefined;
 }
 
 /** The action of a line, and the actions in its block or after its colon. */
-export function actionsIn({ statement }: Line): Action[] {
-  return reachable([statement]).map(({ action }) => action);
+export function actionsIn({ action }: Line): Action[] {
+  return reachable([{ action, span: NOWHERE }]).map((inner) => inner.action);
 }
 
 /** The first word of a line. Related statements share their verb, as all of `client …` do. */

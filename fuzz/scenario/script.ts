@@ -1,7 +1,7 @@
-// A scenario as plain text with the times of one run, as threads exchange it.
+// A scenario as plain text with the times of one run, for the exchange between threads.
 
-import { type Line, uncheckedCluster, uncheckedLine } from './language.ts';
-import { actionOf, type Scenario, scenarioText, verbOf } from './scenario.ts';
+import { type Line, uncheckedLine } from './language.ts';
+import { type Scenario, scenarioText, verbOf, withLines, type Written } from './scenario.ts';
 
 /** A test as a recorded run without assertions. Stored fuzz sessions have a checksum of these fields. */
 export interface Script {
@@ -11,20 +11,19 @@ export interface Script {
   readonly head: string;
   /** Whether the run has stayed within the library's model. */
   readonly staysInModel: boolean;
-  /** The lines for each statement that ran, and the tick in which it began. The last item stands for the end. */
+  /** The lines for each statement that ran, and the tick in which that statement began. The last item stands for the end. */
   readonly statements: readonly { readonly lines: readonly string[]; readonly tick: number }[];
 }
 
 /** `edit` can replace the lines of each recorded statement. */
 export function scenarioOf(
   { head, statements }: Script,
-  edit: (lines: readonly Line[], at: number) => readonly Line[],
+  edit: (lines: readonly Line[], at: number) => readonly Written[],
 ): Scenario {
-  const [cluster] = head
-    .split('\n')
-    .flatMap((text) => actionOf(uncheckedLine(text), 'cluster') ?? []);
+  const text = head.slice(head.lastIndexOf('\n') + 1);
+  const cluster = uncheckedLine(text) as Scenario['cluster'];
   const lines = statements.flatMap((one, at) => edit(one.lines.map(uncheckedLine), at));
-  return { cluster: uncheckedCluster(cluster), lines };
+  return withLines({ language: uncheckedLine, cluster, lines: [] }, lines);
 }
 
 /** A file with a script's header and an edited scenario. Each of `headers` replaces the line with its verb. */

@@ -1,7 +1,6 @@
-// Lines that a person would write in a scenario. The shrinker tries them in the place of others.
+// Lines that a person would write in a scenario. The shrinker tries these lines in the place of others.
 
-import type { Language, Line } from '../scenario/language.ts';
-import { nodesIn } from '../scenario/cluster.ts';
+import { type Line, linesIn, nodesIn } from '../scenario/index.ts';
 import type { Draft } from './draft.ts';
 
 /** N and M are different nodes. */
@@ -59,7 +58,7 @@ drop next append-request from N to M`;
 const NODES_MAX = 5;
 
 /** All common lines for the nodes of a draft, and one that adds another node. */
-export function commonLines(draft: Draft, language: Language): readonly Line[] {
+export function commonLines(draft: Draft): readonly Line[] {
   const count = Math.min(NODES_MAX, nodesIn(draft));
   const nodes = Array.from({ length: count }, (_, node) => String(node));
   const texts = LINES.trim()
@@ -71,5 +70,5 @@ export function commonLines(draft: Draft, language: Language): readonly Line[] {
         nodes.filter((to) => to !== from).map((to) => text.replace('N', from).replace('M', to)),
       );
     });
-  return language.valid([...texts, `add ${count}`]);
+  return linesIn(draft, [...texts, `add ${count}`]);
 }

@@ -1,7 +1,7 @@
-// A draft is a scenario with what the shrinker needs to run it, and to compare its size.
+// A draft is a scenario with what the shrinker needs to run the scenario, and to compare sizes.
 
 import { traitsOf } from '../../dsl/index.ts';
-import { type Scenario, scenarioText } from '../scenario/scenario.ts';
+import { type Scenario, scenarioText } from '../scenario/index.ts';
 
 /** The seed of a file without a `seed` line. */
 export const DEFAULT_SEED = '1';
@@ -22,7 +22,7 @@ export function draftText(draft: Draft): string {
 export interface Size {
   /** Lines that are neither comments nor blank. */
   readonly statements: number;
-  /** Compared first. A statement costs `STATEMENT`, an option 1, and randomness `RANDOMNESS`. */
+  /** The cost is compared first. A statement costs `STATEMENT`, an option 1, and randomness `RANDOMNESS`. */
   readonly cost: number;
   /** What counts between drafts of equal cost: characters, and the numbers in the text. */
   readonly weight: number;
@@ -50,10 +50,7 @@ export function sizeOf(draft: Draft): Size {
     const headers = convergence ? 0 : 1;
     const all = [cluster, ...lines];
     const statements = headers + all.reduce((sum, { text }) => sum + text.split('\n').length, 0);
-    const isRandom = [cluster.action, ...lines.map(({ statement }) => statement.action)].map(
-      (action) => traitsOf(action).isRandom,
-    );
-    const random = isRandom.filter(Boolean).length;
+    const random = all.filter(({ action }) => traitsOf(action).isRandom).length;
     const texts = all.reduce((sum, { text }) => sum + weightOf(text), 0);
     size = {
       statements,
@@ -71,17 +68,13 @@ export function isSmaller(a: Draft, b: Draft): boolean {
   return one.cost === other.cost ? one.weight < other.weight : one.cost < other.cost;
 }
 
-const weights = new Map<string, number>();
-
 function weightOf(text: string): number {
-  let weight = weights.get(text);
-  if (weight === undefined) {
-    weight = text.length * CHARACTER_WEIGHT;
-    for (const digits of text.match(/\d+/g) ?? [])
-      weight += Math.min(Number(digits), NUMBER_WEIGHT_MAX);
-    // Bounds the memory of the cache.
-    if (weights.size > 100_000) weights.clear();
-    weights.set(text, weight);
+  let weight = text.length * CHARACTER_WEIGHT;
+  let number = 0;
+  for (const character of `${text} `) {
+    const digit = '0123456789'.indexOf(character);
+    if (digit < 0) weight += Math.min(number, NUMBER_WEIGHT_MAX);
+    number = digit < 0 ? 0 : 10 * number + digit;
   }
   return weight;
 }

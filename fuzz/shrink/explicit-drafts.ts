@@ -1,22 +1,30 @@
 // Drafts that say in a line what has happened by chance in a run.
 
 import type { TraceEvent } from '../../sim/index.ts';
-import type { Language, Line } from '../scenario/language.ts';
-import { numberOperand, type Part, textWith } from '../scenario/parts.ts';
-import { actionOf, spliced, ticksOf, withLines } from '../scenario/scenario.ts';
+import {
+  actionOf,
+  type Change,
+  type Line,
+  numberOperand,
+  rewritten,
+  scenarioText,
+  spliced,
+  textWith,
+  ticksOf,
+} from '../scenario/index.ts';
 import type { Draft } from './draft.ts';
 import type { Finished } from './reproducer.ts';
 import { waitOf } from './waits.ts';
 
-/** A line, and what happened while it ran. */
-interface Step {
+/** A line, and what happened while the line ran. */
+export interface Step {
   readonly line: Line;
-  /** The tick in which it began. */
+  /** The tick in which the line began. */
   readonly start: number;
   readonly events: readonly TraceEvent[];
 }
 
-/** Other lines for a step; undefined leaves it as it is. `timeout` is the longest election timeout. */
+/** Other lines for a step; undefined keeps the step. `timeout` is the longest election timeout. */
 type Rewrite = (step: Step, timeout: number) => readonly string[] | undefined;
 
 const REWRITES: readonly Rewrite[] = [
@@ -35,7 +43,7 @@ const REWRITES: readonly Rewrite[] = [
 ];
 
 /** Two ways to take the draws out of a statement: its strongest effect, and its weakest. */
-const CERTAINTIES: readonly ((part: Part) => Part | undefined)[] = [
+const CERTAINTIES: readonly Change[] = [
   (part) => {
     if ('percent' in part) return { ...part, percent: numberOperand(100) };
     return part.kind === 'range' ? part.high : undefined;
@@ -54,7 +62,6 @@ export function* explicitDrafts(
   draft: Draft,
   lucky: Finished,
   unlucky: Finished,
-  language: Language,
 ): Generator<Draft> {
   const { trace = [] } = lucky.result;
   const timeout = lucky.world.nodes[0].options.electionTimeoutTicksMax;
@@ -62,29 +69,23 @@ export function* explicitDrafts(
   const changes = REWRITES.map((rewrite) => steps.map((step) => rewrite(step, timeout)));
   const changed = (texts: (typeof changes)[number], places: readonly number[]): Draft[] => {
     if (places.every((at) => texts[at] === undefined)) return [];
-    const lines = draft.lines.flatMap((line, at) =>
-      places.includes(at) && texts[at] !== undefined ? language.valid(texts[at]) : [line],
-    );
-    return [withLines(draft, lines)];
+    return [rewritten(draft, (_, at) => (places.includes(at) ? texts[at] : undefined))];
   };
   const all = [...steps.keys()];
   const suspects = divergences(lucky, unlucky);
   const first = trace.find(isWin);
   if (first !== undefined && !steps.some((step) => isOrdered(first, step)))
-    yield spliced(draft, 0, 0, ...language.valid([`elect ${first.node}`]));
+    yield spliced(draft, 0, 0, `elect ${first.node}`);
   for (const certain of CERTAINTIES) {
-    const texts = steps.map(({ line }) => {
-      const text = textWith(line, certain);
-      return text === line.text ? undefined : [text];
-    });
-    yield* changed(texts, all);
+    const sure = rewritten(draft, (line) => textWith(line, certain));
+    if (scenarioText(sure) !== scenarioText(draft)) yield sure;
   }
   for (const at of suspects) for (const texts of changes) yield* changed(texts, [at]);
   // The last election can be one of the final recovery.
   const last = trace.findLast(isWin);
   if (last?.line === 0 && lucky.at === steps.length) {
     for (const end of [[`elect ${last.node}`], ['heal', `elect ${last.node}`]])
-      yield spliced(draft, steps.length, 0, ...language.valid(end));
+      yield spliced(draft, steps.length, 0, ...end);
   }
   for (const texts of changes) yield* changed(texts, all);
   for (const texts of changes)
@@ -92,15 +93,14 @@ export function* explicitDrafts(
 }
 
 /** A draft in which `elect` chooses each leader that a timer has chosen in a traced run. */
-export function withElections(draft: Draft, lucky: Finished, language: Language): Draft {
-  const lines = stepsOf(draft, lucky).flatMap((step) => {
-    const texts = ticksOf(step.line) === undefined ? undefined : elected(step, waitOf);
-    return texts === undefined ? step.line : language.valid(texts);
-  });
-  return withLines(draft, lines);
+export function withElections(draft: Draft, lucky: Finished): Draft {
+  const steps = stepsOf(draft, lucky);
+  return rewritten(draft, (line, at) =>
+    ticksOf(line) === undefined ? line : elected(steps[at], waitOf),
+  );
 }
 
-function stepsOf({ lines }: Draft, { starts, result: { trace = [] } }: Finished): Step[] {
+export function stepsOf({ lines }: Draft, { starts, result: { trace = [] } }: Finished): Step[] {
   return lines.map((line, at) => ({
     line,
     start: starts[at]?.tick ?? 0,
@@ -123,7 +123,7 @@ function isWin({ change }: TraceEvent): boolean {
   return change?.kind === 'role' && change.to === 'leader';
 }
 
-/** Whether a step has asked for an election, in time for it to be the one that was won. */
+/** Whether a step has asked for an election before this election was won. */
 function isOrdered(won: TraceEvent, { line, start }: Step): boolean {
   return (
     start <= won.tick && actionOf(line, 'elect', 'campaign', 'timeOut', 'nominate') !== undefined
@@ -135,7 +135,7 @@ type Rest = (ticks: number) => readonly string[];
 
 function elected(step: Step, rest: Rest): readonly string[] | undefined {
   const won = step.events.findLast(isWin);
-  if (won === undefined || step.line.statement.action.kind === 'elect') return undefined;
+  if (won === undefined || step.line.action.kind === 'elect') return undefined;
   return [`elect ${won.node}`, ...rest(ticksAfter(won, step))];
 }
 

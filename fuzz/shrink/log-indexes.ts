@@ -1,10 +1,15 @@
 // Adapts the log indexes in a statement to a run whose logs are shorter.
 
 import type { Operand } from '../../dsl/index.ts';
-import type { Line } from '../scenario/language.ts';
-import { numberIn, partsIn, textWith, withNumbers } from '../scenario/parts.ts';
-import { nodesNamedBy } from '../scenario/renumber.ts';
-import { actionOf } from '../scenario/scenario.ts';
+import {
+  actionOf,
+  type Line,
+  nodesNamedBy,
+  numberIn,
+  partsIn,
+  textWith,
+  withNumbers,
+} from '../scenario/index.ts';
 
 /** The first log index that a line compacts to, corrupts, or has as a bound in a condition. */
 export function logIndexIn(line: Line): Operand | undefined {
@@ -12,7 +17,7 @@ export function logIndexIn(line: Line): Operand | undefined {
   // `compact` without an index has the index 0.
   if (named !== undefined)
     return numberIn(named) && nodesNamedBy(line).length === 1 ? named : undefined;
-  for (const part of partsIn(line.statement)) {
+  for (const part of partsIn(line.action)) {
     if (part.kind !== 'compare' || part.comparison === 'is' || part.comparison === 'is not')
       continue;
     if (part.names.at(-1)?.text.endsWith('Index') && part.right.kind === 'number')

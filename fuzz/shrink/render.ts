@@ -1,6 +1,6 @@
-// Writes the result as a file: comments that say what fails and where, the header lines that it needs, and the test.
+// Writes the result as a file: comments that say what fails and where, the header lines that the test needs, and the test.
 
-import { type Failure, quoted, seedText, strictnessLines } from '../../dsl/index.ts';
+import { type Failure, quoted, seedText, strictnessLines, tokensIn } from '../../dsl/index.ts';
 import {
   type EditionName,
   findRule,
@@ -8,6 +8,7 @@ import {
   nameOf,
   type Strictness,
 } from '../../sim/index.ts';
+import { actionOf, actionText, type Line } from '../scenario/index.ts';
 import { draftText, sizeOf } from './draft.ts';
 import type { Best } from './search.ts';
 import type { Shrunk } from './shrinker.ts';
@@ -45,7 +46,7 @@ export function render(best: Best, ending: Omit<Ending, 'work'>, header: Header)
     ...comment(oneLine(sentenceOf(ending), SENTENCE_MAX)),
     `${FAILED_ON}${libraryName(header.library)}`,
     `edition ${header.edition}`,
-    `test ${quoted(oneLine(titleOf(failure, ending.failedLine), PHRASE_MAX) || 'Failure')}`,
+    `test ${quoted(oneLine(titleOf(failure, ending.failedLine?.text), PHRASE_MAX) || 'Failure')}`,
     ...strictnessLines(header.strictness),
     ...before,
     ...(needsSeed ? seed : []),
@@ -65,9 +66,9 @@ export function render(best: Best, ending: Omit<Ending, 'work'>, header: Header)
  * Undefined if the file does not say.
  */
 export function failedOn(text: string): string | undefined {
-  const lines = text.split(/\r\n|\n|\r/);
-  const end = lines.findIndex((line) => !/^\s*(#|$)/.test(line));
-  // The sentence above it can quote anything.
+  const lines = text.replaceAll('\r', '\n').split('\n');
+  const end = lines.findIndex((line) => tokensIn(line).length > 0);
+  // The sentence above that comment can quote anything.
   const line = lines
     .slice(0, end < 0 ? undefined : end)
     .findLast((each) => each.startsWith(FAILED_ON));
@@ -78,7 +79,7 @@ function libraryName(library: Header['library']): string {
   return library === undefined ? BUILT_IN : oneLine(nameOf(library), PHRASE_MAX);
 }
 
-function titleOf(failure: Failure | undefined, failedLine: string): string {
+function titleOf(failure: Failure | undefined, failedLine = ''): string {
   if (failure === undefined) return '';
   const { headline, finding, property } = failure;
   if (headline !== undefined) return headline;
@@ -96,11 +97,16 @@ function sentenceOf({ result, failedLine }: Omit<Ending, 'work'>): string {
   const name = failure.property?.name;
   if (name !== undefined) return `Violation of ${name}: ${message}.`;
   // `this is false` becomes `one leader is false: there is no leader`.
-  const condition = failedLine
-    .replace(/^(check|eventually|tick until) /, '')
-    .replace(/ within .*$/, '');
+  const condition = failedLine === undefined ? '' : subjectOf(failedLine);
   const sentence = message.startsWith('this ') ? `${condition}${message.slice(4)}` : message;
   return `${sentence}: ${failure.observed}`;
+}
+
+/** The condition that a line asserts or waits for, or else the line without its bound. */
+function subjectOf(line: Line): string {
+  const condition = actionOf(line, 'check', 'eventually', 'tickUntil')?.condition;
+  if (condition === undefined) return line.text.split(' within ', 1)[0];
+  return actionText({ kind: 'check', condition }).slice('check '.length);
 }
 
 /** Foreign text without line breaks and characters that a terminal would obey, cut to `most` characters. */

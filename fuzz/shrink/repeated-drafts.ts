@@ -1,27 +1,16 @@
-// Drafts that try again and again what shows a bug only sometimes. They are for luck that no line can replace, such as the
+// Drafts that try again and again what shows a bug only sometimes. Such drafts are for luck that no line can replace, such as the
 // order in which messages arrive.
 
-import type { Language, Line } from '../scenario/language.ts';
-import { numberIn } from '../scenario/parts.ts';
-import { actionOf, spliced, ticksOf, verbOf } from '../scenario/scenario.ts';
+import { actionOf, type Line, numberIn, spliced, ticksOf, verbOf } from '../scenario/index.ts';
 import type { Draft } from './draft.ts';
 
 /** Enough for a bug that shows in one round of eight. */
 export const ROUNDS = 24;
 
+/** The verbs of lines that set up the network or the nodes. */
+const SETS = ['set', 'delay', 'lose', 'duplicate', 'reorder', 'shuffle'];
 /** The verbs of lines that prepare the cluster, and need no second round. */
-const PREPARES = [
-  'set',
-  'delay',
-  'lose',
-  'duplicate',
-  'reorder',
-  'shuffle',
-  'elect',
-  'campaign',
-  'settle',
-  'tick',
-];
+const PREPARES = [...SETS, 'elect', 'campaign', 'settle', 'tick'];
 /** The verbs of lines that can elect a leader. */
 const ELECTS = ['elect', 'campaign', 'time', 'tick'];
 /** The verbs that end the faults of a round, each with the verbs of its faults. */
@@ -33,11 +22,7 @@ const UNDO = {
 };
 
 /** `timeout` is the longest election timeout. The drafts must run as plans, because a later round may find other roles. */
-export function* repeatedDrafts(
-  draft: Draft,
-  timeout: number,
-  language: Language,
-): Generator<Draft> {
+export function* repeatedDrafts(draft: Draft, timeout: number): Generator<Draft> {
   const { lines } = draft;
   if (lines.some((line) => line.text.includes('\n') || actionOf(line, 'tickTo'))) return;
   const prepared = lines.findIndex((line) => !PREPARES.includes(verbOf(line)));
@@ -60,7 +45,7 @@ export function* repeatedDrafts(
       ...(hasPause ? [] : [`tick ${timeout}`]),
     ];
     const block = [`repeat ${ROUNDS} times`, ...body.map((text) => `  ${text}`), 'end'];
-    const line = language.line(block.join('\n'));
+    const line = draft.language(block.join('\n'));
     if (line !== null) yield spliced(draft, from, round.length, line);
   }
 }

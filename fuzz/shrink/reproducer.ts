@@ -1,4 +1,4 @@
-// Runs drafts within a budget, and decides whether they fail in the same way as the original test.
+// Runs drafts within a budget, and decides whether each draft fails in the same way as the original test.
 
 import {
   Meter,
@@ -14,9 +14,9 @@ import { type Ending, type Target, targetOf } from './target.ts';
 
 /** How a run has shown the bug. */
 export interface Hit extends Cost, Pick<Ending, 'at'> {
-  /** Whether it can stand for the original run. */
+  /** Whether the run can stand for the original run. */
   readonly isFaithful: boolean;
-  /** Its work with a restart of the adapter. */
+  /** The run's work with a restart of the adapter. */
   readonly price: number;
 }
 
@@ -32,20 +32,20 @@ export interface Finished extends Ending {
   readonly world: World;
   /** By place: how things stood before a line, and after the last one, if the run came there. */
   readonly starts: readonly (Start | undefined)[];
-  /** Null if it was ended at its bounds. */
+  /** Null if the run was ended at its bounds. */
   readonly cost: Cost | null;
 }
 
 interface Start {
   readonly tick: number;
-  /** That of each node. */
+  /** The state of each node. */
   readonly states: readonly string[];
 }
 
 /** What differs from the usual run of a draft. */
 interface Manner {
   readonly trace?: boolean;
-  /** Whether it gets more time for its recovery. Default true. */
+  /** Whether the run gets more time for its recovery. Default true. */
   readonly isPatient?: boolean;
   /** Called before each line, and after the last one. */
   readonly onLine?: (at: number, world: World) => void;
@@ -55,19 +55,19 @@ interface Manner {
 const EXTRA_TICKS = 600;
 /** A candidate may take so many times the work of the smallest test, and some more. */
 const THOROUGH = { times: 10, more: 200_000, recovery: Infinity };
-/** The same with `budgetWork`. Most candidates pass, and would spend most of their time in the final recovery. */
+/** The bounds with `budgetWork`. Most candidates pass, and would spend most of their time in the final recovery. */
 const FRUGAL = { times: 2, more: 4_000, recovery: 100 };
 /** With another seed, the same bug may come some ticks later. */
 const PATIENT_RECOVERY = 800;
 const UNBOUNDED: Cost = { ticks: Infinity, work: Infinity, recovery: Infinity };
 /** A clean engine may pass where the other one fails early. */
 const CLEAN: Cost = { ...UNBOUNDED, ticks: 100_000 };
-/** With these, a shrunk test must run alike before and after a panic. */
+/** With these seeds, a shrunk test must run alike before and after a panic. */
 const PROBING_SEEDS = ['2', '3', '4'];
 const STATEMENTS_MAX = 20_000;
 const EVENTS_PER_TICK_MAX = 20_000;
 
-/** Runs drafts and counts the runs. It runs no draft twice to answer the same question. */
+/** Runs drafts and counts the runs. No draft runs twice to answer the same question. */
 export class Reproducer {
   /** Runs and work so far. */
   runs = 0;
@@ -364,7 +364,7 @@ export class Reproducer {
     const at = line === 0 ? draft.lines.length : line - 1;
     const recovery = meter.work - (recoveryFrom ?? meter.work);
     const cost = meter.isExhausted ? null : { ticks: result.ticks, work: meter.work, recovery };
-    const failedLine = draft.lines[at]?.text ?? '';
+    const failedLine = draft.lines.at(at);
     return { result, at, failedLine, departures: world.departures, work, world, starts, cost };
   }
 
@@ -380,7 +380,7 @@ export class Reproducer {
       convergence: draft.convergence,
       cluster: draft.cluster.action,
       clusterSpan: spanOf(0),
-      statements: draft.lines.map(({ statement }, place) => atLine(statement, place + 1)),
+      statements: draft.lines.map((line, place) => atLine(line, place + 1)),
       limits: {
         ...limits,
         ticks: Math.min(limits.ticks, ticksMax),
@@ -397,7 +397,7 @@ function surviving(raft: RaftFactory, survival: Survival | undefined): RaftFacto
 }
 
 /** A statement, and those after its colon or in its block, moved to a line. */
-function atLine({ action }: Statement, line: number): Statement {
+function atLine({ action }: Pick<Statement, 'action'>, line: number): Statement {
   const span = spanOf(line);
   if (action.kind === 'repeat')
     return { span, action: { ...action, body: action.body.map((each) => atLine(each, line)) } };
@@ -405,7 +405,7 @@ function atLine({ action }: Statement, line: number): Statement {
   return { span, action: { ...action, statement: atLine(action.statement, line) } };
 }
 
-/** A span that has only a line, to find out in which one a run failed. */
+/** A span that has only a line, to find out in which line a run failed. */
 function spanOf(line: number): Statement['span'] {
   return { line, column: 1, endLine: line, endColumn: 1 };
 }

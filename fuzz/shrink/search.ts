@@ -1,14 +1,13 @@
 // The state of the search for a smaller test: the draft that is being changed, and the best one so far.
 
 import { designOf } from '../../sim/index.ts';
-import type { Language } from '../scenario/language.ts';
 import { type Draft, draftText, isSmaller, sizeOf, STATEMENT } from './draft.ts';
 import type { ShrinkOptions } from './options.ts';
 import type { Reproducer } from './reproducer.ts';
 import { OtherSeeds, type Sample } from './other-seeds.ts';
 
 /**
- * A way to make a test smaller. A pass yields candidates. If one fails like the original test and
+ * A way to make a test smaller. A pass yields candidates. If a candidate fails like the original test and
  * is smaller than `search.current`, it becomes `search.current`, and the pass gets back true. A
  * candidate may only be larger if it is yielded as `{ larger: draft }`, because later passes can
  * make it smaller. A pass that makes runs itself yields null between them, so that it can be stopped.
@@ -22,11 +21,11 @@ export type Steps<Result> = Generator<null, Result, unknown>;
 export interface Best {
   readonly draft: Draft;
   /**
-   * Whether it fails as an ordinary file, and not only as a recorded plan, where a statement that
+   * Whether the draft fails as an ordinary file, and not only as a recorded plan, where a statement that
    * matches no node is skipped instead of being an error.
    */
   readonly isFile: boolean;
-  /** What other seeds make of it; null until they are tried. */
+  /** The draft's results with other seeds; null until those seeds are tried. */
   readonly sample: Sample | null;
 }
 
@@ -37,18 +36,17 @@ const TENTATIVE_PASSES_MAX = 3;
 const MUTATIONS_PERCENT = 75;
 /** Random mutations end after this many runs without progress, for each unit of cost. */
 const PATIENCE_RUNS = 90;
-/** The same behind an adapter, where a run takes three times as long. */
+/** The patience behind an adapter, where a run takes three times as long. */
 const PATIENCE_RUNS_WITH_ADAPTER = 30;
-/** The same where requests time out. There, a run may wait thousands of ticks for a recovery. */
+/** The patience where requests time out. There, a run may wait thousands of ticks for a recovery. */
 const PATIENCE_RUNS_WITH_RPCS = 1;
 
 export class Search {
   readonly reproducer: Reproducer;
-  readonly language: Language;
   readonly seeds: OtherSeeds;
   /** The draft that passes change. */
   current: Draft;
-  /** The smallest draft so far. Once one fails with nearly any seed, only such drafts count. */
+  /** The smallest draft so far. Once a draft fails with nearly any seed, only such drafts count. */
   best: Best;
   private readonly patienceRuns: number;
   /** The number of runs when the cost of the best draft last went down. */
@@ -56,9 +54,8 @@ export class Search {
   /** Whether candidates only change the current draft, and get only a few seeds. */
   private isTentative = false;
 
-  constructor(reproducer: Reproducer, language: Language, best: Best, { raft }: ShrinkOptions) {
+  constructor(reproducer: Reproducer, best: Best, { raft }: ShrinkOptions) {
     this.reproducer = reproducer;
-    this.language = language;
     this.seeds = new OtherSeeds(reproducer);
     this.current = best.draft;
     this.best = best;
@@ -81,7 +78,10 @@ export class Search {
   /** Whether more random mutations may still find something. */
   get isPromising(): boolean {
     const { reproducer } = this;
-    const patience = (sizeOf(this.best.draft).cost - STATEMENT) * this.patienceRuns;
+    const { cost } = sizeOf(this.best.draft);
+    // No draft is cheaper than its cluster and the statement that must fail.
+    if (reproducer.isFailedCheck && cost <= 2 * STATEMENT) return false;
+    const patience = (cost - STATEMENT) * this.patienceRuns;
     return !reproducer.hasSpent(MUTATIONS_PERCENT) && reproducer.runs - this.improvedAt < patience;
   }
 
@@ -125,7 +125,7 @@ export class Search {
   /** Whether a draft is a valid test, and fails like the original one. */
   fails(draft: Draft): boolean {
     const isFaithful = this.reproducer.hit(draft)?.isFaithful ?? false;
-    return isFaithful && this.language.isTest(draftText(draft));
+    return isFaithful && draft.language(draftText(draft)) !== null;
   }
 
   /** Makes a draft that `fails` the best and the current one, whatever its size. */

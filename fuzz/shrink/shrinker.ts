@@ -1,5 +1,5 @@
 // The shrinker turns a failing test into one that is as small as a person would write it, and that fails with nearly any
-// seed. It uses neither the clock nor promises: the caller advances it, may stop at any time, and then has the best test
+// seed. The shrinker uses neither the clock nor promises: the caller calls `advance`, may stop at any time, and then has the best test
 // that the implementation has confirmed so far.
 
 import {
@@ -9,7 +9,7 @@ import {
   type TestCase,
 } from '../../dsl/index.ts';
 import { DEFAULT_EDITION } from '../../sim/index.ts';
-import { Language } from '../scenario/language.ts';
+import { languageOf } from '../scenario/index.ts';
 import { DEFAULT_SEED, type Draft, sizeOf } from './draft.ts';
 import { flatten } from './flatten.ts';
 import type { Engine, ShrinkOptions } from './options.ts';
@@ -23,11 +23,11 @@ import type { Ending } from './target.ts';
 export interface Shrunk {
   /** The text of a file that fails in the same way. */
   readonly text: string;
-  /** How many of its lines are neither comments nor blank, without its edition and its title. */
+  /** How many of the file's lines are neither comments nor blank, without its edition and its title. */
   readonly statements: number;
-  /** Whether it has a `seed` line, because it passed with other seeds, or because they were not tried. */
+  /** Whether the file has a `seed` line, because other seeds passed or were not tried. */
   readonly needsSeed: boolean;
-  /** How it fails; undefined if the test does not fail. It has no events, and its span is no place in `text`. */
+  /** Undefined if the test does not fail. The failure has no events, and its span is no place in `text`. */
   readonly failure?: Failure | undefined;
 }
 
@@ -38,13 +38,13 @@ export interface ShrinkProgress {
   readonly runs: number;
   /** Statements of the smallest test so far. */
   readonly statements: number;
-  /** The cost of all runs so far. It grows with ticks, messages and restarts of the adapter, and is the same on any machine. */
+  /** The cost of all runs so far. The cost grows with ticks, messages and restarts of the adapter, and is the same on any machine. */
   readonly work: number;
 }
 
 /** A better draft is confirmed once the search has done so many times the work of the last confirmation. */
 const CONFIRMATION_INTERVAL = 16;
-/** After so many runs in a row that the adapter has ended, it must show that it still works. */
+/** After so many runs in a row that the adapter has ended, the adapter must show that it still works. */
 const BREAKDOWNS_MAX = 8;
 
 /**
@@ -56,13 +56,12 @@ export class Shrinker {
   private readonly engine: Engine;
   private readonly header: Header;
   private readonly options: ShrinkOptions;
-  private readonly language: Language;
   private readonly test: TestCase;
   private reproducer: Reproducer;
   private stage = firstStage();
   private steps: Steps<void> | null;
   private shrunk: Shrunk;
-  /** What `shrunk` was when the search started again. It serves a caller that stops early. */
+  /** What `shrunk` was when the search started again, for a caller that stops early. */
   private earlier: Shrunk | undefined;
   /** What `shrunk` is made from. */
   private confirmed: Best | null = null;
@@ -84,7 +83,6 @@ export class Shrinker {
     const library = options.raft?.about;
     const strictness = recordedStrictness(joinedStrictness(options, test), library);
     this.header = { edition, strictness, library, expect: options.expect ?? false };
-    this.language = new Language(engine, edition);
     const { failOn = options.failOn ?? test.failOn, waive } = strictness;
     this.test = { ...test, failOn, waive };
     this.reproducer = new Reproducer(engine, this.test, options);
@@ -126,7 +124,7 @@ export class Shrinker {
     return { phase, runs, statements: this.shrunk.statements, work };
   }
 
-  /** The smallest test that has failed without remembered answers, as a file. It makes no run. */
+  /** The smallest test that has failed without remembered answers, as a file. This getter makes no run. */
   get best(): Shrunk {
     const { shrunk, earlier = shrunk } = this;
     return !this.isOver && earlier.statements < shrunk.statements ? earlier : shrunk;
@@ -150,7 +148,8 @@ export class Shrinker {
   /** The original test, as a plan if it fails as one; null if it does not fail. */
   private start(): Best | null {
     const { reproducer, test } = this;
-    const draft = flatten(test, this.language, this.options.seed ?? DEFAULT_SEED);
+    const language = languageOf(this.engine.parseFile, this.header.edition);
+    const draft = flatten(test, language, this.options.seed ?? DEFAULT_SEED);
     if (draft === null) return null;
     // A plan skips a statement that cannot be carried out, and may then fail in another way.
     reproducer.isPlan = false;
@@ -187,7 +186,7 @@ export class Shrinker {
   /** Returns false if the implementation does not confirm what its shortcuts have shown. */
   private *search(from: Best): Steps<boolean> {
     const { reproducer } = this;
-    const search = new Search(reproducer, this.language, from, this.options);
+    const search = new Search(reproducer, from, this.options);
     const passes = allPasses(search, this.stage);
     let step = passes.next(false);
     while (step.done !== true && !reproducer.isSpent) {

@@ -1,33 +1,53 @@
 // Finds shorter texts for a line: without some words, with lower numbers, with one number instead
-// of a range, or with 100% instead of a smaller share. Some of them are invalid or mean something
-// else, so the caller has to check.
+// of a range, or with 100% instead of a smaller share. Some of these texts are invalid or mean
+// something else, so the caller has to check.
+
+import { tokensIn } from '../../dsl/index.ts';
+import { actionOf, type Line, numberIn } from '../scenario/index.ts';
 
 /** Numbers to try before any others. */
 const LOW_NUMBERS = [0, 1, 2, 5];
 
-/**
- * A keyword in the place of a command, a key or a value, or client 0. It is valid, but it looks like a mistake.
- */
-const MISLEADING =
-  /(?:=|->|\b(?:client|sends|writes|reads|deletes|appends|cas)) (?:to|from|without|redirects|by|lease|index|stale|expecting|sends|writes|reads|deletes|appends|cas|retries|within)\b|^client 0 /;
+const REQUESTS = ['sends', 'writes', 'reads', 'deletes', 'appends', 'cas'];
+/** The words that a command, a key or a value follows. */
+const BEFORE_VALUES = ['=', '==', '!=', '>=', '<=', '->', '<->', 'client', ...REQUESTS];
+const KEYWORDS = [
+  ...['to', 'from', 'without', 'redirects', 'by', 'lease', 'index', 'stale', 'expecting'],
+  ...['retries', 'within', ...REQUESTS],
+];
 
 /** Simpler texts for a line, the shortest first. */
-export function simplerTexts(text: string): readonly string[] {
-  if (text.includes('\n')) return simplerBlocks(text);
-  const words: readonly string[] = text.match(/"(?:\\.|[^"\\])*"|[{[][^}\]]*[}\]]|\S+/g) ?? [];
-  const texts = new Set<string>();
-  for (let count = words.length - 1; count > 0; count -= 1) {
-    for (let at = 1; at + count <= words.length; at += 1) {
-      texts.add(lineOf(words.toSpliced(at, count)));
-    }
+export function simplerTexts(line: Line): readonly string[] {
+  if (line.text.includes('\n')) return simplerBlocks(line);
+  const words = wordsIn(line.text);
+  const simpler: string[][] = [];
+  for (let count = words.length - 1; count > 0; count -= 1)
+    for (let at = 1; at + count <= words.length; at += 1) simpler.push(words.toSpliced(at, count));
+  for (const [at, word] of words.entries())
+    simpler.push(...simplerWords(word).map((other) => words.with(at, other)));
+  const clear = isMisleading(words) ? simpler : simpler.filter((some) => !isMisleading(some));
+  return [...new Set(clear.map(lineOf))].filter((text) => text !== line.text);
+}
+
+/** The tokens of a text, joined where no blank separates them. A list or a set is one word. */
+export function wordsIn(text: string): string[] {
+  const words: string[] = [];
+  let [end, isInList] = [-1, false];
+  for (const { image, startOffset } of tokensIn(text)) {
+    if (isInList || startOffset === end)
+      words[words.length - 1] += text.slice(end, startOffset) + image;
+    else words.push(image);
+    const closes = image === '}' || image === ']';
+    isInList = image === '{' || image === '[' || (isInList && !closes);
+    end = closes ? -1 : startOffset + image.length;
   }
-  for (const [at, word] of words.entries()) {
-    for (const simpler of simplerWords(word)) {
-      texts.add(lineOf(words.with(at, simpler)));
-    }
-  }
-  texts.delete(text);
-  return [...texts].filter((simpler) => MISLEADING.test(text) || !MISLEADING.test(simpler));
+  return words;
+}
+
+/** Client 0, and a keyword in the place of a value, are valid, but look like mistakes. */
+function isMisleading(words: readonly string[]): boolean {
+  if (words[0] === 'client' && words[1] === '0' && words.length > 2) return true;
+  return words.some((word, at) => BEFORE_VALUES.includes(word) && KEYWORDS.includes(words[at + 1]));
 }
 
 /** The words with blanks between them, but not in `{0 1}.term`. */
@@ -36,20 +56,17 @@ function lineOf(words: readonly string[]): string {
 }
 
 function simplerWords(word: string): readonly string[] {
-  const range = /^(\d+)\.\.(\d+)$/.exec(word);
-  if (range !== null) {
-    const [low, high] = range.slice(1).map(Number);
-    return [low ?? 0, high ?? 0, ((low ?? 0) + (high ?? 0)) >> 1].map(String);
+  const [first, ...rest] = tokensIn(word).map(({ image }) => image);
+  if (first === '{' || first === '[') {
+    const items = wordsIn(word.slice(1, -1));
+    const fewer = items.map((_, at) => first + items.toSpliced(at, 1).join(' ') + word.slice(-1));
+    if (first === '[') return fewer;
+    return items.length === 1 ? items : [...fewer, ...items];
   }
-  if (/^\d+%$/.test(word)) return ['100%'];
-  if (/^\d+$/.test(word)) return lowerNumbers(Number(word)).map(String);
-  const list = /^([{[])(.*)([}\]])$/.exec(word);
-  if (list === null) return [];
-  const [, open = '', inside = '', close = ''] = list;
-  const items = inside.split(' ').filter((item) => item !== '');
-  if (items.length === 1 && open === '{') return items;
-  const rest = items.map((_, gone) => items.filter((_item, at) => at !== gone).join(' '));
-  return [...rest.map((some) => `${open}${some}${close}`), ...(open === '{' ? items : [])];
+  const [low, high] = [Number(first), Number(rest.at(-1))];
+  if (rest.length === 0) return lowerNumbers(low).map(String);
+  if (rest.at(-1) === '%') return ['100%'];
+  return rest[0] === '..' && low <= high ? [low, high, (low + high) >> 1].map(String) : [];
 }
 
 function lowerNumbers(value: number): readonly number[] {
@@ -58,12 +75,11 @@ function lowerNumbers(value: number): readonly number[] {
 }
 
 /** A `repeat` block with fewer rounds, or any block without one of its lines. */
-function simplerBlocks(text: string): readonly string[] {
-  const lines = text.split('\n');
-  const rounds = /^repeat (\d+) times$/.exec(lines[0] ?? '')?.[1];
-  const fewer = rounds === undefined ? [] : lowerNumbers(Number(rounds));
+function simplerBlocks(block: Line): readonly string[] {
+  const lines = block.text.split('\n');
+  const fewer = lowerNumbers(numberIn(actionOf(block, 'repeat')?.count) ?? 0);
   return [
-    ...fewer.map((count) => [`repeat ${count} times`, ...lines.slice(1)].join('\n')),
-    ...lines.slice(1, -1).map((_, gone) => lines.filter((_line, at) => at !== gone + 1).join('\n')),
-  ];
+    ...fewer.map((count) => lines.with(0, `repeat ${count} times`)),
+    ...lines.slice(1, -1).map((_, gone) => lines.toSpliced(gone + 1, 1)),
+  ].map((some) => some.join('\n'));
 }

@@ -1,5 +1,5 @@
-// The order of the passes. Those that remove the most for the least work come first. Then the test is made independent of
-// its seed, before its waits are cut to what that seed needs, and the rest of the budget makes it minimal.
+// The order of the passes. The passes that remove the most for the least work come first. Then the test is made independent of
+// its seed, before its waits are cut to what that seed needs, and the rest of the budget makes the test minimal.
 
 import { isSmaller } from './draft.ts';
 import { makeDeterministic } from './passes/make-deterministic.ts';
@@ -33,14 +33,14 @@ export interface Stage {
 
 /** The share of the budget after which the seed is removed, even if the draft could be smaller. */
 const REDUCTION_PERCENT = 65;
-/** The same for the second try. */
+/** The share after which the second try to remove the seed begins. */
 const REFINEMENT_PERCENT = 80;
-/** The same for a draft that is too long to explain anything, and seldom fails with other seeds. */
+/** The share for a draft that is too long to explain anything, and seldom fails with other seeds. */
 const UNREADABLE_PERCENT = 95;
 const READABLE_LINES_MAX = 22;
 /** Work is left for so many runs with other seeds. */
 const SEED_RUNS = 16;
-/** The most random mutations. Many need no run, so the budget does not bound them. */
+/** The most random mutations. Many mutations need no run, so the budget is no bound. */
 const MUTATIONS_MAX = 20_000;
 
 export function* allPasses(search: Search, stage: Stage): Pass {
@@ -78,7 +78,7 @@ function* reduce(search: Search, stage: Stage): Pass {
   stage.phase = 'remove statements';
   yield* makeTimesRelative(search);
   yield* removeTail(search);
-  yield withJoinedWaits(search.current, search.language);
+  yield withJoinedWaits(search.current);
   if (search.isLong) yield* removeLargeChunks(search);
   yield* removeEach(search, 1);
   stage.phase = 'remove randomness';
@@ -103,7 +103,7 @@ function* refine(search: Search, stage: Stage): Pass {
   if (search.best.isFile && !search.reproducer.isFrugal) yield* minimize(search);
 }
 
-/** One round of the passes that are worth a small budget. It ends with a draft that needs every line. */
+/** One round of the passes that are worth a small budget. The round ends with a draft that needs every line. */
 function* polish(search: Search): Pass {
   if (search.isLong) yield* removeLargeChunks(search);
   yield* removeEach(search, 1);
@@ -112,7 +112,7 @@ function* polish(search: Search): Pass {
   yield* simplifyLines(search);
   yield* shortenTimes(search);
   while (yield* removeEach(search, 1)) continue;
-  yield withJoinedWaits(search.current, search.language);
+  yield withJoinedWaits(search.current);
 }
 
 function* searchThoroughly(search: Search, stage: Stage): Pass {
@@ -155,7 +155,7 @@ function* minimize(search: Search): Pass {
   } while (search.current !== before);
 }
 
-/** A pass that ends early once a condition holds. Returns whether it came to its own end. */
+/** A pass that ends early once a condition holds. Returns whether the pass came to its own end. */
 function* until(isOver: () => boolean, pass: Pass): Pass<boolean> {
   for (let step = pass.next(false); step.done !== true;) {
     const isAccepted = yield step.value;

@@ -9,19 +9,20 @@ import {
   type PropertyId,
   type World,
 } from '../../sim/index.ts';
+import type { Line } from '../scenario/index.ts';
 import { failedCheckOf, hasSameReason } from './failed-check.ts';
 import type { ShrinkOptions } from './options.ts';
 
 /** How a run of a draft ended. */
 export interface Ending {
   readonly result: TestResult;
-  /** The place of the line that failed; the number of lines when it failed after the last one. */
+  /** The place of the line that failed; the number of lines if the run failed after the last line. */
   readonly at: number;
-  /** Its text; empty after the last line. */
-  readonly failedLine: string;
+  /** Undefined if the run failed after the last line. */
+  readonly failedLine: Line | undefined;
   /** How the run left the library's model. */
   readonly departures: World['departures'];
-  /** What it cost. */
+  /** What the run cost. */
   readonly work: number;
 }
 
@@ -30,7 +31,7 @@ export interface Target {
   readonly isStatement: boolean;
   /** Whether the cluster does not recover. */
   readonly isStall: boolean;
-  /** Whether it is reported only after a long deadline, or after very many messages. */
+  /** Whether the failure is reported only after a long deadline, or after very many messages. */
   readonly isOverdue: boolean;
   /** Whether a run shows the same bug. */
   shows(ending: Ending): boolean;
@@ -45,28 +46,17 @@ export function targetOf(original: Ending, { property, known }: ShrinkOptions): 
   const finding = failure.property && failure.finding;
   const staysInModel = ({ departures }: Ending): boolean =>
     departures.every((one) => original.departures.includes(one));
-  const isStall = original.result.verdict === 'stalled';
-  if (finding === undefined) {
-    if (property !== undefined) return null;
-    return {
-      isStatement: true,
-      isStall: false,
-      isOverdue: false,
-      shows: sameStatementAs(original),
-      standsFor: staysInModel,
-    };
-  }
-  const kind = {
-    isStatement: false,
-    isStall,
-    isOverdue: isStall || finding.rule === 'endless-exchange',
-  };
+  const isStall = finding !== undefined && original.result.verdict === 'stalled';
+  const isOverdue = isStall || finding?.rule === 'endless-exchange';
+  const kind = { isStatement: finding === undefined, isStall, isOverdue, standsFor: staysInModel };
+  if (finding === undefined)
+    return property === undefined ? { ...kind, shows: sameStatementAs(original) } : null;
   if (property !== undefined) {
     const violated = propertyOf(original.result);
     if (violated === undefined || !answersTo(violated, property)) return null;
     const shows = ({ result }: Ending): boolean =>
       [violated, property].some((id) => id === propertyOf(result));
-    if (known === undefined) return { ...kind, shows, standsFor: staysInModel };
+    if (known === undefined) return { ...kind, shows };
   }
   const key = bugIdOf(finding);
   return {

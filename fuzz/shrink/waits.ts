@@ -1,35 +1,33 @@
 // The lines that only let time pass or messages arrive.
 
-import type { Language, Line } from '../scenario/language.ts';
-import { ticksOf, withLines } from '../scenario/scenario.ts';
+import { actionOf, type Line, linesIn, ticksOf, withLines } from '../scenario/index.ts';
 import type { Draft } from './draft.ts';
 
-export function isWait({ statement }: Line): boolean {
-  return ['tick', 'tickTo', 'settle'].includes(statement.action.kind);
+export function isWait(line: Line): boolean {
+  return actionOf(line, 'tick', 'tickTo', 'settle') !== undefined;
 }
 
-/** The lines of a wait, of which one of no ticks has none. */
+/** The line for a wait, or no line for 0 ticks. */
 export function waitOf(ticks: number): readonly string[] {
   return ticks > 0 ? [ticks === 1 ? 'tick' : `tick ${ticks}`] : [];
 }
 
 /** A draft with one line for waits that follow each other. */
-export function withJoinedWaits(draft: Draft, language: Language): Draft {
+export function withJoinedWaits(draft: Draft): Draft {
   const lines: Line[] = [];
   for (const line of draft.lines) {
     const last = lines.at(-1);
-    const both = last && joined(last, line, language);
+    const both = last && joined(last, line, draft);
     if (both === undefined) lines.push(line);
     else lines[lines.length - 1] = both;
   }
   return withLines(draft, lines);
 }
 
-function joined(one: Line, other: Line, language: Language): Line | undefined {
-  const [first, second] = [one, other].map(({ statement }) => statement.action.kind);
-  if (second === 'tickTo' && (first === 'tick' || first === 'tickTo')) return other;
+function joined(one: Line, other: Line, draft: Draft): Line | undefined {
+  if (actionOf(other, 'tickTo') && actionOf(one, 'tick', 'tickTo')) return other;
   if (one.text === 'settle' && other.text === 'settle') return other;
   const [ticks, more] = [one, other].map(ticksOf);
   if (ticks === undefined || more === undefined) return undefined;
-  return language.valid(waitOf(ticks + more)).at(0);
+  return linesIn(draft, waitOf(ticks + more)).at(0);
 }

@@ -1,8 +1,7 @@
 // A test's own assertions describe the run without the added fault, so they are taken out. Its waits stay, but cannot fail.
 
-import { printStatements, type Statement } from '../../dsl/index.ts';
-import { NOWHERE } from '../scenario/language.ts';
-import { numberOperand } from '../scenario/parts.ts';
+import { NOWHERE, printStatements, type Statement } from '../../dsl/index.ts';
+import { numberOperand } from '../scenario/index.ts';
 
 /** What a report says about a wait that timed out. */
 export const NOT_REACHED = 'not reached';

@@ -14,7 +14,7 @@ import {
 import { faults, grouped } from '../../sim/index.ts';
 import { streamsOf } from '../generate/dice.ts';
 import { createRandomPort } from '../generate/generator.ts';
-import type { Script } from '../scenario/script.ts';
+import type { Script } from '../scenario/index.ts';
 import { isAssertion, withoutAssertion } from './assertions.ts';
 import { type Fault, FaultFinder } from './faults.ts';
 import { distinctSteps } from './steps.ts';

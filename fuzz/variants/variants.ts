@@ -1,9 +1,7 @@
 // The variants of some tests: each test once for each fault at each of its moments, the rarest kind of moment first.
 
 import { foldText, saltOf } from '../../sim/index.ts';
-import { uncheckedLine } from '../scenario/language.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import { fileOf, scenarioOf, type Script } from '../scenario/script.ts';
+import { fileOf, type Scenario, scenarioOf, type Script } from '../scenario/index.ts';
 import type { Fault } from './faults.ts';
 import type { Moment, Survey } from './survey.ts';
 
@@ -135,6 +133,6 @@ function withFault(script: Script, fault: Fault | null): Scenario {
       if (event !== undefined) return `at event ${event} of tick ${tick}: ${statement}`;
       return tick === now ? statement : `after ${tick - now} ticks: ${statement}`;
     });
-    return [...written.map((text) => uncheckedLine(`${text} # the added fault`)), ...lines];
+    return [...written.map((text) => `${text} # the added fault`), ...lines];
   });
 }

@@ -1,13 +1,13 @@
 // Explicit elections: a test that no longer depends on when timers expire, and still fails.
 
 import { describe, expect, it } from 'vitest';
+import { languageOf } from '../../fuzz/scenario/index.ts';
+import { flatten } from '../../fuzz/shrink/flatten.ts';
+import { makeElectionsExplicit } from '../../fuzz/shrink/passes/make-elections-explicit.ts';
+import { Reproducer } from '../../fuzz/shrink/reproducer.ts';
+import { Search, type Steps } from '../../fuzz/shrink/search.ts';
 import { plantBug } from '../../tools/planting/index.ts';
 import { CANARY } from '../../tools/zoo/canary.ts';
-import { makeElectionsExplicit } from '../../fuzz/shrink/passes/make-elections-explicit.ts';
-import { flatten } from '../../fuzz/shrink/flatten.ts';
-import { Reproducer } from '../../fuzz/shrink/reproducer.ts';
-import { Language } from '../../fuzz/scenario/language.ts';
-import { Search, type Steps } from '../../fuzz/shrink/search.ts';
 
 const engine = await plantBug(CANARY);
 
@@ -15,12 +15,12 @@ const engine = await plantBug(CANARY);
 function withExplicitElections(text: string): readonly string[] | null {
   const [test] = engine.parseFile('test.raft', text).tests;
   if (test === undefined) throw new Error('no test');
-  const language = new Language(engine);
+  const language = languageOf(engine.parseFile, '0.5');
   const reproducer = new Reproducer(engine, test, { lenient: true });
   reproducer.isPlan = false;
   const draft = flatten(test, language, '1');
   if (draft === null || !reproducer.learn(draft)) throw new Error('it does not fail');
-  const search = new Search(reproducer, language, { draft, isFile: true, sample: null }, {});
+  const search = new Search(reproducer, { draft, isFile: true, sample: null }, {});
   const pass = makeElectionsExplicit(search);
   for (let next = pass.next(); next.done !== true;)
     next = pass.next(next.value !== null && finished(search.attempt(next.value)));

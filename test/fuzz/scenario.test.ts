@@ -1,10 +1,18 @@
 // Edits read the statement of a line, so they do not mistake one kind of number for another.
 
 import { expect, test } from 'vitest';
+import { parseFile } from '../../dsl/index.ts';
 import { siblingEdits } from '../../fuzz/neighbours/siblings.ts';
-import { uncheckedLine } from '../../fuzz/scenario/language.ts';
-import { withNodes } from '../../fuzz/scenario/renumber.ts';
-import { fileOf, scenarioOf, type Script } from '../../fuzz/scenario/script.ts';
+import {
+  fileOf,
+  languageOf,
+  removeNode,
+  renumbered,
+  scenarioOf,
+  type Script,
+  uncheckedLine,
+} from '../../fuzz/scenario/index.ts';
+import { flatten } from '../../fuzz/shrink/flatten.ts';
 import { withLowerIndex } from '../../fuzz/shrink/log-indexes.ts';
 import { CORE } from '../../sim/index.ts';
 
@@ -26,7 +34,19 @@ test.each([
   ['after 2 ticks: cut {0 1} -> 2', 'after 2 ticks: cut {0 1 3} -> 2'],
   ['reconfigure to {} through 0', 'reconfigure to {} through 0'],
 ])('a twin of node 1 turns `%s` into `%s`', (line, expected) => {
-  expect(withNodes(uncheckedLine(line), (id) => (id === 1 ? [1, 3] : id))).toBe(expected);
+  expect(renumbered([uncheckedLine(line)], (id) => (id === 1 ? [1, 3] : id))).toEqual([expected]);
+});
+
+test('a removed node takes only the lines with it that lose their last node', () => {
+  const script = scriptOf('reconfigure to {} through 2', 'reconfigure to {1}', 'isolate {1 2}');
+  const smaller = removeNode(
+    scenarioOf(script, (lines) => lines),
+    1,
+  );
+  expect(smaller?.lines.map(({ text }) => text)).toEqual([
+    'reconfigure to {} through 1',
+    'isolate {1}',
+  ]);
 });
 
 test.each([
@@ -48,4 +68,10 @@ test.each([
     CORE.about,
   );
   expect(edits.flat().map(({ scenario }) => scenario.lines[0].text)).toEqual(expected);
+});
+
+test('a variable keeps its unit when a draft takes its value', () => {
+  const text = 'define idle $n\n  tick $n timeouts\nend\n\ncluster of 1\nidle 3\n';
+  const draft = flatten(parseFile('a.raft', text).tests[0], languageOf(parseFile, '1.0'), '1');
+  expect(draft?.lines.map((line) => line.text)).toEqual(['tick 3 timeouts']);
 });

@@ -6,6 +6,7 @@ import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import * as language from '../../dsl/index.ts';
 import * as fuzz from '../../fuzz/index.ts';
 import { Shrinker, type ShrinkEngine, type ShrinkOptions } from '../../fuzz/index.ts';
+import { uncheckedLine } from '../../fuzz/scenario/index.ts';
 import { simplerTexts } from '../../fuzz/shrink/simpler-texts.ts';
 import { answersTo, findProperty, type PropertyId } from '../../sim/index.ts';
 import { BUGS, scenarioOf } from '../bugs/planted.ts';
@@ -183,7 +184,7 @@ describe('simpler texts of a line', () => {
     ['client 2 reads x by lease', 'client 2 reads x'],
     ['tick until {0 1}.lastApplied is 5', 'tick until 0.lastApplied is 5'],
   ])('%s: leave out words, but never turn a keyword into a value', (text, shorter) => {
-    const texts = simplerTexts(text);
+    const texts = simplerTexts(uncheckedLine(text));
     expect(texts).toContain(shorter);
     const mistaken = /(=|client|sends|reads|writes) (to|by|lease|without|redirects|sends|reads)\b/;
     expect(texts.filter((each) => mistaken.test(each))).toEqual([]);
@@ -205,6 +206,12 @@ describe('a budget', () => {
       );
     },
   );
+
+  it('is not spent on random changes once only the failing statement is left', () => {
+    const shrinker = new Shrinker(language, 'cluster of 1\nno convergence\ncrash leader');
+    expect(shrinker.advance(50)).toBe(true);
+    expect(shrinker.best.statements).toBe(2);
+  });
 
   // The shrinker is complete only after a sweep over thousands of random changes.
   it('that is large enough leads to a complete result', () => {

@@ -1,6 +1,6 @@
 // Shrinks one failure in small steps, so that the caller can show progress and stop at any time.
 
-import type { TestCase } from '../../../dsl/index.ts';
+import { reachable, type TestCase } from '../../../dsl/index.ts';
 import type { ShrinkOptions, ShrinkProgress } from '../../../fuzz/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { breathe } from '../host.ts';
@@ -22,11 +22,11 @@ export interface Shrunk {
   /** Candidates that ran. */
   readonly runs: number;
   readonly unfinished: Unfinished | undefined;
-  /** What has ended it early, if that was the adapter. */
+  /** What has ended shrinking early, if that was the adapter. */
   readonly problem: string | undefined;
 }
 
-/** Shrinks a text that needs no other file. Undefined if it does not fail. */
+/** Shrinks a text that needs no other file. Undefined if the text does not fail. */
 export async function shrinkText(
   modules: Pick<Modules, 'Shrinker' | 'parseFile' | 'printStatements' | 'TestRun' | 'raft'>,
   text: string,
@@ -53,7 +53,7 @@ export async function shrinkText(
   };
 }
 
-/** Shrinks a test that had `before` statements. Undefined if it does not fail, or was stopped before it did. */
+/** Shrinks a test that had `before` statements. Undefined if the test does not fail, or was stopped before its failure. */
 export async function shrinkTest(
   modules: Modules,
   test: TestCase,
@@ -71,12 +71,13 @@ export async function shrinkTest(
   if (run.result().failure === undefined) return undefined;
   const recording = modules.recordingText(test, run.recording, { withoutExpectation: true });
   // Counted as `replay --save` counts what it saves; a seed that was not written is no line of the test.
-  const hasSeed = test.seed !== null || !/^seed /m.test(recording);
-  const before = statementsIn(recording) - (hasSeed ? 0 : 1);
+  const before = statementsIn(recording) - (test.seed === null ? 1 : 0);
   // A test that needs another file or the generator is shrunk as what it did.
   const own = test.sources.get(test.file) ?? '';
-  const isWhole =
-    test.sources.size === 1 && !modules.explores(test) && !/\brun\s+random\b/i.test(own);
+  const isRandom = reachable(test.statements, test.define).some(
+    ({ action }) => action.kind === 'runRandom',
+  );
+  const isWhole = test.sources.size === 1 && !modules.explores(test) && !isRandom;
   const [text, place] = isWhole ? [own, test.index] : [recording, 0];
   // Candidates have no name, so they get the known bugs that count in this test.
   const { known } = run.scope.world.setup;

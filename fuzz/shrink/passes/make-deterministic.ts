@@ -1,27 +1,33 @@
 // Replaces randomness by what it did to single messages in the run that failed: a lost message is
 // dropped, and a late one has its link slowed down while it is sent. Then deletion finds the few
-// that matter. Few tests still have random lines at this point: 2 of 51 that were measured, and it
-// shortened neither. For one that it does shorten, see "randomness" in `test/fuzz/shrink.test.ts`.
+// that matter. Few tests still have random lines when this pass runs.
 
 import { traitsOf } from '../../../dsl/index.ts';
-import { endpointName, type TraceEvent } from '../../../sim/index.ts';
-import type { Language, Line } from '../../scenario/language.ts';
-import { ticksOf, verbOf, withLines } from '../../scenario/scenario.ts';
+import { endpointName, isClient, type TraceEvent } from '../../../sim/index.ts';
+import {
+  actionOf,
+  type Line,
+  numberIn,
+  ticksOf,
+  verbOf,
+  withLines,
+  type Written,
+} from '../../scenario/index.ts';
 import { type Draft, isSmaller } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
 import { removeChunks } from './remove-lines.ts';
 
-/** If randomness affected more messages, it is left as it is. */
+/** If randomness affected more messages, the random lines stay. */
 const MESSAGES_MAX = 240;
 
-/** A line to insert at a certain time, after those that are there already. */
+/** A line to insert at a certain time, after the lines that are there already. */
 interface Insertion {
   /** Ticks that have passed; -1 is before everything else. */
   readonly tick: number;
   readonly text: string;
 }
 
-/** Replaces lost messages, then late ones. */
+/** Replaces lost messages, then late messages. */
 export function* makeDeterministic(search: Search): Pass {
   yield* replaceLines(search, (line) => verbOf(line) === 'lose', dropsIn);
   yield* replaceLines(search, isDelay, delaysIn);
@@ -39,15 +45,13 @@ function* replaceLines(
   insertionsIn: (trace: readonly TraceEvent[]) => readonly Insertion[],
 ): Pass {
   const before = search.current;
-  const kept = before.lines.filter(
-    (line) => !(isReplaced(line) && traitsOf(line.statement.action).isRandom),
-  );
+  const kept = before.lines.filter((line) => !(isReplaced(line) && traitsOf(line.action).isRandom));
   if (kept.length === before.lines.length) return;
   const insertions = insertionsIn(
     search.reproducer.run(before, { trace: true }).result.trace ?? [],
   );
   if (insertions.length > MESSAGES_MAX) return;
-  const larger = withInsertions(withLines(before, kept), insertions, search.language);
+  const larger = withInsertions(withLines(before, kept), insertions);
   if (!(yield { larger })) return;
   yield* removeChunks(search);
   if (isSmaller(before, search.current)) search.current = before;
@@ -62,7 +66,7 @@ function dropsIn(trace: readonly TraceEvent[]): readonly Insertion[] {
   });
 }
 
-/** Slows down the links of messages that took more than a tick, only while these were sent. */
+/** Slows down the links of messages that took more than a tick, only while those messages were sent. */
 function delaysIn(trace: readonly TraceEvent[]): readonly Insertion[] {
   const latencies = new Map<number, Map<string, number>>();
   const sent = new Map(trace.flatMap((event) => (event.kind === 'send' ? [[event.i, event]] : [])));
@@ -87,32 +91,30 @@ function delaysIn(trace: readonly TraceEvent[]): readonly Insertion[] {
 
 /** The name of a node or a client as statements write it: `0` or `c1`. */
 function nameOf(endpoint: number): string {
-  return endpointName(endpoint).replace(/^n/, '');
+  return isClient(endpoint) ? endpointName(endpoint) : String(endpoint);
 }
 
-/** Inserts lines at their times. Waits around them become absolute times. */
-function withInsertions(draft: Draft, insertions: readonly Insertion[], language: Language): Draft {
-  const lines: Line[] = [];
+/** Inserts lines at their times. All waits become absolute times. */
+function withInsertions(draft: Draft, insertions: readonly Insertion[]): Draft {
+  const lines: Written[] = [];
   let now = -1;
   let next = 0;
   const advanceTo = (time: number): void => {
     for (let one = insertions[next]; one !== undefined && one.tick < time; one = insertions[next]) {
-      if (one.tick > now) lines.push(...language.valid([`tick to ${one.tick}`]));
+      if (one.tick > now) lines.push(`tick to ${one.tick}`);
       now = Math.max(now, one.tick);
-      lines.push(...language.valid([one.text]));
+      lines.push(one.text);
       next += 1;
     }
-    if (time > Math.max(0, now)) lines.push(...language.valid([`tick to ${time}`]));
+    if (time > Math.max(0, now)) lines.push(`tick to ${time}`);
     now = Math.max(now, time);
   };
   advanceTo(0);
   for (const line of draft.lines) {
-    const { action } = line.statement;
     const ticks = ticksOf(line);
-    if (ticks !== undefined) advanceTo(now + ticks);
-    else if (action.kind === 'tickTo' && action.time.kind === 'number')
-      advanceTo(action.time.value);
-    else lines.push(line);
+    const time = ticks === undefined ? numberIn(actionOf(line, 'tickTo')?.time) : now + ticks;
+    if (time === undefined) lines.push(line);
+    else advanceTo(time);
   }
   const last = insertions.at(-1);
   if (last !== undefined) advanceTo(last.tick + 1);

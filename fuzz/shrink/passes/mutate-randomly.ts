@@ -1,12 +1,11 @@
-// Random changes that keep the failure. They rarely make the draft smaller themselves, but deletion
+// Random changes that keep the failure. A change rarely makes the draft smaller itself, but deletion
 // may get further afterwards. There are five kinds of changes, and all are equally likely: insert a
 // common line, put one in the place of one or two others, move a line, set an option of the
 // cluster, or give its nodes other initial logs.
 
 import { saltOf } from '../../../sim/index.ts';
 import { Dice } from '../../generate/dice.ts';
-import { nodesIn, withNamedOptions } from '../../scenario/cluster.ts';
-import { spliced, withLines } from '../../scenario/scenario.ts';
+import { nodesIn, optionsIn, spliced, withAdded } from '../../scenario/index.ts';
 import { commonLines } from '../common-lines.ts';
 import { type Draft, sizeOf } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
@@ -14,7 +13,7 @@ import { removeChunks } from './remove-lines.ts';
 
 /** Options that make preparations in a scenario unnecessary, or messages small. */
 const OPTIONS = ['prevote off', 'checkquorum off', 'noop off', 'joint off', 'batch 1', 'window 1'];
-/** Initial logs. After the longest one, an index has two digits. */
+/** Initial logs. After the longest log, an index has two digits. */
 const LOGS = ['[]', '[1]', '[1 1]', '[2]', '[1 2]', '[1 1 1 1 1 1 1 1 1]'];
 const SALT = saltOf('shrink', 'random mutation');
 
@@ -32,24 +31,23 @@ export function* mutateRandomly(search: Search, number: number): Pass {
   if (sizeOf(search.current).cost > sizeOf(draft).cost) search.current = draft;
 }
 
-function mutated({ current, language }: Search, dice: Dice): Draft | null {
+function mutated({ current }: Search, dice: Dice): Draft | null {
   const { lines } = current;
   const kind = dice.pick(['insert', 'replace', 'move', 'option', 'logs']);
-  if (kind === 'option') return withNamedOptions(current, dice.pick(OPTIONS), language);
+  if (kind === 'option') return withAdded(current, optionsIn(dice.pick(OPTIONS)));
   if (kind === 'logs') {
     const logs = Array.from({ length: nodesIn(current) }, () => dice.pick(LOGS));
-    return withNamedOptions(current, `logs ${logs.join(' ')}`, language);
+    return withAdded(current, optionsIn(`logs ${logs.join(' ')}`));
   }
   if (kind === 'insert') {
-    const line = dice.pick(commonLines(current, language));
+    const line = dice.pick(commonLines(current));
     return spliced(current, dice.between(0, lines.length), 0, line);
   }
   if (lines.length === 0) return null;
   const at = dice.between(0, lines.length - 1);
   if (kind === 'replace') {
-    const line = dice.pick(commonLines(current, language));
+    const line = dice.pick(commonLines(current));
     return spliced(current, at, dice.between(1, 2), line);
   }
-  const others = lines.toSpliced(at, 1);
-  return withLines(current, others.toSpliced(dice.between(0, lines.length - 1), 0, lines[at]));
+  return spliced(spliced(current, at, 1), dice.between(0, lines.length - 1), 0, lines[at]);
 }

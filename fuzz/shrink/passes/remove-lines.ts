@@ -1,23 +1,22 @@
 // Removes lines: those after the failure, then all of a kind, then large chunks, then single lines.
 
-import type { Line } from '../../scenario/language.ts';
-import { spliced, verbOf, withLines } from '../../scenario/scenario.ts';
+import { type Line, spliced, verbOf, withLines } from '../../scenario/index.ts';
 import type { Pass, Search } from '../search.ts';
 import { isWait, withJoinedWaits } from '../waits.ts';
 
 /** Fewer lines of one kind are left to `removeChunks`. */
 const KIND_LINES_MIN = 3;
-/** The same for the lines after a cluster got stuck. */
+/** So few lines after a cluster got stuck are left to `removeChunks` too. */
 const AFTERMATH_MIN = 2;
 
-/** Removes the lines after the one that failed. */
+/** Removes the lines after the line that failed. */
 export function* removeTail({ reproducer, current }: Search): Pass {
   const end = (reproducer.hit(current)?.at ?? Infinity) + 1;
   yield end < current.lines.length ? withLines(current, current.lines.slice(0, end)) : null;
 }
 
 /**
- * A cluster that does not recover may have been stuck long before the last line, and only the end of the test shows it. This
+ * A cluster that does not recover may have been stuck long before the last line, and only the end of the test shows the stall. This pass
  * looks for the shortest beginning by halving.
  */
 export function* removeAftermath(search: Search): Pass {
@@ -38,9 +37,8 @@ export function* removeAftermath(search: Search): Pass {
  * and the others keep their times.
  */
 export function* removeKinds(search: Search): Pass {
-  const { language } = search;
-  yield withJoinedWaits(search.current, language);
-  for (const kindOf of [verbOf, ({ statement }: Line) => statement.action.kind]) {
+  yield withJoinedWaits(search.current);
+  for (const kindOf of [verbOf, ({ action }: Line) => action.kind]) {
     const counts = new Map<string, number>();
     for (const line of search.current.lines)
       if (!isWait(line)) counts.set(kindOf(line), (counts.get(kindOf(line)) ?? 0) + 1);
@@ -48,7 +46,7 @@ export function* removeKinds(search: Search): Pass {
       if (count < KIND_LINES_MIN || !search.isLong) break;
       const { current } = search;
       const others = current.lines.filter((line) => isWait(line) || kindOf(line) !== kind);
-      yield withJoinedWaits(withLines(current, others), language);
+      yield withJoinedWaits(withLines(current, others));
     }
   }
 }
@@ -59,13 +57,13 @@ export function* removeChunks(search: Search): Pass {
   while (yield* removeEach(search, 1)) continue;
 }
 
-/** The same down to pairs of lines. */
+/** Delta debugging down to pairs of lines. */
 export function* removeLargeChunks(search: Search): Pass {
   for (let size = search.current.lines.length >> 1; size > 1; size >>= 1)
     yield* removeEach(search, size);
 }
 
-/** Tries once without each chunk of a size. Returns whether one could go. */
+/** Tries once without each chunk of a size. Returns whether a chunk could go. */
 export function* removeEach(search: Search, size: number): Pass<boolean> {
   let isShorter = false;
   // Backwards, because late lines often depend on early ones, but hardly ever the other way round.

@@ -1,5 +1,5 @@
-// Makes a test fail with nearly any seed. The seed mostly decides which node is elected and when, so this says in a line what
-// luck has done. Where no line can, the test tries its luck many times. It may get longer.
+// Makes a test fail with nearly any seed. The seed mostly decides which node is elected and when, so this pass says in a line what
+// luck has done. Where no line can, the test tries its luck many times. The test may get longer.
 
 import { DEFAULT_SEED, type Draft } from '../draft.ts';
 import { explicitDrafts, withElections } from '../explicit-drafts.ts';
@@ -7,9 +7,9 @@ import type { Sample } from '../other-seeds.ts';
 import { repeatedDrafts, ROUNDS } from '../repeated-drafts.ts';
 import type { Pass, Search } from '../search.ts';
 
-/** A change gets a try with one seed for so many that the draft has missed, because it may need a second change to suit all. */
+/** A change gets a try with one seed for so many that the draft has missed, because the draft may need a second change to suit all. */
 const MISSES_PER_TRY = 6;
-/** With `budgetWork`, so many changes are tried before the next step. Later ones seldom help. */
+/** With `budgetWork`, so many changes are tried before the next step. Later changes seldom help. */
 const FRUGAL_CHANGES_MAX = 14;
 
 interface Sampled {
@@ -35,7 +35,7 @@ export function* removeSeed(search: Search): Pass {
 }
 
 function* moreExplicit(search: Search, { draft, sample }: Sampled): Pass<Sampled | null> {
-  const { reproducer, seeds, language } = search;
+  const { reproducer, seeds } = search;
   const { length } = sample.misses;
   const tries = Math.ceil(length / MISSES_PER_TRY);
   // One miss fewer is mostly chance.
@@ -44,7 +44,7 @@ function* moreExplicit(search: Search, { draft, sample }: Sampled): Pass<Sampled
   yield null;
   const unlucky = reproducer.run({ ...draft, seed: sample.misses.at(0) ?? DEFAULT_SEED });
   let left = reproducer.isFrugal ? FRUGAL_CHANGES_MAX : Infinity;
-  for (const candidate of explicitDrafts(draft, lucky, unlucky, language)) {
+  for (const candidate of explicitDrafts(draft, lucky, unlucky)) {
     if (left-- === 0) break;
     const better = yield* seeds.sample(candidate, most, tries);
     if (better === null || (length === 0 && !better.isReliable)) continue;
@@ -56,7 +56,7 @@ function* moreExplicit(search: Search, { draft, sample }: Sampled): Pass<Sampled
 }
 
 function* repeat(search: Search, { draft }: Sampled): Pass {
-  const { reproducer, seeds, language } = search;
+  const { reproducer, seeds } = search;
   const lucky = reproducer.run(draft, { trace: true });
   const { world, cost } = lucky;
   if (cost === null) return;
@@ -64,12 +64,8 @@ function* repeat(search: Search, { draft }: Sampled): Pass {
   reproducer.isPlan = true;
   reproducer.allowRounds(cost, ROUNDS, timeout);
   try {
-    for (const candidate of repeatedDrafts(
-      withElections(draft, lucky, language),
-      timeout,
-      language,
-    )) {
-      // A miss takes all rounds, so one at the start is enough.
+    for (const candidate of repeatedDrafts(withElections(draft, lucky), timeout)) {
+      // A miss takes all rounds, so one miss at the start is enough.
       const sample = yield* seeds.sample(candidate, 1, 1);
       const seedless = { ...candidate, seed: DEFAULT_SEED };
       if (sample?.isReliable === true && search.fails(seedless))

@@ -1,12 +1,25 @@
 // Simplifies each line, and gives clients low numbers.
 
 import { type Action, clientIndex } from '../../../dsl/index.ts';
-import { actionText, type Line } from '../../scenario/language.ts';
-import { numberIn, numberOperand, type Part, partsIn, textWith } from '../../scenario/parts.ts';
-import { actionsIn, spliced, verbOf, withLines } from '../../scenario/scenario.ts';
+import {
+  actionOf,
+  actionsIn,
+  actionText,
+  type Change,
+  type Line,
+  linesIn,
+  numberIn,
+  numberOperand,
+  type Part,
+  partsIn,
+  rewritten,
+  spliced,
+  textWith,
+  verbOf,
+} from '../../scenario/index.ts';
 import type { Draft } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
-import { simplerTexts } from '../simpler-texts.ts';
+import { simplerTexts, wordsIn } from '../simpler-texts.ts';
 
 /** Writes each line with fewer words and lower numbers. */
 export function* simplifyLines(search: Search): Pass {
@@ -14,38 +27,31 @@ export function* simplifyLines(search: Search): Pass {
   // The check that failed must stay as it is.
   const failed = reproducer.isFailedCheck ? reproducer.hit(search.current)?.at : null;
   for (let at = 0; at < search.current.lines.length; at += 1) {
-    const line = search.current.lines[at];
     // Waits have their own pass.
-    if (line === undefined || line.statement.action.kind === 'tick') continue;
-    if (at === failed) continue;
-    yield* simplifyLine(search, at);
+    if (at === failed || actionOf(search.current.lines[at], 'tick')) continue;
+    while (yield* simplifyLine(search, at)) continue;
   }
   yield* lowerClientNumbers(search);
 }
 
-function* simplifyLine(search: Search, at: number): Pass {
-  for (let isSimpler = true; isSimpler;) {
-    isSimpler = false;
-    const old = search.current.lines.at(at);
-    if (old === undefined) return;
-    const { text } = old;
-    const texts = search.reproducer.isFrugal ? likelyTexts(old) : simplerTexts(text);
-    for (const line of search.language.valid([...plainerTexts(old), ...texts])) {
-      // The language understands some lines that lack a word, but they are no simpler to read.
-      if (wordsIn(search.language.printed(line.statement)?.text ?? '') > wordsIn(line.text))
-        continue;
-      if (writesTarget(line.text, old)) continue;
-      isSimpler = yield spliced(search.current, at, 1, line);
-      if (isSimpler) break;
-    }
+/** Returns whether the line has become simpler. */
+function* simplifyLine({ current, reproducer }: Search, at: number): Pass<boolean> {
+  const old = current.lines[at];
+  const texts = reproducer.isFrugal ? likelyTexts(old) : simplerTexts(old);
+  for (const line of linesIn(current, [...plainerTexts(old), ...texts])) {
+    // The language understands some lines that lack a word, but such lines are no simpler to read.
+    if (wordsIn(actionText(line.action)).length > wordsIn(line.text).length) continue;
+    if (!writesTarget(line.text, old) && (yield spliced(current, at, 1, line))) return true;
   }
+  return false;
 }
 
 /** The texts without the last words, or without a range or a share. Lower numbers seldom make a test easier to read. */
-function likelyTexts({ text, statement }: Line): readonly string[] {
+function likelyTexts(line: Line): readonly string[] {
+  const { text, action } = line;
   if (text.includes('\n')) return [];
-  const isRandom = partsIn(statement).some((part) => part.kind === 'range' || 'percent' in part);
-  return simplerTexts(text).filter((simpler) => isRandom || text.startsWith(`${simpler} `));
+  const isRandom = partsIn(action).some((part) => part.kind === 'range' || 'percent' in part);
+  return simplerTexts(line).filter((simpler) => isRandom || text.startsWith(`${simpler} `));
 }
 
 /** Without two of its words, `writes x = v1 to leader` writes the value `leader`, which would confuse a reader. */
@@ -55,18 +61,10 @@ function writesTarget(simpler: string, line: Line): boolean {
   return simpler.includes(` = ${target.text}`) && !line.text.includes(` = ${target.text}`);
 }
 
-function wordsIn(text: string): number {
-  return text.split(/\s+/).length;
-}
-
 /** Other statements that are plainer and often have the same effect. */
 function plainerTexts(line: Line): readonly string[] {
-  if (verbOf(line) === 'client') return ['client foo'];
-  const { action } = line.statement;
-  return [
-    ...(action.kind === 'keepBusy' ? ['client foo'] : []),
-    ...plainerActions(action).map(actionText),
-  ];
+  const isRequest = verbOf(line) === 'client' || line.action.kind === 'keepBusy';
+  return [...(isRequest ? ['client foo'] : []), ...plainerActions(line.action).map(actionText)];
 }
 
 function plainerActions(action: Action): readonly Action[] {
@@ -111,15 +109,11 @@ function clientIn(part: Part): number | undefined {
   return 'number' in part ? numberIn(part.number) : undefined;
 }
 
-function withClient({ current, language }: Search, client: number, lower: number): Draft {
-  const lowered = (part: Part): Part | undefined => {
+function withClient({ current }: Search, client: number, lower: number): Draft {
+  const lowered: Change = (part) => {
     if (clientIn(part) !== client) return undefined;
     if (part.kind === 'word') return { ...part, text: `c${lower}` };
     return { ...part, ['client' in part ? 'client' : 'number']: numberOperand(lower) };
   };
-  const lines = current.lines.map((line) => {
-    const text = textWith(line, lowered);
-    return text === line.text ? line : (language.line(text) ?? line);
-  });
-  return withLines(current, lines);
+  return rewritten(current, (line) => current.language(textWith(line, lowered)) ?? line);
 }

@@ -1,21 +1,20 @@
-// Replaces the first lines by the logs that they lead to.
+// Replaces the first lines by the logs that those lines lead to.
 
-import { type ClusterAction, traitsOf } from '../../../dsl/index.ts';
+import { traitsOf } from '../../../dsl/index.ts';
 import type { Server, World } from '../../../sim/index.ts';
-import { withOptions } from '../../scenario/cluster.ts';
-import { actionOf, withLines } from '../../scenario/scenario.ts';
+import { actionOf, optionsIn, withAdded, withLines } from '../../scenario/index.ts';
 import type { Draft } from '../draft.ts';
 import { withLowerIndex } from '../log-indexes.ts';
 import type { Pass, Search } from '../search.ts';
 
-/** From how many places to start, at most. */
+/** The most places that are tried as a start. */
 const PLACES_MAX = 40;
 /** Longer logs would be harder to read than the lines they replace. */
 const LOG_MAX = 16;
 /** In longer drafts, it is worth trying to keep the faults set before the new start. */
 const SHORT_LINES_MAX = 8;
 
-/** Tries the latest start first, because it saves the most lines. */
+/** Tries the latest start first, because that start saves the most lines. */
 export function* startFromLogs(search: Search): Pass {
   const { current: draft, reproducer } = search;
   const { length } = draft.lines;
@@ -25,7 +24,7 @@ export function* startFromLogs(search: Search): Pass {
     yield null;
     if (world === null) continue;
     for (const start of startsIn(world)) {
-      for (const started of draftsFrom(search, draft, start, world.leader()?.id ?? null, count)) {
+      for (const started of draftsFrom(draft, start, world.leader()?.id ?? null, count)) {
         if (yield started) return;
       }
     }
@@ -34,33 +33,23 @@ export function* startFromLogs(search: Search): Pass {
 
 /** The lines after the start: alone, after the same node's election, and after lasting faults. */
 function draftsFrom(
-  { language }: Search,
   draft: Draft,
   { logs, removed }: Start,
   leader: number | null,
   count: number,
 ): readonly Draft[] {
   const text = logs.map((log) => `[${log.join(' ')}]`).join(' ');
-  const [option] =
-    language.cluster(`cluster of ${logs.length} with logs ${text}`)?.action.options ?? [];
-  if (option === undefined) return [];
-  const others = draft.cluster.action.options.filter(({ kind }) => kind !== 'logs');
-  const options: ClusterAction['options'] = [...others, option];
-  const rest = language.valid(
-    draft.lines
-      .slice(count)
-      .map((line) => (actionOf(line, 'compact') ? withLowerIndex(line, removed) : line.text)),
-  );
-  const lasting = draft.lines
-    .slice(0, count)
-    .filter(({ statement }) => traitsOf(statement.action).isLasting);
+  const started = withAdded(draft, optionsIn(`logs ${text}`));
+  const rest = draft.lines
+    .slice(count)
+    .map((line) => (actionOf(line, 'compact') ? withLowerIndex(line, removed) : line));
+  const lasting = draft.lines.slice(0, count).filter(({ action }) => traitsOf(action).isLasting);
   const hasFaults = draft.lines.length > SHORT_LINES_MAX && lasting.length > 0;
   const election = leader === null || count < 3 ? [] : [`campaign ${leader}`, 'settle'];
   return (hasFaults ? [[], lasting] : [[]]).flatMap((faults) =>
-    (election.length > 0 ? [[], election] : [[]]).map((first) => {
-      const lines = [...language.valid(first), ...faults, ...rest];
-      return withOptions(withLines(draft, lines), options, language);
-    }),
+    (election.length > 0 ? [[], election] : [[]]).map((first) =>
+      withLines(started, [...first, ...faults, ...rest]),
+    ),
   );
 }
 
@@ -90,8 +79,7 @@ function startsIn(world: World): readonly Start[] {
 
 function termsOf({ core, disk }: Server): number[] {
   const log = core?.log ?? disk;
-  // Entries covered by a snapshot are gone. The term of the last one is known, and the others take
-  // it, too.
+  // Entries covered by a snapshot are gone. All of those entries get the snapshot's term.
   const base = core === null ? disk.base.term : core.log.baseTerm;
   return Array.from({ length: log.lastIndex }, (_, place) => log.entryAt(place + 1)?.term ?? base);
 }

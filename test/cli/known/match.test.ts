@@ -13,7 +13,11 @@ import {
   matchOf,
   patternsIn,
 } from '../../../sim/index.ts';
-import { failureOf, resultOf } from '../surroundings.ts';
+import { failureOf, folderWith, resultOf } from '../surroundings.ts';
+import { patternOf } from '../../../apps/system/known/cases.ts';
+import type { KnownFile } from '../../../apps/system/known/format.ts';
+import { signatureNotes } from '../../../apps/system/known/own-test-notes.ts';
+import { placeOfTest } from '../../../apps/system/known/own-tests.ts';
 
 const READ: Finding = {
   property: 'linearizability',
@@ -70,4 +74,40 @@ test('the topic `random` has all random runs of the suite, and nothing else', ()
   const isRandom = (name: string) =>
     /^\s*run random/m.test(readFileSync(join(shippedFolder(), name), 'utf8'));
   expect(names.filter(isRandom)).toEqual(names.filter((name) => name.startsWith('random/')));
+});
+
+// The listed bug needs a removal. A library that forgets its reads at any change has the same signature.
+test.each([
+  ['1.0', false, '--update-known'],
+  ['0.9', true, 'can be another bug'],
+])('a read that is lost as a learner joins, in edition %s', (edition, isAccepted, note) => {
+  const shown = 'adapters/known/hashicorp-1.8.0.json';
+  const { findings } = JSON.parse(readFileSync(shown, 'utf8')) as KnownFile;
+  const [{ title = '', cases }] = findings.filter((entry) =>
+    entry.title?.includes('hang on a removed member'),
+  );
+  const finding = patternOf(cases[0]);
+  const patterns = [
+    {
+      ...finding,
+      alsoIn: cases[0].alsoIn ?? [],
+      isRated: true,
+      version: 2 as const,
+      entry: 0,
+      path: '',
+      test: '',
+    },
+  ];
+  const text = `edition ${edition}\ncluster of 3\nclient 1 reads x\nadd 3 as learner\n`;
+  const [one] = parseFile('mine.raft', text).tests;
+  const result = resultOf(
+    one,
+    { seed: '1', trace: false },
+    { failure: { ...failureOf(one), finding } },
+  );
+  const place = placeOfTest(one, folderWith({ 'mine.raft': text }));
+  expect(matchOf(patterns, result, place).isAccepted).toBe(isAccepted);
+  expect(signatureNotes({ patterns, shown, titles: [title] }, result, place).join()).toContain(
+    note,
+  );
 });
