@@ -22,7 +22,7 @@ export interface Context {
  */
 export type Step = string | null | false | readonly Step[] | ((context: Context) => Step);
 
-/** A fault or an operation. Its result is null when it is not possible now. */
+/** A fault or an operation. The result is null if the fault is not possible now. */
 export type Fault = (context: Context) => Step;
 
 /** Nodes that were started at some time, in whatever condition they are. */

@@ -8,7 +8,7 @@ export type Streams = (name: string) => Dice;
 
 /**
  * The streams that decide one thing, such as the profile of a run. The names are part of all draws:
- * renaming one changes random runs and their hashes.
+ * renaming a stream changes random runs and their hashes.
  */
 export function streamsOf(seed: string, purpose: string): Streams {
   const salt = saltOf(seed, purpose);

@@ -1,5 +1,5 @@
-// The generator of random runs. It chooses one step after another, with the current state of the
-// cluster in view. It never learns whether a bug is planted, or which.
+// The generator of random runs chooses one step after another, with the current state of the
+// cluster in view. The generator never learns whether a bug is planted, or which.
 
 import { lackForStatement, type RandomFault } from '../../dsl/index.ts';
 import type { RandomOrder, RandomPort, RandomStream, Statement } from '../../dsl/index.ts';

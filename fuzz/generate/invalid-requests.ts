@@ -1,6 +1,6 @@
 // Requests that a library must reject: a campaign of a node that is no voter, and a change that leaves no voter. Several
 // libraries leave that to their host, and then such a request ends the run before it can find anything else. So most
-// runs leave them out. They are drawn all the same, so that the other draws stay as they are.
+// runs leave such requests out. The requests are drawn all the same, so that the other draws stay as they are.
 
 import { membersAfter } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';

@@ -1,5 +1,5 @@
 // The statements for the lines that the generator writes. Parsing a line costs as much as a few
-// ticks, so lines that differ only in their numbers or values are parsed once. Their spans mean nothing.
+// ticks, so lines that differ only in their numbers or values are parsed once. The statements' spans mean nothing.
 
 import { NOWHERE, parseStatement, type Statement } from '../../dsl/index.ts';
 
@@ -14,14 +14,14 @@ export function statementOf(line: string): Statement {
   return remembered.get(line) ?? writeOf(line) ?? remember(line);
 }
 
-/** `tick to TIME`. It is a third of all statements, and rarely the same twice in a long run. */
+/** `tick to TIME` is a third of all statements, and rarely the same twice in a long run. */
 export function tickTo(value: number): Statement {
   const span = NOWHERE;
   const time = { kind: 'number', value, text: `${value}`, span } as const;
   return { action: { time, kind: 'tickTo' }, span };
 }
 
-/** Each write has a new value, so it is remembered without that. */
+/** Each write has a new value, so a write is remembered without its value. */
 function writeOf(line: string): Statement | undefined {
   const write = WRITE.exec(line);
   if (write === null) return undefined;

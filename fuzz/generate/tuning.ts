@@ -4,7 +4,7 @@
 import type { RandomFault } from '../../dsl/index.ts';
 import type { EditionName, World } from '../../sim/index.ts';
 
-/** Values to draw from, and the weight of each. Their order is part of the draw. */
+/** Values to draw from, and the weight of each. The order of the values is part of the draw. */
 export interface Distribution {
   readonly values: readonly number[];
   readonly weights: readonly number[];

@@ -1,4 +1,4 @@
-// What defines a random run of a fuzz session: a seed, a profile, and what options override. They
+// What defines a random run of a fuzz session: a seed, a profile, and what options override. These three
 // determine a scenario of a few lines that ends in `run random`, and with it everything that
 // happens.
 

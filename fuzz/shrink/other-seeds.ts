@@ -6,28 +6,28 @@ import type { Steps } from './search.ts';
 
 /** What the seeds make of a draft. */
 export interface Sample {
-  /** Those with which it does not show the bug. */
+  /** The seeds with which the draft does not show the bug. */
   readonly misses: readonly string[];
   /** Whether the file needs no `seed` line. */
   readonly isReliable: boolean;
-  /** One with which it can stand for the original run. */
+  /** A seed with which the draft can stand for the original run. */
   readonly faithful: string | undefined;
   /** The hit that took the most work. */
   readonly costliest: Hit | undefined;
 }
 
-/** Nobody types these, so the seeds that a user tries are new to the scenario. */
+/** Nobody types these seeds, so the seeds that a user tries are new to the scenario. */
 const SEEDS = [DEFAULT_SEED, ...Array.from({ length: 15 }, (_, at) => `shrink.${at + 1}`)];
 /** With one miss in 16, a scenario most likely fails with 17 or more of 20 new seeds. */
 const MISSES_MAX = 1;
-/** So many without a miss say as much. */
+/** So many seeds without a miss make a draft reliable too. */
 const FLAWLESS = 12;
 /** The most seeds of a quick check. */
 const SCREEN_MAX = 3;
 
 export class OtherSeeds {
   private readonly reproducer: Reproducer;
-  /** The last to have missed come first, so that an unreliable draft mostly costs one run. */
+  /** The seeds that have missed last come first, so that an unreliable draft mostly costs one run. */
   private order = SEEDS;
   private readonly missed = new Set<string>();
 

@@ -1,4 +1,4 @@
-// A test's own assertions describe the run without the added fault, so they are taken out. Its waits stay, but cannot fail.
+// A test's own assertions describe the run without the added fault, so a variant has none. The test's waits stay, but cannot fail.
 
 import { NOWHERE, printStatements, type Statement } from '../../dsl/index.ts';
 import { numberOperand } from '../scenario/index.ts';

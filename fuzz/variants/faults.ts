@@ -8,7 +8,7 @@ import { statementOf } from '../generate/statements.ts';
 import { type Step, writesIn } from './steps.ts';
 import { isDeed, isPause, type Point, type Stretch } from './timeline.ts';
 
-/** One fault. It takes two statements if it first slows a disk, to get between its writes. */
+/** A fault takes two statements if it first slows a disk, to get between its writes. */
 export type Fault = readonly { readonly point: Point; readonly statement: string }[];
 
 type Placed = readonly (readonly [Point | null, string])[];
@@ -30,7 +30,7 @@ export class FaultFinder {
     this.dice = dice;
   }
 
-  /** Those that the implementation supports, and that its model allows. */
+  /** The faults that the implementation supports, and that its model allows. */
   faultsAt(step: Step): Fault[] {
     this.dice.at(step.at);
     const { about } = this.world.raft;
@@ -166,7 +166,7 @@ export class FaultFinder {
 
   /**
    * The last point between two ticks or statements before a stretch. If events in between would
-   * take the fault, it is the stretch's own point.
+   * take the fault, the result is the stretch's own point.
    */
   private before(stretch: number, isRival: Rival): Point | null {
     for (let at = stretch; at >= 0; at -= 1) {
@@ -179,7 +179,7 @@ export class FaultFinder {
 
   /**
    * The first point between two ticks or statements after a stretch. If earlier events would take
-   * the fault, it is the point just before them.
+   * the fault, the result is the point just before them.
    */
   private after(stretch: number, isRival: Rival): Point | null {
     for (let at = stretch + 1; at < this.stretches.length; at += 1) {

@@ -5,7 +5,7 @@ import type { Packet, TraceEvent } from '../../sim/index.ts';
 import { isDeed, type Stretch } from './timeline.ts';
 
 export interface Step {
-  /** The place of its stretch. */
+  /** The place of the step's stretch. */
   readonly at: number;
   readonly node: NodeId;
   readonly events: readonly TraceEvent[];

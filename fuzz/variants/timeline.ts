@@ -5,24 +5,24 @@ import { isClient, type Listener, type TraceEvent, type World } from '../../sim/
 
 /** Where an added statement runs. */
 export interface Point {
-  /** The recorded statement before which it is written. */
+  /** The recorded statement before which the added statement is written. */
   readonly line: number;
-  /** The tick in which it runs. */
+  /** The tick in which the added statement runs. */
   readonly tick: number;
-  /** Present if it runs inside that tick, just before this event. */
+  /** Present if the added statement runs inside that tick, just before this event. */
   readonly event?: number;
 }
 
 /** What happens from one point to the next: a delivery, a timer, the end of a write, or a statement. */
 export interface Stretch {
-  /** Null if no statement can run just before it. */
+  /** Null if no statement can run just before the stretch. */
   readonly point: Point | null;
   readonly events: readonly TraceEvent[];
 }
 
 /** `at event` cannot run a statement between the deliveries that these statements make. */
 const DELIVERING: readonly string[] = ['deliver', 'resume', 'calm'];
-/** They are recorded as the statements that they lead to. */
+/** Blocks are recorded as the statements that they lead to. */
 const BLOCKS: readonly string[] = ['repeat', 'call', 'runRandom'];
 
 /** Listens to a world that keeps its trace. */
@@ -88,7 +88,7 @@ export class Timeline implements Listener {
     while (this.beginnings.length < this.recorded.length) this.beginnings.push(this.endedTick);
   }
 
-  /** `traced`: how many trace events of it are there already. */
+  /** `traced`: how many trace events the event has made already. */
   private addEvent(traced: number): void {
     const { line } = this;
     const { now: tick, eventOrdinal: event } = this.world;

@@ -1,4 +1,4 @@
-// Editions. Each is named after the release that began it, and fixes what a seed draws, what a line
+// Each edition is named after the release that began it, and fixes what a seed draws, what a line
 // means, what the simulated host does and what `show` prints. A released edition is frozen, so a
 // change to any of these is a new switch here, with one meaning. What only the generator reads goes
 // into fuzz/generate/tuning.ts.

@@ -48,7 +48,7 @@ function ranksOf(symptom: Symptom): readonly number[] {
   ];
 }
 
-/** A host that validates its requests never meets such a bug, so it comes last, and shares no block with others. */
+/** A host that validates its requests never meets such a bug, so the bug comes last, and shares no block with others. */
 export function isAvoidable({ finding }: Symptom): boolean {
   return finding !== undefined && followsInvalidRequest(finding);
 }

@@ -8,14 +8,14 @@ import { statementsIn } from './statements.ts';
 /** A failed run. */
 export interface RecordedRun extends Symptom {
   readonly index: number;
-  /** Everything it did, as a scenario; null if the run did not come back. */
+  /** Everything that the run did, as a scenario; null if the run did not come back. */
   readonly plan: string | null;
 }
 
 /** What shrinking came to. The text is null if there is no scenario. */
 export interface ShrinkAnswer {
   readonly text: string | null;
-  /** What ended it early, unless that was an interruption or its budget. */
+  /** What ended shrinking early, unless that was an interruption or its budget. */
   readonly problem?: string | undefined;
 }
 

@@ -28,7 +28,7 @@ export function patternOf(one: KnownCase): FindingPattern {
 
 /**
  * The findings that a case may stand for, first the one that it names. In version 2, a line does not depend on what broke
- * before it: it counts only in its own test anyway, and must stay known when an unrelated defect is fixed.
+ * earlier: the line counts only in its own test anyway, and must stay known when an unrelated defect is fixed.
  */
 export function formsOf(one: KnownCase, version: KnownFile['version']): FindingPattern[] {
   const [pattern, scenario] = [patternOf(one), shippedName(one)];
@@ -37,7 +37,7 @@ export function formsOf(one: KnownCase, version: KnownFile['version']): FindingP
   return [version === 1 ? pattern : { ...pattern, after: [] }];
 }
 
-/** Those that a random run can show. */
+/** The signatures of an entry that a random run can show. */
 export function signaturesOf({ cases }: KnownEntry): string[] {
   return cases.map(patternOf).filter(isSpecific).map(findingName);
 }
@@ -70,7 +70,7 @@ export function referenceOf({ scenario, test, seed, edition }: KnownCase): Refer
   return { scenario, ...(test && { test }), ...(seed && { seed }), ...(edition && { edition }) };
 }
 
-/** The same for all cases that one run verifies. */
+/** Cases with the same key are verified by one run. */
 export function runKeyOf({ scenario, test, seed, edition }: Reference): string {
   return JSON.stringify([scenario, test, seed, edition]);
 }

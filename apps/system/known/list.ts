@@ -46,7 +46,7 @@ export type KnownMatch = Match & { readonly reasons: readonly string[] };
 /** The scenario of an entry, which now ends in a user-visible failure that the list does not have. */
 export interface FailingScenario extends TestName {
   readonly title: string;
-  /** Its place among the tests of the file. */
+  /** The test's place among the tests of the file. */
   readonly index: number;
   readonly seed: string;
   readonly edition: TestCase['edition'];
@@ -181,7 +181,7 @@ export class KnownFindings {
     );
   }
 
-  /** Makes a run until it has relied only on cases that count. */
+  /** Repeats a run until the result has relied only on cases that count. */
   async settled(run: () => Promise<TestResult>, signal: AbortSignal): Promise<TestResult> {
     for (;;) {
       const { revision } = this;

@@ -43,7 +43,7 @@ export function signaturesIn(patterns: readonly KnownPattern[], result: TestResu
   ];
 }
 
-/** The patterns without those that accept the finding for which a run counts with a signature, so that it fails by that. */
+/** The patterns without those that accept the finding for which a run counts with a signature, so that the run fails by that finding. */
 export function patternsAgainst(
   patterns: readonly KnownPattern[],
   signature: string,
@@ -110,7 +110,7 @@ function multipliesOdds({ count, runs, recordedCount, recordedRuns }: Rise): boo
 
 /**
  * Fisher's exact test, one-sided: if both samples have the same rate, the chance that so many or more of all their hits
- * fall into this one. It needs no estimate of the rate, so the noise of the recorded count is allowed for.
+ * fall into this sample. The test needs no estimate of the rate, so the noise of the recorded count is allowed for.
  */
 function chanceOf({ count, runs, recordedCount, recordedRuns }: Rise): number {
   const hits = count + recordedCount;

@@ -7,7 +7,7 @@ import type { Rise } from './rates.ts';
 
 export interface KnownSummary extends Update {
   readonly file: string;
-  /** That of the format. Absent in the shards of 0.6.0. */
+  /** The version of the format. Absent in the shards of 0.6.0. */
   readonly version?: number;
   /** The entries that some run showed, each with its place in the list. */
   readonly seen: readonly {
@@ -29,13 +29,13 @@ export interface KnownSummary extends Update {
   /** Why no rates apply to a fuzz session, and the command that records some. */
   readonly whyUnrated?: string;
   readonly ratesCommand?: string;
-  /** The signatures that are far more frequent. They fail the session, unless it has `recorded` its rates. Absent if there are none. */
+  /** The signatures that are far more frequent. Such a rise fails a session that has not `recorded` its rates. Absent if there are none. */
   readonly risen?: readonly ShownRise[];
 }
 
 /** What `--update-known` has done. */
 export interface Update {
-  /** How many cases it has written, and how many more tests each entry names. */
+  /** How many cases the update has written, and how many more tests each entry names. */
   readonly added?: number;
   readonly named?: readonly { readonly reason: string; readonly tests: number }[];
   /** Whether `--update-known` has converted the list without a run of the whole suite, whose tests it must name. */
@@ -52,7 +52,7 @@ export interface ShownRise extends Rise {
   readonly ticket: string;
   /** Shows the example, or else that run. */
   readonly command: string;
-  /** That run as a scenario. It has no statements here if it was not shrunk. Absent without the implementation. */
+  /** The example run as a scenario, without statements if the run was not shrunk. Absent without the implementation. */
   readonly example?: {
     readonly file: string;
     readonly message: string;
@@ -68,17 +68,17 @@ export interface StaleCase {
   /** What the scenario does instead. */
   readonly problem: string;
   readonly passes?: boolean;
-  /** Whether `--update-known` has taken it off the list. */
+  /** Whether `--update-known` has taken the case off the list. */
   readonly removed: boolean;
-  /** Present if it still accepts failures, because its entry does. */
+  /** Present if the case still accepts failures, because its entry does. */
   readonly counts?: true;
 }
 
 export interface OpenEntry {
   readonly entry: number;
-  /** Its title, or else its reason. */
+  /** The entry's title, or else its reason. */
   readonly reason: string;
-  /** Why it cannot be called fixed. */
+  /** Why the entry cannot be called fixed. */
   readonly why: string;
   /**
    * The command that shows the bug, or would tell more. A shard's file does not store the command,
@@ -89,9 +89,9 @@ export interface OpenEntry {
 
 export interface FixedEntry {
   readonly entry: number;
-  /** Its title, or else its reason. */
+  /** The entry's title, or else its reason. */
   readonly reason: string;
-  /** How many cases it has, and how many of them remain. Some do only in shards of 0.7.0, where an entry could be partly fixed. */
+  /** How many cases the entry has, and how many remain. Cases remain only in shards of 0.7.0, where an entry could be partly fixed. */
   readonly cases: number;
   readonly remaining: number;
   /** Absent in shards before 0.9.0. */

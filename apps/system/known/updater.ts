@@ -44,7 +44,7 @@ const ORDER = [
 
 /** All cases must have been verified. */
 export class Updater {
-  /** How many cases it has written. */
+  /** How many cases the update has written. */
   added = 0;
   /** By entry: the tests that its cases now name as well. */
   readonly named = new Map<number, Set<string>>();
@@ -253,7 +253,7 @@ export class Updater {
     return old;
   }
 
-  /** A new entry, unless the same test has begun one that nobody has explained yet. */
+  /** A new entry, unless the same test has begun an entry that nobody has explained yet. */
   private entryFor(
     reference: Reference,
     { failure, tolerated }: TestResult,

@@ -1,5 +1,5 @@
 // An entry counts until its scenarios show that it is fixed, so that it cannot hide another bug afterwards. Scenarios
-// take time, so an entry is trusted until a result relies on it. If it then expires, that run is repeated.
+// take time, so an entry is trusted until a result relies on it. If the entry then expires, that run is repeated.
 
 import { type TestCase, type TestResult, unreachedText } from '../../../dsl/index.ts';
 import {
@@ -51,7 +51,7 @@ export class Verifier {
   /** The cases that their scenarios have shown, each with the name of its test. */
   readonly shown = new Map<KnownCase, string>();
   readonly stale = new Map<KnownCase, Stale>();
-  /** By entry, for those whose cases are all stale. An entry that is fixed has expired. */
+  /** By entry, for the entries whose cases are all stale. An entry that is fixed has expired. */
   readonly answers = new Map<number, Recheck<KnownCase>>();
   /** The panics that their own scenarios now show in other words. */
   readonly inexact: Inexact[] = [];
@@ -305,7 +305,7 @@ export class Verifier {
     this.revision += 1;
   }
 
-  /** A panic takes the function and line at which its scenario ends today. They tell it from other assertions, in a list of any age. */
+  /** A panic takes the function and line at which its scenario ends today. That place tells the panic from other assertions, in a list of any age. */
   private locate({ one, entry }: Listed, result: TestResult): void {
     const [listed, { finding }] = [patternOf(one), result.failure ?? {}];
     if (finding?.site === undefined || !isOwnPanic(listed, finding)) return;

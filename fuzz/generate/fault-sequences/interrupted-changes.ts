@@ -80,7 +80,7 @@ export function interruptedChanges(context: Context): Step {
   ];
 }
 
-/** Mostly one that moves the majority towards the leader's side. */
+/** A membership change, mostly one that moves the majority towards the leader's side. */
 function change(context: Context, far: readonly NodeId[]): string {
   const { dice, world } = context;
   const { voters } = newestConfiguration(world);

@@ -77,7 +77,7 @@ function laggingNewcomer(context: Context): Step {
   ];
 }
 
-/** While they catch up, nodes may crash, be cut off again, or campaign. */
+/** While the followers catch up, nodes may crash, be cut off again, or campaign. */
 function catchingUp(context: Context, lagging: readonly NodeId[]): Step {
   const { dice } = context;
   const nodes = lagging.join(' ');

@@ -29,7 +29,7 @@ export function longAbsences(context: Context): Step {
   const { leader, others } = cluster;
   const { idleAbsencePercents, countsSpareVoters, missedLeadersMin, noSpareVoter } =
     tuningOf(world);
-  // So many voters can be away while a majority replaces a leader without its vote.
+  // The number of voters that can be away while a majority replaces a leader without its vote.
   const spare = (leader.core.configuration.voters.length - 3) >> 1;
   const idlePercent = spare > 0 ? idleAbsencePercents.withSpareVoter : idleAbsencePercents.without;
   if (dice.chance(idlePercent)) return idleAbsence(context, leader.id, others);

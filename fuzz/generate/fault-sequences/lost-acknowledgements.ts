@@ -24,7 +24,7 @@ export function lostAcknowledgements(context: Context): Step {
   const restart = ['settle', `crash ${follower}`, `restart ${follower}`];
   const unheard = [
     `cut ${follower} -> ${group(rest)}`,
-    // A new leader repeats its first request until it is answered. An established one sends on.
+    // A new leader repeats its first request until it is answered. An established leader sends on.
     dice.chance(50) && election(rest, 100),
     requestsToLeader(context),
     heartbeat,

@@ -21,7 +21,7 @@ import { tuningOf } from '../tuning.ts';
 /** Ticks to wait; -1 waits until the cluster settles. */
 const WAITS: readonly number[] = [0, -1, -1, -1, 1, 2, 5, 12, 30];
 
-/** The same, with times that are long enough for an election timeout. */
+/** Waits that can be long enough for an election timeout. */
 export const LONG_WAITS: readonly number[] = [0, -1, -1, 3, 12, 25, 45];
 
 /** Time between two steps: none, until the cluster settles, or some ticks. */
@@ -60,7 +60,7 @@ export function requests(
   return list;
 }
 
-/** The same, often sent straight to the leader, because finding it takes time. */
+/** Requests of clients, often sent straight to the leader, because finding the leader takes time. */
 export function requestsToLeader(context: Context): readonly string[] {
   return requests(context, (line) =>
     context.dice.chance(60)
@@ -72,12 +72,12 @@ export function requestsToLeader(context: Context): readonly string[] {
 /** Clients from this number on send bursts, so that those wait for no other request. */
 const BURST_CLIENT = 20;
 
-/** So many writes at once, each by a client of its own. */
+/** A burst of writes, each by a client of its own. */
 export function burst(count: number, verb: 'writes' | 'sends' = 'writes'): Step {
   return burstTo('leader', count, verb);
 }
 
-/** The same for any node. If it is named, the writes stay with it. */
+/** A burst of writes for any node. The writes stay with a node that is named. */
 export function burstTo(
   node: NodeId | 'leader',
   count: number,

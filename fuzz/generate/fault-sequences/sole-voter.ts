@@ -1,4 +1,4 @@
-// A cluster has only one voter, maybe with learners. What it loses in a crash, it cannot get back
+// A cluster has only one voter, maybe with learners. What that voter loses in a crash, it cannot get back
 // from others.
 
 import type { NodeId } from '../../../core/index.ts';
