@@ -57,6 +57,8 @@ export function addRun({ program, host, onStatus }: Setting): void {
 
 const SUITE_HELP = `
 Without --adapter or whitewater.config.json, it tests the built-in Raft.
+--coverage also lists the cases of the protocol that no node was in.
+With --bail and --watch, cheap tests run first.
 
 Examples:
   whitewater suite --adapter ./my-adapter

@@ -54,7 +54,7 @@ export function suiteLines(
     ...(cases === undefined ? [] : paragraph(casesText(cases))),
     ...renderTable(
       [{ title: 'topic', cell: ({ topic }) => topic }, ...columns],
-      suite.topics,
+      suite.topics.toSorted((one, other) => (one.topic < other.topic ? -1 : 1)),
       style,
     ),
     '',

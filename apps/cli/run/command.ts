@@ -13,6 +13,7 @@ import { commandName, quoted, type Tested, testedIn } from '../../../sim/view/in
 import { typedLine } from '../command-line.ts';
 import { explain } from '../mistakes.ts';
 import { openFile, openReporter } from '../report/create.ts';
+import { cheapFirst } from '../suite/cheap-first.ts';
 import { LastFailures } from './last-failures.ts';
 import type { RunOptions } from './options.ts';
 import { type RunEnd, runFiles } from './run.ts';
@@ -76,9 +77,10 @@ async function runOnce(
   lastFailures?: LastFailures,
 ): Promise<RunEnd> {
   const saveCalls = callSaver(options, host);
-  const files = paths.includes('-')
+  const found = paths.includes('-')
     ? await filesOrInput(paths, host)
     : await collectFiles(paths, host.folder, { picksTests: true });
+  const files = options.isSuite && (options.bail ?? options.watch) ? cheapFirst(found) : found;
   const modules = await loadModules(
     { ...options, verifiesLater: true },
     host.folder,
