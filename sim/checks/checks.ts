@@ -44,12 +44,12 @@ import { Requests } from './facts/clients/requests.ts';
 import { Snapshots } from './facts/replication/snapshots.ts';
 import { StaleReads } from './facts/clients/stale-reads.ts';
 import type { RuleBook } from './rule-book.ts';
-import { beginError, endErrors } from './hold-ups.ts';
+import { recordError, recordHoldUps, recordPause } from './hold-ups.ts';
 
 export class Checks implements Partial<Events> {
   readonly checker: SafetyChecker;
   readonly rules: RuleBook;
-  /** A search replaces it by that of the state which it looks at. */
+  /** A search replaces the evidence with that of the state which it looks at. */
   evidence: Evidence;
   readonly contacts: Contacts;
   readonly leases: Leases;
@@ -124,7 +124,8 @@ export class Checks implements Partial<Events> {
 
   /** The event `faulted`, as data. */
   faultNoted(endpoint: Endpoint, fault: Fault): void {
-    if (fault.kind === 'storage-error') beginError(this.world.nodes[endpoint]);
+    if (fault.kind === 'storage-error') recordError(this.world.nodes[endpoint]);
+    if (fault.kind === 'goroutine-pause') recordPause(this.world.nodes[endpoint]);
     this.evidence.faultNoted(endpoint, fault);
     this.contacts.faultNoted(endpoint, fault);
     this.leases.faultNoted(endpoint, fault);
@@ -136,7 +137,7 @@ export class Checks implements Partial<Events> {
 
   /** An injected storage error has reached a library. */
   errorRaised(server: Server): void {
-    beginError(server);
+    recordError(server);
   }
 
   /** A node has been called to campaign by force, and is in `term` now. */
@@ -338,7 +339,7 @@ export class Checks implements Partial<Events> {
 
   tickEnded(): void {
     const { world } = this;
-    endErrors(world);
+    recordHoldUps(world);
     this.contacts.tickEnded();
     this.checker.orders.tickEnded(world);
     this.leaderships.tickEnded();

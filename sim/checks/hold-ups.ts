@@ -1,111 +1,204 @@
-// When a node is held up, and by what. A rule names the reasons that it accepts, and `holdUpOf` decides.
-// Most reasons last as long as a state of the node. `Server.holdUps` records those that outlast their cause.
+// When a node is held up, and by what. `reasonsOf` defines each reason, and `Server.holdUps` records when
+// each began and ended. A rule names the reasons that it accepts, and `holdUpOf` decides.
 
-import { isReported } from '../common/declared/model.ts';
+import type { HoldUpPeriod, Server } from '../server/server.ts';
+import type { Exemption } from './waivers.ts';
+import type { World } from '../world.ts';
 import type { WorldView } from '../listener.ts';
-import type { Server } from '../server/server.ts';
 import { blocksOnWrites } from './design.ts';
+import { isReported } from '../common/declared/model.ts';
 
-interface HoldUp {
-  /** The exemption under which a rule waives for this reason. */
-  readonly waiver: string;
-  readonly lasts: (world: WorldView, server: Server) => boolean;
-}
-
-const HOLD_UPS = {
-  /** From the start of a write until it is durable. A slow or full disk only makes that longer. */
-  write: { waiver: 'during-write', lasts: (_, { disk }) => disk.pending.length > 0 },
+/** A set of reasons is the sum of their bits, so that a tick without news costs no allocation. */
+const BIT = {
+  /** From the start of a write until it is durable. */
+  write: 1 << 0,
   /** A write during which the library does nothing else. */
-  'blocking-write': { waiver: 'during-write', lasts: isBlockedByWrite },
+  'blocking-write': 1 << 1,
+  /** Writes that have kept the disk busy for half an election timeout. */
+  'stalled-disk': 1 << 2,
+  /** The disk is slow, full or damaged, or the host is about to fail a write. */
+  'bad-disk': 1 << 3,
   /** From `disk fails all writes` until the disk works again. */
-  'failing-disk': { waiver: 'storage-error', lasts: (_, { disk }) => disk.failingSince >= 0 },
-  /** From an injected error until the node restarts. A library may act on the error at any later time. */
-  'earlier-error': { waiver: 'storage-error', lasts: (_, server) => server.hasStorageError },
-  /** From an injected error until the node leaves the last term of which the error can have lost a write. */
-  'error-in-term': {
-    waiver: 'storage-error',
-    lasts: (_, { core, hasStorageError, holdUps: { error } }) =>
-      hasStorageError && core !== null && error !== undefined && core.currentTerm <= error.to,
-  },
-  /** While the test slows the state machine. A snapshot may wait for it, even if no entry does. */
-  'slow-applier': { waiver: 'slow-apply', lasts: (_, { applier }) => applier.isSlow },
-  /** A slow state machine, in a library that does nothing else while it waits. */
-  'blocking-applier': {
-    waiver: 'slow-apply',
-    lasts: (world, { applier }) => applier.isSlow && blocksOnWrites(world),
-  },
-  /** A slow state machine that is behind the log. A blocked leader may not have resumed, although the test holds back no entry. */
-  'unapplied-entries': {
-    waiver: 'slow-apply',
-    lasts: (_, { core, applier, hasOpaqueDisk }) =>
-      applier.isSlow && core !== null && (hasOpaqueDisk || core.lastApplied < core.log.lastIndex),
-  },
-  /** While the test holds back an entry from the state machine. This is the narrowest, so deadlines use it. */
-  'withheld-entries': { waiver: 'slow-apply', lasts: hasWithheldEntries },
-  /** While a goroutine is paused. */
-  pause: { waiver: 'paused-goroutine', lasts: (_, { goroutines }) => goroutines.waiting > 0 },
-  /** For an election timeout after a pause, in which the goroutine may act on what it saw before. */
-  'recent-pause': {
-    waiver: 'paused-goroutine',
-    lasts: (_, { holdUps: { pausedAt = -Infinity }, ownTicks, options }) =>
-      ownTicks - pausedAt <= options.electionTimeoutTicksMax,
-  },
+  'failing-disk': 1 << 4,
+  /** From an injected error until the library has received it, and has finished the work that it had begun. */
+  'storage-error': 1 << 5,
+  /** From an injected error until the node leaves the last term whose vote the error can have lost. */
+  'error-in-term': 1 << 6,
+  /** The test slows the state machine. A snapshot may wait for that, even if no entry does. */
+  'slow-applier': 1 << 7,
+  /** Entries wait for a slow state machine. Only then is the node known to wait, so deadlines use this reason. */
+  'withheld-entries': 1 << 8,
+  /** A goroutine is paused. */
+  pause: 1 << 9,
+  /** The whole node is paused, or its clock has another rate. */
+  clock: 1 << 10,
   /** From the call of a clean shutdown until the node stops. */
-  shutdown: { waiver: 'shutdown', lasts: (_, { shutdown }) => shutdown !== null },
-} as const satisfies Record<string, HoldUp>;
+  shutdown: 1 << 11,
+  /** A heartbeat and its response may take an election timeout. */
+  'slow-messages': 1 << 12,
+};
 
-type Reason = keyof typeof HOLD_UPS;
+type Reason = keyof typeof BIT;
 
-/** The node reads no message and no tick, and its status may be out of date. */
-export const BLOCKED = ['blocking-write', 'blocking-applier'] as const;
+/** The name and the `when` of the exemption under which a rule waives for a reason. */
+const WAIVED_AS = {
+  write: ['during-write', 'a write of the node is pending'],
+  'blocking-write': ['during-write', 'the node is blocked by a write'],
+  'stalled-disk': ['stalled-disk', 'the node’s disk has stalled'],
+  'storage-error': ['storage-error', 'the test has injected a storage error on the node'],
+  'withheld-entries': ['slow-apply', 'entries wait for a state machine that the test slows'],
+  pause: ['paused-goroutine', 'a goroutine of the node is paused'],
+  shutdown: ['shutdown', 'the node is shutting down'],
+} as const;
 
-/** Work that the node has begun may be unfinished, in any design. */
-export const UNFINISHED = ['pause', 'write', 'slow-applier'] as const;
+type Waivable = keyof typeof WAIVED_AS;
+type WaiverOf<Accepted extends Waivable> = (typeof WAIVED_AS)[Accepted][0];
+export type WaitWaiver = WaiverOf<(typeof WAITING)[number]>;
 
 /** The node is known to wait, so its deadlines do not run. */
 export const WAITING = ['pause', 'write', 'withheld-entries'] as const;
+/** Work that the node has begun may be unfinished, in any design. */
+export const UNFINISHED = ['pause', 'write', 'slow-applier'] as const;
+const FAULTS = ['bad-disk', 'failing-disk', 'slow-applier', 'pause', 'clock', 'shutdown'] as const;
 
-/** The exemptions of a rule that accepts `WAITING`. */
-export type WaitWaiver = (typeof HOLD_UPS)[(typeof WAITING)[number]]['waiver'];
+/** The reasons that hold up a node now. */
+function reasonsOf(world: WorldView, server: Server): number {
+  const { disk, errorTerms, core } = server;
+  let reasons = server.holdUps.reasons & BIT['slow-messages'];
+  if (disk.pending.length > 0) {
+    reasons |= BIT.write | (blocksOnWrites(world) ? BIT['blocking-write'] : 0);
+    const ticks = server.ownTicks - diskIdleAt(server);
+    if (2 * ticks >= server.options.electionTimeoutTicksMin) reasons |= BIT['stalled-disk'];
+  }
+  if (disk.latency !== null || disk.fullSince >= 0 || disk.failsNextSync || disk.isSpoilt)
+    reasons |= BIT['bad-disk'];
+  if (disk.failingSince >= 0) reasons |= BIT['failing-disk'];
+  if (server.hasStorageError && errorTerms !== null && core !== null) {
+    if (errorTerms.to === Infinity || awaitsError(world, server)) reasons |= BIT['storage-error'];
+    if (core.currentTerm <= errorTerms.to) reasons |= BIT['error-in-term'];
+  }
+  if (server.applier.isSlow) reasons |= BIT['slow-applier'];
+  if (hasWithheldEntries(world, server)) reasons |= BIT['withheld-entries'];
+  if (server.goroutines.waiting > 0) reasons |= BIT.pause;
+  if (server.pausedSince >= 0 || server.clock.ratePercent !== 100) reasons |= BIT.clock;
+  return server.shutdown === null ? reasons : reasons | BIT.shutdown;
+}
+
+/** Declares the exemptions of a rule that accepts some reasons. */
+export function heldUp<Accepted extends Waivable>(accepted: readonly Accepted[], still: string) {
+  const all = accepted.map((one) => [WAIVED_AS[one][0], { when: WAIVED_AS[one][1], still }]);
+  return Object.fromEntries(all) as Record<WaiverOf<Accepted>, Exemption>;
+}
 
 /** The exemption for the first of the `accepted` reasons that holds up a node now. Undefined if none does. */
-export function holdUpOf<Accepted extends Reason>(
+export function holdUpOf<Accepted extends Waivable>(
   world: WorldView,
   server: Server,
   accepted: readonly Accepted[],
-): (typeof HOLD_UPS)[Accepted]['waiver'] | undefined {
-  for (const reason of accepted)
-    if (HOLD_UPS[reason].lasts(world, server)) return HOLD_UPS[reason].waiver;
-  return undefined;
+): WaiverOf<Accepted> | undefined {
+  const reason = firstAmong(reasonsOf(world, server), accepted);
+  return reason && WAIVED_AS[reason][0];
 }
 
 export function isHeldUp(world: WorldView, server: Server, accepted: readonly Reason[]): boolean {
-  return holdUpOf(world, server, accepted) !== undefined;
+  return firstAmong(reasonsOf(world, server), accepted) !== undefined;
 }
 
-/** The reason `blocking-write`, without the look-up, for code that runs for every message. */
+/** The reason `blocking-write` alone, for code that runs for every message. */
 export function isBlockedByWrite(world: WorldView, { disk }: Server): boolean {
   return disk.pending.length > 0 && blocksOnWrites(world);
 }
 
-/** A storage error is injected, or reaches the library. */
-export function beginError(server: Server): void {
-  const { term } = server.disk.pending.at(-1) ?? server.disk;
-  server.holdUps = { ...server.holdUps, error: { from: term, to: Infinity } };
+/** Whether a node reads no message and no tick, so that its status may be out of date. */
+export function isBlocked(world: WorldView, server: Server): boolean {
+  return blocksOnWrites(world) && isHeldUp(world, server, ['write', 'slow-applier']);
 }
 
-/** Ends each storage error that its library has received and has had the chance to handle. */
-export function endErrors(world: WorldView): void {
-  for (const server of world.nodes) {
-    if (!server.hasStorageError) continue;
-    const { core, disk, holdUps } = server;
-    if (core === null || holdUps.error?.to !== Infinity) continue;
-    const { from } = holdUps.error;
-    // Not every adapter reports `raised`. A newer term on the disk shows that the next write is over.
-    const isDue = disk.errors.told.includes('write') && disk.term <= from;
-    if (isDue || isHeldUp(world, server, UNFINISHED)) continue;
-    server.holdUps = { ...holdUps, error: { from, to: Math.max(core.currentTerm, disk.term) } };
+/** Whether the record has a reason since an own tick. By default, a node gets an election timeout to act on what it met. */
+export function wasHeldUp(
+  server: Server,
+  accepted: readonly Reason[],
+  since = server.ownTicks - server.options.electionTimeoutTicksMax,
+): boolean {
+  for (let period: HoldUpPeriod | null = server.holdUps; period; period = period.earlier) {
+    if (firstAmong(period.reasons, accepted) !== undefined) return true;
+    if (period.after < since) break;
   }
+  return false;
+}
+
+/** The own tick since which a node has had so many whole ticks without these reasons. */
+export function freeTicksAgo(server: Server, accepted: readonly Reason[], ticks: number): number {
+  let [start, end] = [server.ownTicks - ticks, server.ownTicks];
+  for (let period = server.holdUps; period.earlier && end > start; period = period.earlier) {
+    if (firstAmong(period.reasons, accepted)) start -= end - period.after;
+    else if (firstAmong(period.earlier.reasons, accepted) && period.from > start)
+      start -= period.from - period.after;
+    end = period.after;
+  }
+  return start;
+}
+
+/** The last own tick at whose end a node's disk was idle. */
+export function diskIdleAt({ holdUps, holdUpsUntil }: Server): number {
+  let end = holdUpsUntil;
+  for (let one = holdUps; one.earlier && one.reasons & BIT.write; one = one.earlier)
+    end = one.after;
+  return end;
+}
+
+/** Whether a node has run since a tick of the world and no fault holds it up, or it was never started. */
+export function isFaultless(world: WorldView, server: Server, since: number): boolean {
+  if (server.core === null) return server.condition === 'absent';
+  if (server.since > since || server.clock.stoppedUntil > since) return false;
+  return !isHeldUp(world, server, FAULTS) && !wasHeldUp(server, ['storage-error']);
+}
+
+/** Brings the record of each node up to the end of a tick. */
+export function recordHoldUps(world: World): void {
+  const trip = 2 * world.network.latencyMax;
+  for (const server of world.nodes) {
+    if (server.hasStorageError) maybeEndError(world, server);
+    const isSlow = server.options.heartbeatTicks + trip >= server.options.electionTimeoutTicksMin;
+    const own = reasonsOf(world, server) & ~BIT['slow-messages'];
+    record(server, isSlow ? own | BIT['slow-messages'] : own);
+  }
+}
+
+/** A goroutine pauses or resumes, perhaps both within one tick. */
+export function recordPause(server: Server): void {
+  record(server, server.holdUps.reasons | BIT.pause);
+}
+
+/** A storage error is injected, or reaches the library. */
+export function recordError(server: Server): void {
+  const { term, lastIndex } = server.disk.pending.at(-1) ?? server.disk;
+  server.errorTerms = { from: term, to: Infinity, lastIndex };
+  if (server.core?.isMirror) record(server, server.holdUps.reasons | BIT['storage-error']);
+}
+
+function record(server: Server, reasons: number): void {
+  const { holdUps: earlier, holdUpsUntil: after, ownTicks: from } = server;
+  if (reasons !== earlier.reasons) server.holdUps = { reasons, after, from, earlier };
+  server.holdUpsUntil = from;
+}
+
+function firstAmong<Accepted extends Reason>(reasons: number, accepted: readonly Accepted[]) {
+  return reasons === 0 ? undefined : accepted.find((reason) => reasons & BIT[reason]);
+}
+
+function maybeEndError(world: WorldView, server: Server): void {
+  const { core, disk, errorTerms: error } = server;
+  if (core === null || error?.to !== Infinity || isHeldUp(world, server, UNFINISHED)) return;
+  // Not every adapter reports `raised`. A newer term or entry on the disk shows that the next write is over.
+  const hasWritten = disk.term > error.from || disk.lastIndex > error.lastIndex;
+  if (hasWritten || !disk.errors.told.includes('write'))
+    server.errorTerms = { ...error, to: Math.max(core.currentTerm, disk.term) };
+}
+
+/** Whether an adapter still holds an error. Without `start-errors`, only `maybeEndError` knows that of a write. */
+function awaitsError({ raft }: WorldView, { disk }: Server): boolean {
+  return disk.errors.told.some((one) => one !== 'write' || raft.about.can.has('start-errors'));
 }
 
 /** A library that blocks or shuts down may wait for its state machine before it shows that the entry is committed. */

@@ -157,7 +157,9 @@ export class Network {
 
   /** The most ticks that a packet takes on any link, unless it is reordered or held. */
   get latencyMax(): number {
-    return Math.max(...this.latencies.map(({ max }) => max));
+    let most = 0;
+    for (const { max } of this.latencies) if (max > most) most = max;
+    return most;
   }
 
   /** Whether every message that is sent now arrives once, within `latencyMax`. */

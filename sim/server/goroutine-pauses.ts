@@ -39,7 +39,6 @@ export function notePaused(world: World, server: Server, goroutine: PausedGorout
   const caught = new Map(goroutines.caught);
   if (waits) caught.set(place, (caught.get(place) ?? 0) + 1);
   server.goroutines = { ...goroutines, caught, waiting: goroutines.waiting + (waits ? 1 : -1) };
-  server.holdUps = { ...server.holdUps, pausedAt: server.ownTicks };
   world.lastFaultAt = world.now;
   world.checks.faultNoted(id, { kind: 'goroutine-pause' });
   const text = `${waits ? 'pauses' : 'resumes'} a goroutine at ${where}`;

@@ -19,7 +19,7 @@ import { errorsAtStart } from './failing-disk.ts';
 import { afterBoot } from './injected-errors.ts';
 import { countEvent } from './node-events.ts';
 import { reportDiscarded } from './send-reports.ts';
-import type { Server } from './server.ts';
+import { NEVER_HELD_UP, type Server } from './server.ts';
 import { StateMachine } from './state-machine.ts';
 
 /** Starts a node from its disk, unless the disk is not to be trusted. */
@@ -261,7 +261,8 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   server.lostBodies = [];
   server.crashesBeforeSync = false;
   server.hasStorageError = false;
-  server.holdUps = {};
+  server.holdUps = NEVER_HELD_UP;
+  server.errorTerms = null;
   server.shutdown = null;
   server.operations = [];
   server.operationCount = 0;

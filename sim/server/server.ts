@@ -133,13 +133,16 @@ export interface Shutdown {
   readonly open?: number;
 }
 
-/** The hold-ups that outlast their cause (`sim/checks/hold-ups.ts`). */
-interface PastHoldUps {
-  /** The node's own tick in which one of its goroutines last paused or resumed. */
-  readonly pausedAt?: number;
-  /** The node's terms when its last storage error began and ended. `to` is infinite until then. */
-  readonly error?: { readonly from: Term; readonly to: Term };
+/** A time in which the same reasons held up a node (`sim/checks/hold-ups.ts`). Never changed, so copies share it. */
+export interface HoldUpPeriod {
+  readonly reasons: number;
+  /** The node's own clock at the end of the earlier period, and in the first tick of this one. */
+  readonly after: number;
+  readonly from: number;
+  readonly earlier: HoldUpPeriod | null;
 }
+
+export const NEVER_HELD_UP: HoldUpPeriod = { reasons: 0, after: 0, from: 0, earlier: null };
 
 const NO_SETTINGS: SettingValues = new Map();
 const NONE_OPEN: readonly OpenOperation[] = [];
@@ -178,12 +181,16 @@ export class Server {
   adapterSign: string | undefined = undefined;
   /** Crash when the next write would become durable. */
   crashesBeforeSync = false;
-  /** Whether its library was told of a storage error since it started. It may meet that at any time. */
+  /** Whether its library was told of a storage error since it started. */
   hasStorageError = false;
   /** @internal Replaced, never changed. */
   shutdown: Shutdown | null = null;
-  /** @internal Since the node started. Replaced, never changed. */
-  holdUps: PastHoldUps = {};
+  /** @internal The hold-ups since the node started, newest first. */
+  holdUps = NEVER_HELD_UP;
+  /** @internal The node's own tick up to which `holdUps` is recorded. */
+  holdUpsUntil = 0;
+  /** @internal The node's terms when its last storage error began and ended (infinite until then), and its log's end at first. */
+  errorTerms: Readonly<{ from: Term; to: Term; lastIndex: LogIndex }> | null = null;
   /** What it starts with of the library's own settings. */
   ownSettings: SettingValues = NO_SETTINGS;
   /** @internal */

@@ -38,7 +38,7 @@ import {
   noteLogChange,
 } from './replication/logs.ts';
 import { noteRestart, noteSentVote, noteStored } from './elections/votes.ts';
-import { BLOCKED, isHeldUp } from '../hold-ups.ts';
+import { isBlocked } from '../hold-ups.ts';
 
 /** The ledger of a run, as a listener. */
 export class SafetyChecker extends Ledger implements Listener {
@@ -82,7 +82,7 @@ export class SafetyChecker extends Ledger implements Listener {
     if (fault.kind !== 'campaign') return;
     const server = this.world.nodes[endpoint];
     this.orders.note(endpoint, { orderedInTerm: server.core?.currentTerm ?? -1 });
-    if (fault.force && isHeldUp(this.world, server, BLOCKED))
+    if (fault.force && isBlocked(this.world, server))
       this.orders.note(endpoint, { mayForceLate: true });
   }
 

@@ -1,4 +1,4 @@
-import { isHeldUp } from '../hold-ups.ts';
+import { isHeldUp, wasHeldUp } from '../hold-ups.ts';
 import { rule } from '../rule.ts';
 
 export const candidateStays = rule({
@@ -28,8 +28,7 @@ export const candidateStays = rule({
       const { id, name } = server;
       if (isHeldUp(check.world, server, ['blocking-write'])) return check.waive('during-write');
       if (check.ledger.orders.openTo(id).length > 0) return check.waive('hurried');
-      if (isHeldUp(check.world, server, ['pause', 'recent-pause']))
-        return check.waive('paused-goroutine');
+      if (wasHeldUp(server, ['pause'])) return check.waive('paused-goroutine');
       check.fail(id, {
         about: { term },
         message: `${name} accepts a request of the leader of term ${term}, but stays a candidate`,

@@ -4,7 +4,7 @@ import { isSoleVoter, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { Patience } from '../facts/elections/election-timer.ts';
 import { type Check, rule } from '../rule.ts';
-import { holdUpOf } from '../hold-ups.ts';
+import { wasHeldUp } from '../hold-ups.ts';
 
 const HURRIES = {
   hurried: {
@@ -120,5 +120,5 @@ function hurryOf(
   if (!isEarly(server, since, patience.timeout)) return 'hurried';
   const orders = ledger.orders.openTo(server.id, world.before.term);
   if (orders.length > 0 || patience.suspectedAt >= since) return 'ordered';
-  return holdUpOf(world, server, ['pause', 'recent-pause']);
+  return wasHeldUp(server, ['pause']) ? 'paused-goroutine' : undefined;
 }

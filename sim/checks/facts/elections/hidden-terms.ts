@@ -3,7 +3,7 @@
 
 import type { NodeId, Term } from '../../../../core/index.ts';
 import type { Server } from '../../../server/server.ts';
-import { isHeldUp } from '../../hold-ups.ts';
+import { isBlocked, isHeldUp } from '../../hold-ups.ts';
 import type { Breach, Check } from '../../rule.ts';
 import type { Exemption } from '../../waivers.ts';
 import type { SafetyChecker } from '../checker.ts';
@@ -36,9 +36,8 @@ export function writtenTerm({ world }: Check, { core, disk }: Server): Term {
 /** Judges the nodes whose writes have ended, before the next message can bring them a newer term. */
 export function judgeDeferred(checker: SafetyChecker): void {
   const { world, rules, deferred } = checker;
-  checker.deferred = deferred.filter(({ id }) =>
-    isHeldUp(world, world.nodes[id], ['write', 'blocking-applier']),
-  );
+  const waits = (one: Server): boolean => isHeldUp(world, one, ['write']) || isBlocked(world, one);
+  checker.deferred = deferred.filter(({ id }) => waits(world.nodes[id]));
   for (const one of deferred) {
     if (checker.deferred.includes(one) || world.nodes[one.id].core?.currentTerm !== one.term)
       continue;

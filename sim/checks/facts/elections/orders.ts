@@ -2,7 +2,7 @@
 
 import type { NodeId, Term, VoteRequest } from '../../../../core/index.ts';
 import type { WorldView } from '../../../listener.ts';
-import { BLOCKED, isHeldUp } from '../../hold-ups.ts';
+import { isBlocked } from '../../hold-ups.ts';
 
 export interface Ordered {
   /** Its term when the test last told it to campaign; -1 if it never did. */
@@ -42,7 +42,7 @@ export class Orders {
     { to, by, skipsPreVote, term }: Pick<OpenOrder, 'to' | 'by' | 'skipsPreVote' | 'term'>,
   ): void {
     const server = world.nodes[to];
-    const isQueued = isHeldUp(world, server, BLOCKED);
+    const isQueued = isBlocked(world, server);
     this.open = [
       ...this.open,
       { to, by, skipsPreVote, term, isQueued, hasCampaigned: false, at: server.ownTicks },
@@ -77,7 +77,7 @@ export class Orders {
   tickEnded(world: WorldView): void {
     if (this.open.length === 0) return;
     const { nodes } = world;
-    const waits = ({ to }: OpenOrder): boolean => isHeldUp(world, nodes[to], BLOCKED);
+    const waits = ({ to }: OpenOrder): boolean => isBlocked(world, nodes[to]);
     if (this.open.some(waits))
       this.open = this.open.map((one) =>
         waits(one) ? { ...one, at: nodes[one.to].ownTicks } : one,

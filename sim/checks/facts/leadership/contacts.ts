@@ -25,7 +25,7 @@ import {
   voidAnswer,
 } from './contact-record.ts';
 import { hearingOf } from './request-was-read.ts';
-import { isBlockedByWrite, isHeldUp } from '../../hold-ups.ts';
+import { isBlockedByWrite, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
 
 /** How a node came to a new term. */
 export interface NewTerm {
@@ -421,7 +421,7 @@ export function reasonToMakeWay(
   if (!mayVote(configuration, server.id)) return 'removed';
   if ([...out.messages, ...out.messagesAfterWrite].some(({ kind }) => kind === 'timeout-now'))
     return 'transfer';
-  if (isHeldUp(world, server, ['earlier-error'])) return 'storage-error';
+  if (wasHeldUp(server, ['storage-error'])) return 'storage-error';
   const givesOtherReason = [...out.events].some(
     (event) => event.kind === 'stepped-down' && !['stalled-disk', 'unknown'].includes(event.reason),
   );

@@ -12,7 +12,7 @@ import type { RuleBook } from '../../rule-book.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 
 /** What keeps the leader of a library that blocks from reading its peers' answers. */
-const READS_NO_ANSWERS = ['write', 'unapplied-entries'] as const;
+const READS_NO_ANSWERS = ['write', 'withheld-entries'] as const;
 
 /** A period in which one leader checks its quorum with an unchanged election timeout. */
 export interface Leadership {
