@@ -4,8 +4,10 @@
 import type { Term } from '../../../core/index.ts';
 import { endpointNames } from '../../common/endpoint.ts';
 import { mayVote, quorumOf } from '../../common/majority.ts';
-import type { Leadership } from '../facts/leadership/leaderships.ts';
 import { rule } from '../rule.ts';
+import { READS_NO_ANSWERS } from '../facts/leadership/leaderships.ts';
+import { blocksOnWrites } from '../design.ts';
+import { freeTicksAgo } from '../hold-ups.ts';
 
 const CODE = 'leads-without-quorum';
 
@@ -57,7 +59,8 @@ export const leadsWithoutQuorum = rule({
       const bound = world.raft.about.waivers?.find((one) => one.rule === CODE)?.timeouts;
       const span = (bound ?? 2) * timeout;
       if (hasTime(ownTicks - span)) return check.waive('by-adapter');
-      if (hasTime(beforeWaits(leadership, ownTicks - span))) return check.waive('during-write');
+      if (blocksOnWrites(world) && hasTime(freeTicksAgo(server, READS_NO_ANSWERS, span)))
+        return check.waive('during-write');
       const isRecent = leaderships.heardBy(id, ownTicks - span);
       leaderships.restart(id);
       const others = [...world.nodes.keys()].filter((other) => other !== id && isRecent(other));
@@ -84,11 +87,3 @@ export const leadsWithoutQuorum = rule({
     },
   },
 });
-
-/** Moves a tick back by the time for which the leader has been blocked since. */
-function beforeWaits({ waits }: Leadership, tick: number): number {
-  return waits.reduceRight(
-    (start, { from, to }) => (to > start ? start - (to - from) : start),
-    tick,
-  );
-}

@@ -12,7 +12,7 @@ import type { RuleBook } from '../../rule-book.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 
 /** What keeps the leader of a library that blocks from reading its peers' answers. */
-const READS_NO_ANSWERS = ['write', 'withheld-entries'] as const;
+export const READS_NO_ANSWERS = ['write', 'withheld-entries'] as const;
 
 /** A period in which one leader checks its quorum with an unchanged election timeout. */
 export interface Leadership {
@@ -24,8 +24,6 @@ export interface Leadership {
   /** Its own clock at its last new configuration, and at the last transfer that may have reset its check. */
   readonly configuredAt: number;
   readonly transferAt: number;
-  /** When it was blocked since it last had a quorum, oldest first. */
-  readonly waits: readonly { readonly from: number; readonly to: number }[];
   /** Its own clock when it may first have been without a quorum for too long. */
   readonly dueAt: number;
 }
@@ -168,21 +166,10 @@ export class Leaderships {
   private noteDisk(server: Server): void {
     const { id, ownTicks, disk } = server;
     const seen = (this.seen[id] ??= { leads: 0, hasIdleDisk: 0, isBlocked: -1 });
-    const { leads: from } = seen;
-    const wasBlocked = seen.isBlocked === from;
     seen.leads = ownTicks;
     if (disk.pending.length === 0) seen.hasIdleDisk = ownTicks;
     else if (this.isOutdated(server)) this.outdatedAt[id] = ownTicks;
     if (this.blocks && isHeldUp(this.world, server, READS_NO_ANSWERS)) seen.isBlocked = ownTicks;
-    else if (!wasBlocked) return;
-    const known = this.leaderships[id];
-    if (known === undefined) return;
-    const last = known.waits.at(-1);
-    const waits =
-      last?.to === from
-        ? [...known.waits.slice(0, -1), { from: last.from, to: ownTicks }]
-        : [...known.waits, { from, to: ownTicks }];
-    this.leaderships[id] = { ...known, waits };
   }
 
   private look(server: Server, { configuration, currentTerm: term, options }: NodeView): void {
@@ -197,7 +184,6 @@ export class Leaderships {
         since: now,
         configuredAt: now,
         transferAt: now,
-        waits: [],
         dueAt: now + 2 * timeout,
       };
     } else if (known.configuration !== configuration) {
@@ -210,8 +196,7 @@ export class Leaderships {
     } else if (now < known.dueAt) return;
     else if (quorumOf(this.world.raft.about)(configuration, this.heardBy(id, now - timeout))) {
       // A quorum that answered within one timeout is good for another.
-      const waits = known.waits.filter(({ to }) => to > now - timeout);
-      this.leaderships[id] = { ...known, waits, dueAt: now + timeout };
+      this.leaderships[id] = { ...known, dueAt: now + timeout };
     } else this.rules.quorumSilent(server, known, this);
   }
 
