@@ -15,7 +15,7 @@ import {
   useError,
 } from '../facts/leadership/step-downs.ts';
 import { rule } from '../rule.ts';
-import { isHeldUp } from '../hold-ups.ts';
+import { heldUp, isHeldUp } from '../hold-ups.ts';
 
 export const stepsDownEarly = rule({
   property: 'orderly-removal',
@@ -29,10 +29,7 @@ export const stepsDownEarly = rule({
       when: 'a blocking write hides the commit of the removal',
       still: 'a quorum has stored and acknowledged it, with an entry of the leader’s term',
     },
-    shutdown: {
-      when: 'the leader is shutting down',
-      still: 'the shutdown of another node is no reason',
-    },
+    ...heldUp(['shutdown'], 'the shutdown of another node is no reason'),
     'not-promised': {
       when: 'a quorum check may be short, without `steady-quorum-checks` or after a new configuration',
       still: 'no quorum has answered a library for half an election timeout',
@@ -81,7 +78,7 @@ export const stepsDownEarly = rule({
     },
     leadershipEnded(check, server, node, leaderships) {
       const { world, state } = check;
-      const { id, name, disk, configurations } = server;
+      const { id, name, configurations } = server;
       const term = node.currentTerm;
       const newest = configurations.at(-1);
       if (newest === undefined || newest.configuration.voters.includes(id)) return;
@@ -94,13 +91,14 @@ export const stepsDownEarly = rule({
       const reason = reasonOf(world, node);
       const quorum = quorumCheckOf(world, server, node, { reason, hadQuorum: state.hadQuorum });
       if (quorum === 'lost') return;
-      const isWriting = world.out.write.needed || disk.pending.length > 0;
+      const isWriting = world.out.write.needed || isHeldUp(world, server, ['write']);
       const blocked = isWriting ? blockedCommit(world, node, newest, node.log.lastIndex) : 0;
       if (blocked > 0 && isRemovedAt(blocked)) return check.waive('hidden-commit');
       if (isHeldUp(world, server, ['shutdown'])) return check.waive('shutdown');
       const watchesDisk = node.options.checkQuorum && world.raft.about.can.has('stalled-disks');
       const mayBeDisk = reason === 'stalled-disk' || (reason === 'unknown' && watchesDisk);
-      if (mayBeDisk && leaderships.hasStalledDisk(server)) return check.waive('stalled-disk');
+      if (mayBeDisk && isHeldUp(world, server, ['stalled-disk']))
+        return check.waive('stalled-disk');
       if (quorum !== undefined) return check.waive(quorum);
       const isOutdated = check.ledger.causes.ofLeader(id, term).length > 0;
       if (isOutdated && leaderships.isOutdated(server)) return check.waive('later-term');

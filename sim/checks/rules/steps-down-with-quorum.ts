@@ -11,6 +11,7 @@ import {
   useError,
 } from '../facts/leadership/step-downs.ts';
 import { rule } from '../rule.ts';
+import { isHeldUp } from '../hold-ups.ts';
 
 export const stepsDownWithQuorum = rule({
   property: 'no-disruption',
@@ -71,7 +72,7 @@ export const stepsDownWithQuorum = rule({
       if (isOutdated && leaderships.isOutdated(server)) return check.waive('later-term');
       if (isNew && !hasLastingQuorum(world, node, hasAnswered))
         return check.waive('new-configuration');
-      if (reason !== undefined && leaderships.hasStalledDisk(server))
+      if (reason !== undefined && isHeldUp(world, server, ['stalled-disk']))
         return check.waive('stalled-disk');
       const hasConfirmed = leaderships.confirmedBy(id, ownTicks - span);
       if (!hasMajority(node.configuration, (voter) => hasAnswered(voter) && hasConfirmed(voter)))

@@ -9,7 +9,7 @@ import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import { blocksOnWrites } from '../../design.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { isHeldUp } from '../../hold-ups.ts';
+import { diskIdleAt, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
 
 /** What keeps the leader of a library that blocks from reading its peers' answers. */
 export const READS_NO_ANSWERS = ['write', 'withheld-entries'] as const;
@@ -19,20 +19,13 @@ export interface Leadership {
   readonly term: Term;
   readonly configuration: Configuration;
   readonly timeout: number;
-  /** Its own clock when this began. */
+  /** The leader's own clock when this period began. */
   readonly since: number;
-  /** Its own clock at its last new configuration, and at the last transfer that may have reset its check. */
+  /** The leader's own clock at its last new configuration, and at the last transfer that may have reset its check. */
   readonly configuredAt: number;
   readonly transferAt: number;
-  /** Its own clock when it may first have been without a quorum for too long. */
+  /** The leader's own clock when it may first have been without a quorum for too long. */
   readonly dueAt: number;
-}
-
-/** A leader's own clock at the end of the last tick in which something was so. */
-interface Seen {
-  leads: number;
-  hasIdleDisk: number;
-  isBlocked: number;
 }
 
 export class Leaderships {
@@ -41,7 +34,7 @@ export class Leaderships {
   private leaderships: (Leadership | undefined)[] = [];
   /** By leader and node: the leader's own clock when that node last answered it. */
   private answeredAt: number[][] = [];
-  /** The same, only for requests of its present leadership. Only for libraries. */
+  /** `answeredAt`, only for requests of the present leadership. Only for libraries. */
   private confirmedAt: number[][] = [];
   /** By leader: the last request of any node before it took office. */
   private lastEarlier: (MessageId | undefined)[] = [];
@@ -53,7 +46,6 @@ export class Leaderships {
   private takenAt: number[][] = [];
   /** By leader: its own clock when it last got a response of a later term, or waited to read that. */
   private outdatedAt: number[] = [];
-  private seen: (Seen | undefined)[] = [];
   private readonly blocks: boolean;
   private readonly isLibrary: boolean;
 
@@ -64,7 +56,7 @@ export class Leaderships {
     this.isLibrary = world.raft.library !== undefined;
   }
 
-  /** Undefined unless the node leads with check-quorum. */
+  /** A node's present period. Undefined unless the node leads with check-quorum. */
   of(id: NodeId): Leadership | undefined {
     return this.leaderships[id];
   }
@@ -74,7 +66,7 @@ export class Leaderships {
     this.leaderships[id] = undefined;
   }
 
-  /** Says of a node whether it is the leader, or has answered it after a tick of the leader's clock. */
+  /** Returns a test of whether a node is the leader, or has answered the leader after a tick of the leader's clock. */
   heardBy(leader: NodeId, after: number): (id: NodeId) => boolean {
     const answeredAt = this.answeredAt.at(leader) ?? [];
     return (id) => id === leader || answeredAt[id] > after;
@@ -89,27 +81,20 @@ export class Leaderships {
 
   /** `confirmedBy`, without the answers that a leader which was blocked until now may not have read. */
   readBy(leader: NodeId, after: number): (id: NodeId) => boolean {
-    const seen = this.seen[leader];
-    if (seen === undefined || seen.isBlocked < seen.leads) return this.confirmedBy(leader, after);
+    if (!this.blocks || !wasHeldUp(this.world.nodes[leader], READS_NO_ANSWERS, Infinity))
+      return this.confirmedBy(leader, after);
     const takenAt = this.takenAt.at(leader) ?? [];
     return (id) => id === leader || takenAt[id] > after;
   }
 
-  /** Whether a leader has been writing for half an election timeout. */
-  hasStalledDisk({ id, disk, ownTicks, options }: Server): boolean {
-    const ticks = ownTicks - (this.seen[id]?.hasIdleDisk ?? 0);
-    return disk.pending.length > 0 && 2 * ticks >= options.electionTimeoutTicksMin;
-  }
-
   /** Whether a leader has learnt of a later term within an election timeout. */
   isOutdated({ id, ownTicks, options }: Server): boolean {
-    return ownTicks - this.outdatedAt[id] <= options.electionTimeoutTicksMin;
+    return ownTicks - (this.outdatedAt.at(id) ?? -Infinity) <= options.electionTimeoutTicksMin;
   }
 
   /** Whether a library's leader got an answer to a request of an earlier term since its disk was last idle. */
-  hasLateAnswer({ id, ownTicks }: Server): boolean {
-    const idleAt = this.seen[id]?.hasIdleDisk ?? ownTicks;
-    return this.answeredLateAt[id] >= Math.min(idleAt, ownTicks);
+  hasLateAnswer(server: Server): boolean {
+    return this.answeredLateAt[server.id] >= diskIdleAt(server);
   }
 
   delivered(packet: Packet): void {
@@ -157,19 +142,11 @@ export class Leaderships {
     for (const server of this.world.nodes) {
       const { core, id } = server;
       const leads = core?.role.kind === 'leader';
-      if (leads) this.noteDisk(server);
+      if (leads && this.isOutdated(server) && isHeldUp(this.world, server, ['write']))
+        this.outdatedAt[id] = server.ownTicks;
       if (leads && core.options.checkQuorum && server.isLive) this.look(server, core);
       else this.leaderships[id] = undefined;
     }
-  }
-
-  private noteDisk(server: Server): void {
-    const { id, ownTicks, disk } = server;
-    const seen = (this.seen[id] ??= { leads: 0, hasIdleDisk: 0, isBlocked: -1 });
-    seen.leads = ownTicks;
-    if (disk.pending.length === 0) seen.hasIdleDisk = ownTicks;
-    else if (this.isOutdated(server)) this.outdatedAt[id] = ownTicks;
-    if (this.blocks && isHeldUp(this.world, server, READS_NO_ANSWERS)) seen.isBlocked = ownTicks;
   }
 
   private look(server: Server, { configuration, currentTerm: term, options }: NodeView): void {
@@ -210,7 +187,6 @@ export class Leaderships {
     copy.lastStale = this.lastStale.slice();
     copy.takenAt = this.takenAt.map((taken) => taken.slice());
     copy.outdatedAt = this.outdatedAt.slice();
-    copy.seen = this.seen.map((seen) => seen && { ...seen });
     return copy;
   }
 }
