@@ -58,6 +58,20 @@ it.each([true, false])(
   },
 );
 
+it.each([true, false])(
+  'an earlier storage error excuses no step-down (raised: %s)',
+  async (raises) => {
+    const lines = `${LED}; tick 10; disk 0 fails next write; client 1 sends a to 0; tick 200`;
+    const stepsDownAfter = (ticks: number): Edit[] => [
+      ...failsWrites(raises),
+      ['requests.ts', "node.become({ kind: 'follower' });", `node.quitsAt = node.now + ${ticks};`],
+      onInput("if (node.now === node.quitsAt) node.become({ kind: 'follower' });"),
+    ];
+    expect(await reported(lines, stepsDownAfter(5))).toEqual(['passed']);
+    expect(await reported(lines, stepsDownAfter(150))).toEqual(['steps-down-with-quorum']);
+  },
+);
+
 it('a leader may admit one command at a time, but not idle in between', async () => {
   const burst = Array.from({ length: 9 }, (_, at) => `client ${at + 1} sends v${at} to 0`);
   const lines = `${LED}; set client.timeout to 5000; ${burst.join('; ')}; tick 40`;

@@ -3,6 +3,7 @@
 import type { Endpoint } from '../../../common/endpoint.ts';
 import type { Fault } from '../../../common/fault.ts';
 import type { Server } from '../../../server/server.ts';
+import { heldUp, wasHeldUp } from '../../hold-ups.ts';
 
 /**
  * A follower's rejection of a request from an earlier term carries the follower's own term. So it
@@ -19,14 +20,8 @@ export const LATER_TERM = {
 };
 
 export const DISK_EXEMPTIONS = {
-  'stalled-disk': {
-    when: 'the leader’s disk has stalled',
-    still: 'it has been writing for half an election timeout',
-  },
-  'storage-error': {
-    when: 'the test injected a storage error on the leader, which the library may hit at any time',
-    still: 'it steps down at most once for each error',
-  },
+  ...heldUp(['stalled-disk'], 'it has been writing for half an election timeout'),
+  ...heldUp(['storage-error'], 'it steps down once for each error, within an election timeout'),
 };
 
 /** By node: the storage errors for which it has not stepped down yet. */
@@ -37,8 +32,8 @@ export function noteError(errors: Errors, endpoint: Endpoint, { kind }: Fault): 
 }
 
 /** Returns whether an error was left that explains a step-down. */
-export function useError(errors: Errors, { id, hasStorageError }: Server): boolean {
-  const left = hasStorageError ? (errors[id] ?? 0) : 0;
-  errors[id] = Math.max(0, left - 1);
+export function useError(errors: Errors, server: Server): boolean {
+  const left = wasHeldUp(server, ['storage-error']) ? (errors[server.id] ?? 0) : 0;
+  errors[server.id] = Math.max(0, left - 1);
   return left > 0;
 }
