@@ -4,7 +4,7 @@ import { designOf } from '../../../common/declared/design.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
-import { isBlockedByWrite } from '../../hold-ups.ts';
+import { isBlockedByWrite, wasHeldUp } from '../../hold-ups.ts';
 
 /**
  * `unread`: the request may wait behind a write, or on its connection behind one that was lost.
@@ -18,8 +18,8 @@ export function hearingOf(
 ): 'heard' | 'rejected' | 'unread' {
   if (isBlockedByWrite(world, server)) return 'unread';
   const { out, before, raft } = world;
-  if (node.log.lastIndex > before.lastIndex && out.install === null && !server.hasStorageError)
-    return 'heard';
+  const hasAppended = node.log.lastIndex > before.lastIndex && out.install === null;
+  if (hasAppended && !wasHeldUp(server, ['storage-error'])) return 'heard';
   let hasAnswered = false;
   for (const { items, count } of [out.messages, out.messagesAfterWrite]) {
     for (let at = 0; at < count; at++) {
