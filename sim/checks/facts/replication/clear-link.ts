@@ -5,6 +5,7 @@ import type { NodeId } from '../../../../core/index.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import { rpcTicksOf } from '../../design.ts';
+import { isFaultless, isHeldUp } from '../../hold-ups.ts';
 
 /** Ticks between two looks of a watch. Most requests and entries are done before the first. */
 export const INTERVAL = 4;
@@ -28,16 +29,14 @@ export function isClear(
   if (peer === undefined || peer.core?.currentTerm !== leader.core?.currentTerm) return false;
   if (peer.generation !== leader.generation) return false;
   const works = (server: Server): boolean =>
-    server.isHealthySince(since) && server.disk.pending.length === 0;
+    isFaultless(world, server, since) && !isHeldUp(world, server, ['write']);
   const hasLost = (from: NodeId, to: NodeId): boolean =>
     (network.lastLoss(from, to)?.tick ?? -1) >= since;
   if (!works(leader) || !works(peer) || hasLost(leader.id, id) || hasLost(id, leader.id))
     return false;
   const ends = [leader.id, id];
-  const moving = [...network.wheel.list(world.now), ...network.clogs.list()].map(
-    ({ travelling }) => travelling,
-  );
-  return ![...moving, ...network.held].some(
+  const moving = [...network.wheel.list(world.now), ...network.clogs.list()];
+  return ![...moving.map(({ travelling }) => travelling), ...network.held].some(
     ({ packet }) => packet.id <= sent && ends.includes(packet.from) && ends.includes(packet.to),
   );
 }
