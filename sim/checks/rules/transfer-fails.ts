@@ -11,6 +11,7 @@ import {
   obstaclesOf,
 } from '../facts/leadership/transfers.ts';
 import { type Check, rule } from '../rule.ts';
+import type { NodeView } from '../../common/node-view.ts';
 
 type Waiver =
   'open-change' | 'other-transfer' | 'appended' | 'slow-messages' | 'backlog' | 'other-candidate';
@@ -21,7 +22,7 @@ interface Transfer {
   readonly term: Term;
   readonly startedAt: number;
   readonly obstacles: Obstacles;
-  /** Another transfer may have ended or overtaken it. */
+  /** Whether another transfer may have ended or overtaken this one. */
   readonly isContested: boolean;
   /**
    * Set if the transfer is checked only from its TimeoutNow on: the end of the leader's log then. The
@@ -33,7 +34,7 @@ interface Transfer {
 }
 
 interface Transfers {
-  /** By old leader. */
+  /** By old leader: its transfer. */
   readonly open: (Transfer | undefined)[];
   /** The latest TimeoutNow that was the first in its term. */
   order: TimeoutNow | null;
@@ -88,18 +89,12 @@ export const transferFails = rule({
       if (event.kind === 'transfer-aborted') state.abortedAt = world.now;
       if (event.kind !== 'transfer-started' || core === null) return;
       const { target } = event;
-      const { currentTerm: term } = core;
+      const isContested = hasRival(world, state, core.currentTerm, target);
       // The TimeoutNow may have left in the same call.
       const isOrdered = state.open[id]?.target === target;
       const transfer =
         mayVote(core.configuration, target) && isUpToDate(world, core, target)
-          ? {
-              target,
-              term,
-              startedAt: world.now,
-              obstacles: obstaclesOf(world, core, false),
-              isContested: hasRival(world, state, term, target),
-            }
+          ? { ...transferNow(world, core, target, false), isContested }
           : undefined;
       if (!isOrdered || mustSucceed(transfer)) state.open[id] = transfer;
     },
@@ -115,16 +110,7 @@ export const transferFails = rule({
         return;
       const { lastIndex, lastTerm } = core.log;
       const isEarly = world.node(target).core?.log.termAt(lastIndex) !== lastTerm;
-      const obstacles = obstaclesOf(world, core, true);
-      state.open[from] = {
-        target,
-        term,
-        startedAt: world.now,
-        obstacles,
-        isContested: false,
-        lastIndex,
-        isEarly,
-      };
+      state.open[from] = { ...transferNow(world, core, target, true), term, lastIndex, isEarly };
     },
     tickEnded(check) {
       const { open } = check.state;
@@ -135,6 +121,11 @@ export const transferFails = rule({
     },
   },
 });
+
+function transferNow(world: World, leader: NodeView, target: NodeId, isOrdered: boolean): Transfer {
+  const obstacles = obstaclesOf(world, leader, isOrdered);
+  return { target, term: leader.currentTerm, startedAt: world.now, obstacles, isContested: false };
+}
 
 function contest({ open }: Transfers, leader: NodeId): void {
   open[leader] &&= { ...open[leader], isContested: true };

@@ -9,7 +9,7 @@ import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import { blocksOnWrites } from '../../design.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { diskIdleAt, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
+import { diskIdleAt, isFaultless, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
 
 /** What keeps the leader of a library that blocks from reading its peers' answers. */
 export const READS_NO_ANSWERS = ['write', 'withheld-entries'] as const;
@@ -197,6 +197,6 @@ export function isUndisturbedSince(world: World, tick: number): boolean {
     world.lastFaultAt <= tick &&
     world.chaos === null &&
     world.network.isReliable &&
-    world.nodes.every((server) => server.isHealthySince(tick))
+    world.nodes.every((server) => isFaultless(world, server, tick))
   );
 }

@@ -6,12 +6,13 @@ import { insideOf, type NodeView } from '../../../common/node-view.ts';
 import { isRunning, type RunningServer, type Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import { blocksOnWrites, hasUnknownChange } from '../../design.ts';
+import { isHeldUp } from '../../hold-ups.ts';
 
 export interface Obstacles {
   readonly configuration: Configuration;
   /** A membership change is in progress, or has taken the leader's vote. */
   readonly hasOpenChange: boolean;
-  /** Messages and writes may take longer than an election timeout. */
+  /** The election may outlast a timeout. It needs more trips and writes than the heartbeat of the hold-up `slow-messages`. */
   readonly isSlow: boolean;
   /** The running nodes that are no members, or do not follow the leader. */
   readonly strays: readonly NodeId[];
@@ -70,20 +71,20 @@ export function isUpToDate(world: World, leader: NodeView, target: NodeId): bool
   );
 }
 
-function hasSentAll({ evidence, nodes }: World, leader: NodeView, target: NodeId): boolean {
+function hasSentAll(world: World, leader: NodeView, target: NodeId): boolean {
   const { id, log } = leader;
   const role = insideOf(leader)?.role;
   if (role?.kind === 'leader') {
     return role.peers[target]?.flow === 'replicate' && role.nextIndex[target] === log.lastIndex + 1;
   }
   // During a write, a leader may have entries that it has not shown yet.
-  if (leader.role.kind !== 'leader' || nodes[id].disk.pending.length > 0) return false;
-  const acknowledged = evidence.acknowledged(leader, target);
+  if (leader.role.kind !== 'leader' || isHeldUp(world, world.nodes[id], ['write'])) return false;
+  const acknowledged = world.evidence.acknowledged(leader, target);
   const isSent = acknowledged > 0 && leader.role.nextIndex[target] === log.lastIndex + 1;
   return isSent || acknowledged === log.lastIndex;
 }
 
 /** The ticks that a write still takes beyond the usual latency, because it began while the disk was slow. */
-function backlogOf({ now, settings }: World, { disk }: Server): number {
+export function backlogOf({ now, settings }: World, { disk }: Server): number {
   return Math.max(0, (disk.pending.at(-1)?.due ?? 0) - now - settings.diskLatency.max);
 }
