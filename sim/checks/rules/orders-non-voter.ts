@@ -7,6 +7,7 @@ import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { rpcTicksOf } from '../design.ts';
 import { rule } from '../rule.ts';
+import { isFaultless, isHeldUp } from '../hold-ups.ts';
 
 /** A leader gives a transfer up after about one election timeout (thesis 3.10). It gets two of its longest. */
 const TRANSFER_TIMEOUTS = 2;
@@ -41,15 +42,11 @@ export const ordersNonVoter = rule({
     requested({ state, world }, server, node, request) {
       if (request.kind !== 'client-request' || request.ask.kind !== 'transfer') return;
       const { target } = request.ask;
+      const { currentTerm: term } = node;
       const age = world.now - (state.asked[target]?.tick ?? world.now);
       if (canBeElected(server, node, target))
-        state.asked[target] = {
-          through: server.id,
-          term: node.currentTerm,
-          tick: world.now,
-          freeTicks: 0,
-        };
-      else if (age > node.options.electionTimeoutTicksMax && server.disk.pending.length === 0)
+        state.asked[target] = { through: server.id, term, tick: world.now, freeTicks: 0 };
+      else if (age > node.options.electionTimeoutTicksMax && !isHeldUp(world, server, ['write']))
         state.asked[target] = undefined;
     },
     tickEnded({ state: { asked }, world }) {
@@ -75,14 +72,15 @@ export const ordersNonVoter = rule({
   },
 });
 
-/** Undefined once the transfer must be over. */
+/** A request one tick later. Undefined once the transfer must be over. */
 function afterTick(world: World, asked: Asked, target: NodeId): Asked | undefined {
   const leader = world.nodes.find(
     ({ core }) => core?.role.kind === 'leader' && core.currentTerm === asked.term,
   );
   if (!leader?.core)
     return world.nodes.every(({ disk }) => disk.term > asked.term) ? undefined : asked;
-  if (leader.disk.pending.length > 0 || !leader.isHealthySince(world.now - 1)) return asked;
+  if (isHeldUp(world, leader, ['write']) || !isFaultless(world, leader, world.now - 1))
+    return asked;
   const { core } = leader;
   // A forwarded request may still be on its way.
   if (leader.id !== asked.through && canBeElected(leader, core, target)) return asked;
