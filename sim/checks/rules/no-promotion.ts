@@ -1,12 +1,14 @@
 // Under load, a learner never has the whole log, so its promotion must not require that.
 
-import type { Configuration, Leader, LogIndex, Node, NodeId, Term } from '../../../core/index.ts';
+import type { Configuration, Leader, LogIndex, Node, Term } from '../../../core/index.ts';
 import { endpointName, endpointNames } from '../../common/endpoint.ts';
 import { isJoint } from '../../common/majority.ts';
 import { insideOf } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
 import { excuses } from '../excuses.ts';
 import { reportMissing, rule } from '../rule.ts';
+import type { Server } from '../../server/server.ts';
+import { isFaultless, isHeldUp } from '../hold-ups.ts';
 
 /** An unbroken series of ticks in which a leader could have promoted the first learner that waits. */
 interface Chance {
@@ -53,7 +55,7 @@ export const noPromotion = rule({
       const [learner] = configuration.staged;
       const timeout = options.electionTimeoutTicksMin;
       const canChange = mayChange(core, role);
-      if (!canChange || !isInContact(world, core, learner)) {
+      if (!canChange || !isInContact(world, world.nodes[core.id], world.nodes[learner])) {
         state.heldTicks = role.matchIndex[learner] === log.lastIndex ? state.heldTicks + 1 : 0;
         if (state.heldTicks > 2 * timeout)
           check.waive(canChange ? 'unsteady-contact' : 'cannot-change');
@@ -95,13 +97,12 @@ function mayChange(core: Node, role: Leader): boolean {
 }
 
 /** Whether the leader regularly hears from the learner. */
-function isInContact({ network, nodes, now }: World, core: Node, learner: NodeId): boolean {
-  const { options } = core;
+function isInContact(world: World, leader: Server, learner: Server): boolean {
   return (
-    network.isReliable &&
-    options.heartbeatTicks + 2 * network.latencyMax < options.electionTimeoutTicksMin &&
-    nodes[learner].core?.leaderId === core.id &&
-    nodes[learner].generation === nodes[core.id].generation &&
-    [core.id, learner].every((id) => nodes[id].isHealthySince(now))
+    world.network.isReliable &&
+    !isHeldUp(world, leader, ['slow-messages']) &&
+    learner.core?.leaderId === leader.id &&
+    learner.generation === leader.generation &&
+    [leader, learner].every((one) => isFaultless(world, one, world.now))
   );
 }
