@@ -2,6 +2,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
 import type { LeaderRequest } from '../facts/replication/backlog.ts';
 import { rule } from '../rule.ts';
+import { heldUp, holdUpOf } from '../hold-ups.ts';
 
 export const oldLeaderObeyed = rule({
   property: 'term-and-vote-monotone',
@@ -12,23 +13,21 @@ export const oldLeaderObeyed = rule({
   says: 'AppendEntries and InstallSnapshot of earlier terms change nothing.',
   source: 'paper 5.1',
   exemptions: {
-    'during-write': {
-      when: 'the node is writing, so it may be acting on an earlier request',
-      still: 'a request that arrived in time during those writes asks for the same change',
-    },
+    ...heldUp(['write'], 'a request that arrived in time during its writes asks for that change'),
     'own-work': {
       when: 'the node leads, and may do its own work in any call',
       still: 'it only commits, or appends entries of its own term',
     },
   },
   on: {
-    readOldRequest(check, { id, name, disk }, node, term) {
+    readOldRequest(check, server, node, term) {
+      const { id, name } = server;
+      const holdUp = holdUpOf(check.world, server, ['write']);
       const { before } = check.world;
       const leads = node.role.kind === 'leader' && before.role === 'leader';
       for (const { fact, words, isOwn, follows } of effectsOf(check.world, node)) {
         if (leads && isOwn) check.waive('own-work');
-        else if (disk.pending.length > 0 && check.ledger.backlog.hasRequest(id, follows))
-          check.waive('during-write');
+        else if (holdUp && check.ledger.backlog.hasRequest(id, follows)) check.waive(holdUp);
         else
           return check.fail(id, {
             facts: [fact],
@@ -46,9 +45,9 @@ export const oldLeaderObeyed = rule({
 interface Effect {
   readonly fact: string;
   readonly words: string;
-  /** Whether a leader does this without any request. */
+  /** Whether a leader has this effect without any request. */
   readonly isOwn: boolean;
-  /** Whether a request asks for it. */
+  /** Whether a request asks for this effect. */
   readonly follows: (request: LeaderRequest) => boolean;
 }
 
