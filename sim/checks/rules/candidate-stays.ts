@@ -1,4 +1,4 @@
-import { isHeldUp, wasHeldUp } from '../hold-ups.ts';
+import { heldUp, isHeldUp, wasHeldUp } from '../hold-ups.ts';
 import { rule } from '../rule.ts';
 
 export const candidateStays = rule({
@@ -10,18 +10,12 @@ export const candidateStays = rule({
   source: 'paper 5.2',
   reports: ['status', 'messages'],
   exemptions: {
-    'during-write': {
-      when: 'the node is blocked in a write, so its status may be out of date',
-      still: 'it is a follower after any request that it accepts between writes',
-    },
+    ...heldUp(['blocking-write'], 'it follows after any request that it accepts between writes'),
     hurried: {
       when: 'the node was just told to campaign, and may show its role before its new term',
       still: 'an order explains one campaign, within one election timeout',
     },
-    'paused-goroutine': {
-      when: 'a goroutine of the node is paused, and may be the one that changes its role',
-      still: 'the rule applies again one election timeout after the pause',
-    },
+    ...heldUp(['pause'], 'the rule applies again one election timeout after the pause'),
   },
   on: {
     candidateAccepted(check, server, { currentTerm: term }) {
