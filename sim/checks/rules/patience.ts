@@ -4,7 +4,7 @@ import { isSoleVoter, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { Patience } from '../facts/elections/election-timer.ts';
 import { type Check, rule } from '../rule.ts';
-import { wasHeldUp } from '../hold-ups.ts';
+import { heldUp, wasHeldUp } from '../hold-ups.ts';
 
 const HURRIES = {
   hurried: {
@@ -15,10 +15,7 @@ const HURRIES = {
     when: 'the test or a TimeoutNow has just told the node to campaign, or that its leader is gone',
     still: 'an order explains one campaign, within one election timeout',
   },
-  'paused-goroutine': {
-    when: 'a goroutine of the node is paused, so it may reset its timer or act on it late',
-    still: 'the rule applies again one election timeout after the pause',
-  },
+  ...heldUp(['pause'], 'the rule applies again one election timeout after the pause'),
 };
 
 export const voteRestartsNoTimer = rule({
