@@ -1,18 +1,7 @@
-import type { WaitWaiver } from '../hold-ups.ts';
 import { rule } from '../rule.ts';
-import type { Exemption } from '../waivers.ts';
+import { heldUp, WAITING } from '../hold-ups.ts';
 
-function holdUps(owed: string): Record<WaitWaiver, Exemption> {
-  const still = `${owed} once the node has been free for twice the usual time in total`;
-  return {
-    'during-write': { when: 'a write of the node is pending', still },
-    'slow-apply': {
-      when: 'the test slows the node’s state machine, and entries wait for it',
-      still,
-    },
-    'paused-goroutine': { when: 'a goroutine of that node is paused', still },
-  };
-}
+const IN_TIME = 'once the node has been free for twice the usual time in total';
 
 export const shutdownHangs = rule({
   property: 'responsiveness',
@@ -24,7 +13,7 @@ export const shutdownHangs = rule({
   needs: ['shutdown'],
   reports: [],
   exemptions: {
-    ...holdUps('it returns'),
+    ...heldUp(WAITING, `it returns ${IN_TIME}`),
     'by-adapter': {
       when: 'the adapter declares a longer bound',
       still: 'it returns within that bound',
@@ -51,7 +40,7 @@ export const openAfterShutdown = rule({
   source: 'common practice',
   needs: ['shutdown'],
   reports: [],
-  exemptions: holdUps('no request is open'),
+  exemptions: heldUp(WAITING, `no request is open ${IN_TIME}`),
   on: {
     shutdownOverdue(check, { id, name }, ticks, open) {
       if (open === undefined) return;
