@@ -1,4 +1,4 @@
-// These look at nodes, not at clients, because a client that retries elsewhere hides a silent node.
+// These rules look at nodes, not at clients, because a client that retries elsewhere hides a silent node.
 
 import type { Ask } from '../../../core/client/index.ts';
 import { endpointName, isClient, requestName } from '../../common/endpoint.ts';
@@ -9,32 +9,19 @@ import { clearTicks } from '../facts/replication/clear-link.ts';
 import { type EndedWait, type Open, UNKNOWN } from '../facts/clients/request-waits.ts';
 import { kindOf } from '../facts/clients/requests.ts';
 import { type Check, type Handlers, rule } from '../rule.ts';
-import { isHeldUp } from '../hold-ups.ts';
+import { heldUp, isHeldUp, WAITING } from '../hold-ups.ts';
 
-const AFTERWARDS = 'it answers in time afterwards';
-
-/** For every request that a library answers. */
+/** The exemptions for every request that a library answers. */
 const DELAYS = {
-  'during-write': {
-    when: 'a write is pending, and the node blocks on it or has entries to apply',
-    still: AFTERWARDS,
-  },
-  'slow-apply': {
-    when: 'the test slows the node’s state machine, and entries wait for it',
-    still: 'it answers in time once no entry waits',
-  },
-  'paused-goroutine': { when: 'a goroutine of that node is paused', still: AFTERWARDS },
-  shutdown: {
-    when: 'that node is shutting down',
-    still: 'the shutdown returns in time, and `open-after-shutdown` warns of open requests',
-  },
+  ...heldUp(WAITING, 'it answers in time once it is not blocked and has no entry to apply'),
+  ...heldUp(['shutdown'], 'it stops in time, and `open-after-shutdown` warns of open requests'),
   removed: {
     when: 'without `prompt-answers`, the node’s removal is committed, so the library may have stopped it',
     still: 'voters and learners of the committed configuration answer',
   },
 };
 
-/** For commands and reads, which a library may also hold back unseen. */
+/** The exemptions for commands and reads, which a library may also hold back unseen. */
 const DELAYS_AND_DROPS = {
   ...DELAYS,
   'unseen-wait': {

@@ -214,7 +214,7 @@ export class Requests {
         this.rules.requestUnseen(server, open);
       return;
     }
-    // Any library may apply an entry only after its write.
+    // Any library may apply an entry only after its write. The record does not know that one waited, so the request remembers.
     const write = core.lastApplied < core.commitIndex ? 'write' : 'blocking-write';
     const by = holdUpOf(this.world, server, ['pause', write, 'withheld-entries']);
     const owed = by === undefined ? wait : { ...wait, held: { by, until: ownTicks } };
