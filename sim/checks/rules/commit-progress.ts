@@ -7,7 +7,7 @@ import type { World } from '../../world.ts';
 import { blocksOnWrites, rpcTicksOf } from '../design.ts';
 import { clearTicks, INTERVAL, isClear } from '../facts/replication/clear-link.ts';
 import { type CommitStall, IDLE_TRIPS } from '../facts/replication/commit-stalls.ts';
-import { holdUpOf, isHeldUp, WAITING, type WaitWaiver } from '../hold-ups.ts';
+import { heldUp, holdUpOf, isHeldUp, WAITING, type WaitWaiver } from '../hold-ups.ts';
 import { commitFacts } from '../facts/replication/lag.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
@@ -22,22 +22,12 @@ export const quorumIsReady = rule({
   says: 'A leader commits or steps down if any quorum can store its entries.',
   source: 'thesis 10.2.1',
   exemptions: {
-    'during-write': {
-      when: 'the leader blocks on a write',
-      still: 'it commits in time once the write has ended',
-    },
-    'slow-apply': {
-      when: 'the leader blocks, and the test slows its state machine',
-      still: 'it commits in time once that fault has ended',
-    },
+    ...heldUp(['blocking-write', 'withheld-entries'], 'a leader that is not blocked commits'),
     'paused-goroutine': {
       when: 'a goroutine is paused on the leader, or on a peer whose acknowledgement it needs',
       still: 'a leader that is not paused commits with any quorum of the other nodes',
     },
-    shutdown: {
-      when: 'the leader is shutting down',
-      still: 'the shutdown of another node is no reason',
-    },
+    ...heldUp(['shutdown'], 'the shutdown of another node is no reason'),
     'unseen-wait': {
       when: OMISSIONS['unseen-wait'],
       still: 'it commits with any healthy quorum that gets all its messages',
@@ -68,10 +58,7 @@ export const fullDisk = rule({
       when: 'the adapter does not list `stalled-disks`',
       still: 'the run warns, and the leader commits once its disk has room',
     },
-    'paused-goroutine': {
-      when: 'a goroutine of the leader is paused',
-      still: 'it steps down in time once its own goroutines run',
-    },
+    ...heldUp(['pause'], 'the leader steps down in time once its own goroutines run'),
   },
   on: {
     commitStalls(check, server, { options }, stall) {
@@ -147,30 +134,22 @@ export const failingDisk = rule({
 
 /** Which nodes of a leader's cluster run, and have a disk that takes writes. */
 function writersBeside({ nodes }: World, { generation }: Server): (id: NodeId) => boolean {
-  return (id) => {
-    const other = nodes.at(id);
-    return (
-      other?.isLive === true &&
-      other.disk.fullSince < 0 &&
-      other.disk.failingSince < 0 &&
-      other.generation === generation
-    );
-  };
+  const takesWrites = ({ disk }: Server): boolean => disk.fullSince < 0 && disk.failingSince < 0;
+  return (id) =>
+    nodes.at(id)?.generation === generation && nodes[id].isLive && takesWrites(nodes[id]);
 }
 
-function checkPeers(
-  check: Check<unknown, WaitWaiver>,
-  server: Server,
-  stall: CommitStall,
-  probes: boolean,
-): void {
+type StallCheck = Check<unknown, WaitWaiver | 'unseen-wait'>;
+
+function checkPeers(check: StallCheck, server: Server, stall: CommitStall, probes: boolean): void {
   const { world } = check;
   const { id, ownTicks, options } = server;
   const hasAll = (other: NodeId): boolean =>
     (stall.trips[other]?.matchIndex ?? 0) >= stall.lastIndex;
   const seemsReady = (other: NodeId): boolean => {
     if (other === id) return !isHeldUp(world, server, ['write', 'failing-disk']);
-    if (failsWrites(world, other)) return hasAll(other);
+    if (other in world.nodes && isHeldUp(world, world.nodes[other], ['failing-disk']))
+      return hasAll(other);
     // Heartbeats may pass while entries are lost, unless they are known to probe for the entries.
     return probes ? (stall.trips[other]?.count ?? 0) >= IDLE_TRIPS : hasAll(other);
   };
@@ -194,11 +173,7 @@ function checkPeers(
 }
 
 /** Whatever its design, a leader commits with a quorum that is idle and gets all its messages. */
-function checkClearPeers(
-  check: Check<unknown, 'unseen-wait' | 'paused-goroutine'>,
-  server: Server,
-  stall: CommitStall,
-): void {
+function checkClearPeers(check: StallCheck, server: Server, stall: CommitStall): void {
   const { world } = check;
   const { now } = world;
   const { sent } = stall;
@@ -223,10 +198,6 @@ function checkClearPeers(
       counts: isReady,
       does: 'is idle and gets all its messages',
     });
-}
-
-function failsWrites(world: World, id: NodeId): boolean {
-  return id < world.nodes.length && isHeldUp(world, world.nodes[id], ['failing-disk']);
 }
 
 function isPaused(world: World, id: NodeId): boolean {

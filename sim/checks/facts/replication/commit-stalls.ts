@@ -17,21 +17,21 @@ export interface CommitStall {
   readonly configuration: Configuration;
   /** Whether a goroutine of the leader waits. What it has heard meanwhile may be out of date afterwards. */
   readonly isPaused: boolean;
-  /** The end of the leader's log when this began. */
+  /** The end of the leader's log when the stall began. */
   readonly lastIndex: LogIndex;
-  /** The world's clock then. */
+  /** The world's clock when the stall began. */
   readonly since: number;
-  /** By peer. */
+  /** By peer: its idle round trips. */
   readonly trips: (Trips | undefined)[];
   /** By peer: the last tick in which it refused entries, or took some that are not enough. */
   readonly busyAt: (number | undefined)[];
   /** The leader's own clock when a quorum was first seen to be ready; null while none is. */
   readySince: number | null;
-  /** The same for the world's clock, and a quorum whose links are clear. */
+  /** The world's clock when the links to a quorum were first seen to be clear; null while they are not. */
   clearSince: number | null;
   /** The id of the last message that was sent before the last look. */
   sent: number;
-  /** The same as `readySince` for entries that wait for room on its disk. */
+  /** The leader's own clock when entries began to wait for room on its disk; null while none do. */
   blockedSince: number | null;
 }
 
@@ -39,7 +39,7 @@ export interface CommitStall {
 export interface Trips {
   readonly count: number;
   readonly matchIndex: LogIndex;
-  /** The next one starts with a message whose id is above this. */
+  /** The next round trip starts with a message whose id is above this. */
   readonly after: number;
 }
 
@@ -49,7 +49,7 @@ export const IDLE_TRIPS = 3;
 export class CommitStalls {
   private readonly world: World;
   private readonly rules: RuleBook;
-  /** By leader. */
+  /** By leader: its stall. */
   private stalls: (CommitStall | undefined)[];
 
   constructor(world: World, rules: RuleBook) {
@@ -76,7 +76,8 @@ export class CommitStalls {
       stall.busyAt[from] = this.world.now;
     if (known !== undefined && id <= known.after) return;
     const { nodes, lastMessageId: after } = this.world;
-    const isIdle = known?.matchIndex === matchIndex && nodes[from].disk.pending.length === 0;
+    const isIdle =
+      known?.matchIndex === matchIndex && !isHeldUp(this.world, nodes[from], ['write']);
     const count = matchIndex >= stall.lastIndex ? IDLE_TRIPS : isIdle ? known.count + 1 : 0;
     stall.trips[from] = { count, matchIndex, after };
   }
