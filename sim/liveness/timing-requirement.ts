@@ -16,6 +16,7 @@ import {
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isReported } from '../common/declared/model.ts';
+import { isHeldUp } from '../checks/hold-ups.ts';
 
 /**
  * Why the settings may keep a cluster without faults from recovering; undefined when they do not.
@@ -38,12 +39,11 @@ export function timingExcuse(
 }
 
 /** Whether no node has led or campaigned for a long time, which no timing can explain. */
-export function isIdle({ now, raft }: World, servers: readonly Server[]): boolean {
-  if (!isReported(raft.about, 'status')) return false;
-  const since = now - RECENT_TIMEOUTS * longestTimeout(servers);
+export function isIdle(world: World, servers: readonly Server[]): boolean {
+  if (!isReported(world.raft.about, 'status')) return false;
+  const since = world.now - RECENT_TIMEOUTS * longestTimeout(servers);
   return servers.every(
-    ({ state, roleSince, disk }) =>
-      state === 'follower' && roleSince < since && disk.pending.length === 0,
+    (one) => one.state === 'follower' && one.roleSince < since && !isHeldUp(world, one, ['write']),
   );
 }
 

@@ -38,7 +38,7 @@ import {
   noteLogChange,
 } from './replication/logs.ts';
 import { noteRestart, noteSentVote, noteStored } from './elections/votes.ts';
-import { isBlocked } from '../hold-ups.ts';
+import { isBlocked, isHeldUp } from '../hold-ups.ts';
 
 /** The ledger of a run, as a listener. */
 export class SafetyChecker extends Ledger implements Listener {
@@ -209,17 +209,18 @@ export class SafetyChecker extends Ledger implements Listener {
     const { kind, to } = packet;
     if (kind === 'append-request' || kind === 'snapshot-request') {
       this.newestLeaderTerm[to] = Math.max(this.newestLeaderTerm[to], packet.term);
-      this.backlog.delivered(this.world.nodes[to], packet);
+      this.backlog.delivered(this.world, this.world.nodes[to], packet);
     }
     if (kind !== 'timeout-now' && kind !== 'append-request') return;
-    const { core, disk } = this.world.nodes[to];
+    const { core } = this.world.nodes[to];
+    const isWriting = isHeldUp(this.world, this.world.nodes[to], ['write']);
     const { term } = packet;
     if (kind === 'timeout-now') {
       // A blocking write may hide the term of a later leader.
-      const hidden = disk.pending.length > 0 ? this.newestLeaderTerm[to] : 0;
+      const hidden = isWriting ? this.newestLeaderTerm[to] : 0;
       const latest = Math.max(core?.currentTerm ?? 0, hidden);
       if (term < latest) this.orders.note(to, { oldOrderInTerm: latest });
-    } else if (disk.pending.length > 0 && packet.entries.length > 0) {
+    } else if (isWriting && packet.entries.length > 0) {
       const index = packet.prevLogIndex + packet.entries.length;
       const got = this.gotWhileWriting[to];
       if (index > (got?.get(term) ?? 0)) this.gotWhileWriting[to] = new Map(got).set(term, index);

@@ -15,6 +15,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { Listener, PeerResponse, WorldView } from '../../listener.ts';
 import type { Server } from '../../server/server.ts';
+import { isHeldUp } from '../hold-ups.ts';
 
 /** The requests of one node for votes or pre-votes in one term. A voter without a ballot was silent. */
 export interface Campaign {
@@ -222,7 +223,7 @@ export class Evidence implements Listener {
     if (kind === 'pre-vote-response') {
       const known = this.preVotes[to];
       if (known === undefined) return;
-      const isWriting = this.world.nodes[to].disk.pending.length > 0;
+      const isWriting = isHeldUp(this.world, this.world.nodes[to], ['write']);
       const writers = [...new Set([...(this.preVotersDuringWrite(to) ?? []), voter])];
       this.preVotes[to] = {
         ...known,
@@ -289,8 +290,8 @@ export class Evidence implements Listener {
   }
 
   /** @internal */
-  written({ id, disk }: Server): void {
-    if (disk.pending.length === 0) this.endWrites(id, this.world.now);
+  written(server: Server): void {
+    if (!isHeldUp(this.world, server, ['write'])) this.endWrites(server.id, this.world.now);
   }
 
   private endWrites(id: NodeId, end: number): void {

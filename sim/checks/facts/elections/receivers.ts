@@ -112,7 +112,7 @@ export class Receivers {
     if (same?.objection === 'none' && !(isPre && objection === 'none')) return;
     asked.delete(key);
     for (const oldest of asked.keys()) {
-      if (asked.size < REQUESTS_KEPT || voter.disk.pending.length > 0) break;
+      if (asked.size < REQUESTS_KEPT || isHeldUp(this.world, voter, ['write'])) break;
       asked.delete(oldest);
     }
     const isStored = voter.disk.term === packet.term && voter.disk.votedFor === packet.from;

@@ -2,6 +2,8 @@
 
 import type { AppendRequest, LogIndex, NodeId, SnapshotRequest } from '../../../../core/index.ts';
 import type { Server } from '../../../server/server.ts';
+import type { WorldView } from '../../../listener.ts';
+import { isHeldUp } from '../../hold-ups.ts';
 
 export type LeaderRequest = AppendRequest | SnapshotRequest;
 
@@ -23,8 +25,9 @@ export class Backlog {
   /** By node: what its log has lost since it started. */
   private ends: (List<LogEnd> | undefined)[] = [];
 
-  delivered({ id, core, disk }: Server, item: LeaderRequest): void {
-    const rest = disk.pending.length > 0 ? this.requests[id] : undefined;
+  delivered(world: WorldView, server: Server, item: LeaderRequest): void {
+    const { id, core } = server;
+    const rest = isHeldUp(world, server, ['write']) ? this.requests[id] : undefined;
     this.requests[id] = item.term < (core?.currentTerm ?? 0) ? rest : { item, rest };
   }
 

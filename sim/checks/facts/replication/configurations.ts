@@ -17,6 +17,7 @@ import { blockedCommit, mayBeAcknowledged } from '../../design.ts';
 import { committedIn } from './agreement.ts';
 import type { SafetyChecker } from '../checker.ts';
 import type { Ledger } from '../ledger.ts';
+import { isHeldUp } from '../../hold-ups.ts';
 
 export interface AppendedChange {
   /** Where configurations take effect when they are applied, it does not name the members. */
@@ -54,7 +55,7 @@ export function isSettledLeader(ledger: Ledger, node: NodeView): boolean {
     !isJoint(configuration) &&
     lastApplied >= configurationIndex &&
     configurationIndex >= ledger.committedConfiguration.index &&
-    ledger.world.nodes[id].disk.pending.length === 0
+    !isHeldUp(ledger.world, ledger.world.nodes[id], ['write'])
   );
 }
 
