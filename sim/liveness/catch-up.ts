@@ -3,7 +3,7 @@
 // Source: paper section 5.3, "the leader retries AppendEntries RPCs indefinitely".
 
 import type { LogIndex, NodeId } from '../../core/index.ts';
-import { checkGap, type Excuse, type Gap } from '../common/findings/gaps.ts';
+import { checkGap, type Gap } from '../common/findings/gaps.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
@@ -14,114 +14,86 @@ import { countExcuse, exemptionFor } from './excused.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
 import { retimedCopy, takeOutcome } from './trials.ts';
 import { unrecoverable } from './unrecoverable.ts';
+import { isHeldUp } from '../checks/hold-ups.ts';
 
-/** Lets an idle world catch up. */
-export class CatchUp {
-  readonly deadline: Deadline;
-  /** After the end: the members that have not applied the log up to `owed`. */
-  behind: readonly NodeId[] = [];
-  owed: LogIndex = 0;
-  /** After the end: why members that are behind do not count. */
-  gap: Gap | undefined;
-  private readonly world: World;
-  /** The end of the log at the start. Clients may still add to it, and members never reach a moving end. */
-  private readonly end: LogIndex;
-  private isRetimed = false;
+/** The members that have not applied the log up to `owed`, or the reason why such members do not count. */
+interface Lag {
+  readonly behind: readonly NodeId[];
+  readonly owed: LogIndex;
+  readonly gap?: Gap;
+}
 
-  constructor(world: World) {
-    const { checks, checker } = world;
-    this.world = world;
-    this.deadline = new Deadline(world);
-    this.end =
-      checks.commands?.all.length ??
-      Math.max(checker.committedIndex, world.currentLeader()?.core.log.lastIndex ?? 0);
+/** Lets an idle world catch up. Returns undefined if no member lags. */
+export function* catchingUp(world: World, deadline: Deadline, isRetimed = false) {
+  // Clients may still add to the log, and members never reach a moving end.
+  const end = endOf(world);
+  while (!world.halted && !hasCaughtUp(world, end)) {
+    if (deadline.hasPassed()) return lagOf(world, end, isRetimed);
+    yield 'waiting' as const;
   }
+  return undefined;
+}
 
-  /** Moves the world until the catch-up has ended. */
-  finish(): void {
-    do this.deadline.tick();
-    while (!this.hasEnded());
-  }
+export function catchUpInCopy(copy: World, isRetimed = false): Lag | undefined {
+  const deadline = new Deadline(copy);
+  return deadline.finish(catchingUp(copy, deadline, isRetimed));
+}
 
-  /** Ask once in each tick. Judges the cluster when its time is over. */
-  hasEnded(): boolean {
-    const { world, deadline } = this;
-    if (world.halted || this.isDone()) return true;
-    if (!deadline.hasPassed()) return false;
-    this.judge();
-    return true;
-  }
+/** Whether all members have applied all that their leader can commit without a new write. */
+export function hasCaughtUp(world: World, end = endOf(world)): boolean {
+  const members = membersOf(world);
+  if (!isReported(world.raft.about, 'status')) return members.every((one) => has(one, end));
+  const leader = world.currentLeader()?.core;
+  if (leader === undefined) return false;
+  const index = Math.min(end, committable(world, leader));
+  const isDone = members.every((one) => one.currentTerm === leader.currentTerm && has(one, index));
+  if (isDone) waiveRest(world, index, end);
+  return isDone;
+}
 
-  /**
-   * Whether all members have applied all that their leader can commit without a new write. If so,
-   * it records the exemptions for the entries that they still lack.
-   */
-  isDone(): boolean {
-    const { world, end } = this;
-    const members = membersOf(world);
-    if (!isReported(world.raft.about, 'status')) return members.every((one) => has(one, end));
-    const leader = world.currentLeader()?.core;
-    if (leader === undefined) return false;
-    const index = Math.min(end, committable(world, leader));
-    if (!members.every((one) => one.currentTerm === leader.currentTerm && has(one, index)))
-      return false;
-    this.countRest(members, index);
-    return true;
-  }
+function endOf(world: World): LogIndex {
+  const lastIndex = world.currentLeader()?.core.log.lastIndex ?? 0;
+  return world.checks.commands?.all.length ?? Math.max(world.checker.committedIndex, lastIndex);
+}
 
-  /**
-   * Records the exemptions for what members still lack, once all have the log up to `index`, which
-   * is what they must have.
-   */
-  private countRest(members: readonly NodeView[], index: LogIndex): void {
-    const { checks, checker, raft } = this.world;
-    const all = Math.min(this.end, checks.commands?.all.length ?? checker.committedIndex);
-    if (members.some((one) => !has(one, all)))
-      checks.rules.waive('idle-member-behind/no-entry-in-term');
-    const skips = ({ id, lastApplied }: NodeView): boolean =>
-      lastApplied < index && this.world.node(id).disk.pending.length === 0;
-    if (raft.library !== undefined && members.some(skips))
-      checks.rules.waive('idle-member-behind/only-commands');
-  }
+/** Records the exemptions for what members still lack up to `end`, once all have what they owe. */
+function waiveRest(world: World, owed: LogIndex, end: LogIndex): void {
+  const { checks, checker, raft } = world;
+  const all = Math.min(end, checks.commands?.all.length ?? checker.committedIndex);
+  if (membersOf(world).some((one) => !has(one, all)))
+    checks.rules.waive('idle-member-behind/no-entry-in-term');
+  const skips = ({ id, lastApplied }: NodeView): boolean =>
+    lastApplied < owed && !isHeldUp(world, world.node(id), ['write']);
+  if (raft.library !== undefined && membersOf(world).some(skips))
+    checks.rules.waive('idle-member-behind/only-commands');
+}
 
-  private judge(): void {
-    const { world } = this;
-    const members = membersOf(world);
-    this.owed = Math.min(this.end, committed(world, members));
-    const behind = members.filter((member) => !has(member, this.owed));
-    if (behind.length === 0) {
-      // Without a leader, the next step fails or has an excuse.
-      if (world.currentLeader() !== undefined) this.countRest(members, this.owed);
-      return;
-    }
-    const isUnknown =
-      !isReported(world.raft.about, 'status') && members.some(({ options }) => !options.noOp);
-    if (isUnknown) {
-      this.gap = checkGap('catch-up', 'unknown-leader');
-      return world.checks.rules.waive('idle-member-behind/unknown-leader');
-    }
-    const excuse = unrecoverable(world);
-    const ids = behind.map(({ id }) => id);
-    this.behind = excuse === undefined ? ids : this.unexplained(ids, excuse);
-    if (excuse === undefined || this.behind.length > 0) return;
-    this.gap = checkGap('catch-up', excuse.code, excuse.detail);
-    countExcuse(world, excuse.code, 'idle-member-behind');
+function lagOf(world: World, end: LogIndex, isRetimed: boolean): Lag | undefined {
+  const members = membersOf(world);
+  const owed = Math.min(end, committed(world, members));
+  let behind: readonly NodeId[] = members.filter((one) => !has(one, owed)).map(({ id }) => id);
+  if (behind.length === 0) {
+    // Without a leader, the next phase fails or has an excuse.
+    if (world.currentLeader() !== undefined) waiveRest(world, owed, end);
+    return undefined;
   }
-
-  /** Those of the members `behind` that an excuse does not explain. */
-  private unexplained(behind: readonly NodeId[], excuse: Excuse): readonly NodeId[] {
-    const { world } = this;
-    if (exemptionFor(world, excuse.code, 'idle-member-behind') === undefined) return behind;
-    if (excuse.code === 'damaged-leader' && hasSteadyLeader(world, liveServers(world)))
-      return behindDespiteDamage(world, behind);
-    const copy = this.isRetimed ? undefined : retimedCopy(world, excuse);
-    if (copy === undefined) return [];
-    const again = new CatchUp(copy);
-    again.isRetimed = true;
-    again.finish();
-    takeOutcome(world, copy, 'a better timing');
-    return behind.filter((id) => again.behind.includes(id));
+  if (!isReported(world.raft.about, 'status') && members.some(({ options }) => !options.noOp)) {
+    world.checks.rules.waive('idle-member-behind/unknown-leader');
+    return { behind: [], owed, gap: checkGap('catch-up', 'unknown-leader') };
   }
+  const excuse = unrecoverable(world);
+  if (!excuse || !exemptionFor(world, excuse.code, 'idle-member-behind')) return { behind, owed };
+  if (excuse.code === 'damaged-leader' && hasSteadyLeader(world, liveServers(world)))
+    behind = behindDespiteDamage(world, behind);
+  else {
+    const copy = isRetimed ? undefined : retimedCopy(world, excuse);
+    const again = copy && catchUpInCopy(copy, true);
+    if (copy !== undefined) takeOutcome(world, copy, 'a better timing');
+    behind = behind.filter((id) => again?.behind.includes(id));
+  }
+  if (behind.length > 0) return { behind, owed };
+  countExcuse(world, excuse.code, 'idle-member-behind');
+  return { behind, owed, gap: checkGap('catch-up', excuse.code, excuse.detail) };
 }
 
 /**
@@ -141,7 +113,7 @@ function behindDespiteDamage(world: World, behind: readonly NodeId[]): readonly 
     .map(({ id }) => id);
 }
 
-/** The running voters and learners of the leader's configuration. Without logs, it never changes. */
+/** The running voters and learners of the leader's configuration. Without logs, the configuration never changes. */
 function membersOf(world: World): readonly NodeView[] {
   const configuration = world.currentLeader()?.core.configuration;
   return liveServers(world).flatMap(({ id, core }) =>
@@ -156,7 +128,7 @@ function committable({ checks }: World, leader: NodeView): LogIndex {
   return options.noOp || log.lastTerm === currentTerm ? log.lastIndex : commitIndex;
 }
 
-/** What the leader has committed. One with an entry of its term also owes what earlier leaders have. */
+/** What the leader has committed. A leader with an entry of its term also owes what earlier leaders have. */
 function committed(world: World, members: readonly NodeView[]): LogIndex {
   if (!isReported(world.raft.about, 'status'))
     return Math.max(0, ...members.map(({ lastApplied }) => lastApplied));

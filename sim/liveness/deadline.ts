@@ -26,7 +26,7 @@ export function recoveringServers(
   );
 }
 
-/** Move the world with `tick`, and while the step is not done, ask `hasPassed` after each. */
+/** The deadline of one phase. Move the world with `tick`, and while the step is not done, ask `hasPassed` after each. */
 export class Deadline {
   /** The tick in which the step must be done. */
   at: number;
@@ -34,7 +34,7 @@ export class Deadline {
   readonly traffic = new Traffic();
   private readonly world: World;
   private readonly among: readonly NodeId[] | null;
-  private readonly startedAt: number;
+  readonly startedAt: number;
   private readonly longestTimeout: number;
   private readonly listenTicks: number;
   private isListening = false;
@@ -76,7 +76,16 @@ export class Deadline {
     this.ledAt = this.world.now;
   }
 
-  /** Gives the usual time to the leader of a long election, which has used up the time for the rest. Only one gets it. */
+  /** Moves a copy of the world through a phase, which yields for each tick that it needs. */
+  finish<Result>(phase: Generator<unknown, Result>): Result {
+    for (;;) {
+      const step = phase.next();
+      if (step.done === true) return step.value;
+      this.tick();
+    }
+  }
+
+  /** Gives the usual time to the leader of a long election, which has used up the time for the rest. Only one leader gets that. */
   extendForLateLeader(): boolean {
     const { world, electedLateAt } = this;
     if (electedLateAt === undefined) return false;
@@ -86,7 +95,7 @@ export class Deadline {
     return true;
   }
 
-  /** Whether the time is over. Extends it instead, if a healthy cluster may need more. */
+  /** Whether the time is over. Extends the deadline instead, if a healthy cluster may need more. */
   hasPassed(): boolean {
     const { now } = this.world;
     if (now >= this.at) return !this.extend();
@@ -115,7 +124,7 @@ export class Deadline {
     this.committedIndex = committedIndex;
   }
 
-  /** Notes whether commits have shortened the queue of the clients' commands. It can shrink only so often, so the check ends. */
+  /** Notes whether commits have shortened the queue of the clients' commands. The queue can shrink only so often, so the check ends. */
   private noteQueue(): void {
     const { world, queue } = this;
     if (queue.length === 0 || world.edition.awaitsShrinkingQueue !== true) return;

@@ -5,44 +5,28 @@
 import { isJoint } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import { changesNotInEffect } from '../server/active-configurations.ts';
-import type { RunningServer } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { Deadline } from './deadline.ts';
+import type { Deadline } from './deadline.ts';
 import { patientCopy, takeOutcome } from './trials.ts';
 
 /** The time that a leader gets even if it came shortly before the deadline, in longest election timeouts. */
 const LED_TIMEOUTS = 4;
 
-/** Lets an idle world end its joint configuration. */
-export class IdleJoint {
-  readonly deadline: Deadline;
-  /** After the end: the leader that has not begun to end it, and for how many idle ticks. */
-  stuck: { readonly leader: RunningServer; readonly ticks: number } | undefined;
-  private readonly world: World;
-  private readonly startedAt: number;
-
-  constructor(world: World) {
-    this.world = world;
-    this.deadline = new Deadline(world);
-    this.startedAt = world.now;
+/** Lets an idle world end its joint configuration. Returns the leader that has not begun to, and for how many ticks. */
+export function* leavingJoint(world: World, deadline: Deadline) {
+  let leader;
+  for (;;) {
+    leader = world.currentLeader();
+    if (world.halted || (leader !== undefined && !owesEnd(leader.core))) return undefined;
+    if (deadline.hasPassed()) break;
+    yield 'waiting' as const;
   }
-
-  /** Ask once in each tick. Judges the cluster when its time is over. */
-  hasEnded(): boolean {
-    const { world, deadline } = this;
-    const leader = world.currentLeader();
-    if (world.halted || (leader !== undefined && !owesEnd(leader.core))) return true;
-    if (!deadline.hasPassed()) return false;
-    if (leader === undefined) return true;
-    const { configurationIndex, commitIndex, options } = leader.core;
-    const ticks = world.now - Math.max(this.startedAt, leader.roleSince);
-    if (configurationIndex > commitIndex) return true;
-    const left = Math.max(0, LED_TIMEOUTS * options.electionTimeoutTicksMax - ticks);
-    if (left === 0 || keepsOwing(world, leader.core, left))
-      this.stuck = { leader, ticks: ticks + left };
-    else world.checks.rules.waive('idle-joint/new-leader');
-    return true;
-  }
+  if (!leader || leader.core.configurationIndex > leader.core.commitIndex) return undefined;
+  const ticks = world.now - Math.max(deadline.startedAt, leader.roleSince);
+  const left = Math.max(0, LED_TIMEOUTS * leader.core.options.electionTimeoutTicksMax - ticks);
+  if (left === 0 || keepsOwing(world, leader.core, left)) return { leader, ticks: ticks + left };
+  world.checks.rules.waive('idle-joint/new-leader');
+  return undefined;
 }
 
 /** Whether a leader leads for so many more ticks without ending its joint configuration. Tried in a copy. */
@@ -66,7 +50,7 @@ export function owesEnd(leader: NodeView): boolean {
   return isChanging(leader) && !awaitsWrite(leader) && changesNotInEffect(leader).length === 0;
 }
 
-/** Without a no-op, it may wait for a write, because it changes no members before it has committed in its term (thesis 4.1). */
+/** Without a no-op, a leader may wait for a write, because it changes no members before it has committed in its term (thesis 4.1). */
 export function awaitsWrite(leader: NodeView): boolean {
   const { options, log, currentTerm } = leader;
   return isChanging(leader) && !options.noOp && log.lastTerm !== currentTerm;

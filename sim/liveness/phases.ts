@@ -4,16 +4,17 @@
 import { leavesOut } from '../common/declared/stage.ts';
 import { takeKnown, takeWaivers } from '../tolerance.ts';
 import type { World } from '../world.ts';
-import { CatchUp } from './catch-up.ts';
 import type { ConvergenceState } from './convergence.ts';
 import { Deadline } from './deadline.ts';
 import { missingReads } from './fresh-reads.ts';
-import { awaitsWrite, IdleJoint, owesEnd } from './idle-joint.ts';
-import { awaitsOperations } from './open-operations.ts';
+import { awaitsWrite, leavingJoint, owesEnd } from './idle-joint.ts';
 import { requestTicks, usualTicks } from './recovery-time.ts';
 import type { Recovery } from './recovery.ts';
 import { patientCopy, unlessCrashed } from './trials.ts';
 import { checkWaitingClients } from './waiting-clients.ts';
+import type { Server } from '../server/server.ts';
+import { catchingUp, catchUpInCopy, hasCaughtUp } from './catch-up.ts';
+import { isMember } from '../common/majority.ts';
 
 /**
  * `missing`: if `Recovery.deadline` has passed, this is a stall, unless it has an excuse. `waiting`: the
@@ -50,13 +51,11 @@ function* follow(recovery: Recovery): Ticks {
 /** Older editions write at once, unless that would hide a failure: such a run then fails as in the newest edition. */
 function* catchUp(recovery: Recovery, tryWrite: TryWrite): Ticks {
   const { world } = recovery;
-  const step = new CatchUp(world);
-  if (!world.checker.checks('convergence') || step.isDone()) return;
+  if (!world.checker.checks('convergence') || hasCaughtUp(world)) return;
   if (!world.edition.catchesUpFirst && !(failsWhileIdle(world) && tryWrite(world) === 'converged'))
     return;
-  recovery.deadline = step.deadline;
-  while (!step.hasEnded()) yield 'waiting';
-  const { behind, owed, gap } = step;
+  recovery.deadline = new Deadline(world);
+  const { behind = [], owed = 0, gap } = (yield* catchingUp(world, recovery.deadline)) ?? {};
   if (gap !== undefined) world.noteGap(gap);
   const withWrite = behind.length > 0 ? tryWrite(world) : undefined;
   // If a write would not end the stall either, the check goes on, and reports the worse failure.
@@ -68,13 +67,12 @@ function* catchUp(recovery: Recovery, tryWrite: TryWrite): Ticks {
 /** Tries the catch-up in a copy. */
 function failsWhileIdle(world: World): boolean {
   const copy = world.copy();
-  const step = new CatchUp(copy);
   return unlessCrashed(true, () => {
-    step.finish();
-    if (step.gap !== undefined) world.noteGap(step.gap);
+    const { behind = [], gap } = catchUpInCopy(copy) ?? {};
+    if (gap !== undefined) world.noteGap(gap);
     takeKnown(world, copy);
     takeWaivers(world, copy);
-    return copy.halted || step.behind.length > 0;
+    return copy.halted || behind.length > 0;
   });
 }
 
@@ -87,21 +85,17 @@ function* leaveJoint(recovery: Recovery, tryWrite: TryWrite): Ticks {
   if (awaitsWrite(leader)) world.checks.rules.waive('idle-joint/no-entry-in-term');
   if (!owesEnd(leader) || !world.checker.checks('convergence')) return;
   const idle = world.edition.failsOnIdleJoint ? world : world.copy();
-  const step = new IdleJoint(idle);
-  if (idle === world) {
-    recovery.deadline = step.deadline;
-    while (!step.hasEnded()) yield 'waiting';
-    recovery.deadline = new Deadline(world);
-  } else {
-    do step.deadline.tick();
-    while (!step.hasEnded());
-    takeWaivers(world, idle);
-  }
+  const deadline = new Deadline(idle);
+  const steps = leavingJoint(idle, deadline);
+  if (idle === world) recovery.deadline = deadline;
+  const stuck = idle === world ? yield* steps : deadline.finish(steps);
+  if (idle === world) recovery.deadline = new Deadline(world);
+  else takeWaivers(world, idle);
   // If a write would not help either, the cluster is not healthy, or has a worse failure that comes next.
-  if (step.stuck !== undefined && tryWrite(idle) === 'converged') {
+  if (stuck !== undefined && tryWrite(idle) === 'converged') {
     // No message has caused the violation.
     world.cause = -1;
-    world.checks.rules.idledInJoint(step.stuck.leader, step.stuck.leader.core, step.stuck.ticks);
+    world.checks.rules.idledInJoint(stuck.leader, stuck.leader.core, stuck.ticks);
   }
   if (world.halted) yield 'stalled';
 }
@@ -136,11 +130,11 @@ function* read(recovery: Recovery): Ticks {
   }
 }
 
-/** Everything that still waits must end: an adapter's operations, overdue requests, and the clients' writes. */
+/** Everything that still waits must end: an adapter's operations, overdue requests, and the clients' requests. */
 function* answer(recovery: Recovery): Ticks {
   const { world } = recovery;
   const recoveredAt = world.now;
-  while (awaitsOperations(world, recoveredAt)) yield 'waiting';
+  yield* endOperations(world);
   yield* answerOverdue(recovery);
   checkWaitingClients(world, world.now === recoveredAt ? recovery.readCopy : undefined);
 }
@@ -152,4 +146,19 @@ function* answerOverdue({ world, among, servers }: Recovery): Ticks {
   const due = world.now + usualTicks(world, servers);
   while (requests.hasOverdue && world.now < due) yield 'waiting';
   requests.closeOverdue();
+}
+
+/** An adapter's operation may wait for a quorum, so it must return only now, and only on a member. */
+function* endOperations(world: World): Ticks {
+  const owes = ({ id, operations, hasOpaqueDisk }: Server): boolean =>
+    operations.length > 0 &&
+    (hasOpaqueDisk || isMember(world.checker.committedConfiguration.configuration, id));
+  const ticks = usualTicks(world, world.nodes);
+  for (let left = ticks; left > 0 && world.nodes.some(owes); left--) yield 'waiting';
+  for (const server of world.nodes.filter(owes)) {
+    // No message has caused the violation.
+    world.cause = -1;
+    for (const operation of server.operations)
+      if (!world.halted) world.checks.rules.operationOverdue(server, operation, ticks);
+  }
 }
