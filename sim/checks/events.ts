@@ -26,7 +26,6 @@ import type { ClientRequest, ClientResponse, Packet } from '../common/packet.ts'
 import type { Raft } from '../common/raft.ts';
 import type { Request } from '../listener.ts';
 import type { Stall } from '../liveness/recovery.ts';
-import type { Unserved } from '../liveness/waiting-clients.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { Application } from './facts/replication/applied-commands.ts';
@@ -45,6 +44,7 @@ import type { EndedWait, Open } from './facts/clients/request-waits.ts';
 import type { SnapshotUse } from './facts/replication/snapshots.ts';
 import type { SentVote, TermMessage, Vote } from './facts/elections/votes.ts';
 import type { Breach } from './rule.ts';
+import type { Client } from '../../core/client/index.ts';
 
 /** A crash or a failed assertion. `said`: the implementation's own words for it. */
 export interface Crash extends Pick<Breach, 'message' | 'expected' | 'observed' | 'about'> {
@@ -228,8 +228,8 @@ export interface RuleEvents {
   shutdownOverdue(server: Server, ticks: number, open: number | undefined): void;
   /** The cluster recovered so many ticks ago, and one of its members has not ended this operation. */
   operationOverdue(server: Server, operation: OpenOperation, ticks: number): void;
-  /** The cluster has recovered, but idles while clients repeat their writes. */
-  leftWaiting(unserved: Unserved): void;
+  /** The cluster has recovered, but has idled for a part of the ticks in which these clients repeated their requests. */
+  leftWaiting(clients: readonly Client[], ticks: number, idleTicks: number): void;
   /** Slow messages excuse what is `missing` after so many ticks, but the built-in Raft recovers under them. */
   stalledByDelays(missing: string, ticks: number, builtInTicks: number): void;
   /** The cluster has not recovered in time. The first rule that fails names the stall. */

@@ -1,11 +1,13 @@
 // Exemptions for the reasons why a cluster cannot be expected to recover (`sim/common/findings/gaps.ts`).
 // Each rule declares those that apply to it.
 
-import { type Excuse, EXCUSES } from '../common/findings/gaps.ts';
+import { type Excuse, GAP_REASONS } from '../common/findings/gaps.ts';
 import type { ExemptionId } from './catalogue.ts';
 import type { Exemption } from './waivers.ts';
 
 const WITHOUT_IT = 'the other nodes recover without that node, in a copy of the cluster';
+
+type Excused = Excuse['code'] | 'leader-changed' | 'unknown-leader' | 'still-busy' | 'long-command';
 
 interface ExcuseTerms extends Pick<Exemption, 'still'> {
   /** Set if the excuse is itself proof that this rule cannot be met, in whichever phase the time is over. */
@@ -14,7 +16,7 @@ interface ExcuseTerms extends Pick<Exemption, 'still'> {
   readonly blamesTiming?: true;
 }
 
-export const EXCUSE_TERMS: Readonly<Record<Excuse['code'], ExcuseTerms>> = {
+export const EXCUSE_TERMS: Readonly<Record<Excused, ExcuseTerms>> = {
   'no-majority': { still: 'a bare majority recovers', proves: 'no-write/no-majority' },
   'no-known-majority': {
     still: 'the cluster recovers if one running node knows of that commit',
@@ -44,6 +46,10 @@ export const EXCUSE_TERMS: Readonly<Record<Excuse['code'], ExcuseTerms>> = {
     proves: 'no-write/no-intact-majority',
   },
   'no-source': { still: 'a peer whose source has stopped turns to a running member that it knows' },
+  'leader-changed': { still: 'one of three more tries succeeds, unless leaders change anyway' },
+  'unknown-leader': { still: 'members catch up after a new write' },
+  'still-busy': { still: 'all the time without a commit or an election counts' },
+  'long-command': { still: 'the command gets a rejection, and all other requests a result' },
   recovery: { still: 'the rule applies to all that happened before the first `recover`' },
   'broken-lease': {
     still:
@@ -51,9 +57,7 @@ export const EXCUSE_TERMS: Readonly<Record<Excuse['code'], ExcuseTerms>> = {
   },
 };
 
-export function excuses<const Code extends Excuse['code']>(
-  ...codes: Code[]
-): Record<Code, Exemption> {
-  const all = codes.map((code) => [code, { when: EXCUSES[code], still: EXCUSE_TERMS[code].still }]);
+export function excuses<const Code extends Excused>(...codes: Code[]): Record<Code, Exemption> {
+  const all = codes.map((one) => [one, { when: GAP_REASONS[one], still: EXCUSE_TERMS[one].still }]);
   return Object.fromEntries(all) as Record<Code, Exemption>;
 }

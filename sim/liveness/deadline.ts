@@ -1,7 +1,7 @@
 // The time that a cluster without faults gets for a step of its recovery. It grows while the settings
 // or a backlog require that.
 
-import type { Client } from '../../core/client/index.ts';
+import type { Ask, Client } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
 import { isProbe } from '../common/endpoint.ts';
 import type { Server } from '../server/server.ts';
@@ -65,7 +65,7 @@ export class Deadline {
     this.at = world.now + pendingTicks(world, servers) + usual;
     this.listenTicks = usual >> 1;
     const { committedIndex } = world.checker;
-    this.queue = { length: waitingWriters(world).length, at: world.now, committedIndex };
+    this.queue = { length: waitingFor(world, 'command').length, at: world.now, committedIndex };
   }
 
   tick(): void {
@@ -118,7 +118,7 @@ export class Deadline {
     if (catchUpTicks(world, recoveringServers(world, this.among)) === 0) return;
     this.backlogAt = world.now;
     const { committedIndex } = world.checker;
-    const isLoaded = waitingWriters(world).length > 0;
+    const isLoaded = waitingFor(world, 'command').length > 0;
     // Under load, the backlog of a healthy cluster may grow.
     if (isLoaded && committedIndex > this.committedIndex) this.remaining = Infinity;
     this.committedIndex = committedIndex;
@@ -129,7 +129,7 @@ export class Deadline {
     const { world, queue } = this;
     if (queue.length === 0 || world.edition.awaitsShrinkingQueue !== true) return;
     const { committedIndex } = world.checker;
-    const length = waitingWriters(world).length;
+    const length = waitingFor(world, 'command').length;
     if (length < queue.length && committedIndex > queue.committedIndex)
       this.queue = { length, at: world.now, committedIndex };
   }
@@ -175,9 +175,9 @@ export class Deadline {
   }
 }
 
-/** The clients that wait for the result of a command, apart from those of the checks. */
-export function waitingWriters({ clients }: World): readonly Client[] {
+/** The clients that wait for the result of such a request, apart from those of the checks. */
+export function waitingFor({ clients }: World, kind: Ask['kind']): readonly Client[] {
   return [...clients.values()].filter(
-    ({ number, outstanding }) => !isProbe(number) && outstanding?.operation.ask.kind === 'command',
+    ({ number, outstanding }) => !isProbe(number) && outstanding?.operation.ask.kind === kind,
   );
 }

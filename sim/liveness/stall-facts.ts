@@ -62,13 +62,8 @@ export function stallDetails(world: World, traffic: Traffic): readonly string[] 
 /** Where messages or logs are not reported, little more is known than what clients get. */
 function reportedFacts({ nodes }: World, target: LogIndex, traffic: Traffic): readonly string[] {
   if (target > 0) return ['member-does-not-apply'];
-  const refuses = ({ id }: Server): boolean =>
-    traffic.from(id).some((one) => one.kind === 'client-response' && !one.answer.ok);
-  return [
-    nodes.every((server) => !server.isLive || refuses(server))
-      ? 'all-refuse'
-      : 'write-is-not-applied',
-  ];
+  const allRefuse = nodes.every(({ id, isLive }) => !isLive || traffic.hasRejected(id));
+  return [allRefuse ? 'all-refuse' : 'write-is-not-applied'];
 }
 
 function sorted(facts: Facts): readonly string[] {
@@ -113,7 +108,7 @@ function leaderFacts(
     const lacksOwn = log.lastTerm < leader.currentTerm;
     return ['leader-does-not-commit', lacksOwn && 'no-entry-of-its-term'];
   }
-  const refuses = traffic.from(id).some((one) => one.kind === 'client-response' && !one.answer.ok);
+  const refuses = traffic.hasRejected(id);
   return ['log-is-committed', target === 0 && (refuses ? 'leader-refuses' : 'leader-is-silent')];
 }
 

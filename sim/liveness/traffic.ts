@@ -18,15 +18,20 @@ export class Traffic implements Listener {
     this.counts.set(key, (this.counts.get(key) ?? 0) + 1);
   }
 
-  /** How many were sent in all, also before `clear`. */
+  /** How many such packets were sent in all, also before `clear`. */
   count(from: Endpoint, to: Endpoint, kind: 'vote-request' | 'vote-response'): number {
     return this.counts.get(`${from} ${to} ${kind} false`) ?? 0;
   }
 
-  /** Without `to`: to any receiver. */
+  /** A sender's last packets. Without `to`: to any receiver. */
   from(from: Endpoint, to?: Endpoint): readonly Packet[] {
     const all = [...this.packets.values()].flat();
     return all.filter((packet) => packet.from === from && (to ?? packet.to) === packet.to);
+  }
+
+  /** Whether a node has lately rejected a request of a client; without `to`, of any client. */
+  hasRejected(from: Endpoint, to?: Endpoint): boolean {
+    return this.from(from, to).some((one) => one.kind === 'client-response' && !one.answer.ok);
   }
 
   clear(): void {

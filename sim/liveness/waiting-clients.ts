@@ -1,18 +1,22 @@
-// The last phase of the final check: the writes for which clients still wait must end too. The check's own
-// write proves only that one gets through. The clients wait in a copy, so the world and its hash do not change.
+// The last phase of the final check: the writes and reads for which clients still wait must end too. The check's own
+// requests prove only that some get through. The clients wait in a copy, so the world and its hash do not change.
 
-import type { Client, Operation } from '../../core/client/index.ts';
-import { silenceOperators } from '../clients/operators.ts';
-import { repeatRequest } from '../clients/simulated-clients.ts';
-import { checkGap } from '../common/findings/gaps.ts';
+import { clientEndpoint } from '../common/endpoint.ts';
+import type { Ask, Client } from '../../core/client/index.ts';
 import { NEVER } from '../common/latency.ts';
-import { isReported } from '../common/declared/model.ts';
+import type { Server } from '../server/server.ts';
+import { Traffic } from './traffic.ts';
 import type { World } from '../world.ts';
-import { waitingWriters } from './deadline.ts';
-import { liveServers } from './electable.ts';
 import { catchUpTicks, longestTimeout, requestTicks, usualTicks } from './recovery-time.ts';
-import { patientCopy, runUntil, takeOutcome } from './trials.ts';
+import { checkGap } from '../common/findings/gaps.ts';
+import { exemptionFor } from './excused.ts';
+import { isReported } from '../common/declared/model.ts';
+import { liveServers } from './electable.ts';
+import { patientCopy, retimedCopy, runUntil, takeOutcome } from './trials.ts';
+import { repeatRequest } from '../clients/simulated-clients.ts';
+import { silenceOperators } from '../clients/operators.ts';
 import { unrecoverable } from './unrecoverable.ts';
+import { waitingFor } from './deadline.ts';
 
 /** A busy cluster is watched for so many rounds, and one more for each client. */
 const ROUNDS_MAX = 40;
@@ -20,74 +24,83 @@ const ROUNDS_MAX = 40;
 /** Every library must take a command of so many characters. */
 const SHORT_COMMAND = 64;
 
-/** The clients that a recovered cluster has left waiting. */
-export interface Unserved {
-  readonly clients: readonly number[];
-  /** How many waited when the cluster had recovered, and the ticks since then. */
-  readonly countAtFirst: number;
-  readonly ticks: number;
-  /** How many of those ticks belong to rounds without a commit. */
-  readonly idleTicks: number;
+export function checkWaitingClients(world: World, readCopy: World | undefined): void {
+  if (waitingIn(world).length === 0 || world.halted || !world.checker.checks('convergence')) return;
+  serve(world, readCopy?.halted === false ? readCopy : patientCopy(world), false);
 }
 
 /** A backlog may take any time, so only rounds without a commit or an election count against the deadline. */
-export function checkWaitingClients(world: World, readCopy: World | undefined): void {
-  if (owedClients(world).length === 0 || world.halted || !world.checker.checks('convergence'))
-    return;
-  const round = requestTicks(world, longestTimeout(world.nodes));
-  const copy = readCopy?.halted === false ? readCopy : patientCopy(world);
+function serve(world: World, copy: World, isRetimed: boolean): void {
+  const round = requestTicks(copy, longestTimeout(copy.nodes));
+  const traffic = new Traffic();
+  copy.listen(traffic);
   silenceOperators(copy);
   copy.settings.clientTimeout = NEVER;
   copy.settings.clientRetry = round;
   for (const client of copy.clients.values()) client.queue = [];
-  let waiting = owedClients(copy);
-  const countAtFirst = waiting.length;
+  let waiting = waitingIn(copy);
   let idleTicks = 0;
-  let isOverdue = false;
-  for (let left = ROUNDS_MAX + countAtFirst; left > 0 && !isOverdue; left--) {
-    if (staysIdle(copy, waiting, round)) idleTicks += round;
+  for (let left = ROUNDS_MAX + waiting.length; left > 0; left--) {
+    const isIdle = staysIdle(copy, waiting, round);
+    if (copy.halted) return void takeOutcome(world, copy, 'the waiting requests');
     waiting = waiting.filter(({ outstanding }) => outstanding !== null);
-    if (copy.halted) takeOutcome(world, copy, 'the waiting writes');
-    if (copy.halted || waiting.length === 0) return;
-    isOverdue = idleTicks > usualTicks(copy, copy.nodes) + catchUpTicks(copy, liveServers(copy));
+    if (waiting.length === 0) return;
+    if (!isIdle) continue;
+    if (waiting.every((one) => isTooLong(copy, one, traffic))) return omit(world, 'long-command');
+    idleTicks += round;
+    if (idleTicks <= usualTicks(copy, copy.nodes) + catchUpTicks(copy, liveServers(copy))) continue;
+    // What excuses the check's own write excuses the clients' requests, on the same terms.
+    const excuse = unrecoverable(copy);
+    const exemption = excuse && exemptionFor(copy, excuse.code, 'no-write');
+    if (excuse === undefined || exemption === undefined) {
+      // No message has caused the violation.
+      world.cause = -1;
+      return world.checks.rules.leftWaiting(waiting, copy.now - world.now, idleTicks);
+    }
+    world.noteGap(checkGap('waiting-clients', excuse.code, excuse.detail));
+    world.checks.rules.waive(exemption);
+    const retimed = isRetimed ? undefined : retimedCopy(copy, excuse);
+    if (retimed !== undefined) serve(world, retimed, true);
+    return;
   }
-  const excuse = unrecoverable(copy);
-  if (excuse !== undefined || !isOverdue)
-    return world.noteGap(checkGap('waiting-clients', excuse?.code ?? 'still-busy', excuse?.detail));
-  // No message has caused the violation.
-  world.cause = -1;
-  const clients = waiting.map(({ number }) => number);
-  world.checks.rules.leftWaiting({ clients, countAtFirst, ticks: copy.now - world.now, idleTicks });
+  omit(world, 'still-busy');
 }
 
-/**
- * The clients whose writes must end. One that follows no redirects never repeats a lost request, and a
- * library may always reject a command that is longer than any that has succeeded.
- */
-function owedClients(world: World): readonly Client[] {
-  const waiting = waitingWriters(world);
-  if (waiting.length === 0) return waiting;
-  const lengthOf = ({ ask }: Operation): number =>
-    ask.kind === 'command' ? ask.command.length : 0;
-  const longest = [...world.clients.values()]
-    .flatMap(({ ended }) => ended.filter(({ outcome }) => outcome.status === 'ok'))
-    .reduce((most, { operation }) => Math.max(most, lengthOf(operation)), SHORT_COMMAND);
-  return waiting.filter(
-    ({ outstanding: one }) =>
-      one?.operation.redirects === true && lengthOf(one.operation) <= longest,
-  );
+function omit(world: World, reason: 'still-busy' | 'long-command'): void {
+  world.noteGap(checkGap('waiting-clients', reason));
+  world.checks.rules.waive(`clients-wait/${reason}`);
 }
 
-/** Repeats each request to the leader, or to every node of a black box. Returns whether no commit and no election followed. */
-function staysIdle(copy: World, waiting: readonly Client[], ticks: number): boolean {
-  const leader = copy.currentLeader();
+function waitingIn(world: World): readonly Client[] {
+  return [...waitingFor(world, 'command'), ...waitingFor(world, 'read')];
+}
+
+/** Whether the library rejects a client's command, which is longer than any that has succeeded. */
+function isTooLong(copy: World, { number, outstanding }: Client, traffic: Traffic): boolean {
+  const lengthOf = (ask?: Ask): number => (ask?.kind === 'command' ? ask.command.length : 0);
+  const longest = copy.history.records
+    .filter(({ ended }) => ended.outcome.status === 'ok')
+    .reduce((most, { ended }) => Math.max(most, lengthOf(ended.operation.ask)), SHORT_COMMAND);
+  const rejects = ({ id }: Server): boolean => traffic.hasRejected(id, clientEndpoint(number));
+  return lengthOf(outstanding?.operation.ask) > longest && possibleLeaders(copy).some(rejects);
+}
+
+/** Any node of a black box may lead. */
+function possibleLeaders(copy: World): readonly Server[] {
   const isBlackBox = !isReported(copy.raft.about, 'status');
-  const asked = liveServers(copy).filter((server) => isBlackBox || server === leader);
+  return liveServers(copy).filter((server) => isBlackBox || server === copy.currentLeader());
+}
+
+/** Repeats each request to the leader. Returns whether no commit and no election followed. */
+function staysIdle(copy: World, waiting: readonly Client[], ticks: number): boolean {
+  const leader = copy.currentLeader()?.core;
+  const asked = possibleLeaders(copy);
   const committed = (): number => copy.checks.commands?.all.length ?? copy.checker.committedIndex;
-  const [index, term] = [committed(), leader?.core.currentTerm];
+  const [index, term] = [committed(), leader?.currentTerm];
   for (const { number } of waiting) for (const { id } of asked) repeatRequest(copy, number, id);
   runUntil(copy, copy.now + ticks, () => waiting.every(({ outstanding }) => outstanding === null));
-  return (
-    asked.length > 0 && committed() === index && copy.currentLeader()?.core.currentTerm === term
-  );
+  // Without a no-op, a new leader answers reads only after a write (paper section 8).
+  const needsWrite = leader?.options.noOp === false && leader.log.lastTerm !== term;
+  if (asked.length === 0 || (needsWrite && waitingFor(copy, 'command').length === 0)) return false;
+  return committed() === index && copy.currentLeader()?.core.currentTerm === term;
 }

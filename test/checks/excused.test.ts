@@ -84,10 +84,24 @@ it('a leader may admit one command at a time, but not idle in between', async ()
   expect(await reported(lines, [admitsEvery(150)])).toEqual(['clients-wait']);
 });
 
-it('a library may reject a long command for ever', async () => {
-  const limit = onCommand("if (request.data.length > 150) return 'too long';");
-  expect(await reported(`${LED}; client ${'a'.repeat(200)}`, [limit])).toEqual(['passed']);
-});
+it.each(['sends a to 0', 'sends a to 0 without redirects', 'reads x from 0'])(
+  'by default, a run fails if the leader ignores a client that %s',
+  async (request) => {
+    const lines = `${LED}; client 1 ${request}; tick 2`;
+    const bug = before(
+      'requests.ts',
+      "if (request.call === 'read')",
+      `const name = request.data ?? request.request;
+      if (name === (node.ignored ??= name)) return undefined;`,
+    );
+    const outcome = async (edits: Edit[]): Promise<string> =>
+      outcomeOf(
+        (await runTrial({ design: 'paper', edits, lines, options: { failOn: 'act' } }, [false]))[0],
+      );
+    expect(await outcome([])).toBe('passed');
+    expect(await outcome([bug])).toBe('clients-wait');
+  },
+);
 
 it('a leader that keeps leading on a failing disk gets a warning', async () => {
   const lines = `${LED}; disk 0 fails all writes; keep 2 clients busy; tick 100`;

@@ -1,5 +1,5 @@
 import { endpointNames } from '../../common/endpoint.ts';
-import { EXCUSES, OMISSIONS } from '../../common/findings/gaps.ts';
+import { EXCUSES } from '../../common/findings/gaps.ts';
 import { excuses } from '../excuses.ts';
 import { reportMissing, rule } from '../rule.ts';
 
@@ -13,7 +13,7 @@ export const idleMemberBehind = rule({
   reports: [],
   parts: ['catch-up'],
   exemptions: {
-    ...excuses('slow-messages', 'short-terms'),
+    ...excuses('slow-messages', 'short-terms', 'unknown-leader'),
     'damaged-leader': {
       when: EXCUSES['damaged-leader'],
       still:
@@ -26,10 +26,6 @@ export const idleMemberBehind = rule({
     'only-commands': {
       when: 'a library hands out no-ops and configurations only with the next command',
       still: 'members commit those entries, and apply every command',
-    },
-    'unknown-leader': {
-      when: OMISSIONS['unknown-leader'],
-      still: 'members catch up after a new write',
     },
   },
   on: {

@@ -4,6 +4,7 @@ import { LAST_STEPS } from './progress/last-steps.ts';
 import { REQUESTS } from './progress/requests.ts';
 import { SLOW_MESSAGES } from './progress/slow-messages.ts';
 import { STALLS } from './progress/stalls.ts';
+import { WAITING_CLIENTS } from './progress/waiting-clients.ts';
 import type { SomeCases } from './trial.ts';
 
 export const PROGRESS = {
@@ -13,4 +14,5 @@ export const PROGRESS = {
   ...SLOW_MESSAGES,
   ...LAST_STEPS,
   ...ANSWERS,
+  ...WAITING_CLIENTS,
 } satisfies SomeCases;
