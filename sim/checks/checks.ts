@@ -124,12 +124,14 @@ export class Checks implements Partial<Events> {
 
   /** The event `faulted`, as data. */
   faultNoted(endpoint: Endpoint, fault: Fault): void {
-    if (fault.kind === 'storage-error') recordError(this.world.nodes[endpoint]);
-    if (fault.kind === 'goroutine-pause') recordPause(this.world.nodes[endpoint]);
+    const { nodes, raft } = this.world;
+    if (fault.kind === 'storage-error' && raft.library && nodes[endpoint].isLive)
+      recordError(nodes[endpoint]);
+    if (fault.kind === 'goroutine-pause') recordPause(nodes[endpoint]);
     this.evidence.faultNoted(endpoint, fault);
     this.contacts.faultNoted(endpoint, fault);
     this.leases.faultNoted(endpoint, fault);
-    if (fault.kind === 'campaign') this.leasePromises.toldToCampaign(this.world.nodes[endpoint]);
+    if (fault.kind === 'campaign') this.leasePromises.toldToCampaign(nodes[endpoint]);
     this.checker.faultNoted(endpoint, fault);
     this.receivers.faultNoted(endpoint, fault);
     this.rules.faulted(endpoint, fault);

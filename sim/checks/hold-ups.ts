@@ -16,7 +16,7 @@ const BIT = {
   'blocking-write': 1 << 1,
   /** Writes that have kept the disk busy for half an election timeout. */
   'stalled-disk': 1 << 2,
-  /** The disk is slow, full or damaged, or the host is about to fail a write. */
+  /** The disk is slow or full, or the host is about to fail a write. */
   'bad-disk': 1 << 3,
   /** From `disk fails all writes` until the disk works again. */
   'failing-disk': 1 << 4,
@@ -70,7 +70,7 @@ function reasonsOf(world: WorldView, server: Server): number {
     const ticks = server.ownTicks - diskIdleAt(server);
     if (2 * ticks >= server.options.electionTimeoutTicksMin) reasons |= BIT['stalled-disk'];
   }
-  if (disk.latency !== null || disk.fullSince >= 0 || disk.failsNextSync || disk.isSpoilt)
+  if (disk.latency !== null || disk.fullSince >= 0 || disk.failsNextSync)
     reasons |= BIT['bad-disk'];
   if (disk.failingSince >= 0) reasons |= BIT['failing-disk'];
   if (server.hasStorageError && errorTerms !== null && core !== null) {
@@ -150,7 +150,8 @@ export function diskIdleAt({ holdUps, holdUpsUntil }: Server): number {
 /** Whether a node has run since a tick of the world and no fault holds it up, or it was never started. */
 export function isFaultless(world: WorldView, server: Server, since: number): boolean {
   if (server.core === null) return server.condition === 'absent';
-  if (server.since > since || server.clock.stoppedUntil > since) return false;
+  if (server.since > since || server.clock.stoppedUntil > since || server.disk.isSpoilt)
+    return false;
   return !isHeldUp(world, server, FAULTS) && !wasHeldUp(server, ['storage-error']);
 }
 
@@ -170,11 +171,11 @@ export function recordPause(server: Server): void {
   record(server, server.holdUps.reasons | BIT.pause);
 }
 
-/** A storage error is injected, or reaches the library. */
+/** A storage error is injected into a running library, or reaches it. */
 export function recordError(server: Server): void {
   const { term, lastIndex } = server.disk.pending.at(-1) ?? server.disk;
   server.errorTerms = { from: term, to: Infinity, lastIndex };
-  if (server.core?.isMirror) record(server, server.holdUps.reasons | BIT['storage-error']);
+  record(server, server.holdUps.reasons | BIT['storage-error']);
 }
 
 function record(server: Server, reasons: number): void {

@@ -157,9 +157,10 @@ export class Network {
 
   /** The most ticks that a packet takes on any link, unless it is reordered or held. */
   get latencyMax(): number {
-    let most = 0;
-    for (const { max } of this.latencies) if (max > most) most = max;
-    return most;
+    // The checks ask in every tick, so the usual case builds no list.
+    if (this.delays.size + this.slowKinds.length === 0)
+      return Math.max(this.latency.max, this.delay?.max ?? 0);
+    return Math.max(...this.latencies.map(({ max }) => max));
   }
 
   /** Whether every message that is sent now arrives once, within `latencyMax`. */
