@@ -16,50 +16,34 @@ interface Asked {
 }
 
 /** What is known of the contact between a node and the leader. */
-export interface Contact {
+export type Contact = typeof NO_CONTACT;
+
+export const NO_CONTACT = {
   /** The first tick of the present contact; `NEVER` without contact. */
-  since: number;
+  since: NEVER,
   /** The node's own clock when it last heard from the leader; -1 for never. */
-  heardAt: number;
+  heardAt: -1,
   /**
    * The node's own clock at the last request that `hearingOf` found `rejected` or `unread`, and at
    * the last request before `interrupt`.
    */
-  rejectedAt: number;
-  unreadAt: number;
-  interruptedAt: number;
+  rejectedAt: -1,
+  unreadAt: -1,
+  interruptedAt: -1,
   /** If the leader has sent it a TimeoutNow: the term of its next campaign, or 0 before that. Otherwise -1. */
-  transferTerm: Term;
+  transferTerm: -1,
   /** The leader's own clock when the node last answered it; -1 for never. */
-  answeredAt: number;
+  answeredAt: -1,
   /** An interference resets `answeredAt`. This is its value before that. */
-  voidedAnswer: { readonly at: number; readonly by: Interference } | null;
+  voidedAnswer: null as { readonly at: number; readonly by: Interference } | null,
   /** The leader's unanswered requests to the node, and its own clock then. Only where they time out. */
-  requests: readonly { readonly id: number; readonly at: number }[];
-  asked: Asked | null;
+  requests: [] as readonly { readonly id: number; readonly at: number }[],
+  asked: null as Asked | null,
   /** An earlier request whose pre-votes may still count, such as one from before a restart. */
-  askedEarlier: Asked | null;
+  askedEarlier: null as Asked | null,
   /** Whether its timer may run out earlier than its options allow. */
-  hasShortTimer: boolean;
-}
-
-/** A copy of a contact, or the contact of a new node. */
-export function contactLike(other?: Contact): Contact {
-  return {
-    since: other?.since ?? NEVER,
-    heardAt: other?.heardAt ?? -1,
-    rejectedAt: other?.rejectedAt ?? -1,
-    unreadAt: other?.unreadAt ?? -1,
-    interruptedAt: other?.interruptedAt ?? -1,
-    transferTerm: other?.transferTerm ?? -1,
-    answeredAt: other?.answeredAt ?? -1,
-    voidedAnswer: other?.voidedAnswer ?? null,
-    requests: other?.requests ?? [],
-    asked: other?.asked ?? null,
-    askedEarlier: other?.askedEarlier ?? null,
-    hasShortTimer: other?.hasShortTimer ?? false,
-  };
-}
+  hasShortTimer: false,
+};
 
 export function loseContact(contact: Contact): void {
   contact.since = NEVER;

@@ -18,10 +18,10 @@ import type { RuleBook } from '../../rule-book.ts';
 import { blocksOnWrites, rpcTicksOf } from '../../design.ts';
 import {
   type Contact,
-  contactLike,
   interrupt,
   type Lapse,
   loseContact,
+  NO_CONTACT,
   voidAnswer,
 } from './contact-record.ts';
 import { hearingOf } from './request-was-read.ts';
@@ -70,11 +70,11 @@ export class Contacts {
     this.world = world;
     this.rules = rules;
     this.hasRpcs = designOf(world.raft.about).rpcTimeout > 0;
-    this.contacts = world.nodes.map(() => contactLike());
+    this.contacts = world.nodes.map(() => ({ ...NO_CONTACT }));
   }
 
   nodeAdded(): void {
-    this.contacts.push(contactLike());
+    this.contacts.push({ ...NO_CONTACT });
   }
 
   voteRequested(server: Server, node: NodeView, request: VoteRequest): void {
@@ -405,7 +405,7 @@ export class Contacts {
   }
 
   copy(world: World, rules: RuleBook): Contacts {
-    const contacts = this.contacts.map(contactLike);
+    const contacts = this.contacts.map((contact) => ({ ...contact }));
     return Object.assign(new Contacts(world, rules), this, { world, rules, contacts });
   }
 }

@@ -1,7 +1,7 @@
 // Which leaders do not commit, and what their peers answer meanwhile. It counts round trips that did
 // happen, so it needs no assumptions about latency or loss.
 
-import type { Configuration, LogIndex, NodeId, Term } from '../../../../core/index.ts';
+import type { LogIndex, NodeId, Term } from '../../../../core/index.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { PeerResponse } from '../../../listener.ts';
 import type { Server } from '../../../server/server.ts';
@@ -11,32 +11,35 @@ import { INTERVAL } from './clear-link.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 
 /** A time in which a leader has entries of its own term to commit, and commits none. */
-export interface CommitStall {
-  readonly term: Term;
-  readonly commitIndex: LogIndex;
-  readonly configuration: Configuration;
-  /** Whether a goroutine of the leader waits. What it has heard meanwhile may be out of date afterwards. */
-  readonly isPaused: boolean;
-  /** The end of the leader's log when the stall began. */
-  readonly lastIndex: LogIndex;
-  /** The world's clock when the stall began. */
-  readonly since: number;
-  /** By peer: its idle round trips. */
-  readonly trips: (Trips | undefined)[];
-  /** By peer: the last tick in which it refused entries, or took some that are not enough. */
-  readonly busyAt: (number | undefined)[];
-  /** The leader's own clock when a quorum was first seen to be ready; null while none is. */
-  readySince: number | null;
-  /** The world's clock when the links to a quorum were first seen to be clear; null while they are not. */
-  clearSince: number | null;
-  /** The id of the last message that was sent before the last look. */
-  sent: number;
-  /** The leader's own clock when entries began to wait for room on its disk; null while none do. */
-  blockedSince: number | null;
+export type CommitStall = ReturnType<typeof newStall>;
+
+function newStall({ now, lastMessageId }: World, leader: NodeView, isPaused: boolean) {
+  return {
+    term: leader.currentTerm,
+    commitIndex: leader.commitIndex,
+    configuration: leader.configuration,
+    /** Whether a goroutine of the leader waits. What it has heard meanwhile may be out of date afterwards. */
+    isPaused,
+    /** The end of the leader's log, and the world's clock, when the stall began. */
+    lastIndex: leader.log.lastIndex,
+    since: now,
+    /** By peer: its idle round trips. */
+    trips: [] as (Trips | undefined)[],
+    /** By peer: the last tick in which it refused entries, or took some that are not enough. */
+    busyAt: [] as (number | undefined)[],
+    /** The leader's own clock when a quorum was first seen to be ready; null while none is. */
+    readySince: null as number | null,
+    /** The world's clock when the links to a quorum were first seen to be clear; null while they are not. */
+    clearSince: null as number | null,
+    /** The id of the last message that was sent before the last look. */
+    sent: lastMessageId,
+    /** The leader's own clock when entries began to wait for room on its disk; null while none do. */
+    blockedSince: null as number | null,
+  };
 }
 
 /** Consecutive round trips in which a peer accepted the request and had nothing to write. */
-export interface Trips {
+interface Trips {
   readonly count: number;
   readonly matchIndex: LogIndex;
   /** The next round trip starts with a message whose id is above this. */
@@ -105,31 +108,15 @@ export class CommitStalls {
         continue;
       }
       const isPaused = isHeldUp(this.world, server, ['pause']);
-      const { currentTerm: term, commitIndex, configuration, log } = core;
+      const { currentTerm: term, commitIndex, configuration } = core;
       const stall = this.stalls[id];
       const isSame =
         stall?.term === term &&
         stall.commitIndex === commitIndex &&
         stall.configuration === configuration &&
         stall.isPaused === isPaused;
-      if (isSame) {
-        this.rules.commitStalls(server, core, stall);
-        continue;
-      }
-      this.stalls[id] = {
-        term,
-        commitIndex,
-        configuration,
-        isPaused,
-        lastIndex: log.lastIndex,
-        since: this.world.now,
-        trips: [],
-        busyAt: [],
-        readySince: null,
-        clearSince: null,
-        sent: this.world.lastMessageId,
-        blockedSince: null,
-      };
+      if (isSame) this.rules.commitStalls(server, core, stall);
+      else this.stalls[id] = newStall(this.world, core, isPaused);
     }
   }
 
