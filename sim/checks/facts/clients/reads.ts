@@ -14,6 +14,7 @@ import type { Before } from '../../../server/before.ts';
 import type { PendingRead, Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
+import { Keeper } from '../keeper.ts';
 
 /** Members that counted for a node until a tick. */
 interface Former {
@@ -40,9 +41,7 @@ export interface ReadStart {
   readonly answeredIndex: LogIndex;
 }
 
-export class Reads {
-  private readonly world: World;
-  private readonly rules: RuleBook;
+export class Reads extends Keeper {
   /** By node. A read may have been confirmed by these just before they changed. Never changed. */
   private former: (readonly Former[] | undefined)[] = [];
   /** By leader: the most that former members confirmed while they still counted. That does not expire. */
@@ -56,11 +55,6 @@ export class Reads {
   private starts = new Map<number, ReadStart>();
   /** The newest entry whose result a node has sent to a client. Only reads of libraries can be dropped. */
   private answeredIndex: LogIndex = 0;
-
-  constructor(world: World, rules: RuleBook) {
-    this.world = world;
-    this.rules = rules;
-  }
 
   requestSent(client: number): void {
     const { clients, now: tick, lastMessageId: messageId, evidence, checker } = this.world;

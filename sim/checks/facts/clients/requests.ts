@@ -25,6 +25,7 @@ import {
   UNKNOWN,
   type Wait,
 } from './request-waits.ts';
+import { Keeper } from '../keeper.ts';
 
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
@@ -39,25 +40,16 @@ const DROPPED: Partial<Record<Ask['kind'], ExemptionId>> = {
   read: 'unanswered-read/unseen-wait',
 };
 
-export class Requests {
-  private readonly world: World;
-  private readonly rules: RuleBook;
+export class Requests extends Keeper {
   /** By node and sender. */
   private open: (Map<Endpoint, Open[]> | undefined)[] = [];
   /** By node: false if it had none at the last look, and has got none since. */
-  private mayHaveOpen: (boolean | undefined)[];
+  private mayHaveOpen: (boolean | undefined)[] = this.world.nodes.map(() => false);
   /** By leader and peer: the id of the newest message that the peer has answered. */
   private newestAnswered: number[][] = [];
 
   /** Whether nodes act on a request at once. If not, they may hold it back or drop it unseen. */
-  private readonly isPrompt: boolean;
-
-  constructor(world: World, rules: RuleBook) {
-    this.world = world;
-    this.rules = rules;
-    this.mayHaveOpen = world.nodes.map(() => false);
-    this.isPrompt = world.raft.about.can.has('prompt-answers');
-  }
+  private readonly isPrompt = this.world.raft.about.can.has('prompt-answers');
 
   requested({ ownTicks: since }: Server, core: NodeView, packet: Request): void {
     const { now, lastMessageId: after } = this.world;

@@ -12,6 +12,7 @@ import type { RuleBook } from '../../rule-book.ts';
 import { hearingOf } from '../leadership/request-was-read.ts';
 import { freshPatience, LONG_AGO, type Patience } from './election-timer.ts';
 import { isHeldUp, UNFINISHED } from '../../hold-ups.ts';
+import { Keeper } from '../keeper.ts';
 
 type Request = Extract<Packet, { kind: 'vote-request' | 'pre-vote-request' }>;
 type Response = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
@@ -39,19 +40,11 @@ export interface Grant {
 /** A voter answers at once, or after the writes that are under way. Until then, all are kept. */
 const REQUESTS_KEPT = 32;
 
-export class Receivers {
-  private readonly world: World;
-  private readonly rules: RuleBook;
+export class Receivers extends Keeper {
   /** By voter and `campaignKey`, oldest first. A voter whose disk is never idle has thousands. */
   private asked: (Map<string, Asked> | undefined)[] = [];
   /** By node. */
-  private patience: Patience[];
-
-  constructor(world: World, rules: RuleBook) {
-    this.world = world;
-    this.rules = rules;
-    this.patience = world.nodes.map(() => freshPatience(0));
-  }
+  private patience: Patience[] = this.world.nodes.map(() => freshPatience(0));
 
   nodeAdded(id: NodeId): void {
     this.patience[id] = freshPatience(0);

@@ -26,6 +26,7 @@ import {
 } from './contact-record.ts';
 import { hearingOf } from './request-was-read.ts';
 import { isBlockedByWrite, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
+import { Keeper } from '../keeper.ts';
 
 /** How a node came to a new term. */
 export interface NewTerm {
@@ -42,11 +43,9 @@ export interface Heeding {
 }
 
 /** Remembers which nodes are in contact with the leader. Plain data; copied with the world. */
-export class Contacts {
-  private readonly world: World;
-  private readonly rules: RuleBook;
+export class Contacts extends Keeper {
   /** By node. */
-  private contacts: Contact[];
+  private contacts: Contact[] = this.world.nodes.map(() => ({ ...NO_CONTACT }));
   /** The newest leader and its term. `NOBODY` once it was made to step down. */
   leader: NodeId = NOBODY;
   term: Term = 0;
@@ -64,14 +63,7 @@ export class Contacts {
   /** How the node that is reading an unforced vote request hears the leader, if it does. */
   private hearing: Lapse | 'heard' | undefined = undefined;
   /** Whether a leader ignores responses to requests that have timed out. */
-  readonly hasRpcs: boolean;
-
-  constructor(world: World, rules: RuleBook) {
-    this.world = world;
-    this.rules = rules;
-    this.hasRpcs = designOf(world.raft.about).rpcTimeout > 0;
-    this.contacts = world.nodes.map(() => ({ ...NO_CONTACT }));
-  }
+  readonly hasRpcs = designOf(this.world.raft.about).rpcTimeout > 0;
 
   nodeAdded(): void {
     this.contacts.push({ ...NO_CONTACT });

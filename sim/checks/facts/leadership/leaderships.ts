@@ -10,6 +10,7 @@ import type { World } from '../../../world.ts';
 import { blocksOnWrites } from '../../design.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { diskIdleAt, isFaultless, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
+import { Keeper } from '../keeper.ts';
 
 /** What keeps the leader of a library that blocks from reading its peers' answers. */
 export const READS_NO_ANSWERS = ['write', 'withheld-entries'] as const;
@@ -28,9 +29,7 @@ export interface Leadership {
   readonly dueAt: number;
 }
 
-export class Leaderships {
-  private readonly world: World;
-  private readonly rules: RuleBook;
+export class Leaderships extends Keeper {
   private leaderships: (Leadership | undefined)[] = [];
   /** By leader and node: the leader's own clock when that node last answered it. */
   private answeredAt: number[][] = [];
@@ -46,15 +45,8 @@ export class Leaderships {
   private takenAt: number[][] = [];
   /** By leader: its own clock when it last got a response of a later term, or waited to read that. */
   private outdatedAt: number[] = [];
-  private readonly blocks: boolean;
-  private readonly isLibrary: boolean;
-
-  constructor(world: World, rules: RuleBook) {
-    this.world = world;
-    this.rules = rules;
-    this.blocks = blocksOnWrites(world);
-    this.isLibrary = world.raft.library !== undefined;
-  }
+  private readonly blocks = blocksOnWrites(this.world);
+  private readonly isLibrary = this.world.raft.library !== undefined;
 
   /** A node's present period. Undefined unless the node leads with check-quorum. */
   of(id: NodeId): Leadership | undefined {

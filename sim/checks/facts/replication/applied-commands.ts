@@ -7,6 +7,7 @@ import type { Request } from '../../../listener.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
+import { Keeper } from '../keeper.ts';
 
 /** A command, with the node that applied it first. The index of its entry counts only commands. */
 export interface AppliedCommand {
@@ -24,17 +25,10 @@ export interface Application {
   readonly first: AppliedCommand | undefined;
 }
 
-export class AppliedCommands {
+export class AppliedCommands extends Keeper {
   /** In their order. */
   all: AppliedCommand[] = [];
   private proposed = new Set<string>();
-  private readonly world: World;
-  private readonly rules: RuleBook;
-
-  constructor(world: World, rules: RuleBook) {
-    this.world = world;
-    this.rules = rules;
-  }
 
   /** How many different commands have reached a node. */
   get proposedCount(): number {

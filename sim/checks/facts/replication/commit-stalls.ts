@@ -9,6 +9,7 @@ import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { INTERVAL } from './clear-link.ts';
 import { isHeldUp } from '../../hold-ups.ts';
+import { Keeper } from '../keeper.ts';
 
 /** A time in which a leader has entries of its own term to commit, and commits none. */
 export type CommitStall = ReturnType<typeof newStall>;
@@ -49,17 +50,9 @@ interface Trips {
 /** After so many such round trips, a peer has the entries, or the leader does not send them. */
 export const IDLE_TRIPS = 3;
 
-export class CommitStalls {
-  private readonly world: World;
-  private readonly rules: RuleBook;
+export class CommitStalls extends Keeper {
   /** By leader: its stall. */
-  private stalls: (CommitStall | undefined)[];
-
-  constructor(world: World, rules: RuleBook) {
-    this.world = world;
-    this.rules = rules;
-    this.stalls = world.nodes.map(() => undefined);
-  }
+  private stalls: (CommitStall | undefined)[] = this.world.nodes.map(() => undefined);
 
   answered(server: Server, core: NodeView, from: NodeId, term: Term, response: PeerResponse): void {
     const stall = this.stalls[server.id];

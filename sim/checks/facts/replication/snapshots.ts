@@ -6,6 +6,7 @@ import type { NodeView } from '../../../common/node-view.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
+import { Keeper } from '../keeper.ts';
 
 /** The state that a node took a snapshot of. The hash is ours, because checksums are under test. */
 interface Taken {
@@ -20,18 +21,11 @@ export interface SnapshotUse {
   readonly taken: readonly Taken[];
 }
 
-export class Snapshots {
-  private readonly world: World;
-  private readonly rules: RuleBook;
+export class Snapshots extends Keeper {
   /** By last index. After a recovery, there may be several states for one index. */
   private taken = new Map<LogIndex, readonly Taken[]>();
   /** By node whose log is too long: its lastApplied when that began, and the limit then. */
   private excess: ({ readonly from: LogIndex; readonly limit: number } | undefined)[] = [];
-
-  constructor(world: World, rules: RuleBook) {
-    this.world = world;
-    this.rules = rules;
-  }
 
   snapshotTaken(server: Server, _core: NodeView, snapshot: Snapshot, state: string): void {
     const index = server.machine.lastApplied;
