@@ -59,6 +59,8 @@ export type WaitWaiver = WaiverOf<(typeof WAITING)[number]>;
 export const WAITING = ['pause', 'write', 'withheld-entries'] as const;
 /** Work that the node has begun may be unfinished, in any design. */
 export const UNFINISHED = ['pause', 'write', 'slow-applier'] as const;
+/** A library that blocks does nothing else meanwhile. */
+export const BLOCKING = ['write', 'slow-applier'] as const;
 const FAULTS = ['bad-disk', 'failing-disk', 'slow-applier', 'pause', 'clock', 'shutdown'] as const;
 
 /** The reasons that hold up a node now. */
@@ -111,7 +113,7 @@ export function isBlockedByWrite(world: WorldView, { disk }: Server): boolean {
 
 /** Whether a node reads no message and no tick, so that its status may be out of date. */
 export function isBlocked(world: WorldView, server: Server): boolean {
-  return blocksOnWrites(world) && isHeldUp(world, server, ['write', 'slow-applier']);
+  return blocksOnWrites(world) && isHeldUp(world, server, BLOCKING);
 }
 
 /** Whether the record has a reason since an own tick. By default, a node gets an election timeout to act on what it met. */

@@ -38,7 +38,7 @@ import {
   noteLogChange,
 } from './replication/logs.ts';
 import { noteRestart, noteSentVote, noteStored } from './elections/votes.ts';
-import { isBlocked, isHeldUp } from '../hold-ups.ts';
+import { isHeldUp } from '../hold-ups.ts';
 
 /** The ledger of a run, as a listener. */
 export class SafetyChecker extends Ledger implements Listener {
@@ -79,11 +79,6 @@ export class SafetyChecker extends Ledger implements Listener {
     // A node that comes back as a new member is not bound by earlier votes.
     if (fault.kind === 'renew') this.forgetVotes(endpoint);
     if (fault.kind === 'storage-error') this.causes.hasStorageError = true;
-    if (fault.kind !== 'campaign') return;
-    const server = this.world.nodes[endpoint];
-    this.orders.note(endpoint, { orderedInTerm: server.core?.currentTerm ?? -1 });
-    if (fault.force && isBlocked(this.world, server))
-      this.orders.note(endpoint, { mayForceLate: true });
   }
 
   /** An index from that of a configuration on whose commit a leader's blocking write hides, or 0. */

@@ -68,6 +68,10 @@ export const UNKNOWN: Wait = { for: 'unknown' };
 
 const ALONE = 'it is a quorum by itself';
 
+export function endedOnArrival({ ownTicks }: Server, because: string): EndedWait {
+  return { for: 'nothing', since: ownTicks, after: 'arrival', because };
+}
+
 function isQuorumAlone({ id, configuration }: NodeView): boolean {
   return hasMajority(configuration, (voter) => voter === id);
 }
@@ -77,8 +81,12 @@ export function resumeForNewVoter(world: World, node: NodeView, open: Open): voi
   const { wait, ledTerm: term } = open;
   if (wait.for !== 'nothing' || wait.because !== ALONE) return;
   if (isQuorumAlone(node)) return;
-  const { now: since, lastMessageId: sent } = world;
-  open.wait = { for: 'clear-links', term, configuration: node.configuration, since, sent };
+  open.wait = clearLinksFrom(world, node, term);
+}
+
+export function clearLinksFrom(world: World, node: NodeView, term: Term, since = world.now): Wait {
+  const { configuration } = node;
+  return { for: 'clear-links', term, configuration, since, sent: world.lastMessageId };
 }
 
 /** Why a leader could have confirmed a read by now; undefined while it may still be waiting. */
@@ -101,12 +109,7 @@ export function endOfClearLinks(
     configuration === wait.configuration &&
     isEstablished &&
     hasMajority(configuration, (id) => isClear(world, server, id, open.arrivedAt, sent));
-  open.wait = {
-    ...wait,
-    configuration,
-    since: couldConfirm ? since : world.now,
-    sent: world.lastMessageId,
-  };
+  open.wait = clearLinksFrom(world, node, term, couldConfirm ? since : world.now);
   return couldConfirm && world.now - since > clearTicks(world, server)
     ? 'no message between it and a quorum was lost or late'
     : undefined;
@@ -134,10 +137,8 @@ export function locate(server: Server, node: NodeView, open: Open): void {
     !log.entriesFrom(lastIndex + 1).some(({ request }) => isSameRequest(request, packet.request));
   if (!isOwed) open.wait = UNKNOWN;
   // It may hold commands back until earlier ones are committed.
-  else if (wait.for !== 'nothing' || node.commitIndex < log.lastIndex) {
-    const because = 'it leads, and did not append the command';
-    open.wait = { for: 'nothing', since: server.ownTicks, after: 'arrival', because };
-  }
+  else if (wait.for !== 'nothing' || node.commitIndex < log.lastIndex)
+    open.wait = endedOnArrival(server, 'it leads, and did not append the command');
 }
 
 export function leads({ role, currentTerm }: NodeView, term: Term): boolean {

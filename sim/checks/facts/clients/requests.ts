@@ -17,6 +17,8 @@ import type { RuleBook } from '../../rule-book.ts';
 import { INTERVAL } from '../replication/clear-link.ts';
 import { holdUpOf } from '../../hold-ups.ts';
 import {
+  clearLinksFrom,
+  endedOnArrival,
   endOfClearLinks,
   leads,
   locate,
@@ -51,33 +53,19 @@ export class Requests extends Keeper {
   /** Whether nodes act on a request at once. If not, they may hold it back or drop it unseen. */
   private readonly isPrompt = this.world.raft.about.can.has('prompt-answers');
 
-  requested({ ownTicks: since }: Server, core: NodeView, packet: Request): void {
+  requested(server: Server, core: NodeView, packet: Request): void {
     const { now, lastMessageId: after } = this.world;
     const { role, currentTerm: term, configuration, log } = core;
     const kind = kindOf(packet);
     let wait: Wait;
     if (packet.kind === 'read-request' && isUnnamed(packet)) return;
     if (kind === 'read' && !this.isPrompt) {
-      wait =
-        role.kind === 'leader'
-          ? { for: 'clear-links', term, configuration, since: now, sent: after }
-          : UNKNOWN;
+      wait = role.kind === 'leader' ? clearLinksFrom(this.world, core, term) : UNKNOWN;
     } else if (role.kind !== 'leader') {
-      wait = {
-        for: 'nothing',
-        since,
-        after: 'arrival',
-        because: 'it was not the leader, and did not ask one',
-      };
+      wait = endedOnArrival(server, 'it was not the leader, and did not ask one');
     } else if (kind === 'command') wait = { for: 'commit', index: log.lastIndex + 1, term };
     else if (kind === 'read') wait = { for: 'quorum', term, configuration, after };
-    else
-      wait = {
-        for: 'nothing',
-        since,
-        after: 'arrival',
-        because: 'a leader accepts or rejects it by itself',
-      };
+    else wait = endedOnArrival(server, 'a leader accepts or rejects it by itself');
     const bySender = (this.open[packet.to] ??= new Map<Endpoint, Open[]>());
     this.mayHaveOpen[core.id] = true;
     const ledTerm = role.kind === 'leader' ? term : 0;

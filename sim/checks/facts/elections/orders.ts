@@ -2,23 +2,27 @@
 
 import type { NodeId, Term, VoteRequest } from '../../../../core/index.ts';
 import type { WorldView } from '../../../listener.ts';
-import { isBlocked } from '../../hold-ups.ts';
+import { BLOCKING, isBlocked, wasHeldUp } from '../../hold-ups.ts';
+import type { Fault } from '../../../common/fault.ts';
+import { blocksOnWrites } from '../../design.ts';
 
-export interface Ordered {
+type Ordered = Readonly<typeof NEVER_ORDERED>;
+
+const NEVER_ORDERED = {
   /** Its term when the test last told it to campaign; -1 if it never did. */
-  readonly orderedInTerm: Term;
+  orderedInTerm: -1,
   /** Its term when it last got a TimeoutNow from the leader of an earlier one; -1 if it never did. */
-  readonly oldOrderInTerm: Term;
+  oldOrderInTerm: -1,
   /** Terms for which the test made it campaign by force. */
-  readonly forcedTerms: readonly Term[];
+  forcedTerms: [] as readonly Term[],
   /**
    * Whether it was told to campaign by force during a write, and may still do so, in a term that is
    * not known.
    */
-  readonly mayForceLate: boolean;
-}
+  mayForceLate: false,
+};
 
-/** An order that explains one campaign. It ends with that campaign, a crash, or after an election timeout. */
+/** An order that explains one campaign. It ends with that campaign, a crash, or after an election timeout in which its node was not blocked. */
 export interface OpenOrder {
   readonly to: NodeId;
   readonly by: 'campaign' | 'forced-campaign' | 'timeout-now';
@@ -28,7 +32,7 @@ export interface OpenOrder {
   /** Whether it arrived while the node was blocked. The next campaign to show may then be an earlier one. */
   readonly isQueued: boolean;
   readonly hasCampaigned: boolean;
-  /** The node's own clock when the order arrived, or when the node was last blocked since. */
+  /** The node's own clock when the order arrived. */
   readonly at: number;
 }
 
@@ -37,16 +41,21 @@ export class Orders {
   /** Replaced, never changed. */
   private open: readonly OpenOrder[] = [];
 
-  give(
-    world: WorldView,
-    { to, by, skipsPreVote, term }: Pick<OpenOrder, 'to' | 'by' | 'skipsPreVote' | 'term'>,
-  ): void {
-    const server = world.nodes[to];
+  toldToCampaign(world: WorldView, to: NodeId, fault: Extract<Fault, { kind: 'campaign' }>): void {
+    const term = world.nodes[to].core?.currentTerm;
+    this.note(to, { orderedInTerm: term ?? -1 });
+    if (fault.force && isBlocked(world, world.nodes[to])) this.note(to, { mayForceLate: true });
+    // A library that has only one way to start an election may skip the pre-vote in it.
+    const skipsPreVote =
+      fault.force || fault.preVote === false || !world.raft.about.can.has('forced-campaigns');
+    const by = fault.force ? 'forced-campaign' : 'campaign';
+    this.give(world, { to, by, skipsPreVote, term: term ?? 0 });
+  }
+
+  give(world: WorldView, order: Pick<OpenOrder, 'to' | 'by' | 'skipsPreVote' | 'term'>): void {
+    const server = world.nodes[order.to];
     const isQueued = isBlocked(world, server);
-    this.open = [
-      ...this.open,
-      { to, by, skipsPreVote, term, isQueued, hasCampaigned: false, at: server.ownTicks },
-    ];
+    this.open = [...this.open, { ...order, isQueued, hasCampaigned: false, at: server.ownTicks }];
   }
 
   /** A TimeoutNow counts only if it is of `term` or a later one. */
@@ -76,15 +85,10 @@ export class Orders {
 
   tickEnded(world: WorldView): void {
     if (this.open.length === 0) return;
-    const { nodes } = world;
-    const waits = ({ to }: OpenOrder): boolean => isBlocked(world, nodes[to]);
-    if (this.open.some(waits))
-      this.open = this.open.map((one) =>
-        waits(one) ? { ...one, at: nodes[one.to].ownTicks } : one,
-      );
-    this.close((one) => {
-      const { ownTicks, options } = nodes[one.to];
-      return ownTicks - one.at > (one.hasCampaigned ? 0 : options.electionTimeoutTicksMin);
+    this.close(({ to, at, hasCampaigned }) => {
+      const server = world.nodes[to];
+      const since = server.ownTicks - (hasCampaigned ? 0 : server.options.electionTimeoutTicksMin);
+      return at < since && !(blocksOnWrites(world) && wasHeldUp(server, BLOCKING, since));
     });
   }
 
@@ -98,12 +102,7 @@ export class Orders {
   }
 
   of(id: NodeId): Ordered {
-    return (this.byNode[id] ??= {
-      orderedInTerm: -1,
-      oldOrderInTerm: -1,
-      forcedTerms: [],
-      mayForceLate: false,
-    });
+    return this.byNode[id] ?? NEVER_ORDERED;
   }
 
   note(id: NodeId, news: Partial<Ordered>): void {

@@ -64,18 +64,7 @@ export class Receivers extends Keeper {
     if (kind === 'election-timeout') patience.timeout = Math.min(patience.timeout, timeoutGiven);
     else if (kind === 'forget-leader' || (kind === 'unreachable' && fault.peer === core?.leaderId))
       patience.suspectedAt = ownTicks;
-    else if (kind === 'campaign') {
-      // A library that has only one way to start an election may skip the pre-vote in it.
-      const skipsPreVote =
-        fault.force || fault.preVote === false || !world.raft.about.can.has('forced-campaigns');
-      const by = fault.force ? 'forced-campaign' : 'campaign';
-      world.checker.orders.give(world, {
-        to: endpoint,
-        by,
-        skipsPreVote,
-        term: core?.currentTerm ?? 0,
-      });
-    }
+    else if (kind === 'campaign') world.checker.orders.toldToCampaign(world, endpoint, fault);
   }
 
   optionsChanged({ id, options }: Server): void {
@@ -85,13 +74,9 @@ export class Receivers extends Keeper {
 
   delivered(packet: Packet): void {
     const { kind, to } = packet;
+    const { orders } = this.world.checker;
     if (kind === 'timeout-now')
-      this.world.checker.orders.give(this.world, {
-        to,
-        by: kind,
-        skipsPreVote: true,
-        term: packet.term,
-      });
+      orders.give(this.world, { to, by: kind, skipsPreVote: true, term: packet.term });
     if (kind !== 'vote-request' && kind !== 'pre-vote-request') return;
     const voter = this.world.nodes[to];
     let objection: Asked['objection'] = isBehind(packet, voter) ? 'shorter-log' : 'none';
@@ -175,7 +160,7 @@ export class Receivers extends Keeper {
     if (hearing === 'heard') patience.heardAt = server.ownTicks;
     else if (hearing === 'rejected') patience.rejectedAt = server.ownTicks;
     else patience.unreadAt = server.ownTicks;
-    if (node.role.kind === 'candidate' && acknowledges(this.world, 0) && this.isChecked(server))
+    if (node.role.kind === 'candidate' && acknowledges(this.world) && this.isChecked(server))
       this.rules.candidateAccepted(server, node);
   }
 
@@ -212,20 +197,10 @@ export class Receivers extends Keeper {
   }
 }
 
-/** Whether the present call acknowledges the log up to `index` or beyond. */
-function acknowledges({ out }: World, index: LogIndex): boolean {
-  return (
-    hasAcknowledgement(out.messagesAfterWrite, index) || hasAcknowledgement(out.messages, index)
-  );
-}
-
-function hasAcknowledgement({ items, count }: World['out']['messages'], index: LogIndex): boolean {
-  for (let at = 0; at < count; at++) {
-    const message = items[at];
-    if (message.kind === 'append-response' && message.success && message.matchIndex >= index)
-      return true;
-  }
-  return false;
+/** Whether the present call accepts an AppendEntries. */
+function acknowledges({ out }: World): boolean {
+  const sent = [...out.messages, ...out.messagesAfterWrite];
+  return sent.some((one) => one.kind === 'append-response' && one.success);
 }
 
 function campaignKey(kind: Request['kind'], candidate: NodeId, term: Term): string {
