@@ -2,7 +2,7 @@ import type { AppendResponse, LogIndex, SnapshotResponse, Term } from '../../../
 import type { Server } from '../../server/server.ts';
 import { stores } from '../facts/replication/disks.ts';
 import type { Ledger } from '../facts/ledger.ts';
-import { type Breach, type Check, rule } from '../rule.ts';
+import { type Check, rule } from '../rule.ts';
 
 export const entriesNotDurable = rule({
   property: 'durable-promises',
@@ -68,8 +68,13 @@ export const acknowledgesOtherEntries = rule({
         return check.waive('unreported-entries');
       if (isLate(server, term) && hadEntries(check.ledger, server, leader, response))
         return check.waive('replaced-since');
-      const details = check.ledger.causes.ofSender(leader, index);
-      check.fail(server.id, { ...otherLog(server, leader, index), details });
+      check.fail(server.id, {
+        details: check.ledger.causes.ofSender(leader, index),
+        about: { nodes: [leader.id], index },
+        message: `${server.name} acknowledges entries up to ${index} to ${leader.name}, but their logs differ there`,
+        expected: `the log of ${leader.name} up to ${index}`,
+        observed: 'a log that differs at or below it',
+      });
     },
   },
 });
@@ -129,12 +134,8 @@ function hadEntries(ledger: Ledger, server: Server, leader: Server, response: Re
   return stores(server, entry) || ledger.backlog.hadEntry(server.id, index, leader.chain[index]);
 }
 
-function reportNotDurable(
-  check: Check,
-  { id, name, disk }: Server,
-  index: LogIndex,
-  expected: string,
-): void {
+function reportNotDurable(check: Check, server: Server, index: LogIndex, expected: string): void {
+  const { id, name, disk } = server;
   const isWriting = disk.pending.some(({ lastIndex }) => lastIndex >= index);
   check.fail(id, {
     facts: [isWriting ? 'write-pending' : 'never-written'],
@@ -143,13 +144,4 @@ function reportNotDurable(
     expected,
     observed: `${index}`,
   });
-}
-
-function otherLog(server: Server, leader: Server, index: LogIndex): Breach {
-  return {
-    about: { nodes: [leader.id], index },
-    message: `${server.name} acknowledges entries up to ${index} to ${leader.name}, but their logs differ there`,
-    expected: `the log of ${leader.name} up to ${index}`,
-    observed: 'a log that differs at or below it',
-  };
 }

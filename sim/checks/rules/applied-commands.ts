@@ -2,10 +2,7 @@ import type { Entry } from '../../../core/index.ts';
 import { commandText } from '../../common/command.ts';
 import { endpointName, requestName } from '../../common/endpoint.ts';
 import { isSameRequest } from '../../common/packet.ts';
-import type { Server } from '../../server/server.ts';
-import type { World } from '../../world.ts';
-import type { AppliedCommand, Application } from '../facts/replication/applied-commands.ts';
-import { type Breach, rule } from '../rule.ts';
+import { rule } from '../rule.ts';
 
 export const commandNotProposed = rule({
   property: 'state-machine-safety',
@@ -43,40 +40,31 @@ export const commandsDiffer = rule({
   reports: [],
   needs: ['opaque-writes'],
   on: {
-    commandInDoubt(check, server, application) {
-      const { first, wasProposed } = application;
-      if (first !== undefined && wasProposed)
-        check.fail(server.id, otherCommand(check.world, server, application, first));
+    commandInDoubt(check, server, { entry, first, wasProposed, isRestored }) {
+      if (first === undefined || !wasProposed) return;
+      const { id, name } = server;
+      const verb = isRestored ? 'loads a snapshot with' : 'applies';
+      const who = first.by === id ? 'it' : endpointName(first.by);
+      const { request } = first.entry;
+      const answer = check.world.history.records.find(
+        ({ ended }) => isSameRequest(ended.request, request) && ended.outcome.status === 'ok',
+      )?.ended;
+      check.fail(server.id, {
+        facts: [isRestored ? 'from-snapshot' : 'from-log'],
+        about: { nodes: [first.by], index: entry.index, requests: [request, entry.request] },
+        message: `${name} ${verb} ${nameOf(entry)} as command ${entry.index}, but ${who} applied ${nameOf(first.entry)} there in tick ${first.tick}`,
+        expected: nameOf(first.entry),
+        observed: nameOf(entry),
+        why:
+          answer === undefined
+            ? []
+            : [
+                `${requestName(request)} had succeeded: the answer of ${endpointName(answer.answeredBy)} arrived in tick ${answer.endedAt}`,
+              ],
+      });
     },
   },
 });
-
-function otherCommand(
-  world: World,
-  { id, name }: Server,
-  { entry, isRestored }: Application,
-  first: AppliedCommand,
-): Breach {
-  const verb = isRestored ? 'loads a snapshot with' : 'applies';
-  const who = first.by === id ? 'it' : endpointName(first.by);
-  const { request } = first.entry;
-  const answer = world.history.records.find(
-    ({ ended }) => isSameRequest(ended.request, request) && ended.outcome.status === 'ok',
-  )?.ended;
-  return {
-    facts: [isRestored ? 'from-snapshot' : 'from-log'],
-    about: { nodes: [first.by], index: entry.index, requests: [request, entry.request] },
-    message: `${name} ${verb} ${nameOf(entry)} as command ${entry.index}, but ${who} applied ${nameOf(first.entry)} there in tick ${first.tick}`,
-    expected: nameOf(first.entry),
-    observed: nameOf(entry),
-    why:
-      answer === undefined
-        ? []
-        : [
-            `${requestName(request)} had succeeded: the answer of ${endpointName(answer.answeredBy)} arrived in tick ${answer.endedAt}`,
-          ],
-  };
-}
 
 function nameOf({ command, request }: Entry): string {
   const text = `\`${commandText(command).slice(0, 80)}\``;

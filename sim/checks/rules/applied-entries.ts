@@ -31,7 +31,14 @@ export const uncommittedEntryApplied = rule({
     applyInDoubt(check, server, node, entry) {
       if (isCommitted(check.ledger, node, entry.index)) return;
       if (isCommittedBeyondLog(check, node, entry)) return check.waive('beyond-log');
-      check.fail(server.id, uncommitted(server, node, entry));
+      const { index, term } = entry;
+      check.fail(server.id, {
+        facts: [node.role.kind === 'leader' ? 'by-leader' : 'by-follower'],
+        about: { index },
+        message: `${server.name} applies ${positionName(index, term)}, which is not committed`,
+        expected: `nothing beyond commitIndex ${node.commitIndex} is applied`,
+        observed: `entry ${positionName(index, term)} is applied`,
+      });
     },
   },
 });
@@ -126,16 +133,6 @@ function otherEntry({ committed, seen }: Ledger, { name }: Server, entry: Entry)
     message: `${name} applies a different entry at index ${index} than ${endpointName(by)} committed`,
     expected: `entry ${other === undefined ? positionName(index, term) : entryText(other)}`,
     observed: `entry ${entryText(entry)}`,
-  };
-}
-
-function uncommitted(server: Server, node: NodeView, { index, term }: Entry): Breach {
-  return {
-    facts: [node.role.kind === 'leader' ? 'by-leader' : 'by-follower'],
-    about: { index },
-    message: `${server.name} applies ${positionName(index, term)}, which is not committed`,
-    expected: `nothing beyond commitIndex ${node.commitIndex} is applied`,
-    observed: `entry ${positionName(index, term)} is applied`,
   };
 }
 

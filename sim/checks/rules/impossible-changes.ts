@@ -1,7 +1,7 @@
 // Membership changes that no implementation may carry out. Other requests that must be rejected break another
 // rule if they are not: a second change during one, or a proposal at a follower.
 
-import type { Configuration, CoreEvent, LogIndex } from '../../../core/index.ts';
+import type { CoreEvent } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { isJoint } from '../../common/majority.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
@@ -25,7 +25,7 @@ export const noVotersLeft = rule({
       if (step === undefined || !leavesNoVoter(server, step)) return;
       const facts = [step.old.voters.length === 1 ? 'last-voter' : 'several-voters'];
       check.fail(server.id, {
-        ...change(step.index, stepText(server, step), 'a change that leaves no voter is rejected'),
+        ...wrongStep(step, 'a change that leaves no voter is rejected'),
         facts,
       });
     },
@@ -65,14 +65,7 @@ export const jointLeftUnasked = rule({
       if (leads) check.state.isOpen = false;
       if (step.oldIndex <= check.state.askedUpTo || leavesNoVoter(server, step)) return;
       if (check.world.generation > 0 && !leads) return check.waive('recovery');
-      check.fail(
-        server.id,
-        change(
-          step.index,
-          stepText(server, step),
-          'the configuration stays joint until `leave joint`',
-        ),
-      );
+      check.fail(server.id, wrongStep(step, 'the configuration stays joint until `leave joint`'));
     },
   },
 });
@@ -105,44 +98,29 @@ export const nothingToLeave = rule({
         if (members === undefined || isJoint(members)) return check.waive('not-applied');
       }
       const message = `${name} appends entry ${index} to leave a joint configuration, but its configuration is ${configurationText(before.configuration)}`;
-      check.fail(
-        id,
-        change(index, message, '`leave joint` is rejected unless the configuration is joint'),
-      );
+      const expected = '`leave joint` is rejected unless the configuration is joint';
+      check.fail(id, wrongStep({ index, message }, expected));
     },
   },
 });
 
-interface Step {
-  readonly index: LogIndex;
-  readonly oldIndex: LogIndex;
-  readonly old: Configuration;
-  readonly next: Configuration;
-}
+type Step = NonNullable<ReturnType<typeof stepOf>>;
 
-function stepOf({ configurations }: Server, event: CoreEvent): Step | undefined {
+function stepOf({ name, configurations }: Server, event: CoreEvent) {
   if (event.kind !== 'configuration-adopted') return undefined;
   const { index, configuration: next } = event;
   const old = configurations.findLast((known) => known.index < index);
   // A node that joins without members may know only a part of them at first.
   if (old === undefined || old.configuration.voters.length === 0) return undefined;
-  return { index, oldIndex: old.index, old: old.configuration, next };
+  const message = `${name} goes from the configuration ${configurationText(old.configuration)} to ${configurationText(next)} at entry ${index}`;
+  return { index, oldIndex: old.index, old: old.configuration, next, message };
 }
 
 function leavesNoVoter({ state }: Server, { next }: Step): boolean {
   return next.voters.length === 0 && state === 'leader';
 }
 
-function stepText({ name }: Server, { index, old, next }: Step): string {
-  return `${name} goes from the configuration ${configurationText(old)} to ${configurationText(next)} at entry ${index}`;
-}
-
-function change(index: LogIndex, message: string, expected: string): Breach {
-  return {
-    facts: [],
-    about: { index },
-    message,
-    expected,
-    observed: `entry ${index} changes the configuration`,
-  };
+function wrongStep({ index, message }: Pick<Step, 'index' | 'message'>, expected: string): Breach {
+  const observed = `entry ${index} changes the configuration`;
+  return { facts: [], about: { index }, message, expected, observed };
 }

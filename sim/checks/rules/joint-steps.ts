@@ -1,10 +1,9 @@
 import { membersAfter } from '../../../core/client/index.ts';
 import type { Configuration, ConfigurationAt, NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
-import { positionName } from '../../common/endpoint.ts';
+import { endpointName, positionName } from '../../common/endpoint.ts';
 import { areSameNodes, isJoint } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
 import { countChanged } from '../facts/replication/configurations.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
@@ -30,7 +29,7 @@ export const jointStepMissing = rule({
       const report = (expected: string, weaker?: Pick<Breach, 'evidence'>): void =>
         isBootstrap(check.ledger, node, next)
           ? check.waive('bootstrap')
-          : reportStep(check, { server, node, old, next }, expected, weaker);
+          : check.fail(server.id, { ...wrongStep(check, node, old, next), expected, ...weaker });
       if (isJoint(configuration)) {
         if (countChanged(old.voters, configuration.outgoing) > 0)
           report(`a joint configuration out of ${configurationText(old)}`);
@@ -81,13 +80,9 @@ export const jointLeftWrongly = rule({
     configurationFollows(check, server, node, { configuration: old }, next) {
       if (!isJoint(old)) return;
       const { configuration } = next;
+      const expected = configurationText({ ...old, outgoing: [] });
       const report = (weaker?: Pick<Breach, 'evidence'>): void =>
-        reportStep(
-          check,
-          { server, node, old, next },
-          configurationText({ ...old, outgoing: [] }),
-          weaker,
-        );
+        check.fail(server.id, { ...wrongStep(check, node, old, next), expected, ...weaker });
       if (isJoint(configuration) || !areSameNodes(old.voters, configuration.voters)) {
         if (!isAskedTurn(check.ledger, old, configuration)) report();
         return;
@@ -135,27 +130,13 @@ function isAskedTurn({ askedVoters }: Ledger, old: Configuration, next: Configur
   );
 }
 
-interface Step {
-  readonly server: Server;
-  readonly node: NodeView;
-  readonly old: Configuration;
-  readonly next: ConfigurationAt;
-}
-
-function reportStep(
-  check: Check,
-  { server, node, old, next }: Step,
-  expected: string,
-  weaker: Pick<Breach, 'evidence'> = {},
-): void {
+function wrongStep(check: Check, node: NodeView, old: Configuration, next: ConfigurationAt) {
   const { index, configuration } = next;
   const does = check.world.raft.about.membersCountOn === 'apply' ? 'applies' : 'appends';
-  check.fail(server.id, {
-    ...weaker,
+  return {
     facts: configuration.voters.length === 0 ? ['no-voters'] : [],
     about: { index },
-    message: `${server.name} ${does} the configuration ${configurationText(configuration)} at ${positionName(index, node.log.termAt(index) ?? 0)} after ${configurationText(old)}`,
-    expected,
+    message: `${endpointName(node.id)} ${does} the configuration ${configurationText(configuration)} at ${positionName(index, node.log.termAt(index) ?? 0)} after ${configurationText(old)}`,
     observed: configurationText(configuration),
-  });
+  };
 }

@@ -4,24 +4,17 @@ import type { NodeId } from '../../../core/index.ts';
 import { NEVER } from '../../common/latency.ts';
 import { hasMajority } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
 import type { Contacts } from '../facts/leadership/contacts.ts';
-import { type Breach, type Check, rule } from '../rule.ts';
-
-const HURRIED = {
-  when: 'the test or the leader’s TimeoutNow has just told the node to campaign without a pre-vote',
-  still: 'an order explains one campaign of that node, within one election timeout',
-};
+import { type Check, rule } from '../rule.ts';
+import { HURRIED } from '../facts/elections/orders.ts';
+import { heldUp } from '../hold-ups.ts';
 
 const UNFINISHED_CAMPAIGN = {
   when: 'another node has stored that term for a campaign, but has never shown itself as a candidate, as when it cannot store its vote',
   still: 'that node had an order, or crashed after it requested pre-votes for that term',
 };
 
-const DURING_WRITE = {
-  when: 'the node was told to campaign during a blocking write, and may obey after it',
-  still: 'the order explains one campaign, within one election timeout after the write',
-};
+const LATE_ORDER = heldUp(['blocking-write'], 'an order explains one campaign after the write');
 
 const FORMER_LEADER = {
   when: 'the node is that leader, and has stepped down or restarted',
@@ -75,15 +68,11 @@ export const campaignWithoutPreVotes = rule({
   source: 'thesis 9.6',
   reports: ['status', 'messages'],
   needs: ['pre-vote', 'check-quorum'],
-  exemptions: { hurried: HURRIED, 'during-write': DURING_WRITE, 'lapsed-contact': LAPSED_CONTACT },
+  exemptions: { hurried: HURRIED, ...LATE_ORDER, 'lapsed-contact': LAPSED_CONTACT },
   on: {
-    termRaised(check, server, node, { by, since }, contacts) {
+    termRaised(check, _server, node, { by, since }, contacts) {
       if (by !== 'no-pre-votes' || !disrupts(check, node, since, contacts)) return;
-      const order = orderOf(check, node, contacts);
-      if (order !== undefined) return check.waive(order);
-      if (!hasKeptQuorum(node, since, contacts)) return check.waive('lapsed-contact');
-      const what = `campaigns for term ${node.currentTerm}`;
-      check.fail(server.id, disruption(server, contacts, what, 'it requested no pre-votes'));
+      checkCampaign(check, node, since, 'it requested no pre-votes');
     },
   },
 });
@@ -99,22 +88,16 @@ export const preVotesAgainstLeader = rule({
   needs: ['pre-vote', 'check-quorum'],
   exemptions: {
     hurried: HURRIED,
-    'during-write': DURING_WRITE,
+    ...LATE_ORDER,
     'former-leader': FORMER_LEADER,
     'lapsed-contact': LAPSED_CONTACT,
   },
   on: {
-    termRaised(check, server, node, { by, since }, contacts) {
+    termRaised(check, _server, node, { by, since }, contacts) {
       if (by !== 'pre-votes' || !disrupts(check, node, since, contacts)) return;
       if (isFormerLeader(check, node, contacts)) return check.waive('former-leader');
-      const order = orderOf(check, node, contacts);
-      if (order !== undefined) return check.waive(order);
-      if (!hasKeptQuorum(node, since, contacts)) return check.waive('lapsed-contact');
       const observed = `pre-votes requested in tick ${since} were granted by tick ${check.world.now}`;
-      check.fail(
-        server.id,
-        disruption(server, contacts, `campaigns for term ${node.currentTerm}`, observed),
-      );
+      checkCampaign(check, node, since, observed);
     },
   },
 });
@@ -158,13 +141,19 @@ function orderOf(
   return order && (order.isQueued ? 'during-write' : 'hurried');
 }
 
-function disruption(server: Server, contacts: Contacts, what: string, observed: string): Breach {
-  const { leader, term } = contacts;
-  return {
+type CampaignCheck = Check<unknown, 'hurried' | 'during-write' | 'lapsed-contact'>;
+
+function checkCampaign(check: CampaignCheck, node: NodeView, since: number, observed: string) {
+  const { contacts } = check.world.checks;
+  const server = check.world.node(node.id);
+  const order = orderOf(check, node, contacts);
+  if (order !== undefined) return check.waive(order);
+  if (!hasKeptQuorum(node, since, contacts)) return check.waive('lapsed-contact');
+  check.fail(server.id, {
     facts: contacts.factsOf(server),
-    about: { nodes: [leader], term },
-    message: `${server.name} ${what} although a quorum ${contacts.text()}`,
-    expected: `the term stays ${term} while a quorum has recently heard from its leader`,
+    about: { nodes: [contacts.leader], term: contacts.term },
+    message: `${server.name} campaigns for term ${node.currentTerm} although a quorum ${contacts.text()}`,
+    expected: `the term stays ${contacts.term} while a quorum has recently heard from its leader`,
     observed,
-  };
+  });
 }

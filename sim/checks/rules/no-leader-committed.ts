@@ -1,8 +1,4 @@
-import type { Entry } from '../../../core/index.ts';
-import type { NodeView } from '../../common/node-view.ts';
-import type { Server } from '../../server/server.ts';
-import type { Ledger } from '../facts/ledger.ts';
-import { type Breach, rule } from '../rule.ts';
+import { rule } from '../rule.ts';
 
 export const noLeaderCommitted = rule({
   property: 'commit-durability',
@@ -23,24 +19,15 @@ export const noLeaderCommitted = rule({
     },
   },
   on: {
-    committing(check, server, node, entry, asLeader) {
-      if (!asLeader) check.fail(server.id, withoutLeader(check.ledger, server, node, entry));
-      else if (node.role.kind !== 'leader' && check.world.before.role !== 'leader')
-        check.waive('former-leader');
+    committing(check, server, { role, commitIndex }, { index }, asLeader) {
+      const leads = role.kind === 'leader' || check.world.before.role === 'leader';
+      if (asLeader) return leads ? undefined : check.waive('former-leader');
+      check.fail(server.id, {
+        about: { index },
+        message: `${server.name}, a ${role.kind}, commits entries up to ${commitIndex}, which no leader has committed`,
+        expected: `a commitIndex of at most ${check.ledger.committedIndex}`,
+        observed: `commitIndex ${commitIndex}`,
+      });
     },
   },
 });
-
-function withoutLeader(
-  ledger: Ledger,
-  server: Server,
-  { role, commitIndex }: NodeView,
-  { index }: Entry,
-): Breach {
-  return {
-    about: { index },
-    message: `${server.name}, a ${role.kind}, commits entries up to ${commitIndex}, which no leader has committed`,
-    expected: `a commitIndex of at most ${ledger.committedIndex}`,
-    observed: `commitIndex ${commitIndex}`,
-  };
-}

@@ -5,18 +5,14 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import { type Check, rule } from '../rule.ts';
+import { heldUp } from '../hold-ups.ts';
 
 /** By node of a library: the tick in which it last finished waiting for a write. */
 interface Writes {
   readonly endedAt: number[];
 }
 
-const EXEMPTIONS = {
-  'during-write': {
-    when: 'a write that has just ended hid whether the campaign began before the node lost its vote',
-    still: 'the node was a voter until this call',
-  },
-};
+const EXEMPTIONS = heldUp(['write'], 'the node was a voter until the call that ends that write');
 
 export const learnerCampaigns = rule({
   property: 'only-voters-campaign',

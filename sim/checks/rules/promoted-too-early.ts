@@ -50,11 +50,7 @@ export const promotedTooEarly = rule({
       if (newest === undefined || newest.index < changedFrom) return;
       for (const learner of before.configuration.learners) {
         if (!mayVote(before.configuration, learner) && mayVote(newest.configuration, learner))
-          checkLearner(check, server, node, {
-            learner,
-            index: newest.index,
-            lastIndex: marks[0].lastIndex,
-          });
+          checkLearner(check, node, learner, newest.index);
       }
     },
     optionsChanged({ state }, { id, ownTicks, options: { electionTimeoutTicksMin: ticks } }) {
@@ -68,12 +64,13 @@ export const promotedTooEarly = rule({
 
 function checkLearner(
   check: Check<Rounds, 'changed-timeout'>,
-  server: Server,
   leader: NodeView,
-  { learner, index, lastIndex }: Record<'learner' | 'index' | 'lastIndex', number>,
+  learner: NodeId,
+  index: LogIndex,
 ): void {
+  const server = check.world.nodes[leader.id];
   const since = learnerSince(server, learner);
-  const needed = Math.max(lastIndex, since);
+  const needed = Math.max(check.state.marks[server.id][0].lastIndex, since);
   const has = check.world.evidence.acknowledged(leader, learner);
   if (has >= needed) return;
   if (has >= since && server.ownTicks <= (check.state.timeouts[server.id]?.mixedUntil ?? -1))

@@ -5,7 +5,7 @@ import type { LogIndex, NodeId, RequestId, Term } from '../../../core/index.ts';
 import { endpointName, requestName } from '../../common/endpoint.ts';
 import { isReported } from '../../common/declared/model.ts';
 import { UNPLACED } from '../../common/raft.ts';
-import { type Breach, type Check, rule } from '../rule.ts';
+import { type Check, rule } from '../rule.ts';
 
 interface Position {
   readonly index: LogIndex;
@@ -91,10 +91,19 @@ function judge(check: WriteCheck, request: RequestId, write: Write): void {
   const { raft, network } = check.world;
   const mayRepeat = isReported(raft.about, 'status') || network.hasDuplicated;
   if (mayRepeat && sources.some(({ isAtLeader }) => !isAtLeader)) return check.waive('forwarded');
-  const rejection = rejections.findLast(({ isLate }) => isLate) ?? rejections[0];
-  check.fail(rejection.node, {
-    ...breachOf(request, write, rejection, sources.length),
+  const { node, tick, why, isLate } = rejections.findLast((one) => one.isLate) ?? rejections[0];
+  const places = entries.map(({ index }) => `at index ${index}`).join(' and ');
+  const others = rejections.length > 1 ? `, one of ${rejections.length} rejections` : '';
+  check.fail(node, {
     ...(raft.about.warnsOfRejectedWrites && { evidence: 'convention', failsOnRequest: true }),
+    facts: [isLate ? 'rejected-late' : 'rejected-at-once'],
+    message: `${endpointName(node)} rejected the write ${requestName(request)} (tick ${tick}: ${why}${others}), but it is applied ${places}`,
+    expected: 'no entry for a rejected attempt',
+    observed: `entries: ${entries.length}; other attempts that can account for one: ${sources.length}`,
+    why: [
+      `if the library means that the outcome is unknown, the adapter must not report it as \`${isLate ? 'failed' : 'refused'}\``,
+    ],
+    request,
   });
 }
 
@@ -108,24 +117,4 @@ function possibleSources({ accepted, rejections, entries }: Write): readonly Att
     if (at >= 0) left.splice(at, 1);
   }
   return left.filter(isSource);
-}
-
-function breachOf(
-  request: RequestId,
-  { entries, rejections }: Write,
-  { node, tick, why, isLate }: Rejection,
-  sourceCount: number,
-): Breach {
-  const places = entries.map(({ index }) => `at index ${index}`).join(' and ');
-  const others = rejections.length > 1 ? `, one of ${rejections.length} rejections` : '';
-  return {
-    facts: [isLate ? 'rejected-late' : 'rejected-at-once'],
-    message: `${endpointName(node)} rejected the write ${requestName(request)} (tick ${tick}: ${why}${others}), but it is applied ${places}`,
-    expected: 'no entry for a rejected attempt',
-    observed: `entries: ${entries.length}; other attempts that can account for one: ${sourceCount}`,
-    why: [
-      `if the library means that the outcome is unknown, the adapter must not report it as \`${isLate ? 'failed' : 'refused'}\``,
-    ],
-    request,
-  };
 }

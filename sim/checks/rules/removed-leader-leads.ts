@@ -6,7 +6,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import { blocksOnWrites } from '../design.ts';
 import { type Check, rule } from '../rule.ts';
-import { isHeldUp } from '../hold-ups.ts';
+import { heldUp, isHeldUp } from '../hold-ups.ts';
 
 /** How long a removed leader that steps down later may take, in its longest election timeouts. */
 const LINGERING_TIMEOUTS = 4;
@@ -49,10 +49,7 @@ export const removedLeaderLeads = rule({
       when: 'the adapter declares `steps-down-later`',
       still: 'it steps down within four of its longest election timeouts, plus `rpcTimeout`',
     },
-    'during-write': {
-      when: 'a write holds the leader up, or hides that it has stepped down',
-      still: 'the time between its writes counts, and all time after 32 writes',
-    },
+    ...heldUp(['write'], 'the time between its writes counts, and all time after 32 writes'),
     'not-applied': {
       when: 'the library blocks on writes, and has yet to apply the removal',
       still: 'it steps down within an election timeout, unless the test holds up its state machine',

@@ -3,6 +3,7 @@ import { configurationText } from '../../common/text/describe-requests.ts';
 import { hasMajority } from '../../common/majority.ts';
 import { supportText } from '../facts/harm.ts';
 import { rule } from '../rule.ts';
+import { HURRIED } from '../facts/elections/orders.ts';
 
 export const tooFewPreVotes = rule({
   property: 'no-disruption',
@@ -13,10 +14,7 @@ export const tooFewPreVotes = rule({
   source: 'thesis 9.6',
   reports: ['status', 'messages'],
   exemptions: {
-    hurried: {
-      when: 'the test or a TimeoutNow has just told the node to campaign without a pre-vote',
-      still: 'an order explains one campaign, within one election timeout',
-    },
+    hurried: HURRIED,
     'during-write': {
       when: 'pre-votes arrived during the write that held back the node’s requests, so its round may have begun before them',
       still: 'those and the later pre-votes are a quorum',

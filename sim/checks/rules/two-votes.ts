@@ -1,6 +1,6 @@
 import type { NodeId, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
-import { type Breach, type Check, rule } from '../rule.ts';
+import { type Check, rule } from '../rule.ts';
 
 export const twoVotes = rule({
   property: 'vote-uniqueness',
@@ -17,34 +17,25 @@ export const twoVotes = rule({
     },
   },
   on: {
-    voted(check, voter, term, candidate, first) {
-      if (isSecond(check, voter, term, candidate, first))
-        check.fail(voter, secondVote(voter, term, candidate, first));
-    },
-    votedAsCandidate(check, voter, term, candidate) {
-      if (isSecond(check, voter, term, candidate, voter))
-        check.fail(voter, { ...secondVote(voter, term, candidate, voter), evidence: 'convention' });
-    },
+    voted: (check, voter, term, candidate, first) =>
+      checkVote(check, { voter, term, candidate, first }),
+    votedAsCandidate: (check, voter, term, candidate) =>
+      checkVote(check, { voter, term, candidate, first: voter }, true),
   },
 });
 
-function isSecond(
-  { ledger }: Check,
-  voter: NodeId,
-  term: Term,
-  candidate: NodeId,
-  first: NodeId,
-): boolean {
-  return first !== candidate && (voter === candidate || !ledger.wasElected(candidate, term));
-}
+type Votes = Record<'voter' | 'candidate' | 'first', NodeId> & { term: Term };
 
-function secondVote(voter: NodeId, term: Term, candidate: NodeId, first: NodeId): Breach {
+function checkVote(check: Check, { voter, term, candidate, first }: Votes, isByStatus = false) {
+  if (first === candidate || (voter !== candidate && check.ledger.wasElected(candidate, term)))
+    return;
   const names = [endpointName(first), endpointName(candidate)];
-  return {
+  check.fail(voter, {
+    ...(isByStatus && { evidence: 'convention' }),
     facts: first === voter || candidate === voter ? ['own-vote'] : [],
     about: { nodes: [first, candidate], term },
     message: `${endpointName(voter)} gave its vote of term ${term} to ${names.join(' and then to ')}`,
     expected: `one vote in term ${term}`,
     observed: `votes for ${names.join(' and ')}`,
-  };
+  });
 }

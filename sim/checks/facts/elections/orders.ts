@@ -36,6 +36,11 @@ export interface OpenOrder {
   readonly at: number;
 }
 
+export const HURRIED = {
+  when: 'the test or the leader’s TimeoutNow has just told the node to campaign without a pre-vote',
+  still: 'an order explains one campaign of that node, within one election timeout',
+};
+
 export class Orders {
   private byNode: (Ordered | undefined)[] = [];
   /** Replaced, never changed. */
