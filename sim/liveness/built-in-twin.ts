@@ -6,25 +6,15 @@ import { World } from '../world.ts';
 
 /** A cluster with the voters, timeouts and delays of a world. Undefined if the voters differ in their timing, or one is gone. */
 export function builtInTwin(world: World): World | undefined {
-  const voters = world.checker.committedConfiguration.configuration.voters.map((id) =>
-    world.node(id),
-  );
-  const timings = voters.map(({ options }) => {
-    const {
-      electionTimeoutTicksMin,
-      electionTimeoutTicksMax,
-      heartbeatTicks,
-      preVote,
-      checkQuorum,
-    } = options;
-    return {
-      electionTimeoutTicksMin,
-      electionTimeoutTicksMax,
-      heartbeatTicks,
-      preVote,
-      checkQuorum,
-    };
-  });
+  const ids = world.checker.committedConfiguration.configuration.voters;
+  const voters = ids.map((id) => world.node(id));
+  const timings = voters.map(({ options }) => ({
+    electionTimeoutTicksMin: options.electionTimeoutTicksMin,
+    electionTimeoutTicksMax: options.electionTimeoutTicksMax,
+    heartbeatTicks: options.heartbeatTicks,
+    preVote: options.preVote,
+    checkQuorum: options.checkQuorum,
+  }));
   const areAlike = new Set(timings.map((one) => JSON.stringify(one))).size === 1;
   if (!areAlike || voters.some(({ isLive }) => !isLive)) return undefined;
   const { seed, edition } = world.setup;

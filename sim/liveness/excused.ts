@@ -32,9 +32,5 @@ export function countExcuse(world: World, code: Excuse['code'], rule = 'no-write
 
 function declared(rule: string, code: Excuse['code']): ExemptionId | undefined {
   const id = `${rule}/${code}`;
-  return isExemption(id) ? id : undefined;
-}
-
-function isExemption(id: string): id is ExemptionId {
-  return EXEMPTIONS.has(id);
+  return EXEMPTIONS.has(id) ? (id as ExemptionId) : undefined;
 }

@@ -100,25 +100,13 @@ function tryReads(copy: World, leader: RunningServer, ticks: number): MissingRea
     (id, offset) =>
       (copy.leader() === undefined || isServing(copy, id)) && reads[offset]() === undefined,
   );
-  if (silent >= 0) {
-    const server = copy.node(asked[silent]);
-    const why = whySilent(server, PROBES_FIRST + 1 + silent);
-    return {
-      node: server.id,
-      isAtLeader: server.id === leader.id,
-      isRefused: false,
-      world: copy,
-      why: `${why}: tried by the final check for ${copy.now - startedAt} ticks`,
-    };
-  }
-  if (reads[0]() === 'ok') return undefined;
-  return {
-    node: leader.id,
-    isAtLeader: true,
-    isRefused: true,
-    world: copy,
-    why: `${leader.name} leads term ${currentTerm}`,
-  };
+  const isRefused = silent < 0;
+  if (isRefused && reads[0]() === 'ok') return undefined;
+  const node = isRefused ? leader.id : asked[silent];
+  const why = isRefused
+    ? `${leader.name} leads term ${currentTerm}`
+    : `${whySilent(copy.node(node), PROBES_FIRST + 1 + silent)}: tried by the final check for ${copy.now - startedAt} ticks`;
+  return { node, isAtLeader: node === leader.id, isRefused, world: copy, why };
 }
 
 /** Why a node has not answered a read. */

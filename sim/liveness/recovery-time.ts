@@ -9,6 +9,7 @@ import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import type { AppliedCommands } from '../checks/facts/replication/applied-commands.ts';
 import { isBlockedByWrite } from '../checks/hold-ups.ts';
+import { backlogOf } from '../checks/facts/leadership/transfers.ts';
 
 /** The usual bound, in longest election timeouts. */
 const BOUND_TIMEOUTS = 20;
@@ -125,11 +126,11 @@ export function pendingTicks(world: World, servers: readonly Server[]): number {
   return Math.max(...servers.map((server) => pendingTicksOf(world, server)));
 }
 
-function pendingTicksOf(world: World, { core, disk, options, timeoutGiven }: Server): number {
-  const write = (disk.pending.at(-1)?.due ?? 0) - world.now - world.settings.diskLatency.max;
+function pendingTicksOf(world: World, server: Server): number {
+  const { core, options, timeoutGiven } = server;
   const isLong = core !== null && timeoutGiven > options.electionTimeoutTicksMax;
   const isWaiting = isLong && !world.currentLeader();
-  return Math.max(0, write, isWaiting ? timeoutLeft(core, timeoutGiven) : 0);
+  return Math.max(backlogOf(world, server), isWaiting ? timeoutLeft(core, timeoutGiven) : 0);
 }
 
 /** What is left of a timeout that a node was given. All of it, if the node does not show its timer. */
@@ -177,9 +178,12 @@ export function catchUpTicks(world: World, servers: readonly Server[]): number {
     (terms > TERMS_MAX ? terms : 0);
   const pause = waits ? leader.options.heartbeatTicks : 0;
   // Read-only peers may form a chain, in which each waits for its source.
-  return (
-    turns * (1 + readOnly) * (pause + 2 * Math.max(1, latency.max) + world.settings.diskLatency.max)
-  );
+  return turns * (1 + readOnly) * (pause + turnTicks(world));
+}
+
+/** Ticks for a request, its write and its response. */
+function turnTicks({ network, settings }: World): number {
+  return 2 * Math.max(1, network.latency.max) + settings.diskLatency.max;
 }
 
 /** The same if logs are not reported. Any command that was proposed may be an entry that a node lacks. */
@@ -195,12 +199,7 @@ function opaqueCatchUpTicks(
   const piece = Math.min(...cores.map(({ options }) => options.snapshotChunkSize));
   const pieces = applied < all.length ? SNAPSHOTS * Math.trunc(size / piece) : 0;
   const turns = Math.max(all.length, proposedCount) - applied + pieces;
-  return (
-    turns *
-    (cores[0].options.heartbeatTicks +
-      2 * Math.max(1, world.network.latency.max) +
-      world.settings.diskLatency.max)
-  );
+  return turns * (cores[0].options.heartbeatTicks + turnTicks(world));
 }
 
 /** The number of entries that always fit in one batch. */

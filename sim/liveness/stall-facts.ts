@@ -1,7 +1,7 @@
 // What tells one cause of a stall from another, as stable codes without nodes, indexes or ticks.
 // They name where the cluster is stuck and what its nodes do about it, and leave out what chance decides.
 
-import type { LogIndex, NodeId } from '../../core/index.ts';
+import type { AppendRequest, LogIndex, NodeId } from '../../core/index.ts';
 import { lagOf } from '../checks/facts/replication/lag.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
@@ -10,7 +10,7 @@ import type { World } from '../world.ts';
 import { liveServers } from './electable.ts';
 import { electionFacts } from './election-facts.ts';
 import { longestTimeout } from './recovery-time.ts';
-import type { Traffic } from './traffic.ts';
+import { isRefusal, type Traffic } from './traffic.ts';
 import { reportsLess } from '../common/declared/model.ts';
 
 /** A leader is new for so many of the longest election timeouts. */
@@ -21,11 +21,8 @@ export function stallFacts(world: World, target: LogIndex, traffic: Traffic): re
   const live = liveServers(world);
   if (reportsLess(world.raft.about)) return reportedFacts(world, target, traffic);
   const leader = world.currentLeader();
-  const facts =
-    leader === undefined
-      ? electionFacts(world, live, traffic)
-      : leaderFacts(world, live, leader, target, traffic);
-  return sorted(facts);
+  if (leader === undefined) return sorted(electionFacts(world, live, traffic));
+  return sorted(leaderFacts(world, live, leader, target, traffic));
 }
 
 /**
@@ -34,28 +31,21 @@ export function stallFacts(world: World, target: LogIndex, traffic: Traffic): re
  */
 export function stallDetails(world: World, traffic: Traffic): readonly string[] {
   const leader = world.currentLeader();
-  const getsOnlyCovered = ({ id, core }: Server): boolean => {
-    const covered = core?.snapshot?.index ?? 0;
-    const starts = (leader === undefined ? [] : traffic.from(leader.id, id)).flatMap((one) =>
-      one.kind === 'append-request' && one.entries.length > 0 ? one.prevLogIndex : [],
-    );
-    return starts.length > 0 && starts.every((index) => index < covered);
-  };
-  const overlaps =
-    world.checker.causes.hasSnapshotOverEntries || liveServers(world).some(getsOnlyCovered);
-  const refusesCovered = ({ id, core }: Server): boolean => {
-    if (leader === undefined) return false;
-    const covered = core?.snapshot?.index ?? 0;
-    const answers = traffic.from(id, leader.id);
-    const requests = traffic.from(leader.id, id);
-    return (
-      answers.some((one) => one.kind === 'append-response' && !one.success) &&
-      requests.some((one) => one.kind === 'append-request' && one.prevLogIndex < covered)
-    );
-  };
+  const details = liveServers(world).flatMap(({ id, core }): Facts => {
+    if (leader === undefined) return [];
+    const requests = traffic.from(leader.id, id).filter((one) => one.kind === 'append-request');
+    const offers = requests.filter(({ entries }) => entries.length > 0);
+    const isCovered = (one: AppendRequest): boolean =>
+      one.prevLogIndex < (core?.snapshot?.index ?? 0);
+    const refuses = traffic.from(id, leader.id).some(isRefusal);
+    return [
+      offers.length > 0 && offers.every(isCovered) && 'snapshot-overlaps-entries',
+      refuses && requests.some(isCovered) && 'refusals-before-snapshot',
+    ];
+  });
   return sorted([
-    overlaps && 'snapshot-overlaps-entries',
-    liveServers(world).some(refusesCovered) && 'refusals-before-snapshot',
+    world.checker.causes.hasSnapshotOverEntries && 'snapshot-overlaps-entries',
+    ...details,
   ]);
 }
 
@@ -125,7 +115,7 @@ function withExchange(lag: string, member: NodeView, leader: NodeView, traffic: 
   }
   if (member.currentTerm !== leader.currentTerm) return [lag, 'member-answers'];
   const offers = appends.filter(({ entries }) => entries.length > 0);
-  if (answers.some((answer) => answer.kind === 'append-response' && !answer.success)) {
+  if (answers.some(isRefusal)) {
     const covered = member.snapshot?.index ?? -1;
     if (offers.some(({ prevLogIndex }) => prevLogIndex <= covered))
       return [

@@ -7,7 +7,7 @@ import type { World } from '../world.ts';
 import { couldLead } from './electable.ts';
 import { isUnasked } from './outrun.ts';
 import { longestTimeout } from './recovery-time.ts';
-import { patientCopy, unlessCrashed } from './trials.ts';
+import { patientCopy, runUntil, unlessCrashed } from './trials.ts';
 
 /** The bound for a race, in longest election timeouts. */
 const RACE_TIMEOUTS = 400;
@@ -28,11 +28,8 @@ export function ticksToWinRace(world: World, servers: readonly Server[]): number
   const goesOn = (): boolean =>
     races.some(([one, rival]) => isRace(copy.node(one), copy.node(rival)));
   return unlessCrashed(undefined, () => {
-    while (copy.now < end && !copy.halted && goesOn()) {
-      copy.tick();
-      if (copy.currentLeader() !== undefined) return copy.now - world.now;
-    }
-    return undefined;
+    runUntil(copy, end, () => copy.currentLeader() !== undefined || !goesOn());
+    return copy.currentLeader() && copy.now - world.now;
   });
 }
 

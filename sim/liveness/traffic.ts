@@ -45,6 +45,9 @@ export class Traffic implements Listener {
 
 /** Whether heartbeats and their answers would crowd a packet out. */
 function isRare(packet: Packet): boolean {
-  if (packet.kind === 'append-request') return packet.entries.length > 0;
+  return packet.kind === 'append-request' ? packet.entries.length > 0 : isRefusal(packet);
+}
+
+export function isRefusal(packet: Packet): boolean {
   return packet.kind === 'append-response' && !packet.success;
 }

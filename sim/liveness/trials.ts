@@ -34,19 +34,16 @@ export function retimedCopy(world: World, { code }: Excuse): World | undefined {
     setOptions(copy, id, { electionTimeoutTicksMax: most, maxLeaderTicks: 0 });
   }
   for (let left = tripTicks(world); left > 0; left--) copy.tick();
-  holdBack(
-    copy,
-    lostRaces(world).map(({ rival }) => rival.id),
-  );
+  const rivals = lostRaces(world).map(({ rival }) => rival.id);
+  if (rivals.length > 0) holdBack(copy, rivals);
   return copy;
 }
 
 /** Stops the clocks of some nodes until there is a leader, or the usual time for that is over. */
 function holdBack(copy: World, ids: readonly NodeId[]): void {
-  if (ids.length === 0) return;
   const end = copy.now + usualTicks(copy, liveServers(copy));
   for (const id of ids) copy.node(id).clock.stoppedUntil = end;
-  while (copy.now < end && !copy.halted && copy.currentLeader() === undefined) copy.tick();
+  runUntil(copy, end, () => copy.currentLeader() !== undefined);
   for (const id of ids) copy.node(id).clock.stoppedUntil = 0;
 }
 
