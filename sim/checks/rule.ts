@@ -93,6 +93,18 @@ export function rule<
   return { ...declaration, exemptions, place: declared++ };
 }
 
+/** What a rule shares with an earlier one about the same subject: its property, evidence, source and conditions. */
+export function like({ property, evidence, source, needs, reports, parts }: Rule) {
+  return {
+    property,
+    evidence,
+    source,
+    ...(needs && { needs }),
+    ...(reports && { reports }),
+    ...(parts && { parts }),
+  };
+}
+
 /** For the event `stalled`: says what the cluster has not achieved. The report adds the rest. */
 export function reportMissing(check: Check, missing: string): void {
   check.fail(WORLD, { message: missing, expected: 'the cluster recovers', observed: missing });

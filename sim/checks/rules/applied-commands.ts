@@ -2,7 +2,7 @@ import type { Entry } from '../../../core/index.ts';
 import { commandText } from '../../common/command.ts';
 import { endpointName, requestName } from '../../common/endpoint.ts';
 import { isSameRequest } from '../../common/packet.ts';
-import { rule } from '../rule.ts';
+import { like, rule } from '../rule.ts';
 
 export const commandNotProposed = rule({
   property: 'state-machine-safety',
@@ -31,14 +31,11 @@ export const commandNotProposed = rule({
 });
 
 export const commandsDiffer = rule({
-  property: 'state-machine-safety',
+  ...like(commandNotProposed),
   code: 'commands-differ',
   headline: 'Replicas apply different commands',
-  evidence: 'outcome',
   says: 'All nodes apply the same sequence of commands, also across restarts and snapshots.',
   source: 'paper 5.4.3',
-  reports: [],
-  needs: ['opaque-writes'],
   on: {
     commandInDoubt(check, server, { entry, first, wasProposed, isRestored }) {
       if (first === undefined || !wasProposed) return;

@@ -1,6 +1,6 @@
 import type { LogIndex } from '../../../core/index.ts';
 import type { Server } from '../../server/server.ts';
-import { type Breach, rule } from '../rule.ts';
+import { type Breach, like, rule } from '../rule.ts';
 
 export const entrySkipped = rule({
   property: 'commit-and-applied-monotone',
@@ -18,13 +18,10 @@ export const entrySkipped = rule({
 });
 
 export const entryAppliedAgain = rule({
-  property: 'commit-and-applied-monotone',
+  ...like(entrySkipped),
   code: 'entry-applied-again',
   headline: 'Entry applied twice',
-  evidence: 'outcome',
   says: 'Between restarts, a node applies each index once.',
-  source: 'paper Figure 2',
-  reports: ['status', 'writes'],
   on: {
     applyInDoubt(check, server, _node, { index }) {
       if (index <= server.machine.lastApplied) check.fail(server.id, outOfOrder(server, index));

@@ -2,7 +2,7 @@ import type { LogIndex } from '../../../core/index.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import { newestBase } from '../facts/replication/snapshots.ts';
-import { type Check, rule } from '../rule.ts';
+import { type Check, like, rule } from '../rule.ts';
 
 export const logGrows = rule({
   property: 'bounded-log',
@@ -28,13 +28,11 @@ export const logGrows = rule({
 });
 
 export const diskGrows = rule({
-  property: 'bounded-log',
+  ...like(logGrows),
   code: 'disk-grows',
   headline: 'Log is not compacted on disk',
-  evidence: 'convention',
   says: 'With a snapshot policy and an intact disk, the log on disk stays bounded.',
   source: 'thesis 5.1.2',
-  reports: ['status', 'writes'],
   on: {
     logStaysLong(check, server, node, limit) {
       const baseIndex = newestBase(server.disk).index;

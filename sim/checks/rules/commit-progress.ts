@@ -9,7 +9,7 @@ import { clearTicks, INTERVAL, isClear } from '../facts/replication/clear-link.t
 import { type CommitStall, IDLE_TRIPS } from '../facts/replication/commit-stalls.ts';
 import { heldUp, holdUpOf, isHeldUp, WAITING, type WaitWaiver } from '../hold-ups.ts';
 import { commitFacts } from '../facts/replication/lag.ts';
-import { type Breach, type Check, rule } from '../rule.ts';
+import { type Breach, type Check, like, rule } from '../rule.ts';
 
 /** How long a leader with a full or failing disk may block the others, in longest election timeouts. */
 const BAD_DISK_TIMEOUTS = 3;
@@ -96,12 +96,10 @@ interface FirstCommand {
 }
 
 export const failingDisk = rule({
-  property: 'commit-progress',
+  ...like(fullDisk),
   code: 'failing-disk',
   headline: 'Leader with a failing disk blocks all commits',
-  evidence: 'convention',
   says: 'A leader whose writes all fail commits or steps down if a quorum can write. This only warns.',
-  source: 'thesis 6.2',
   needs: ['adapter'],
   reports: ['status', 'writes'],
   state: () => ({ first: [] as (FirstCommand | undefined)[] }),

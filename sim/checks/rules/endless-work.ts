@@ -2,7 +2,7 @@ import { endpointName, isClient, WORLD } from '../../common/endpoint.ts';
 import { grouped } from '../../common/text/grouped.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { World } from '../../world.ts';
-import { type Breach, type Check, rule } from '../rule.ts';
+import { type Breach, type Check, like, rule } from '../rule.ts';
 
 /** How many messages a report reads, and how far ahead it looks for a sample of more. */
 const LISTED_MAX = 100_000;
@@ -37,13 +37,10 @@ export const endlessCall = rule({
 });
 
 export const endlessTick = rule({
-  property: 'assertion',
+  ...like(endlessCall),
   code: 'endless-tick',
   headline: 'Livelock within one tick',
-  evidence: 'outcome',
   says: 'One tick has no more events than the cluster and its logs explain.',
-  source: 'the bounds of a run',
-  reports: [],
   on: {
     overran(check, { of }) {
       if (of !== 'tick') return;
@@ -59,13 +56,10 @@ export const endlessTick = rule({
 });
 
 export const endlessExchange = rule({
-  property: 'assertion',
+  ...like(endlessCall),
   code: 'endless-exchange',
   headline: 'Livelock',
-  evidence: 'outcome',
   says: 'While no time passes, nodes stop answering each other.',
-  source: 'the bounds of a run',
-  reports: [],
   exemptions: {
     polling: {
       when: 'nodes poll with messages that are not Raft’s own, as for a leader, which only time can end',
@@ -92,13 +86,10 @@ export const endlessExchange = rule({
 });
 
 export const flood = rule({
-  property: 'assertion',
+  ...like(endlessCall),
   code: 'flood',
   headline: 'Message storm',
-  evidence: 'outcome',
   says: 'Messages do not multiply without end.',
-  source: 'the bounds of a run',
-  reports: [],
   on: {
     overran(check, { of }) {
       if (of !== 'traffic') return;

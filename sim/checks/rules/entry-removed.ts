@@ -4,7 +4,7 @@ import { hasMajority } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { Removal } from '../facts/replication/logs.ts';
 import { lostWrite } from '../facts/harm.ts';
-import { type Check, rule } from '../rule.ts';
+import { type Check, like, rule } from '../rule.ts';
 
 const HEADLINE = 'Committed entry removed';
 
@@ -32,13 +32,10 @@ export const entryRemoved = rule({
 });
 
 export const entryReplaced = rule({
-  property: 'committed-never-changes',
+  ...like(entryRemoved),
   code: 'entry-replaced',
   headline: 'Committed entry overwritten',
-  evidence: 'act',
   says: 'No node overwrites a committed entry.',
-  source: 'paper 5.4',
-  reports: ['status', 'writes'],
   exemptions: {
     'committed-later': COMMITTED_LATER,
   },

@@ -1,7 +1,7 @@
 import type { Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import { rule } from '../rule.ts';
+import { like, rule } from '../rule.ts';
 
 // With pre-vote, a library may guard its leader only there. `pre-votes-against-leader` checks that.
 const DURING_WRITE = {
@@ -38,15 +38,11 @@ export const leaderHeedsCandidate = rule({
 });
 
 export const followerHeedsCandidate = rule({
-  property: 'no-disruption',
+  ...like(leaderHeedsCandidate),
   code: 'follower-heeds-candidate',
   headline: 'Follower leaves a live leader for a candidate',
-  evidence: 'convention',
   guardsSafety: 'with-leases',
   says: 'A follower with check-quorum ignores unforced campaigns while it hears a live leader.',
-  source: 'thesis 4.2.3',
-  reports: ['status', 'messages'],
-  needs: ['check-quorum'],
   exemptions: {
     'during-write': DURING_WRITE,
     'own-leader': {

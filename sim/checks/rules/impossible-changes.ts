@@ -7,7 +7,7 @@ import { isJoint } from '../../common/majority.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';
 import { isSettledLeader } from '../facts/replication/configurations.ts';
-import { type Breach, rule } from '../rule.ts';
+import { type Breach, like, rule } from '../rule.ts';
 
 export const noVotersLeft = rule({
   property: 'one-change-at-a-time',
@@ -71,13 +71,10 @@ export const jointLeftUnasked = rule({
 });
 
 export const nothingToLeave = rule({
-  property: 'one-change-at-a-time',
+  ...like(jointLeftUnasked),
   code: 'nothing-to-leave',
   headline: 'Leader leaves a joint consensus that it is not in',
-  evidence: 'convention',
   says: 'A leader without a joint configuration rejects `leave joint`.',
-  source: 'thesis 4.3',
-  reports: ['status', 'writes'],
   needs: ['explicit-joint'],
   exemptions: {
     'not-applied': {

@@ -6,7 +6,7 @@ import { areSameNodes, isJoint } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import { countChanged } from '../facts/replication/configurations.ts';
 import type { Ledger } from '../facts/ledger.ts';
-import { type Breach, type Check, rule } from '../rule.ts';
+import { type Breach, type Check, like, rule } from '../rule.ts';
 
 export const jointStepMissing = rule({
   property: 'one-change-at-a-time',
@@ -49,13 +49,10 @@ export const jointStepMissing = rule({
 });
 
 export const jointLeftWrongly = rule({
-  property: 'one-change-at-a-time',
+  ...like(jointStepMissing),
   code: 'joint-left-wrongly',
   headline: 'Joint consensus ends in the wrong configuration',
-  evidence: 'act',
   says: 'C-old,new leads to C-new, unless an operator asks for C-old or another joint configuration.',
-  source: 'paper 6, thesis 4.3',
-  reports: ['status', 'writes'],
   exemptions: {
     'late-learners': {
       when: 'the library decides on its learners only when it leaves the joint configuration',

@@ -6,7 +6,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import { blocksOnWrites } from '../design.ts';
 import type { Ledger } from '../facts/ledger.ts';
-import { type Breach, rule } from '../rule.ts';
+import { type Breach, like, rule } from '../rule.ts';
 
 export const leaderNeverElected = rule({
   property: 'known-leader',
@@ -38,12 +38,10 @@ export const leaderNeverElected = rule({
 });
 
 export const leaderOfEarlierTerm = rule({
-  property: 'known-leader',
+  ...like(leaderNeverElected),
   code: 'leader-of-earlier-term',
   headline: 'Follower names the leader of an earlier term',
-  evidence: 'convention',
   says: 'A follower does not name the leader of an earlier term.',
-  source: 'paper 5.2',
   reports: ['status', 'writes'],
   exemptions: {
     'during-write': {

@@ -2,7 +2,7 @@ import type { Entry } from '../../../core/index.ts';
 import { positionName } from '../../common/endpoint.ts';
 import type { Packet } from '../../common/packet.ts';
 import { isInMemory, isOnDisk, type KeptEntries } from '../facts/replication/kept-entries.ts';
-import { type Check, rule } from '../rule.ts';
+import { type Check, like, rule } from '../rule.ts';
 import { isHeldUp, UNFINISHED } from '../hold-ups.ts';
 
 export const conflictKeptAfterSnapshot = rule({
@@ -109,14 +109,11 @@ export const coveredEntryReplaced = rule({
 });
 
 export const termFallsAlongLog = rule({
-  property: 'log-matching',
+  ...like(conflictKeptAfterSnapshot),
   code: 'term-falls-along-log',
   headline: 'Terms decrease along a log',
-  evidence: 'act',
   says: 'Terms never decrease along a log.',
   source: 'paper 5.3',
-  reports: ['status', 'writes'],
-  needs: ['adapter'],
   on: {
     libraryWrote(check, { id, name }, write) {
       if (write.kind !== 'other-term' || write.entry.term > write.last.term) return;

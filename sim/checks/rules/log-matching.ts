@@ -4,7 +4,7 @@ import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import type { Divergence } from '../facts/replication/logs.ts';
-import { type Breach, rule } from '../rule.ts';
+import { type Breach, like, rule } from '../rule.ts';
 
 export const positionReused = rule({
   property: 'log-matching',
@@ -23,13 +23,10 @@ export const positionReused = rule({
 });
 
 export const earlierEntriesDiffer = rule({
-  property: 'log-matching',
+  ...like(positionReused),
   code: 'earlier-entries-differ',
   headline: 'Logs differ below a matching entry',
-  evidence: 'act',
   says: 'Logs that share an index and term share all earlier entries.',
-  source: 'paper 5.3',
-  reports: ['status', 'writes'],
   on: {
     logsDiverge(check, server, node, divergence) {
       if (divergence.own.term !== divergence.other.term)

@@ -1,5 +1,5 @@
 import { excuses } from '../excuses.ts';
-import { reportMissing, rule } from '../rule.ts';
+import { like, reportMissing, rule } from '../rule.ts';
 import { leavesOut } from '../../common/declared/stage.ts';
 
 export const staysJoint = rule({
@@ -20,14 +20,12 @@ export const staysJoint = rule({
 });
 
 export const memberBehind = rule({
-  property: 'convergence',
+  ...like(staysJoint),
   code: 'member-behind',
   headline: 'Replica does not catch up',
-  evidence: 'outcome',
   says: 'After faults end, every running member follows the leader and applies a new write.',
   source: 'paper 5.6',
   reports: [],
-  parts: ['recover-alone'],
   exemptions: {
     ...excuses('damaged-leader', 'slow-messages', 'short-terms'),
     'obeys-as-candidate': {

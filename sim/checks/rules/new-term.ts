@@ -5,7 +5,7 @@ import { NEVER } from '../../common/latency.ts';
 import { hasMajority } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Contacts } from '../facts/leadership/contacts.ts';
-import { type Check, rule } from '../rule.ts';
+import { type Check, like, rule } from '../rule.ts';
 import { HURRIED } from '../facts/elections/orders.ts';
 import { heldUp } from '../hold-ups.ts';
 
@@ -60,14 +60,10 @@ export const termWithoutCampaign = rule({
 });
 
 export const campaignWithoutPreVotes = rule({
-  property: 'no-disruption',
+  ...like(termWithoutCampaign),
   code: 'campaign-without-pre-votes',
   headline: 'Election without pre-vote',
-  evidence: 'convention',
   says: 'While a quorum hears a live leader, no candidate skips the pre-vote.',
-  source: 'thesis 9.6',
-  reports: ['status', 'messages'],
-  needs: ['pre-vote', 'check-quorum'],
   exemptions: { hurried: HURRIED, ...LATE_ORDER, 'lapsed-contact': LAPSED_CONTACT },
   on: {
     termRaised(check, _server, node, { by, since }, contacts) {
@@ -78,14 +74,10 @@ export const campaignWithoutPreVotes = rule({
 });
 
 export const preVotesAgainstLeader = rule({
-  property: 'no-disruption',
+  ...like(termWithoutCampaign),
   code: 'pre-votes-against-leader',
   headline: 'Pre-vote won against a live leader',
-  evidence: 'convention',
   says: 'While a quorum hears a live leader, no node wins a pre-vote.',
-  source: 'thesis 9.6',
-  reports: ['status', 'messages'],
-  needs: ['pre-vote', 'check-quorum'],
   exemptions: {
     hurried: HURRIED,
     ...LATE_ORDER,

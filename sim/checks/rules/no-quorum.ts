@@ -8,7 +8,7 @@ import { otherQuorum } from '../facts/causes.ts';
 import { OTHER_QUORUMS, waiveOtherQuorum } from '../facts/replication/commit-quorums.ts';
 import { type DoubtfulCommit, quorumFacts } from '../facts/replication/commits.ts';
 import { storesWithoutTerm } from '../facts/replication/disks.ts';
-import { type Check, rule } from '../rule.ts';
+import { type Check, like, rule } from '../rule.ts';
 
 export const noQuorum = rule({
   property: 'commit-durability',
@@ -40,13 +40,11 @@ export const noQuorum = rule({
 });
 
 export const ownWriteCountedEarly = rule({
-  property: 'commit-durability',
+  ...like(noQuorum),
   code: 'own-write-counted-early',
   headline: 'Commit before the leader’s own write is durable',
-  evidence: 'act',
   says: 'A leader counts toward a commit only once its own write is durable.',
   source: 'thesis 10.2.1',
-  reports: ['status', 'writes'],
   exemptions: {
     'during-write': {
       when: 'only a status during a blocking write shows the commit, and conventions do not fail',

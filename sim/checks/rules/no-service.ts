@@ -1,5 +1,5 @@
 import { excuses } from '../excuses.ts';
-import { reportMissing, rule } from '../rule.ts';
+import { like, reportMissing, rule } from '../rule.ts';
 
 export const noLeader = rule({
   property: 'convergence',
@@ -27,14 +27,11 @@ export const noLeader = rule({
 });
 
 export const noWrite = rule({
-  property: 'convergence',
+  ...like(noLeader),
   code: 'no-write',
   headline: 'Cluster accepts no writes',
-  evidence: 'outcome',
   says: 'After faults end, a new write succeeds.',
-  source: 'paper 5.6',
   reports: [],
-  parts: ['recover-alone'],
   exemptions: excuses(
     'no-majority',
     'open-change',

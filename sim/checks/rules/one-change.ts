@@ -6,7 +6,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import { countChanged } from '../facts/replication/configurations.ts';
 import { provenCommit } from '../facts/replication/disks.ts';
-import { type Breach, type Check, rule } from '../rule.ts';
+import { type Breach, type Check, like, rule } from '../rule.ts';
 
 const HIDDEN_COMMIT = {
   when: 'the leader shows that commit only after the write of the new configuration',
@@ -48,13 +48,11 @@ export const earlierChangeOpen = rule({
 });
 
 export const noCommitInTerm = rule({
-  property: 'one-change-at-a-time',
+  ...like(earlierChangeOpen),
   code: 'no-commit-in-term',
   headline: 'Membership change before the leader’s first commit',
-  evidence: 'act',
   says: 'A leader with other voters commits an entry of its term before a single-server change that takes effect on append.',
   source: 'thesis 4.1, as corrected',
-  reports: ['status', 'writes'],
   exemptions: {
     'hidden-commit': HIDDEN_COMMIT,
   },

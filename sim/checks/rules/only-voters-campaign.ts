@@ -4,7 +4,7 @@ import { isMember, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
-import { type Check, rule } from '../rule.ts';
+import { type Check, like, rule } from '../rule.ts';
 import { heldUp } from '../hold-ups.ts';
 
 /** By node of a library: the tick in which it last finished waiting for a write. */
@@ -34,13 +34,11 @@ export const learnerCampaigns = rule({
 });
 
 export const nonMemberCampaigns = rule({
-  property: 'only-voters-campaign',
+  ...like(learnerCampaigns),
   code: 'non-member-campaigns',
   headline: 'Non-member campaigns',
-  evidence: 'convention',
   says: 'A node outside its own configuration does not campaign once it knows that its removal is committed.',
   source: 'thesis 4.2.2',
-  reports: ['status', 'writes'],
   exemptions: EXEMPTIONS,
   state: (): Writes => ({ endedAt: [] }),
   on: {

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
 import type { Progress } from '../events.ts';
-import { type Breach, type Check, rule } from '../rule.ts';
+import { type Breach, type Check, like, rule } from '../rule.ts';
 
 export const matchFalls = rule({
   property: 'replication-progress',
@@ -20,13 +20,11 @@ export const matchFalls = rule({
 });
 
 export const nextNotAboveMatch = rule({
-  property: 'replication-progress',
+  ...like(matchFalls),
   code: 'next-not-above-match',
   headline: 'Leader’s nextIndex is not above its matchIndex',
-  evidence: 'convention',
   says: 'A peer’s nextIndex is above its matchIndex.',
   source: 'thesis 3.5',
-  reports: ['status', 'writes'],
   on: {
     progressed(check, server, peer, progress) {
       if (progress.next <= progress.match && progress.match >= progress.earlier)

@@ -2,7 +2,7 @@ import type { LogIndex } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { foldText } from '../../common/determinism/hash.ts';
 import type { Server } from '../../server/server.ts';
-import { type Breach, rule } from '../rule.ts';
+import { type Breach, like, rule } from '../rule.ts';
 
 export const otherIndex = rule({
   property: 'snapshot-integrity',
@@ -25,13 +25,11 @@ export const otherIndex = rule({
 });
 
 export const otherContent = rule({
-  property: 'snapshot-integrity',
+  ...like(otherIndex),
   code: 'other-content',
   headline: 'Snapshot with the wrong content',
-  evidence: 'outcome',
   says: 'A snapshot has the content that was taken at its index.',
   source: 'paper 7, Figure 13',
-  reports: ['status', 'writes'],
   on: {
     usesSnapshot(check, server, { index, data }, { verb, taken }) {
       const last = taken.at(-1);

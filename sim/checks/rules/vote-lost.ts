@@ -4,7 +4,7 @@ import { isMember, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { standsFor, type Vote, voteText } from '../facts/elections/votes.ts';
-import { type Breach, rule } from '../rule.ts';
+import { type Breach, like, rule } from '../rule.ts';
 
 const UNSENT = {
   when: 'the vote was never sent, and has not made the node a leader',
@@ -44,13 +44,11 @@ export const voteCleared = rule({
 });
 
 export const voteChanged = rule({
-  property: 'term-and-vote-monotone',
+  ...like(voteCleared),
   code: 'vote-changed',
   headline: 'Vote changed within its term',
-  evidence: 'convention',
   guardsSafety: true,
   says: 'Within a term, a vote changes only to the winner.',
-  source: 'paper Figure 2',
   exemptions: { 'unsent-vote': UNSENT },
   on: {
     termOrVoteChanged(check, server, before, now) {

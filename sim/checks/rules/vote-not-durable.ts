@@ -2,7 +2,7 @@ import type { NodeId, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
 import { standsFor, voteText } from '../facts/elections/votes.ts';
-import { type Check, rule } from '../rule.ts';
+import { type Check, like, rule } from '../rule.ts';
 
 const LATER_TERM = {
   when: 'the message leaves after the node has entered a later term',
@@ -40,12 +40,10 @@ export const voteNotDurable = rule({
 });
 
 export const ownVoteNotDurable = rule({
-  property: 'durable-promises',
+  ...like(voteNotDurable),
   code: 'own-vote-not-durable',
   headline: 'Leader acts before its own vote is durable',
-  evidence: 'act',
   says: 'A leader that needed its own vote sends nothing until that vote is durable.',
-  source: 'paper Figure 2',
   exemptions: {
     'later-term': LATER_TERM,
   },
