@@ -63,7 +63,7 @@ export class Checks implements Partial<Events> {
   readonly receivers: Receivers;
   readonly reads: Reads;
   readonly offers: Offers;
-  /** Null if the log is reported. */
+  /** The order of applied commands. Null if the log is reported. */
   readonly commands: AppliedCommands | null;
   private readonly world: World;
 

@@ -89,7 +89,7 @@ export function blockedCommit(
   return index > 0 && mayBeAcknowledged(world, leader, from, index) ? index : 0;
 }
 
-/** False if messages show that no quorum has acknowledged an index to a leader in its term. */
+/** Whether an index may be committed. False if messages show that no quorum has acknowledged an index to a leader in its term. */
 export function mayBeAcknowledged(
   { raft, evidence }: CheckedWorld,
   { id, currentTerm }: NodeView,

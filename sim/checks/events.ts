@@ -177,7 +177,7 @@ export interface RuleEvents {
   termRaised(server: Server, node: NodeView, newTerm: NewTerm, contacts: Contacts): void;
   /** A leader steps down in its own term. */
   steppedDown(server: Server, node: NodeView, contacts: Contacts): void;
-  /** The same, once the ledger knows what else the call did. */
+  /** `steppedDown`, once the ledger knows what else the call did. */
   leadershipEnded(server: Server, node: NodeView, leaderships: Leaderships): void;
   /** A leader with check-quorum has heard from no quorum for an election timeout. */
   quorumSilent(server: Server, leadership: Leadership, leaderships: Leaderships): void;
@@ -198,7 +198,7 @@ export interface RuleEvents {
   logStaysLong(server: Server, node: NodeView, limit: number): void;
   /** Every few ticks, for each open request for which a node needs nothing more. */
   requestOwed(server: Server, node: NodeView, open: Open, wait: EndedWait): void;
-  /** The same for each for which it may need something that cannot be seen. */
+  /** Every few ticks, for each open request for which a node may need something that cannot be seen. */
   requestUnseen(server: Server, open: Open): void;
   /** Every few ticks, for each leader that has committed nothing since the last time. */
   commitStalls(server: Server, node: NodeView, stall: CommitStall): void;

@@ -40,11 +40,11 @@ export type Handlers<State, Waiver extends string> = {
 
 interface Declaration<Code extends string, State, Waiver extends string> {
   readonly property: PropertyId;
-  /** Known findings match it, so it never changes. */
+  /** Known findings match the code, so it never changes. */
   readonly code: Code;
   /** What happened, in a few words that a user of the cluster knows. A breach may have a more exact one. */
   readonly headline: string;
-  /** A breach may name a weaker one, such as `convention` if only a status shows it. */
+  /** A breach may name weaker evidence, such as `convention` if only a status shows it. */
   readonly evidence: EvidenceKind;
   /** For a convention: whether Raft's safety argument rests on it, or that of leases. Every `act` does. */
   readonly guardsSafety?: boolean | 'with-leases';
@@ -53,15 +53,15 @@ interface Declaration<Code extends string, State, Waiver extends string> {
   /** One sentence that is true of every correct implementation. */
   readonly says: string;
   readonly source: string;
-  /** Default: that of the property. */
+  /** Default: the level of the property. */
   readonly level?: Level;
-  /** Without all of these, and those of its property, the rule is off, and reports say why. */
+  /** Without all of these needs, and those of its property, the rule is off, and reports say why. */
   readonly needs?: readonly Need[];
-  /** What an adapter must report for it, or else the rule is off. Default: everything. */
+  /** What an adapter must report for the rule, or else that is off. Default: everything. */
   readonly reports?: readonly Report[];
-  /** By the name that is passed to `waive`. Each needs its two cases in `test/checks/exemptions/`. */
+  /** The exemptions, by the name that is passed to `waive`. Each needs its two cases in `test/checks/exemptions/`. */
   readonly exemptions?: Readonly<Record<Waiver, Exemption>>;
-  /** The parts of a run in which it is checked, if these can be left out as a whole. */
+  /** The parts of a run in which the rule is checked, if these can be left out as a whole. */
   readonly parts?: readonly GapPart[];
   /**
    * What only this rule remembers. Its lists, maps and sets are copied with the world. Other objects in
@@ -77,7 +77,7 @@ export interface Rule<Code extends string = string, Waiver extends string = neve
 > {
   readonly exemptions: Readonly<Record<Waiver, Exemption>>;
   readonly on: { readonly [Event in keyof RuleEvents]?: (...details: never[]) => void };
-  /** Its place in `rules/index.ts`. A module sorts its exports by name, so they cannot tell that. */
+  /** The rule's place in `rules/index.ts`. A module sorts its exports by name, so they cannot tell that. */
   readonly place: number;
 }
 

@@ -4,7 +4,7 @@ import type { PropertyId } from '../common/findings/properties.ts';
 import type { StageTopic } from '../common/declared/stage.ts';
 import type { RuleCode } from './catalogue.ts';
 
-/** Null for what every stage has. All other properties are about the log, and begin with writes. */
+/** The topic of each property; null for what every stage has. All other properties are about the log, and begin with writes. */
 const OF_PROPERTY: Partial<Record<PropertyId, StageTopic | null>> = {
   'election-safety': null,
   'vote-uniqueness': null,
@@ -41,7 +41,7 @@ const OF_RULE: Partial<Record<RuleCode, StageTopic | null>> = {
   'operation-hangs': null,
 };
 
-/** Undefined for a rule that every stage has. */
+/** The topic that a stage needs for a rule. Undefined for a rule that every stage has. */
 export function topicOfRule(rule: {
   readonly code: string;
   readonly property: PropertyId;

@@ -24,7 +24,7 @@ export function exemptionFor(
   return declared(isReported(world.raft.about, 'status') ? 'no-leader' : 'no-write', code);
 }
 
-/** Counts why a cluster cannot be expected to recover. Without `rule`, it was not even asked for a write. */
+/** Counts why a cluster cannot be expected to recover. Without `rule`, the cluster was not even asked for a write. */
 export function countExcuse(world: World, code: Excuse['code'], rule = 'no-write'): void {
   const id = exemptionFor(world, code, rule);
   if (id !== undefined) world.checks.rules.waive(id);

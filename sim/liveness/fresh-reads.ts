@@ -22,10 +22,10 @@ const REPEATS = 3;
 export interface MissingRead {
   readonly node: NodeId;
   readonly isAtLeader: boolean;
-  /** Otherwise, there was no answer. */
+  /** Whether the read was rejected. Otherwise it got no answer. */
   readonly isRefused: boolean;
   readonly why: string;
-  /** The copy of the world in which it was sent. */
+  /** The copy of the world in which the read was sent. */
   readonly world: World;
 }
 

@@ -32,7 +32,7 @@ export function lostRaces(world: World): readonly { one: Server; rival: Server }
   return races.some(({ length }) => length === 0) ? [] : races.flat();
 }
 
-/** That the timeouts keep every possible winner behind a rival. */
+/** The excuse that the timeouts keep every possible winner behind a rival. */
 export function outrunExcuse(world: World): Excuse | undefined {
   const race = lostRaces(world).at(0);
   if (race === undefined) return undefined;
@@ -41,7 +41,7 @@ export function outrunExcuse(world: World): Excuse | undefined {
   return { code: 'equal-timeouts', detail };
 }
 
-/** Both must campaign, and the slower one must learn the rival's term from each rejection. */
+/** Whether a rival stays ahead. Both nodes must campaign, and the slower one must learn the rival's term from each rejection. */
 function outruns(world: World, rival: Server, one: Server): boolean {
   if (one.core === null || rival.core === null || !isUnasked(one, rival)) return false;
   const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = rival.options;

@@ -13,7 +13,7 @@ import { backlogOf } from '../checks/facts/leadership/transfers.ts';
 
 /** The usual bound, in longest election timeouts. */
 const BOUND_TIMEOUTS = 20;
-/** The same for a world that only looks for suspects. */
+/** The bound for a world that only looks for suspects. */
 const IMPATIENT_TIMEOUTS = 6;
 
 /** More messages and writes in sequence than an election, a write and a read need. */
@@ -186,7 +186,7 @@ function turnTicks({ network, settings }: World): number {
   return 2 * Math.max(1, network.latency.max) + settings.diskLatency.max;
 }
 
-/** The same if logs are not reported. Any command that was proposed may be an entry that a node lacks. */
+/** `catchUpTicks`, if logs are not reported. Any command that was proposed may be an entry that a node lacks. */
 function opaqueCatchUpTicks(
   world: World,
   cores: readonly NodeView[],

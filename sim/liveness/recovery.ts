@@ -35,7 +35,7 @@ export class Recovery {
   readonly among: readonly NodeId[] | null;
   readonly longestTimeout: number;
   readonly write: NewWrite;
-  /** That of the present phase. */
+  /** The deadline of the present phase. */
   deadline: Deadline;
   /** Set if the catch-up has failed: the members that have not applied the log up to `owed`. */
   idle: { behind: readonly NodeId[]; owed: number; isCuredByWrite: boolean } | undefined;

@@ -1,5 +1,5 @@
 // What tells one cause of a stall from another, as stable codes without nodes, indexes or ticks.
-// They name where the cluster is stuck and what its nodes do about it, and leave out what chance decides.
+// The codes name where the cluster is stuck and what its nodes do about it, and leave out what chance decides.
 
 import type { AppendRequest, LogIndex, NodeId } from '../../core/index.ts';
 import { lagOf } from '../checks/facts/replication/lag.ts';

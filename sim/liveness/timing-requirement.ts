@@ -53,7 +53,7 @@ export function hasSteadyLeader(world: World, servers: readonly Server[]): boole
   return leader !== undefined && world.now - leader.roleSince >= usualTicks(world, servers);
 }
 
-/** Why the slowest messages and writes break the timing requirement; undefined if not. */
+/** Why the slowest messages and writes break the timing requirement. Unlike the hold-up `slow-messages`, this counts a whole election. */
 export function latencyReason(world: World, servers: readonly Server[]): string | undefined {
   const message = world.network.latency.max;
   const write = world.settings.diskLatency.max;
@@ -78,7 +78,7 @@ export function latencyReason(world: World, servers: readonly Server[]): string 
 const RECENT_TERMS = 3;
 
 /**
- * That a quorum grants its votes, but perhaps after the candidate's RPC or its longest election timeout has ended.
+ * The excuse that a quorum grants its votes, but perhaps after the candidate's RPC or its longest election timeout has ended.
  * `rpcTimeout` is rounded. A library that blocks may start both before its own write, and its voters may store term and
  * vote separately. So may the handler of an RPC, even if the log is written concurrently.
  */
@@ -105,7 +105,7 @@ function lateVotesReason(world: World, servers: readonly Server[]): string | und
   return undefined;
 }
 
-/** That a leader may transfer leadership before a write can reach all members. */
+/** The excuse that a leader may transfer leadership before a write can reach all members. */
 function transferReason(world: World, servers: readonly Server[]): string | undefined {
   for (const { name, options } of servers) {
     const { heartbeatTicks, maxLeaderTicks } = options;
@@ -120,7 +120,7 @@ function transferReason(world: World, servers: readonly Server[]): string | unde
 const RECENT_TIMEOUTS = 10;
 
 /**
- * That two candidates requested votes before either received the other's request, and may do so
+ * The excuse that two candidates requested votes before either received the other's request, and may do so
  * again and again. Either few elections are decided, or the timeouts of both vary by no more than
  * the time that a request takes.
  */
@@ -175,7 +175,7 @@ export function timeoutOf({ options }: Server): string {
 }
 
 /**
- * That sending a snapshot takes longer than a node leads, because the next leader starts again with
+ * The excuse that sending a snapshot takes longer than a node leads, because the next leader starts again with
  * its own. Leadership may just have changed, so every node that might send a snapshot counts.
  */
 function snapshotReason(servers: readonly Server[], message: number): string | undefined {

@@ -48,7 +48,7 @@ export class SafetyChecker extends Ledger implements Listener {
   /** Properties that are not checked, because a test or a fault excluded them. */
   private readonly off: Set<PropertyId>;
   private readonly mayLinger: boolean;
-  /** Only within one call: acknowledgements that were noted before its write. */
+  /** Only within one call: acknowledgements that were noted before the call's write. */
   private sentBeforeWrite: readonly Packet[] = [];
 
   constructor(world: CheckedWorld, off: Iterable<PropertyId>) {

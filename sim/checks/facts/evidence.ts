@@ -19,7 +19,7 @@ import { isHeldUp } from '../hold-ups.ts';
 
 /** The requests of one node for votes or pre-votes in one term. A voter without a ballot was silent. */
 export interface Campaign {
-  /** The term that it asked for. */
+  /** The term that the node asked for. */
   readonly term: Term;
   readonly pre: boolean;
   /** By voter: the tick of the last request to it. Asking again for a pre-vote clears its ballots. */
@@ -46,9 +46,9 @@ interface ArrivedVote {
 interface PreVotes {
   readonly term: Term;
   readonly voters: readonly NodeId[];
-  /** Those that arrived before that, during the write for which its requests waited. */
+  /** The pre-votes that arrived earlier, during the write for which its requests waited. */
   readonly early?: readonly NodeId[] | undefined;
-  /** Those that arrived during its latest writes, and the tick in which these ended, or else Infinity. */
+  /** The pre-votes that arrived during the node's latest writes, and the tick in which these ended, or else Infinity. */
   readonly duringWrite?: { readonly voters: readonly NodeId[]; readonly end: number } | undefined;
 }
 
@@ -77,15 +77,15 @@ export class Evidence implements Listener {
   /** How many answers all leaders have got. It orders them within a tick, too. */
   answers = 0;
   private readonly world: WorldView;
-  /** By candidate. */
+  /** By candidate: its last campaign. */
   private campaigns: (Campaign | undefined)[] = [];
-  /** By candidate. They outlast its campaigns and its crashes. */
+  /** By candidate: its votes, which outlast its campaigns and its crashes. */
   private votes: (ArrivedVote | undefined)[] = [];
-  /** By candidate. Never changed. */
+  /** By candidate: its pre-votes. Never changed. */
   private preVotes: (PreVotes | undefined)[] = [];
-  /** By leader. */
+  /** By leader: its acknowledgements. */
   private acknowledgements: (Acknowledgements | undefined)[] = [];
-  /** By leader: those of its last terms and lives, and of peers that were wiped since. Never changed. */
+  /** By leader: the acknowledgements of its last terms and lives, and of peers that were wiped since. Never changed. */
   private former: (readonly Acknowledgements[] | undefined)[] = [];
 
   constructor(world: WorldView) {
@@ -144,7 +144,7 @@ export class Evidence implements Listener {
     return known?.term === currentTerm ? (known.indexes.at(peer) ?? 0) : 0;
   }
 
-  /** The same in a term, even if the leader has crashed since, or the peer was wiped. */
+  /** `acknowledged` in any term, even if the leader has crashed since, or the peer was wiped. */
   acknowledgedIn(leader: NodeId, term: Term, peer: NodeId): LogIndex {
     const known = this.acknowledgements[leader];
     let most = known?.term === term ? (known.indexes.at(peer) ?? 0) : 0;

@@ -115,7 +115,7 @@ function report(check: Check, packets: readonly Packet[], breach: Breach): void 
   check.fail(WORLD, {
     ...breach,
     ...(typical && {
-      // It is chance whether a request or its response is on the way.
+      // Chance decides whether a request or its response is on the way.
       facts: [`${typical.kind.replace(/-(request|response)$/, '')}-messages`],
       about: { nodes: [typical.from, typical.to].filter((end) => !isClient(end)) },
       why: [`the most frequent message is ${routeOf(typical)}`],

@@ -34,7 +34,7 @@ export const memberBehind = rule({
     },
   },
   on: {
-    // It is the last in the list, and names every stall that no other rule does.
+    // This rule is the last in the list, and names every stall that no other rule does.
     stalled(check) {
       if (leavesOut(check.world.raft.about, 'clients'))
         return reportMissing(check, 'not all members follow the leader in its term');

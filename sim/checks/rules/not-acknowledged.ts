@@ -114,7 +114,7 @@ export const earlierTermCounted = rule({
 });
 
 interface Tally {
-  /** In which the node may have committed. A write may have hidden that until it no longer leads. */
+  /** The terms in which the node may have committed. A write may have hidden that until it no longer leads. */
   readonly terms: readonly Term[];
   /** Whether a quorum has acknowledged the entry together with one of the leader's term. */
   readonly isSound: boolean;
@@ -122,7 +122,7 @@ interface Tally {
   isCounted(term: Term, upTo: LogIndex): boolean;
 }
 
-/** Undefined unless the entry is durable. */
+/** What a leader may have counted. Undefined unless the entry is durable. */
 function tallyOf(
   { world: { evidence, raft } }: Ledger,
   node: NodeView,

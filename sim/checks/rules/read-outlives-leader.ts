@@ -4,7 +4,7 @@ import { rule } from '../rule.ts';
 
 /** A read that the host has refused, although the library may still confirm it. */
 interface Dropped {
-  /** What the library calls it. */
+  /** What the library calls the read. */
   readonly name: string;
   readonly request: RequestId;
   /** The tick in which the read began. */
@@ -13,7 +13,7 @@ interface Dropped {
   readonly answeredIndex: LogIndex;
 }
 
-/** How many of them are remembered. Most are never confirmed. */
+/** How many dropped reads are remembered. Most are never confirmed. */
 const DROPPED_MAX = 32;
 
 export const readOutlivesLeader = rule({

@@ -22,7 +22,7 @@ interface Rejection {
   readonly node: NodeId;
   readonly tick: number;
   readonly why: string;
-  /** Whether it takes back an attempt of that node. The protocol does not say which one. */
+  /** Whether the rejection takes back an attempt of that node. The protocol does not say which one. */
   readonly isLate: boolean;
 }
 

@@ -11,14 +11,14 @@ import { heldUp, isHeldUp } from '../hold-ups.ts';
 /** How long a removed leader that steps down later may take, in its longest election timeouts. */
 const LINGERING_TIMEOUTS = 4;
 
-/** So many writes may hold it up. Without a limit, steady load would excuse it for ever. */
+/** So many writes may hold a removed leader up. Without a limit, steady load would excuse it for ever. */
 const WRITES_MAX = 32;
 
 /** The time since a leader has committed its removal, by its own clock. */
 interface Lingering {
   readonly since: number;
   readonly seenAt: number;
-  /** The ticks in which no write held it up, and how many writes it has finished. */
+  /** The ticks in which no write held the leader up, and how many writes it has finished. */
   readonly freeTicks: number;
   readonly writes: number;
 }

@@ -110,7 +110,7 @@ function isRemoved({ committedIndex }: Ledger, { id, core }: Server): boolean {
   const { configuration, configurationIndex, commitIndex } = core;
   const isCommitted = configurationIndex <= Math.max(commitIndex, committedIndex);
   if (configurationIndex > 0 && isCommitted && !mayVote(configuration, id)) return true;
-  // It may commit its removal when its log already has an entry that adds it again.
+  // A node may commit its removal when its log already has an entry that adds it again.
   const known = core.configurations.filter(({ index }) => index <= commitIndex);
   const belongs = known.map((at) => isMember(at.configuration, id));
   return belongs.includes(true) && belongs.at(-1) === false;

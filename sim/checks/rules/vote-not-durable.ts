@@ -51,7 +51,7 @@ export const ownVoteNotDurable = rule({
     reliesOnVote(check, server, term, candidate) {
       const { id, disk } = server;
       if (candidate !== id || !lacksVote(server, term, id)) return;
-      // It was durable. `vote-cleared` judges what has replaced it.
+      // The vote was durable. `vote-cleared` judges what has replaced it.
       if (check.ledger.durable[id].ownVoteTerm === term) return;
       if (disk.term > term) return check.waive('later-term');
       // If its disk names another winner, `two-leaders` reports that.

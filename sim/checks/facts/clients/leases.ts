@@ -24,7 +24,7 @@ import { isReported } from '../../../common/declared/model.ts';
 export class Leases {
   /** The last tick in which a lease read may be stale because the test broke its lease; -1 at first. */
   doubtUntil = -1;
-  /** The same without stopped clocks, which break only the leases of `stoppedTerms`. */
+  /** `doubtUntil` without stopped clocks, which break only the leases of `stoppedTerms`. */
   private allUntil = -1;
   private stoppedTerms: readonly Term[] = [];
   private readonly world: World;
@@ -51,7 +51,7 @@ export class Leases {
   /** A node can also be elected while its clock is stopped. */
   advanced(server: Server, _core: NodeView, before: Before): void {
     const { stoppedUntil } = server.clock;
-    // It is 0 for a clock that never stopped, also in tick 0.
+    // `stoppedUntil` is 0 for a clock that never stopped, also in tick 0.
     const isStopped = stoppedUntil > 0 && stoppedUntil >= this.world.now;
     if (isStopped && before.role !== 'leader') this.stopped(server);
   }
@@ -185,7 +185,7 @@ function leaseTicks({ options, clock }: Server): number {
   return Math.ceil((options.electionTimeoutTicksMin * 100) / clock.ratePercent);
 }
 
-/** Any running node of a black box may. */
+/** Whether a node may serve reads by a lease. Any running node of a black box may. */
 function leadsByLease({ core, options }: Server, { raft }: World): boolean {
   if (!options.leaseReads || core === null) return false;
   return core.role.kind === 'leader' || !isReported(raft.about, 'status');

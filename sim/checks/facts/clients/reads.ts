@@ -42,13 +42,13 @@ export interface ReadStart {
 }
 
 export class Reads extends Keeper {
-  /** By node. A read may have been confirmed by these just before they changed. Never changed. */
+  /** By node: its former members, which may have confirmed a read just before they changed. Never changed. */
   private former: (readonly Former[] | undefined)[] = [];
   /** By leader: the most that former members confirmed while they still counted. That does not expire. */
   private settled: (FormerQuorum | undefined)[] = [];
   /** By node that forwards reads: a leader has confirmed those that began before this message. */
   private vouched: (MessageId | undefined)[] = [];
-  /** The same by former members of that leader. Never changed. */
+  /** By node that forwards reads: what former members of its leader have confirmed. Never changed. */
   private vouchedFormerly: (readonly FormerQuorum[] | undefined)[] = [];
 
   /** By client: its newest read. One that repeats a read may get the answer to its first attempt. */
@@ -114,7 +114,7 @@ export class Reads extends Keeper {
     this.rules.readAllowed(server, core, read, start);
   }
 
-  /** Undefined if its client has begun another since. */
+  /** When a read began. Undefined if its client has begun another since. */
   startOf({ client, sequence }: RequestId): ReadStart | undefined {
     const start = this.starts.get(client);
     return start?.sequence === sequence ? start : undefined;
@@ -125,7 +125,7 @@ export class Reads extends Keeper {
     return Math.max(this.confirmedBy(node), this.vouched[node.id] ?? 0) > messageId;
   }
 
-  /** The same by members that have been replaced, but still counted when the read began. */
+  /** `isConfirmed`, by members that have been replaced, but still counted when the read began. */
   wasConfirmed(node: NodeView, start: ReadStart): boolean {
     return this.formerQuorumsOf(node, start.tick).some(
       (one) => one.confirmed > start.messageId && countsFor(one, start),
@@ -161,7 +161,7 @@ export class Reads extends Keeper {
     );
   }
 
-  /** Those that ended at most an election timeout before a tick, or later. */
+  /** A node's configurations that ended at most an election timeout before a tick, or later. */
   private recent(id: NodeId, tick = this.world.now): readonly Former[] {
     const since = tick - this.world.nodes[id].options.electionTimeoutTicksMin;
     return this.former[id]?.filter(({ until }) => until >= since) ?? [];

@@ -23,7 +23,7 @@ export type Wait =
       readonly configuration: Configuration;
       readonly after: number;
     }
-  /** The same, if it is unknown which answers count: links to a quorum are clear, from `since` on. */
+  /** Instead of `quorum`, if it is unknown which answers count: links to a quorum are clear, from `since` on. */
   | {
       readonly for: 'clear-links';
       readonly term: Term;
@@ -45,7 +45,7 @@ export interface EndedWait {
   readonly for: 'nothing';
   /** The node's own clock when the wait ended. */
   readonly since: number;
-  /** What it had waited for. */
+  /** What the node had waited for. */
   readonly after: string;
   readonly because: string;
   /** Whether the cluster has recovered since, and the node has had its time again. */
@@ -136,7 +136,7 @@ export function locate(server: Server, node: NodeView, open: Open): void {
     log.baseIndex <= lastIndex &&
     !log.entriesFrom(lastIndex + 1).some(({ request }) => isSameRequest(request, packet.request));
   if (!isOwed) open.wait = UNKNOWN;
-  // It may hold commands back until earlier ones are committed.
+  // A leader may hold commands back until earlier ones are committed.
   else if (wait.for !== 'nothing' || node.commitIndex < log.lastIndex)
     open.wait = endedOnArrival(server, 'it leads, and did not append the command');
 }

@@ -43,9 +43,9 @@ const DROPPED: Partial<Record<Ask['kind'], ExemptionId>> = {
 };
 
 export class Requests extends Keeper {
-  /** By node and sender. */
+  /** By node and sender: the open requests. */
   private open: (Map<Endpoint, Open[]> | undefined)[] = [];
-  /** By node: false if it had none at the last look, and has got none since. */
+  /** By node: false if it had no open request at the last look, and has got none since. */
   private mayHaveOpen: (boolean | undefined)[] = this.world.nodes.map(() => false);
   /** By leader and peer: the id of the newest message that the peer has answered. */
   private newestAnswered: number[][] = [];
@@ -194,7 +194,7 @@ export class Requests extends Keeper {
         this.rules.requestUnseen(server, open);
       return;
     }
-    // Any library may apply an entry only after its write. The record does not know that one waited, so the request remembers.
+    // Any library may apply an entry only after its write. The record of hold-ups does not say whether an entry waited.
     const write = core.lastApplied < core.commitIndex ? 'write' : 'blocking-write';
     const by = holdUpOf(this.world, server, ['pause', write, 'withheld-entries']);
     const owed = by === undefined ? wait : { ...wait, held: { by, until: ownTicks } };

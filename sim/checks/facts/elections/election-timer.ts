@@ -2,7 +2,7 @@
 
 export const LONG_AGO = -Infinity;
 
-/** Times are by the node's own clock. */
+/** A node's election timer. Times are by the node's own clock. */
 export type Patience = typeof FRESH_PATIENCE;
 
 const FRESH_PATIENCE = {
@@ -12,11 +12,11 @@ const FRESH_PATIENCE = {
   heardAt: LONG_AGO,
   rejectedAt: LONG_AGO,
   unreadAt: LONG_AGO,
-  /** When it got the last request for a vote that it granted. */
+  /** When the node got the last request for a vote that it granted. */
   votedAt: LONG_AGO,
-  /** When the test last told it to forget its leader, or that this is unreachable. */
+  /** When the test last told the node to forget its leader, or that the leader is unreachable. */
   suspectedAt: LONG_AGO,
-  /** The shortest timeout that its options have allowed, or that the test has set, since it last timed out. */
+  /** The shortest timeout that the node's options have allowed, or that the test has set, since it last timed out. */
   timeout: 0,
 };
 

@@ -9,14 +9,14 @@ import { blocksOnWrites } from '../../design.ts';
 type Ordered = Readonly<typeof NEVER_ORDERED>;
 
 const NEVER_ORDERED = {
-  /** Its term when the test last told it to campaign; -1 if it never did. */
+  /** The node's term when the test last told it to campaign; -1 if it never did. */
   orderedInTerm: -1,
-  /** Its term when it last got a TimeoutNow from the leader of an earlier one; -1 if it never did. */
+  /** The node's term when it last got a TimeoutNow from the leader of an earlier one; -1 if it never did. */
   oldOrderInTerm: -1,
-  /** Terms for which the test made it campaign by force. */
+  /** Terms for which the test made the node campaign by force. */
   forcedTerms: [] as readonly Term[],
   /**
-   * Whether it was told to campaign by force during a write, and may still do so, in a term that is
+   * Whether the node was told to campaign by force during a write, and may still do so, in a term that is
    * not known.
    */
   mayForceLate: false,
@@ -27,9 +27,9 @@ export interface OpenOrder {
   readonly to: NodeId;
   readonly by: 'campaign' | 'forced-campaign' | 'timeout-now';
   readonly skipsPreVote: boolean;
-  /** That of the TimeoutNow, or else that of the node. */
+  /** The term of the TimeoutNow, or else that of the node. */
   readonly term: Term;
-  /** Whether it arrived while the node was blocked. The next campaign to show may then be an earlier one. */
+  /** Whether the order arrived while the node was blocked. The next campaign to show may then be an earlier one. */
   readonly isQueued: boolean;
   readonly hasCampaigned: boolean;
   /** The node's own clock when the order arrived. */
@@ -43,7 +43,7 @@ export const HURRIED = {
 
 export class Orders {
   private byNode: (Ordered | undefined)[] = [];
-  /** Replaced, never changed. */
+  /** The orders that may still explain a campaign. Replaced, never changed. */
   private open: readonly OpenOrder[] = [];
 
   toldToCampaign(world: WorldView, to: NodeId, fault: Extract<Fault, { kind: 'campaign' }>): void {
@@ -63,7 +63,7 @@ export class Orders {
     this.open = [...this.open, { ...order, isQueued, hasCampaigned: false, at: server.ownTicks }];
   }
 
-  /** A TimeoutNow counts only if it is of `term` or a later one. */
+  /** A node's open orders. A TimeoutNow counts only if it is of `term` or a later one. */
   openTo(id: NodeId, term: Term = 0): readonly OpenOrder[] {
     return this.open.filter(
       (one) => one.to === id && (one.by !== 'timeout-now' || one.term >= term),

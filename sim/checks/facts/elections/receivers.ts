@@ -25,7 +25,7 @@ interface Asked {
   readonly wasStored: boolean;
   /** Whether the log on that disk was more up to date than the candidate's. */
   readonly wasBehindDisk: boolean;
-  /** The voter's own clock when it arrived. */
+  /** The voter's own clock when the request arrived. */
   readonly at: number;
 }
 
@@ -33,7 +33,7 @@ export interface Grant {
   readonly candidate: NodeId;
   readonly term: Term;
   readonly isPre: boolean;
-  /** The requests that it may answer, oldest first, up to one against which nothing stood. */
+  /** The requests that the grant may answer, oldest first, up to one against which nothing stood. */
   readonly requests: readonly Asked[];
 }
 
@@ -41,9 +41,9 @@ export interface Grant {
 const REQUESTS_KEPT = 32;
 
 export class Receivers extends Keeper {
-  /** By voter and `campaignKey`, oldest first. A voter whose disk is never idle has thousands. */
+  /** By voter and `campaignKey`: the requests, oldest first. A voter whose disk is never idle has thousands. */
   private asked: (Map<string, Asked> | undefined)[] = [];
-  /** By node. */
+  /** By node: its election timer. */
   private patience: Patience[] = this.world.nodes.map(() => freshPatience(0));
 
   nodeAdded(id: NodeId): void {

@@ -7,11 +7,11 @@ import type { Server } from '../../../server/server.ts';
 export interface Rival {
   readonly server: Server;
   readonly configuration: Configuration;
-  /** The nodes that would vote for it. */
+  /** The nodes that would vote for the rival. */
   readonly voters: readonly NodeId[];
 }
 
-/** With `amongAll`, nodes that have the entry may vote too, as they do for a log that ends in a later term. */
+/** The nodes that could win without an entry. With `amongAll`, nodes that have the entry may vote too, as they do for a log that ends in a later term. */
 export function rivalsWithout(
   nodes: readonly Server[],
   isStored: (id: NodeId) => boolean,

@@ -102,7 +102,7 @@ export function hasLostVote({ currentTerm, votedFor }: NodeView, durable: Vote):
   );
 }
 
-/** Whether this is the vote for `given`, or the winner's name, which keeps out all others as well. */
+/** Whether a stored vote is that for `given`, or the winner's name, which keeps out all others as well. */
 export function standsFor(ledger: Ledger, given: NodeId, { term, votedFor }: Vote): boolean {
   return votedFor === given || ledger.wasElected(votedFor, term);
 }

@@ -30,7 +30,7 @@ export const NO_CONTACT = {
   rejectedAt: -1,
   unreadAt: -1,
   interruptedAt: -1,
-  /** If the leader has sent it a TimeoutNow: the term of its next campaign, or 0 before that. Otherwise -1. */
+  /** If the leader has sent the node a TimeoutNow: the term of its next campaign, or 0 before that. Otherwise -1. */
   transferTerm: -1,
   /** The leader's own clock when the node last answered it; -1 for never. */
   answeredAt: -1,
@@ -41,7 +41,7 @@ export const NO_CONTACT = {
   asked: null as Asked | null,
   /** An earlier request whose pre-votes may still count, such as one from before a restart. */
   askedEarlier: null as Asked | null,
-  /** Whether its timer may run out earlier than its options allow. */
+  /** Whether the node's timer may run out earlier than its options allow. */
   hasShortTimer: false,
 };
 

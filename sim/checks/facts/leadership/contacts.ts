@@ -31,7 +31,7 @@ import { Keeper } from '../keeper.ts';
 /** How a node came to a new term. */
 export interface NewTerm {
   readonly by: 'no-campaign' | 'no-pre-votes' | 'pre-votes';
-  /** The tick in which it requested the pre-votes, or else the present one. */
+  /** The tick in which the node requested the pre-votes, or else the present one. */
   readonly since: number;
 }
 
@@ -44,7 +44,7 @@ export interface Heeding {
 
 /** Remembers which nodes are in contact with the leader. Plain data; copied with the world. */
 export class Contacts extends Keeper {
-  /** By node. */
+  /** By node: its contact with the leader. */
   private contacts: Contact[] = this.world.nodes.map(() => ({ ...NO_CONTACT }));
   /** The newest leader and its term. `NOBODY` once it was made to step down. */
   leader: NodeId = NOBODY;
@@ -98,7 +98,7 @@ export class Contacts extends Keeper {
       this.rules.heedsCandidate(server, node, { candidate: from, term, hearing }, this);
   }
 
-  /** Undefined for a node that does not exist. */
+  /** A node's contact. Undefined for a node that does not exist. */
   of(id: NodeId): Readonly<Contact> | undefined {
     return this.contacts.at(id);
   }
@@ -263,7 +263,7 @@ export class Contacts extends Keeper {
       this.forget();
     }
     if (role.kind !== 'leader' && before.role === 'leader' && before.term === currentTerm) {
-      // It may grant a pre-vote before this tick ends.
+      // The former leader may grant a pre-vote before this tick ends.
       loseContact(this.contacts[id]);
       this.rules.steppedDown(server, node, this);
       if (this.hasHandedOver && id === this.leader) this.forgetLeader();

@@ -21,12 +21,12 @@ export interface Application {
   readonly entry: Entry;
   readonly isRestored: boolean;
   readonly wasProposed: boolean;
-  /** What was applied at its place before, if anything. */
+  /** What was applied at the command's place before, if anything. */
   readonly first: AppliedCommand | undefined;
 }
 
 export class AppliedCommands extends Keeper {
-  /** In their order. */
+  /** The applied commands, in their order. */
   all: AppliedCommand[] = [];
   private proposed = new Set<string>();
 

@@ -13,12 +13,12 @@ import type { Ledger } from '../ledger.ts';
 
 export interface DoubtfulCommit {
   readonly entry: Entry;
-  /** By any of which the leader may have counted. The first is the most likely one. */
+  /** The configurations by any of which the leader may have counted. The first is the most likely one. */
   readonly configurations: readonly Configuration[];
   readonly isStored: (id: NodeId) => boolean;
-  /** Whether a quorum of one of them has the entry on disk. */
+  /** Whether a quorum of one of those configurations has the entry on disk. */
   readonly isDurable: boolean;
-  /** Otherwise a follower applies it, although no leader is known to have committed it. */
+  /** False if a follower applies the entry, although no leader is known to have committed it. */
   readonly byLeader: boolean;
 }
 

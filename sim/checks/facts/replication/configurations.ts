@@ -20,16 +20,16 @@ import type { Ledger } from '../ledger.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 
 export interface AppendedChange {
-  /** Where configurations take effect when they are applied, it does not name the members. */
+  /** Where configurations take effect when they are applied, the entry does not name the members. */
   readonly entry: Entry;
   readonly before: ConfigurationAt;
   /** The index of the change before this one; 0 if that is applied. */
   readonly earlierIndex: LogIndex;
   /** How much of the leader's log is known to be committed. */
   readonly commitIndex: LogIndex;
-  /** The same with what the leader may have committed, but shows only after its write. */
+  /** `commitIndex` with what the leader may have committed, but shows only after its write. */
   readonly hiddenCommit: LogIndex;
-  /** Whether it has the same members as the configuration before it. */
+  /** Whether the entry has the same members as the configuration before it. */
   readonly isRepeat: boolean;
 }
 

@@ -4,14 +4,14 @@ import type { LogIndex, NodeId, Term } from '../../../../core/index.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 
-/** Ticks are -1 for never. */
+/** What a leader has sent to one peer. Ticks are -1 for never. */
 export interface Offer {
   term: Term;
   /** The last AppendEntries, and the last that had entries. */
   appendAt: number;
   entriesAt: number;
   snapshotAt: number;
-  /** The last commit index in them, and its tick. Some heartbeats and adapters leave it out, as 0. */
+  /** The last commit index in an AppendEntries, and its tick. Some heartbeats and adapters leave it out, as 0. */
   commitIndex: LogIndex;
   commitAt: number;
 }
@@ -19,7 +19,7 @@ export interface Offer {
 type Request = Extract<Packet, { kind: 'append-request' | 'snapshot-request' }>;
 
 export class Offers {
-  /** By leader and peer. */
+  /** By leader and peer: the last offer. */
   private offers: ((Offer | undefined)[] | undefined)[] = [];
 
   /** What a leader has sent to a peer in its term. */
