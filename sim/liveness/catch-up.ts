@@ -10,9 +10,9 @@ import type { NodeView } from '../common/node-view.ts';
 import type { World } from '../world.ts';
 import { Deadline } from './deadline.ts';
 import { liveServers } from './electable.ts';
-import { countExcuse, exemptionFor } from './excused.ts';
+import { countExcuse, exemptionFor, retimedCopy } from './excused.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
-import { retimedCopy, takeOutcome } from './trials.ts';
+import { takeOutcome } from './trials.ts';
 import { unrecoverable } from './unrecoverable.ts';
 import { isHeldUp } from '../checks/hold-ups.ts';
 

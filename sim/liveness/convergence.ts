@@ -17,14 +17,13 @@ import { takeWaivers } from '../tolerance.ts';
 import type { World } from '../world.ts';
 import { builtInTwin } from './built-in-twin.ts';
 import { liveServers } from './electable.ts';
-import { countExcuse, exemptionFor } from './excused.ts';
-import { freezeOthers, silenceOthers } from './freeze.ts';
-import { outrunExcuse } from './outrun.ts';
+import { countExcuse, exemptionFor, retimedCopy } from './excused.ts';
+import { freezeOthers, silenceOthers, takeOutcome, unlessCrashed } from './trials.ts';
+import { outrunExcuse } from './term-race.ts';
 import { phasesOf, type Ticks } from './phases.ts';
 import { usualTicks } from './recovery-time.ts';
 import { Recovery } from './recovery.ts';
 import { stallDetails, stallFacts } from './stall-facts.ts';
-import { retimedCopy, takeOutcome, unlessCrashed } from './trials.ts';
 import { type StallExcuse, unrecoverable } from './unrecoverable.ts';
 
 const CURED = 'with one more write, the cluster recovers';

@@ -1,9 +1,11 @@
 // Which running nodes the rules for votes allow to lead. Source: paper section 5.4.1, thesis chapter 4.
 
-import type { LogIndex, NodeId } from '../../core/index.ts';
+import type { NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import { isNewer } from '../checks/facts/elections/receivers.ts';
+import { isReplaced } from '../checks/facts/elections/rivals.ts';
 
 /** The nodes of the newest generation that run and are not paused. */
 export function liveServers(world: World): readonly Server[] {
@@ -36,14 +38,9 @@ export function wouldSupport(id: NodeId, candidate: Server, live: readonly Serve
   return candidate.core?.role.kind === 'leader' || !isAhead(voter, candidate);
 }
 
-/** Whether the members of an entry mean an earlier server with this number, which was wiped. */
-export function isReplaced({ options: { memberAfterIndex } }: Server, index: LogIndex): boolean {
-  return memberAfterIndex > 0 && index <= memberAfterIndex;
-}
-
 /** Whether a log is more up to date than another: its node would refuse to vote (5.4.1). */
 export function isAhead(one: Server, other: Server): boolean {
   if (one.core === null || other.core === null) return false;
   const [a, b] = [one.core.log, other.core.log];
-  return a.lastTerm > b.lastTerm || (a.lastTerm === b.lastTerm && a.lastIndex > b.lastIndex);
+  return isNewer(a.lastIndex, a.lastTerm, b.lastIndex, b.lastTerm);
 }

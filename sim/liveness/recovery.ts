@@ -14,20 +14,7 @@ import { arePeersUpToDate } from './read-only-peers.ts';
 import { longestTimeout } from './recovery-time.ts';
 
 /** How far a cluster has come when its time is over. */
-export interface Stall {
-  readonly leader: RunningServer | undefined;
-  /** The members that did not catch up before the new write. */
-  readonly idleBehind: readonly NodeId[];
-  /** Whether the new write has succeeded. */
-  readonly hasWritten: boolean;
-  /** Learners that have the whole log and were to be promoted. */
-  readonly unpromoted: readonly NodeId[];
-  readonly arePeersUpToDate: boolean;
-  /** A read that was not served, although all members have the new write. */
-  readonly read: MissingRead | undefined;
-  /** Whether the leader has a joint configuration to end. */
-  readonly isChanging: boolean;
-}
+export type Stall = Readonly<Recovery['stall']>;
 
 export class Recovery {
   readonly world: World;
@@ -65,16 +52,21 @@ export class Recovery {
   }
 
   /** What the phases still lack. The rules of the event `stalled` put that into words. */
-  get stall(): Stall {
+  get stall() {
     const { world, write } = this;
     const leader = world.currentLeader();
     return {
       leader,
+      /** The members that did not catch up before the new write. */
       idleBehind: this.idle?.behind ?? [],
+      /** Whether the new write has succeeded. */
       hasWritten: write.index > 0 || leavesOut(world.raft.about, 'clients'),
+      /** Learners that have the whole log and were to be promoted. */
       unpromoted: leader === undefined ? [] : stagedMembers(leader),
       arePeersUpToDate: arePeersUpToDate(world, this.servers, write.index),
+      /** A read that was not served, although all members have the new write. */
       read: this.hasEqualLogs() ? this.unread : undefined,
+      /** Whether the leader has a joint configuration to end. */
       isChanging: leader !== undefined && isChanging(leader.core),
     };
   }

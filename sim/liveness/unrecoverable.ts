@@ -13,7 +13,8 @@ import { endpointName } from '../common/endpoint.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { Server } from '../server/server.ts';
 import { type Excuse, excuseOf } from '../common/findings/gaps.ts';
-import { couldLead, isAhead, isReplaced, liveServers, wouldSupport } from './electable.ts';
+import { couldLead, isAhead, liveServers, wouldSupport } from './electable.ts';
+import { isReplaced } from '../checks/facts/elections/rivals.ts';
 import { timingExcuse } from './timing-requirement.ts';
 import type { World } from '../world.ts';
 

@@ -1,4 +1,4 @@
-import type { LogIndex, NodeId, Term } from '../../../core/index.ts';
+import type { NodeId } from '../../../core/index.ts';
 import { endpointNames, positionName } from '../../common/endpoint.ts';
 import { checkGap, OMISSIONS } from '../../common/findings/gaps.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
@@ -87,14 +87,6 @@ export const fullDisk = rule({
   },
 });
 
-/** The first command that a leader with a failing disk has got since its last commit. `at` is by its own clock. */
-interface FirstCommand {
-  readonly term: Term;
-  readonly commitIndex: LogIndex;
-  readonly failingSince: number;
-  readonly at: number;
-}
-
 export const failingDisk = rule({
   ...like(fullDisk),
   code: 'failing-disk',
@@ -102,7 +94,8 @@ export const failingDisk = rule({
   says: 'A leader whose writes all fail commits or steps down if a quorum can write. This only warns.',
   needs: ['adapter'],
   reports: ['status', 'writes'],
-  state: () => ({ first: [] as (FirstCommand | undefined)[] }),
+  // By leader: its own clock at its first command in a `spell`, which a commit, a term or a repair ends.
+  state: () => ({ first: [] as ({ readonly spell: string; readonly at: number } | undefined)[] }),
   on: {
     // A leader that rejects every command has nothing to commit, so `commitStalls` never comes.
     proposed(check, server) {
@@ -112,13 +105,10 @@ export const failingDisk = rule({
       if (failingSince < 0 || core === null || world.leader() !== server) return;
       const { currentTerm: term, commitIndex, configuration } = core;
       const first = state.first[id];
-      const isSame =
-        first?.term === term &&
-        first.commitIndex === commitIndex &&
-        first.failingSince === failingSince;
+      const spell = `${term} ${commitIndex} ${failingSince}`;
       const bound = BAD_DISK_TIMEOUTS * options.electionTimeoutTicksMax;
       if (!hasMajority(configuration, writersBeside(world, server))) state.first[id] = undefined;
-      else if (!isSame) state.first[id] = { term, commitIndex, failingSince, at: ownTicks };
+      else if (first?.spell !== spell) state.first[id] = { spell, at: ownTicks };
       else if (ownTicks - first.at > bound)
         check.fail(id, {
           onlyWarns: true,

@@ -113,28 +113,21 @@ export const earlierTermCounted = rule({
   },
 });
 
-interface Tally {
-  /** The terms in which the node may have committed. A write may have hidden that until it no longer leads. */
-  readonly terms: readonly Term[];
-  /** Whether a quorum has acknowledged the entry together with one of the leader's term. */
-  readonly isSound: boolean;
-  has(peer: NodeId, term: Term, upTo: LogIndex): boolean;
-  isCounted(term: Term, upTo: LogIndex): boolean;
-}
-
 /** What a leader may have counted. Undefined unless the entry is durable. */
 function tallyOf(
   { world: { evidence, raft } }: Ledger,
   node: NodeView,
   { entry, configurations, isStored, isDurable }: DoubtfulCommit,
-): Tally | undefined {
+) {
   if (!isDurable || evidence === undefined) return undefined;
   const { id } = node;
-  const has: Tally['has'] = (peer, term, upTo) =>
+  const has = (peer: NodeId, term: Term, upTo: LogIndex): boolean =>
     peer === id ? isStored(id) : evidence.acknowledgedIn(id, term, peer) >= upTo;
-  const isCounted: Tally['isCounted'] = (term, upTo) =>
+  const isCounted = (term: Term, upTo: LogIndex): boolean =>
     configurations.some((one) => quorumOf(raft.about)(one, (peer) => has(peer, term, upTo)));
+  // A write may have hidden a commit until the node no longer leads.
   const terms = [node.currentTerm, ...evidence.termsOf(id)].filter((term) => term >= entry.term);
+  // A sound quorum has acknowledged the entry together with one of the leader's term.
   const isSound = terms.some((term) => isCounted(term, firstOfTerm(node, term, entry.index)));
   return { terms, isSound, has, isCounted };
 }

@@ -1,16 +1,13 @@
-import type { LogIndex, RequestId } from '../../../core/index.ts';
+import type { RequestId } from '../../../core/index.ts';
 import { requestName } from '../../common/endpoint.ts';
 import { rule } from '../rule.ts';
+import type { ReadStart } from '../facts/clients/reads.ts';
 
 /** A read that the host has refused, although the library may still confirm it. */
-interface Dropped {
+interface Dropped extends ReadStart {
   /** What the library calls the read. */
   readonly name: string;
   readonly request: RequestId;
-  /** The tick in which the read began. */
-  readonly tick: number;
-  /** The newest entry whose result a client had when the read began. */
-  readonly answeredIndex: LogIndex;
 }
 
 /** How many dropped reads are remembered. Most are never confirmed. */
@@ -35,10 +32,7 @@ export const readOutlivesLeader = rule({
     readDropped({ state, world }, _server, name, request) {
       const start = world.checks.reads.startOf(request);
       if (start === undefined) return;
-      state.dropped = [
-        ...state.dropped.slice(1 - DROPPED_MAX),
-        { name, request, tick: start.tick, answeredIndex: start.answeredIndex },
-      ];
+      state.dropped = [...state.dropped.slice(1 - DROPPED_MAX), { name, request, ...start }];
     },
     // Another host would still wait for this read, and answer it from `index` on.
     readConfirmedLate(check, server, name, index) {

@@ -2,7 +2,7 @@ import type { LogIndex } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { foldText } from '../../common/determinism/hash.ts';
 import type { Server } from '../../server/server.ts';
-import { type Breach, like, rule } from '../rule.ts';
+import { like, rule } from '../rule.ts';
 
 export const otherIndex = rule({
   property: 'snapshot-integrity',
@@ -44,11 +44,7 @@ export const otherContent = rule({
   },
 });
 
-function strange(
-  { name }: Server,
-  index: LogIndex,
-  verb: string,
-): Omit<Breach, 'expected' | 'observed'> {
+function strange({ name }: Server, index: LogIndex, verb: string) {
   return {
     facts: [verb],
     about: { index },

@@ -38,6 +38,7 @@ export interface ReadStart {
   readonly messageId: MessageId;
   readonly answers: number;
   readonly committedIndex: LogIndex;
+  /** The newest entry whose result a client had then. */
   readonly answeredIndex: LogIndex;
 }
 

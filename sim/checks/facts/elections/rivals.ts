@@ -1,8 +1,9 @@
 // Which nodes could still be elected without an entry, by what is on the disks.
 
-import type { Configuration, ConfigurationAt, NodeId } from '../../../../core/index.ts';
+import type { Configuration, LogIndex, NodeId } from '../../../../core/index.ts';
 import { hasMajority, mayVote } from '../../../common/majority.ts';
 import type { Server } from '../../../server/server.ts';
+import { isNewer } from './receivers.ts';
 
 export interface Rival {
   readonly server: Server;
@@ -24,7 +25,7 @@ export function rivalsWithout(
     const members = server.configurations.findLast(({ index }) => index <= server.disk.lastIndex);
     if (members === undefined || !mayVote(members.configuration, server.id)) return [];
     const voters = (amongAll ? intact : others)
-      .filter((voter) => wouldVote(voter, server, members))
+      .filter((voter) => !isReplaced(voter, members.index) && wouldVote(voter, server))
       .map(({ id }) => id);
     const { configuration } = members;
     const wins =
@@ -33,13 +34,12 @@ export function rivalsWithout(
   });
 }
 
-/** Whether a candidate's log is as up to date as a voter's (5.4.1), and its members mean that voter. */
-function wouldVote(
-  { disk, options }: Server,
-  candidate: Server,
-  members: ConfigurationAt,
-): boolean {
-  if (options.memberAfterIndex > 0 && members.index <= options.memberAfterIndex) return false;
-  const lead = candidate.disk.readableTerm - disk.readableTerm;
-  return lead > 0 || (lead === 0 && candidate.disk.lastIndex >= disk.lastIndex);
+/** Whether a voter's disk is no more up to date than a candidate's (5.4.1). */
+function wouldVote({ disk }: Server, { disk: other }: Server): boolean {
+  return !isNewer(disk.lastIndex, disk.readableTerm, other.lastIndex, other.readableTerm);
+}
+
+/** Whether the members of an entry mean an earlier server with this number, which was wiped. */
+export function isReplaced({ options: { memberAfterIndex } }: Server, index: LogIndex): boolean {
+  return memberAfterIndex > 0 && index <= memberAfterIndex;
 }

@@ -20,8 +20,6 @@ export interface Leadership {
   readonly term: Term;
   readonly configuration: Configuration;
   readonly timeout: number;
-  /** The leader's own clock when this period began. */
-  readonly since: number;
   /** The leader's own clock at its last new configuration, and at the last transfer that may have reset its check. */
   readonly configuredAt: number;
   readonly transferAt: number;
@@ -150,18 +148,14 @@ export class Leaderships extends Keeper {
         term,
         configuration,
         timeout,
-        since: now,
         configuredAt: now,
         transferAt: now,
         dueAt: now + 2 * timeout,
       };
     } else if (known.configuration !== configuration) {
       const isNew = !haveSameMembers(known.configuration, configuration);
-      this.leaderships[id] = {
-        ...known,
-        configuration,
-        configuredAt: isNew ? now : known.configuredAt,
-      };
+      const configuredAt = isNew ? now : known.configuredAt;
+      this.leaderships[id] = { ...known, configuration, configuredAt };
     } else if (now < known.dueAt) return;
     else if (quorumOf(this.world.raft.about)(configuration, this.heardBy(id, now - timeout))) {
       // A quorum that answered within one timeout is good for another.

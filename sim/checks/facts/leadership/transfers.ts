@@ -1,6 +1,6 @@
 // What stands in the way of a leadership transfer as it begins, although nothing fails.
 
-import type { Configuration, NodeId } from '../../../../core/index.ts';
+import type { NodeId } from '../../../../core/index.ts';
 import { isJoint, isMember, mayVote } from '../../../common/majority.ts';
 import { insideOf, type NodeView } from '../../../common/node-view.ts';
 import { isRunning, type RunningServer, type Server } from '../../../server/server.ts';
@@ -8,22 +8,10 @@ import type { World } from '../../../world.ts';
 import { blocksOnWrites, hasUnknownChange } from '../../design.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 
-export interface Obstacles {
-  readonly configuration: Configuration;
-  /** A membership change is in progress, or has taken the leader's vote. */
-  readonly hasOpenChange: boolean;
-  /** The election may outlast a timeout. It needs more trips and writes than the heartbeat of the hold-up `slow-messages`. */
-  readonly isSlow: boolean;
-  /** The running nodes that are no members, or do not follow the leader. */
-  readonly strays: readonly NodeId[];
-  /** The nodes with a write that leaves no time for the election. */
-  readonly writers: readonly NodeId[];
-  /** How long the election may take with these writes, in ticks. */
-  readonly ticks: number;
-}
+export type Obstacles = Readonly<ReturnType<typeof obstaclesOf>>;
 
 /** `isOrdered`: the TimeoutNow is on its way, so only the election remains. */
-export function obstaclesOf(world: World, leader: NodeView, isOrdered: boolean): Obstacles {
+export function obstaclesOf(world: World, leader: NodeView, isOrdered: boolean) {
   const { id, configuration, configurationIndex, currentTerm, options } = leader;
   const { latencyMax } = world.network;
   const { max: writeTicks } = world.settings.diskLatency;
@@ -40,6 +28,7 @@ export function obstaclesOf(world: World, leader: NodeView, isOrdered: boolean):
   const ticksOf = (server: Server): number => needed + backlogOf(world, server);
   return {
     configuration,
+    /** A membership change is in progress, or has taken the leader's vote. */
     hasOpenChange:
       isJoint(configuration) ||
       configurationIndex > leader.commitIndex ||
@@ -47,13 +36,17 @@ export function obstaclesOf(world: World, leader: NodeView, isOrdered: boolean):
       running.some(
         (server) => isMember(configuration, server.id) && hasUnknownChange(world, server),
       ),
+    /** The election may outlast a timeout. It needs more trips and writes than the heartbeat of the hold-up `slow-messages`. */
     isSlow:
       running.some((server) => needed >= server.options.electionTimeoutTicksMin) ||
       (!isOrdered && 5 * latencyMax + 3 * writeTicks >= options.electionTimeoutTicksMin),
+    /** The running nodes that are no members, or do not follow the leader. */
     strays: running.filter((server) => server.id !== id && !follows(server)).map((one) => one.id),
+    /** The nodes with a write that leaves no time for the election. */
     writers: running
       .filter((server) => ticksOf(server) >= server.options.electionTimeoutTicksMin)
       .map((one) => one.id),
+    /** How long the election may take with these writes, in ticks. */
     ticks: Math.max(...running.map(ticksOf)),
   };
 }
