@@ -6,7 +6,6 @@ import {
   type Level,
   ruleName,
   type Symptom,
-  symptomOf,
 } from '../../../sim/index.ts';
 
 const LEVELS: readonly (Level | undefined)[] = ['harm', 'rule', 'expectation', undefined];
