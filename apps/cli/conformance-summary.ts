@@ -83,7 +83,10 @@ export function nextStep(
     return `${calls}\n${step(defect, fuzz)}`;
   }
   if (!isComplete) return step('To make all checks:', check);
-  const missing = REPORTS.find((report) => !isReported(about, report));
+  const missing = REPORTS.find(
+    (report) =>
+      !isReported(about, report) && (report !== 'writes' || about.unseenSyncs === undefined),
+  );
   // Most tests of the stage `elections` need only the report `status`.
   if (missing === undefined || (tested.stage === 'elections' && missing !== 'status'))
     return step('Now the adapter can run scenarios:', suite);

@@ -172,7 +172,9 @@ export const diskCompletes = statement({
   act: ({ nodes, count }, run) => {
     const writes = numberOf(count, run);
     const complete = (id: number): boolean => faults.completeWrites(run.world, id, writes);
-    return eachNode([nodes], run, 'runs and has so many writes under way', complete, whyNoWrites);
+    return eachNode([nodes], run, 'runs and has so many writes under way', complete, (server) =>
+      run.world.raft.about.unseenSyncs === undefined ? whyNoWrites(server) : whyNoneWaits(server),
+    );
   },
 });
 
@@ -201,6 +203,12 @@ function injectError(
   );
   if (world.raft.about.can.has('start-errors')) yetToJoin([nodes], scope).forEach(inject);
   return problem;
+}
+
+function whyNoneWaits({ id }: Server): readonly string[] {
+  return [
+    `the adapter does not see syncs, so no write ever waits; use \`crash ${id} before next sync\`, or turn on power cuts in a server’s adapter`,
+  ];
 }
 
 function whyNoWrites({ id, name, disk }: Server): readonly string[] {

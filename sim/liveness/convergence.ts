@@ -258,8 +258,11 @@ export class Convergence {
     if (this.retimed !== undefined) return [RETIMED, ...this.retimed.reasons()];
     const why = whyStalled(this.world);
     if (this.recovery.idle?.isCuredByWrite === true) {
-      const isBlackBox = !isReported(this.world.raft.about, 'status');
-      return [...why, CURED, ...(isBlackBox ? [NO_OP_ASSUMED] : [])];
+      const { raft, nodes } = this.world;
+      // Only the log shows whether a leader has appended a no-op.
+      const isAssumed =
+        !isReported(raft.about, 'writes') && nodes.some(({ options }) => options.noOp);
+      return [...why, CURED, ...(isAssumed ? [NO_OP_ASSUMED] : [])];
     }
     const { read } = this.recovery.stall;
     return read === undefined ? why : [read.why, ...why];

@@ -43,6 +43,7 @@ import { firstUnreportedValue, unreportedValueIn } from './unreported-values.ts'
 import { suggestedStage } from './suggested-stage.ts';
 
 const OF_ADAPTER = 'this is a fault of the adapter, and says nothing about the library';
+const BUSY_LOOP = 'a Raft that polls in a busy loop cannot be simulated';
 const SILENT =
   'if it loops or waits for ever, `run --debugger` lets a debugger hold it; if it is only slow, raise --adapter-timeout';
 
@@ -270,7 +271,11 @@ export class Outcome {
       ...this.state.world.checks.rules.firstFailure('crashed', crash),
       ...(failure.details && { details: failure.details }),
     };
-    const silence = { ...problem, headline: 'No answer from the adapter', why: [SILENT] };
+    const silence = {
+      ...problem,
+      headline: 'No answer from the adapter',
+      why: [SILENT, BUSY_LOOP],
+    };
     if (isSilent) this.fail('stalled', this.state.frames.current(), silence);
     else this.violate('violated', 'assertion', { ...problem, ...(panic && { panic }) });
     if (!failure.isKilled || this.failure === null) return;

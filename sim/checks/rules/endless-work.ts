@@ -1,3 +1,4 @@
+import { isReported } from '../../common/declared/model.ts';
 import { endpointName, isClient, WORLD } from '../../common/endpoint.ts';
 import { grouped } from '../../common/text/grouped.ts';
 import type { Packet } from '../../common/packet.ts';
@@ -47,6 +48,7 @@ export const endlessTick = rule({
       const { world } = check;
       const most = grouped(world.eventsMax);
       report(check, inFlight(world), {
+        ...busyLoop(world),
         message: `a tick does not end: tick ${world.now} has more than ${most} events`,
         expected: `at most ${most} events in one tick`,
         observed: `${most} events; messages still in flight: ${grouped(world.network.wheel.count)}`,
@@ -77,6 +79,7 @@ export const endlessExchange = rule({
       const most = grouped(overrun.deliveries);
       const packets = inFlight(world).filter(({ from, to }) => !isClient(from) && !isClient(to));
       report(check, packets, {
+        ...busyLoop(world),
         message: `messages go in circles: after ${most} deliveries in tick ${world.now}, the cluster has not settled`,
         expected: `no messages in flight after at most ${most} deliveries`,
         observed: `messages still in flight: ${grouped(world.network.wheel.count)}`,
@@ -104,6 +107,16 @@ export const flood = rule({
   },
 });
 
+/** An adapter without `writes` may run a whole server, which relies on its requests to take time. */
+function busyLoop({ raft }: World): Pick<Breach, 'why'> {
+  if (isReported(raft.about, 'writes')) return {};
+  return {
+    why: [
+      'a Raft that polls in a busy loop cannot be simulated: if yours sends again without waiting for a timer, add a short sleep',
+    ],
+  };
+}
+
 /** Of very many packets, those that are due next are enough to name the most frequent one. */
 function inFlight({ network: { wheel }, now }: World): readonly Packet[] {
   if (wheel.count > LISTED_MAX) return wheel.dueNext(now, now + SAMPLE_TICKS);
@@ -118,7 +131,7 @@ function report(check: Check, packets: readonly Packet[], breach: Breach): void 
       // Chance decides whether a request or its response is on the way.
       facts: [`${typical.kind.replace(/-(request|response)$/, '')}-messages`],
       about: { nodes: [typical.from, typical.to].filter((end) => !isClient(end)) },
-      why: [`the most frequent message is ${routeOf(typical)}`],
+      why: [`the most frequent message is ${routeOf(typical)}`, ...(breach.why ?? [])],
     }),
   });
 }

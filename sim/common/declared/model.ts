@@ -22,7 +22,9 @@ export function missingReports(about: Implementation): readonly Report[] {
 
 /** The reports that an adapter can add next. */
 export function nextSteps(about: Implementation): readonly Report[] {
-  return isReported(about, 'status') ? missingReports(about) : ['status'];
+  if (!isReported(about, 'status')) return ['status'];
+  // The protocol rules out `writes` together with `unseenSyncs`.
+  return missingReports(about).filter((one) => one !== 'writes' || about.unseenSyncs === undefined);
 }
 
 /** An implementation as it would be with one more report, and no other change of its adapter. */
