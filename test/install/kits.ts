@@ -7,6 +7,7 @@ import { LANGUAGES, type Program } from '../../apps/cli/init/languages.ts';
 import { checksOf } from '../../apps/cli/init/project.ts';
 import { quoted } from '../../sim/view/index.ts';
 import { REPORTS } from '../../sim/index.ts';
+import { checkExpress } from './server.ts';
 import type { Shell } from './shell.ts';
 import { afterStep } from './steps.ts';
 import { checkThrow, plantThrow } from './thrown.ts';
@@ -23,6 +24,7 @@ export async function checkKit(language: string, shell: Shell): Promise<void> {
     await checkFirstTest(project, first);
     for (const report of REPORTS) takeStep(project, first, report);
     await checkAdapter(project, first);
+    if (language === 'typescript') await project.run('npx tsc --noCheck false --checkJs --noEmit');
   };
   const checkOthers = async (): Promise<void> => {
     for (const program of others) {
@@ -53,6 +55,7 @@ export async function checkSteps(language: string, shell: Shell): Promise<void> 
     await project.run(`whitewater suite ${options}`);
     await project.run(`whitewater fuzz ${options} --runs 50 --seed 1`);
   }
+  if (language === 'typescript') await checkExpress(shell);
 }
 
 interface Written {

@@ -86,6 +86,7 @@ const PRINTING: Record<string, [source: string, ...printed: string[]]> = {
     console.log(fs.existsSync('../outside'), fs.existsSync('real.txt'));`,
     'true false',
   ],
+  'delays.cjs': [`setTimeout(() => console.log(performance.now()), 77);`, '500'],
   'handled.cjs': [
     `process.on('uncaughtException', ({ message }) => console.log(message));
     Promise.reject(new Error('a')); setTimeout(() => { throw new Error('b'); }, 1);`,
@@ -108,6 +109,8 @@ const REFUSED: Record<string, string> = {
 };
 
 const OTHERS: Record<string, string> = {
+  'renames.cjs': `const fs = require('fs'); for (const text of 'ab') { fs.writeFileSync('t', text); fs.renameSync('t', 'f'); }`,
+  'hasty.cjs': `fetch('http://n1', { signal: AbortSignal.timeout(20) }).catch(() => {});`,
   'saves.cjs': `const fs = require('fs'); fs.writeFileSync('f', 'a', { flush: true }); fs.writeFileSync('f', 'b');`,
   'restarts.cjs': `JSON.parse(require('fs').readFileSync('f', 'utf8'));`,
 };
@@ -128,7 +131,7 @@ beforeAll(() => {
     'node_modules/modern/package.json': '{ "type": "module", "exports": { "import": "./a.js" } }',
     'node_modules/modern/a.js': 'let count = 0; export const next = () => ++count;',
     'adapter.mjs': `import { connect, run } from '${KIT}';
-      const about = { reports: [], electionMilliseconds: 100, heartbeatMilliseconds: 10,
+      const about = { reports: [], electionMilliseconds: 100, heartbeatMilliseconds: 10, delays: { 77: 500 },
         address: (id) => 'localhost:' + (8000 + id), powerCuts: process.argv[2] === 'true' };
       await connect(about, async (host, { file }) => {
         process.env.COUNT ??= 0;
@@ -158,7 +161,7 @@ function answersOf(files: readonly string[], powerCuts: boolean): Record<string,
   };
   const calls = files.flatMap((file, node) =>
     [
-      { ...start, ...(file === 'restarts.cjs' && { state: '[["f","file",""]]' }) },
+      { ...start, ...(file === 'restarts.cjs' && { state: '[["f",0]]\n' }) },
       ...Array.from({ length: 8 }, () => ({ call: 'written' })),
       ...Array.from({ length: 3 }, () => ({ call: 'tick', nodes: [node], count: 10 })),
       { call: 'stop' },
@@ -206,6 +209,17 @@ test('a server that cannot read its own disk panics', () => {
   expect(answers['restarts.cjs'][0].panic).toContain('SyntaxError');
 });
 
+test('a timeout that no round trip can meet gets a remark with the remedy', () => {
+  expect(answers['hasty.cjs'].flatMap(({ log = [] }) => log).join()).toContain(
+    'delays: { 20: 100 }',
+  );
+});
+
+test('a temporary file can be left behind once, and is then part of one atomic write', () => {
+  const states = answers['renames.cjs'].flatMap(({ write }) => write?.state ?? []);
+  expect(states).toEqual(['[["t",0]]\n', '[["t",1]]\na', '[["f",1]]\na', '[["f",1]]\nb']);
+});
+
 test('no real file changes', () => {
   expect(readdirSync(join(folder, '..'))).toEqual(['project']);
   expect(readdirSync(folder).filter((name) => !name.endsWith('js'))).toEqual([
@@ -217,9 +231,7 @@ test('no real file changes', () => {
 
 test('each step of a write survives a crash, but only what was synced survives a power cut', () => {
   const contents = (all: Record<string, Answer[]>) =>
-    all['saves.cjs'].flatMap(({ write }) =>
-      write ? (JSON.parse(write.state) as string[][])[0][2] : [],
-    );
+    all['saves.cjs'].flatMap(({ write }) => (write ? write.state.split('\n')[1] : []));
   expect(contents(answers)).toEqual(['', 'a', '', 'b']);
   expect(contents(answersOf(['saves.cjs'], true))).toEqual(['', 'a']);
 });

@@ -45,6 +45,8 @@ export class Clock {
   /** Milliseconds since the node started. */
   now = 0;
   timersMade = 0;
+  /** Delays that the adapter replaces. @type {Record<number, number>} */
+  delays = {};
   /** @type {Map<number, Timer>} */
   timers = new Map();
 

@@ -59,7 +59,7 @@ replace([promises], 'setImmediate', (_, value) => {
 });
 for (const kind of ['Timeout', 'Interval']) {
   replace([globalThis, timers], `set${kind}`, ({ clock }, callback, delay, ...values) => {
-    const whole = Math.max(1, Math.trunc(delay) || 1);
+    const whole = Math.max(1, Math.trunc(clock.delays[delay] ?? delay) || 1);
     return new Timer(clock, () => callback(...values), whole, kind === 'Interval');
   });
 }
@@ -69,10 +69,11 @@ replace([globalThis, timers], 'setImmediate', ({ clock }, callback, ...values) =
 for (const name of ['clearTimeout', 'clearInterval', 'clearImmediate']) {
   replace([globalThis, timers], name, ({ clock }, timer) => clock.timers.delete(Number(timer)));
 }
-replace([globalThis.AbortSignal], 'timeout', (_, delay) => {
+replace([globalThis.AbortSignal], 'timeout', (node, delay) => {
   const controller = new globalThis.AbortController();
-  const error = new globalThis.DOMException('The operation timed out', 'TimeoutError');
-  timers.setTimeout(() => controller.abort(error), delay);
+  // Most signals expire long after their request has ended, and an error for each would be costly.
+  const error = () => new globalThis.DOMException('The operation timed out', 'TimeoutError');
+  timers.setTimeout(() => controller.abort((node.timedOut ??= error())), delay);
   return controller.signal;
 });
 

@@ -85,7 +85,7 @@ function withLateRefusal({ refused, ...out }, call) {
  * @param {Output} later
  * @returns {Output}
  */
-function joined(earlier, later) {
+export function joined(earlier, later) {
   const out = { ...earlier, ...(later.restored && { committed: [], applied: [] }) };
   for (const [name, part] of Object.entries(later)) {
     const before = Reflect.get(out, name);

@@ -5,6 +5,7 @@
 
 import timers from 'node:timers';
 import { Mistake } from './errors.mjs';
+import { joined } from './held.mjs';
 import { stackAt, violation } from './stacks.mjs';
 import { Storage } from './storage.mjs';
 
@@ -137,7 +138,12 @@ export class Host {
     this.#writesWith('storeSync');
     this.#noteStack('store');
     const { refused, ...before } = this.out;
-    this.#earlier.push({ ...before, write: JSON.parse(JSON.stringify(write)) });
+    // `state` can be large, and a string needs no copy.
+    const { state, ...rest } = write;
+    this.#earlier.push({
+      ...before,
+      write: { ...JSON.parse(JSON.stringify(rest)), ...(state !== undefined && { state }) },
+    });
     this.out = refused === undefined ? {} : { refused };
   }
 
@@ -247,6 +253,16 @@ export class Host {
   respond(request, response) {
     this.#waiting.get(request)?.(response);
     this.#waiting.delete(request);
+  }
+
+  /**
+   * Takes back the last writes of `storeSync`, as far as they were made in this call.
+   * @param {number} count At least 1.
+   */
+  withdrawWrites(count) {
+    const parts = this.#earlier.splice(-count);
+    for (const part of parts) delete part.write;
+    this.out = [...parts, this.out].reduce(joined);
   }
 
   /** What the library has done since this was asked last, split after each `storeSync`. */

@@ -48,6 +48,8 @@ export class Node {
   failure;
   /** @type {Guest | undefined} */
   program;
+  /** The reason of every `AbortSignal.timeout`. @type {Error | undefined} */
+  timedOut;
   /**
    * Each is called once the node can do no more without time or a message.
    * @type {((value: void) => void)[]}

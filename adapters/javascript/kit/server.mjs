@@ -24,6 +24,7 @@ export { currentHost } from './promises.mjs';
  * @property {number} electionMilliseconds The server's shortest election timeout.
  * @property {number} heartbeatMilliseconds
  * @property {(id: number) => string} [address] Such as `localhost:8001`. Node 1 is also the host `n1`.
+ * @property {Record<number, number>} [delays] With `{ 100: 900 }`, each timer of 100 ms takes 900.
  * @property {boolean} [powerCuts] A crash loses what was not synced.
  * @property {RegExp} [logFiles] Paths of files that nothing reads. What is written to them is dropped.
  * @property {string[]} [sharedPackages] Packages without a node's state, to load only once.
@@ -41,22 +42,15 @@ const ELECTION_TICKS = 10;
  */
 export function connect(declared, start) {
   const { electionMilliseconds, heartbeatMilliseconds, address, describe, ...rest } = declared;
-  const { powerCuts, logFiles, sharedPackages, ...about } = rest;
+  const { powerCuts, logFiles, sharedPackages, delays, ...about } = rest;
   if (!(heartbeatMilliseconds > 0 && electionMilliseconds > heartbeatMilliseconds)) {
     const got = `${electionMilliseconds} and ${heartbeatMilliseconds}`;
     throw new Mistake(
       `electionMilliseconds must be greater than heartbeatMilliseconds (got ${got})`,
     );
   }
-  const settings = {
-    electionMilliseconds,
-    heartbeatMilliseconds,
-    address,
-    describe,
-    powerCuts,
-    logFiles,
-    sharedPackages,
-  };
+  const times = { electionMilliseconds, heartbeatMilliseconds, delays };
+  const settings = { ...times, address, describe, powerCuts, logFiles, sharedPackages };
   const adapter = adapterFor(helloOf(about, settings), async (host, call) => {
     host.tickMilliseconds = electionMilliseconds / call.options.electionTimeoutTicksMin;
     const { network } = new Program(

@@ -6,11 +6,9 @@ const address = (id) => `localhost:${8000 + id}`;
 const about = {
   name: 'example',
   address,
-  // The server's own times: its shortest election timeout, and its heartbeat interval.
-  electionMilliseconds: 300,
+  electionMilliseconds: 300, // The server's shortest election timeout.
   heartbeatMilliseconds: 100,
-  // Whether a new leader appends an empty entry.
-  fixed: { noOp: true },
+  fixed: { noOp: true }, // Whether a new leader appends an empty entry.
   can: ['reads'],
 };
 
@@ -18,22 +16,17 @@ await connect(about, async (host, { id, members }) => {
   process.env.CLUSTER = members.voters.map(address).join(',');
   // Like `node server.mjs ID`. The result has the file's top-level variables, exported or not.
   const raft = await run('./server.mjs', id);
-  const ask = (path, init) =>
-    fetch(`http://${address(id)}${path}`, { redirect: 'manual', ...init });
   let reported = 0;
   return {
     async propose({ data }) {
       // Return a reason only if the command can never take effect.
       if (raft.role !== 'leader') return 'not the leader';
       const headers = { 'content-type': 'application/json' };
-      await ask('/set', {
-        method: 'POST',
-        headers,
-        body: JSON.stringify({ key: 'k', value: data }),
-      });
+      const body = JSON.stringify({ key: 'k', value: data });
+      await fetch(`http://${address(id)}/set`, { method: 'POST', headers, body });
     },
     async read({ request }) {
-      const { ok, status } = await ask('/get?key=k');
+      const { ok, status } = await fetch(`http://${address(id)}/get?key=k`, { redirect: 'manual' });
       return ok ? host.confirmRead(request) : `status ${status}`;
     },
     report(out) {

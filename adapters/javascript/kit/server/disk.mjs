@@ -43,6 +43,10 @@ export class Disk {
   #real = new Map();
   /** The real files that the node has read. @type {Set<string>} */
   #read = new Set();
+  /** The paths that files were renamed from. @type {Set<string>} */
+  #temporary = new Set();
+  /** The file that the last writes have changed, and their number. @type {{ file?: File, count: number }} */
+  #last = { count: 0 };
   #host;
   #state;
   #settings;
@@ -52,12 +56,14 @@ export class Disk {
    * @param {string | undefined} state
    * @param {Settings} settings
    */
-  constructor(host, state = '[]', settings) {
+  constructor(host, state = '[]\n', settings) {
     this.#host = host;
     this.#state = state;
     this.#settings = settings;
-    for (const [path, kind, content] of JSON.parse(state)) {
-      this.#changed.set(path, kind === 'file' ? { content, synced: content } : kind);
+    let end = state.indexOf('\n') + 1;
+    for (const [path, size] of JSON.parse(state.slice(0, end))) {
+      const content = typeof size === 'number' ? state.slice(end, (end += size)) : undefined;
+      this.#changed.set(path, content === undefined ? size : { content, synced: content });
       if (content === '') host.log(`(${path} is empty after the crash)`);
     }
   }
@@ -127,18 +133,40 @@ export class Disk {
     return (file.content = outsideNode(() => fs.readFileSync(real, 'latin1')));
   }
 
-  /** Stores what would survive a crash now, if that has changed. */
-  save() {
-    const items = [...this.#changed].sort(([one], [other]) => (one < other ? -1 : 1));
-    const state = JSON.stringify(
-      items.flatMap(([path, item]) => {
-        if (typeof item === 'string') return [[path, item]];
-        return item.isLog
-          ? []
-          : [[path, 'file', this.#settings.powerCuts ? item.synced : item.content]];
-      }),
-    );
-    if (state !== this.#state) this.#host.storeSync({ state });
+  /**
+   * Makes one write of filling a temporary file and renaming it, because writes are costly.
+   * A crash can still leave that file behind the first time, and always with `powerCuts`.
+   * @param {string} path It is about to be renamed.
+   */
+  skipTemporary(path) {
+    const { file, count } = this.#last;
+    if (this.#temporary.has(path) && file === this.find(path) && !this.#settings.powerCuts)
+      this.#host.withdrawWrites(count);
+    this.#temporary.add(path);
+  }
+
+  /**
+   * Stores what would survive a crash now, if that has changed.
+   * @param {File} [file] The only file that has changed.
+   */
+  save(file) {
+    // The first line lists each path with its size or its kind. The contents follow.
+    const index = [];
+    let contents = '';
+    for (const path of [...this.#changed.keys()].sort()) {
+      const item = this.find(path);
+      if (typeof item === 'string') {
+        index.push([path, item]);
+      } else if (!item.isLog) {
+        const content = this.#settings.powerCuts ? item.synced : item.content;
+        index.push([path, content.length]);
+        contents += content;
+      }
+    }
+    const state = `${JSON.stringify(index)}\n${contents}`;
+    if (state === this.#state) return;
+    this.#host.storeSync({ state });
+    this.#last = { file, count: file === this.#last.file ? this.#last.count + 1 : 1 };
     this.#state = state;
   }
 }

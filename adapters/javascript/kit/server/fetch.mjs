@@ -26,7 +26,11 @@ globalThis.fetch = async function fetch(input, init) {
     ? withText(given)
     : await withBytes(given instanceof Request ? given : new Request(url, given));
   return new Promise((resolve, reject) => {
-    const abort = () => reject(signal?.reason);
+    const giveUp = network.watchPatience();
+    const abort = () => {
+      giveUp();
+      reject(signal?.reason);
+    };
     signal?.addEventListener('abort', abort);
     follow(network, url, sent, { redirect, signal })
       .then(resolve, (cause) => reject(new TypeError('fetch failed', { cause })))

@@ -34,7 +34,7 @@ export const CALLS = {
       if (item === 'folder') throw fileError('EISDIR', 'open', path);
       if (item === 'missing' || item.real !== undefined) item = disk.create(path);
       if (flags & O_TRUNC) item.content = '';
-      disk.save();
+      disk.save(item);
     }
     disk.opened.set((disk.lastDescriptor += 1), { path, item, flags, position: 0 });
     return disk.lastDescriptor;
@@ -73,7 +73,7 @@ export const CALLS = {
       resized(content, start) + bytes.toString('latin1') + content.slice(start + bytes.length);
     if (position === undefined) open.position = start + bytes.length;
     if (open.flags & SYNCS) file.synced = file.content;
-    disk.save();
+    disk.save(file);
     return bytes.length;
   },
   writev: (disk, descriptor, buffers, position) =>
@@ -108,7 +108,7 @@ export const CALLS = {
   writeFile(disk, name, data, options) {
     const { encoding, flag = 'w', flush } = optionsOf(options);
     const { bytes } = rangeOf(typeof data === 'string' ? Buffer.from(data, encoding) : data, []);
-    // Many Rafts save the same state on every heartbeat, which would double the cost of a run.
+    // Many Rafts save the same state on every heartbeat, and writes are costly.
     const old = flag === 'w' && !flush && typeof name === 'string' && disk.find(pathOf(name));
     if (
       typeof old === 'object' &&
@@ -138,6 +138,7 @@ export const CALLS = {
       throw fileError('ENOTEMPTY', 'rename', to);
     const paths = treeAt(disk, from);
     for (const path of paths) disk.put(to + path.slice(from.length), disk.find(path), 'rename');
+    disk.skipTemporary(from);
     remove(disk, paths);
   },
   unlink: (disk, name) => CALLS.rm(disk, name),

@@ -3,8 +3,9 @@
 /** @import { HttpResponse } from './network.mjs' */
 
 import http from 'node:http';
+import { messageIn } from './http-text.mjs';
 import { programFor, refuse } from './running.mjs';
-import { Socket } from './socket.mjs';
+import { ClientSocket } from './sockets.mjs';
 
 Object.assign(http.Agent.prototype, { addRequest });
 
@@ -19,29 +20,34 @@ function addRequest(request, options) {
   if (socketPath) refuse('a Unix socket');
   if (request.hasHeader('upgrade')) refuse('a WebSocket');
   const { network } = programFor('`http.request`');
-  const socket = new Socket().setTimeout(timeout ?? 0);
+  const socket = new ClientSocket().setTimeout(timeout ?? 0);
+  const giveUp = network.watchPatience();
+  socket.on('close', giveUp);
   socket.onWrite = () => {
     const {
       words: [method, path],
       headers,
       body,
       isWhole,
-    } = socket.message();
+    } = messageIn(socket.written);
     if (!isWhole) return;
     socket.onWrite = () => {};
-    network.send(request.host, { port: Number(port), method, path, headers, body }).then(
-      (response) => socket.destroyed || socket.receive(textOf(response)),
-      (error) => socket.destroy(error),
-    );
+    network
+      .send(request.host, { port: Number(port), method, path, headers, body })
+      .finally(() => socket.off('close', giveUp))
+      .then(
+        (response) => socket.destroyed || socket.receive(textOf(response)),
+        (error) => socket.destroy(error),
+      );
   };
   // Node's parser would keep the whole node in memory until its socket closes.
   const cleanUp = () => {
     request.emit = () => true;
-    socket.abandon();
+    socket.off('close', giveUp).abandon();
   };
   network.cleanUps.add(cleanUp);
   socket.on('close', () => network.cleanUps.delete(cleanUp));
-  request.onSocket(/** @type {Socket & import('node:net').Socket} */ (socket));
+  request.onSocket(/** @type {ClientSocket & import('node:net').Socket} */ (socket));
 }
 
 /** @param {HttpResponse} response */

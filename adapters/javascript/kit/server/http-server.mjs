@@ -4,8 +4,9 @@
 
 import { Buffer } from 'node:buffer';
 import http from 'node:http';
+import { messageIn } from './http-text.mjs';
 import { programFor, refuse, systemError } from './running.mjs';
-import { Socket } from './socket.mjs';
+import { ServerSocket } from './sockets.mjs';
 
 const FIRST_FREE_PORT = 49152;
 
@@ -64,7 +65,7 @@ Object.defineProperty(prototype, 'listening', {
  * @returns {Promise<Outcome>}
  */
 export function respond(server, { method, path, headers, body }, remoteAddress) {
-  const socket = /** @type {Socket & import('node:net').Socket} */ (new Socket());
+  const socket = /** @type {ServerSocket & import('node:net').Socket} */ (new ServerSocket());
   Object.assign(socket, { remoteAddress });
   const request = new http.IncomingMessage(socket);
   request.method = method;
@@ -82,10 +83,9 @@ export function respond(server, { method, path, headers, body }, remoteAddress) 
   response.shouldKeepAlive = false;
   response.assignSocket(socket);
   return new Promise((resolve) => {
-    const reset = () => resolve({ error: 'ECONNRESET' });
-    socket.on('error', reset).on('close', reset);
+    socket.on('close', () => resolve({ error: 'ECONNRESET' }));
     response.on('finish', () => {
-      const { headers, body } = socket.message();
+      const { headers, body } = messageIn(socket.written);
       resolve({ status: response.statusCode, headers, body });
       socket.destroy();
     });

@@ -80,15 +80,18 @@ export class Modules {
   variablesOf(path) {
     const file = resolved(path, path);
     const scope = this.#scopes.get(file);
+    /** @type {Map<string, () => unknown>} */
+    const getters = new Map();
     /** @type {(name: string) => unknown} */
     const get = (name) => {
-      const exports = Object(this.#required[file]?.exports ?? this.#imported.get(file)?.namespace);
       try {
-        if (scope !== undefined) return scope(name);
+        if (scope !== undefined && !getters.has(name)) getters.set(name, scope(`() => ${name}`));
+        if (scope !== undefined) return getters.get(name)?.();
       } catch (error) {
         // The module still waits at an earlier `await`.
         if (String(error).includes('before initialization')) return undefined;
       }
+      const exports = Object(this.#required[file]?.exports ?? this.#imported.get(file)?.namespace);
       if (name in exports) return exports[name];
       return fail(
         `${shown(file)} has no top-level variable or export \`${name}\`, at ${placeOf()}`,

@@ -88,6 +88,20 @@ export class Network {
     return { ...fields, body };
   }
 
+  /** Call it as a request begins, and its result if the caller gives up. */
+  watchPatience() {
+    const { clock, host } = this.#node;
+    const start = clock.now;
+    return () => {
+      const [waited, trip] = [clock.now - start, 2 * host.tickMilliseconds].map(Math.round);
+      if (waited === 0 || waited > trip) return;
+      const setting = `delays: { ${waited}: ${this.#settings.electionMilliseconds} }`;
+      process.stderr.write(
+        `(a request was given up after ${waited} ms, but a simulated round trip takes ${trip} ms: if that is its timeout, add \`${setting}\` to the adapter)\n`,
+      );
+    };
+  }
+
   stop() {
     for (const cleanUp of this.cleanUps) cleanUp();
   }

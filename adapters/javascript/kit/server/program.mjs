@@ -41,6 +41,7 @@ export class Program {
       stdin: new PassThrough(),
     };
     this.#hasEmptyDisk = call.state === undefined;
+    node.clock.delays = settings.delays ?? {};
     node.program = this;
     shareGlobals();
   }

@@ -6,6 +6,7 @@ import { createRequire } from 'node:module';
 import { dirname, extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import vm from 'node:vm';
+import { watchGlobals } from './global-variables.mjs';
 import { fail, isOfPackage, outsideNode, programFor, refuse, shown } from './running.mjs';
 
 /**
@@ -39,6 +40,7 @@ const read = (file) => {
   const module = { kind: 'module', text: `import.meta.expose(${access});${text}` };
   const type =
     { '.mjs': 'module', '.cjs': 'commonjs' }[extname(file)] ?? manifestIn(dirname(file)).type;
+  if (type !== 'module' || text.includes('global')) watchGlobals();
   if (type === 'module') return module;
   try {
     const body = vm.compileFunction(`${text}\n;return ${access};`, PARAMETERS, {
