@@ -7,7 +7,7 @@ import { type Check, like, rule } from '../rule.ts';
 export const logGrows = rule({
   property: 'bounded-log',
   code: 'log-grows',
-  headline: 'Log is not compacted in memory',
+  headline: 'Log is not compacted',
   evidence: 'convention',
   says: 'With a snapshot policy and an intact disk, the log in memory stays bounded.',
   source: 'paper 7',
@@ -49,9 +49,14 @@ function reportGrowth(
   { baseIndex, limit, where }: { baseIndex: LogIndex; limit: number; where: string },
 ): void {
   const { snapshotEvery, snapshotKeep } = check.world.settings;
+  // Whitewater knows a library's log only from what its adapter reports.
+  const source =
+    check.world.raft.library === undefined
+      ? ''
+      : ', by the adapter’s writes; one with `keepsLog` or `taken` removes entries only with `compact`';
   check.fail(id, {
     message: `${name}’s log keeps growing, although snapshot.every is ${snapshotEvery} and snapshot.keep is ${snapshotKeep}`,
     expected: `at most ${limit} of the applied entries ${where}`,
-    observed: `${lastApplied - baseIndex} entries, from ${baseIndex + 1} to ${lastApplied}`,
+    observed: `${lastApplied - baseIndex} entries, from ${baseIndex + 1} to ${lastApplied}${source}`,
   });
 }
