@@ -22,7 +22,7 @@ export const CAPABILITIES = {
   learners: '`learners` in configurations',
   transfer: '`transfer`',
   reads: '`read`',
-  snapshots: '`snapshot` and `compact`',
+  snapshots: '`snapshot`, `compact` and `delivered`',
   'concurrent-writes':
     'asynchronous writes: a leader commits without its own disk, and a follower answers heartbeats meanwhile',
   progress: '`progress` in answers',
