@@ -61,7 +61,12 @@ export const SERVER_FOLDER = 'server/';
 
 const TICKED = 'a library that is driven by ticks and messages';
 const PLAIN = 'a library with asynchronous writes, like etcd’s raft';
-const GO: Tool = { name: 'Go', command: ['go', 'version'], needed: '1.22', from: 'https://go.dev/dl' };
+const GO: Tool = {
+  name: 'Go',
+  command: ['go', 'version'],
+  needed: '1.22',
+  from: 'https://go.dev/dl',
+};
 
 export const LANGUAGES: Readonly<Record<string, Language>> = {
   go: {
