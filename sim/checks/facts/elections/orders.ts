@@ -107,7 +107,7 @@ export class Orders {
   }
 
   of(id: NodeId): Ordered {
-    return this.byNode[id] ?? NEVER_ORDERED;
+    return (this.byNode[id] ??= { ...NEVER_ORDERED, forcedTerms: [] });
   }
 
   note(id: NodeId, news: Partial<Ordered>): void {
