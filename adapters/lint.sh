@@ -124,7 +124,7 @@ lint_c() {
 
 lint_javascript() {
   node ../node_modules/typescript/bin/tsc -p .
-  node ../node_modules/typescript/bin/tsc -p javascript --noEmit
+  node ../node_modules/typescript/bin/tsc -p javascript --noEmit --noCheck false --checkJs
 }
 
 (($# > 0)) || set -- shell go rust java python javascript c

@@ -24,7 +24,6 @@ export async function checkKit(language: string, shell: Shell): Promise<void> {
     await checkFirstTest(project, first);
     for (const report of REPORTS) takeStep(project, first, report);
     await checkAdapter(project, first);
-    if (language === 'typescript') await project.run('npx tsc --noCheck false --checkJs --noEmit');
   };
   const checkOthers = async (): Promise<void> => {
     for (const program of others) {

@@ -14,7 +14,7 @@ const KIT = new URL('../../adapters/javascript/kit/server.mjs', import.meta.url)
 interface Answer {
   readonly log?: string[];
   readonly write?: { state: string };
-  readonly messages?: { to: number }[];
+  readonly messages?: { to: number; name: string }[];
   readonly adapterError?: string;
   readonly panic?: string;
   readonly outputs?: Answer[];
@@ -131,7 +131,8 @@ beforeAll(() => {
     'node_modules/modern/package.json': '{ "type": "module", "exports": { "import": "./a.js" } }',
     'node_modules/modern/a.js': 'let count = 0; export const next = () => ++count;',
     'adapter.mjs': `import { connect, run } from '${KIT}';
-      const about = { reports: [], electionMilliseconds: 100, heartbeatMilliseconds: 10, delays: { 77: 500 },
+      const about = { reports: [], describe: (path) => ({ name: path }),
+        electionMilliseconds: 100, heartbeatMilliseconds: 10, delays: { 77: 500 },
         address: (id) => 'localhost:' + (8000 + id), powerCuts: process.argv[2] === 'true' };
       await connect(about, async (host, { file }) => {
         process.env.COUNT ??= 0;
@@ -193,7 +194,10 @@ test.each(Object.entries(PRINTING))(
 );
 
 test('a request is one message, unless a node sends it to itself', () => {
-  expect(answers['lost.mjs'][0].messages?.map(({ to }) => to).sort()).toEqual([1, 2]);
+  expect(answers['lost.mjs'][0].messages?.map(({ to, name }) => `${to}${name}`).sort()).toEqual([
+    '1/',
+    '2/',
+  ]);
   expect(answers['fetch.mjs'].flatMap(({ messages = [] }) => messages)).toEqual([]);
 });
 

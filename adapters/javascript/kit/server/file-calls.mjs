@@ -206,7 +206,7 @@ export const CALLS = {
 /** @param {fs.PathLike} name */
 export function pathOf(name) {
   if (name instanceof URL) return pathOf(fileURLToPath(name));
-  return shown(Buffer.isBuffer(name) ? name.toString() : name) || '.';
+  return shown(Buffer.isBuffer(name) ? name.toString() : /** @type {string} */ (name)) || '.';
 }
 
 /** @param {number} descriptor */

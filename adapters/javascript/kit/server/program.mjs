@@ -129,7 +129,9 @@ function keepApart(owner, names) {
     const shared = { [name]: value };
     Object.defineProperty(owner, name, {
       get: () => runningProgram()?.own[name] ?? shared[name] ?? get?.call(owner),
-      set: (next) => void ((runningProgram()?.own ?? shared)[name] = next),
+      set(next) {
+        (runningProgram()?.own ?? shared)[name] = next;
+      },
     });
   }
 }
