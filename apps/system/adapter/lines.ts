@@ -14,6 +14,11 @@ const BASE64 = /^[\w+/=]*$/;
 const DEPTH_MAX = 1000;
 const QUIET_TICK: TickAnswer = { ticks: 1 };
 
+/** By their lines. Heartbeats and their responses repeat to the letter, and nothing changes an answer. */
+const [recentTicks, recentOutputs] = [new Map<string, unknown>(), new Map<string, unknown>()];
+const RECENT_MAX = 256;
+const RECENT_LENGTH_MAX = 1000;
+
 /** Nine of ten calls are of the three kinds that are faster without `JSON.stringify`. */
 export function lineOf(call: Call): string {
   if (call.call === 'step' && typeof call.body === 'string' && BASE64.test(call.body)) {
@@ -32,9 +37,20 @@ export function answerIn<C extends Call>(line: string, call: C): AnswerTo<C['cal
   if (name === 'tick') {
     if (line === '{"ticks":1}') return QUIET_TICK as AnswerTo<C['call']>;
   } else if (line === '{}' && name !== 'hello') return NOTHING as AnswerTo<C['call']>;
+  if (name === 'hello' || line.length > RECENT_LENGTH_MAX) return checked(line, call);
+  const recent = name === 'tick' ? recentTicks : recentOutputs;
+  const known = recent.get(line);
+  if (known !== undefined) return known as AnswerTo<C['call']>;
+  const answer = checked(line, call);
+  if (recent.size === RECENT_MAX) recent.clear();
+  recent.set(line, answer);
+  return answer;
+}
+
+function checked<C extends Call>(line: string, call: C): AnswerTo<C['call']> {
   const answer = parse(line);
   if (line.length > 2 * DEPTH_MAX && isDeeper(answer, DEPTH_MAX)) {
-    const message = `the adapter’s answer to \`${name}\` nests lists and objects more than ${DEPTH_MAX} levels deep: send such a \`body\` as a string`;
+    const message = `the adapter’s answer to \`${call.call}\` nests lists and objects more than ${DEPTH_MAX} levels deep: send such a \`body\` as a string`;
     throw new AdapterFailure('unclear', message);
   }
   return checkAnswer(call, answer);

@@ -83,9 +83,10 @@ export class Operations {
 
   /** An operator that is refused asks again until its time is over. */
   private noteRepeatedRequests(): void {
-    for (const { client, place } of this.pending.list()) {
+    for (const client of this.pending.clientNumbers) {
       const outstanding = this.state.world.clients.get(client)?.outstanding;
-      if (outstanding?.refused)
+      if (!outstanding?.refused) continue;
+      for (const { place } of this.pending.of(client))
         this.noteRefusal(client, place, outstanding.operation.ask, outstanding.refused);
     }
   }

@@ -32,9 +32,17 @@ export class PendingRequests {
 
   /** All of them, each with its client. */
   list(): readonly (Asked & { readonly client: number })[] {
-    return [...this.clients].flatMap(([client, { asked }]) =>
-      [...asked.values()].flat().map((each) => ({ ...each, client })),
+    return [...this.clientNumbers].flatMap((client) =>
+      this.of(client).map((each) => ({ ...each, client })),
     );
+  }
+
+  get clientNumbers(): Iterable<number> {
+    return this.clients.keys();
+  }
+
+  of(client: number): readonly Asked[] {
+    return [...(this.clients.get(client)?.asked.values() ?? [])].flat();
   }
 
   /** Adds a request that was just made. */

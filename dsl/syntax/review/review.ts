@@ -131,9 +131,10 @@ function suspectOf(found: Found, line: Passage, reviewed: Reviewed, usualOf: Usu
   const [asker, form] = ASKERS.find(([, form]) => form.test(step.usual)) ?? [];
   const insteadOfStep = (text: string): string => line.usual.replace(step.usual, () => text);
   return {
+    // V8 is many times slower if a literal with further fields begins with a spread.
+    line,
     ...reviewed,
     ...found,
-    line,
     asker,
     condition: form?.exec(step.usual)?.[1] ?? '',
     moved: reading?.moved,

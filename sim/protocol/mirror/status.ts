@@ -39,8 +39,9 @@ export function takeCommitIndex(node: MirroredNode, commit: LogIndex): void {
 
 export function takeProgress({ id: own, role }: Node, progress: AdapterOutput['progress']): void {
   if (progress === undefined || role.kind !== 'leader') return;
-  role.matchIndex.fill(undefined);
-  role.nextIndex.fill(undefined);
+  // On such short lists, `fill` takes many times as long.
+  for (let id = 0; id < role.matchIndex.length; id++) role.matchIndex[id] = undefined;
+  for (let id = 0; id < role.nextIndex.length; id++) role.nextIndex[id] = undefined;
   const targets: number[] = [];
   let isSorted = true;
   for (const { id, match, next } of progress) {
