@@ -45,7 +45,7 @@ export async function fuzzCommand(
   // A thread starts its adapter while this one asks its own what it is, unless it must wait for a list.
   const isEarly = given.adapter !== undefined && given.known === undefined && !options.queue;
   const early = isEarly
-    ? setup.openWorkers(options.jobs, given, host.interrupted, isBrief(options))
+    ? setup.openWorkers(options.jobs, given, host.interrupted, isBrief(options) ? 'brief' : 'long')
     : undefined;
   try {
     // Other machines cannot run the scenarios of a list, and shards must agree on it.
@@ -111,7 +111,7 @@ async function fuzzOn(
   const opened =
     queue && tests === undefined
       ? spareWorker(setup, tested, signal)
-      : (early ?? setup.openWorkers(jobs, tested, signal, isBrief(options)));
+      : (early ?? setup.openWorkers(jobs, tested, signal, isBrief(options) ? 'brief' : 'long'));
   const workers = modules.known ? verifying(opened, modules.known, signal) : opened;
   const auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
   let fleet: Fleet | undefined;

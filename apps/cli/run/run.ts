@@ -254,21 +254,19 @@ class Run {
   }
 
   /** The tests of the suite from the current file on. A file with a mistake is reported when it is its turn. */
-  private async allTests(): Promise<TestCase[]> {
+  private async *allTests(): AsyncGenerator<TestCase[]> {
     const { engine, host } = this.tools;
-    const tests: TestCase[] = [];
     for (const file of this.files.slice(this.runner.filesDone)) {
       if (this.interrupted) break;
       const read = loadFile(engine, file, host.folder);
       this.readAhead.set(file, read);
       try {
-        if (read.ok) tests.push(...pickTests(read.loaded, this.options.grep).filter(isInSuite));
+        if (read.ok) yield pickTests(read.loaded, this.options.grep).filter(isInSuite);
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;
       }
       await breathe();
     }
-    return tests;
   }
 
   private async runFile(file: FoundFile): Promise<void> {

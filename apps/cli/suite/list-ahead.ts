@@ -1,37 +1,46 @@
-// The suite ends by verifying the cases of the list that its tests have not met. Threads run their scenarios in advance.
+// The suite verifies a case of the list when a test meets it, and the other cases at its end. Threads run
+// those scenarios too, because they have compiled the simulator, and the command has not.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import type { KnownFindings } from '../../system/known/list.ts';
 import type { ScenarioRun } from '../../system/known/scenarios.ts';
 import type { Workers } from '../fuzz/threads/workers.ts';
 import { answerOf } from './answer.ts';
-import type { ScenarioOrder } from './test-task.ts';
+import { toPlain } from './plain-test.ts';
 
-export function verifyAhead(known: KnownFindings, workers: Workers, signal: AbortSignal): void {
-  const asked = new Map<string, Promise<TestResult | undefined>>();
-  const runs = known.runAhead(async (run) => {
-    const key = keyOf(orderOf(run));
-    const answer = asked.get(key);
-    // The list repeats a run to see whether a crash comes again.
-    asked.delete(key);
-    return answer && answerOf(answer, signal);
-  });
-  for (const order of runs.map(orderOf)) {
-    if (asked.has(keyOf(order))) continue;
-    const answer = workers
-      .ask('listedScenario', order)
-      .then((answered) =>
-        answered.kind === 'answer' ? (answered.answer ?? undefined) : undefined,
-      );
-    asked.set(keyOf(order), answer);
+export class ListAhead {
+  private readonly workers: Workers;
+  private readonly asked = new Map<string, Promise<TestResult | undefined>>();
+  /** Undefined once those runs are asked for. */
+  private openRuns: (() => readonly ScenarioRun[]) | undefined;
+
+  constructor(known: KnownFindings, workers: Workers, signal: AbortSignal) {
+    this.workers = workers;
+    this.openRuns = known.runAhead((run) =>
+      // The list repeats a run to see whether a crash comes again.
+      answerOf(this.ask(run), signal).finally(() => this.asked.delete(keyOf(run))),
+    );
+  }
+
+  /** Has the scenarios of the cases that are not verified yet run in advance. */
+  askRest(): void {
+    for (const run of this.openRuns?.() ?? []) void this.ask(run);
+    this.openRuns = undefined;
+  }
+
+  private ask(run: ScenarioRun): Promise<TestResult | undefined> {
+    const key = keyOf(run);
+    const answer = this.asked.get(key) ?? this.order(run);
+    this.asked.set(key, answer);
+    return answer;
+  }
+
+  private async order({ test, options }: ScenarioRun): Promise<TestResult | undefined> {
+    const answered = await this.workers.ask('listedScenario', { test: toPlain(test), options });
+    return answered.kind === 'answer' ? (answered.answer ?? undefined) : undefined;
   }
 }
 
-function orderOf({ test, options }: ScenarioRun): ScenarioOrder {
-  const { file, sources, index, suite, seed, failOn } = test;
-  return { file, sources, index, own: { suite, seed, failOn }, options };
-}
-
-function keyOf({ file, index, own, options }: ScenarioOrder): string {
-  return JSON.stringify([file, index, own, options]);
+function keyOf({ test: { file, index, suite, seed, failOn }, options }: ScenarioRun): string {
+  return JSON.stringify([file, index, suite, seed, failOn, options]);
 }

@@ -13,7 +13,8 @@ import type { RunOptions } from '../run/options.ts';
 import type { RunTools } from '../run/tools.ts';
 import { isSkippedAsWhole } from '../run/sweep.ts';
 import { answerOf } from './answer.ts';
-import { verifyAhead } from './list-ahead.ts';
+import { ListAhead } from './list-ahead.ts';
+import { toPlain } from './plain-test.ts';
 import type { SuiteAnswer, SuiteOrder } from './test-task.ts';
 
 /** Without `--jobs`, threads start after so many milliseconds. Each compiles the simulator again, and starts its own adapter. */
@@ -38,18 +39,19 @@ export class Lookahead {
   private readonly tools: RunTools;
   private readonly jobs: number;
   private readonly startsAt: number;
-  private readonly allTests: () => Promise<readonly TestCase[]>;
+  private readonly allTests: () => AsyncIterable<readonly TestCase[]>;
   private readonly examined = new WeakMap<TestResult, TestResult>();
-  private tests: readonly TestCase[] = [];
+  private readonly tests: TestCase[] = [];
   private workers: Workers | undefined;
   /** In the order of the runs, from the current one on. */
   private asked: Asked[] = [];
   private next: Place = { test: 0, round: 0 };
   private unanswered = 0;
-  private isListAsked = false;
+  /** Undefined until all tests are read. */
+  private list: ListAhead | undefined;
   private isClosed = false;
 
-  constructor(options: RunOptions, tools: RunTools, allTests: () => Promise<readonly TestCase[]>) {
+  constructor(options: RunOptions, tools: RunTools, allTests: Lookahead['allTests']) {
     this.options = options;
     this.tools = tools;
     this.allTests = allTests;
@@ -64,17 +66,10 @@ export class Lookahead {
     const { host } = this.tools;
     const { interrupted } = host;
     if (this.jobs === 1 || host.now() < this.startsAt || interrupted.aborted) return undefined;
-    this.workers ??= await this.start();
-    const place = {
-      test: this.tests.findIndex(({ file, index }) => file === test.file && index === test.index),
-      round: this.options.seeds === undefined ? 0 : Number(seed) - this.options.seeds.first,
-    };
-    if (place.test < 0) return undefined;
-    this.asked = this.asked.filter((one) => compare(one, place) >= 0);
-    if (compare(this.next, place) < 0) this.next = place;
-    this.askMore();
-    const asked = this.asked.find((one) => compare(one, place) === 0);
-    if (asked?.inputs !== inputsOf(this.orderOf(test, place.round))) return undefined;
+    if (this.workers === undefined) await this.start(test, seed);
+    const asked = this.reach(test, seed);
+    if (asked === undefined || asked.inputs !== inputsOf(this.orderOf(test, asked.round)))
+      return undefined;
     const answer = await answerOf(asked.answer, interrupted);
     if (answer === undefined) return undefined;
     if (answer.examined !== undefined) this.examined.set(answer.result, answer.examined);
@@ -92,10 +87,24 @@ export class Lookahead {
     await this.workers?.close();
   }
 
-  private async start(): Promise<Workers> {
+  /** The command has come to a run, so the threads work from there on. */
+  private reach(test: TestCase, seed: string): Asked | undefined {
+    const place = {
+      test: this.tests.findIndex(({ file, index }) => file === test.file && index === test.index),
+      round: this.options.seeds === undefined ? 0 : Number(seed) - this.options.seeds.first,
+    };
+    if (place.test < 0) return undefined;
+    this.asked = this.asked.filter((one) => compare(one, place) >= 0);
+    if (compare(this.next, place) < 0) this.next = place;
+    this.askMore();
+    return this.asked.find((one) => compare(one, place) === 0);
+  }
+
+  /** The threads begin with this run while the command reads the later files. */
+  private async start(test: TestCase, seed: string): Promise<void> {
     const { THREADS } = await import('../fuzz/threads/workers.ts');
-    const { host } = this.tools;
-    const { bug, cause } = this.options;
+    const { host, known } = this.tools;
+    const { bug, cause, seeds } = this.options;
     // Each order has its known bugs.
     const tested = {
       ...testedIn(this.options),
@@ -103,9 +112,13 @@ export class Lookahead {
       bug: bug && resolve(host.folder, bug),
       cause,
     };
-    const workers = THREADS.openWorkers(this.jobs, tested, host.interrupted);
-    this.tests = await this.allTests();
-    return workers;
+    const workload = seeds === undefined ? 'varied' : 'long';
+    this.workers = THREADS.openWorkers(this.jobs, tested, host.interrupted, workload);
+    for await (const tests of this.allTests()) {
+      this.tests.push(...tests);
+      this.reach(test, seed);
+    }
+    this.list = known && new ListAhead(known, this.workers, host.interrupted);
   }
 
   /** Each thread has a second order waiting, because the command may be busy when it answers the first. */
@@ -126,13 +139,10 @@ export class Lookahead {
       this.asked.push({
         ...place,
         inputs: inputsOf(order),
-        answer: this.ask(workers, order, place),
+        answer: this.ask(workers, { ...order, test: toPlain(test) }, place),
       });
     }
-    // The list reads its scenarios without `--edition`, and a thread reads every file with it.
-    if (this.next.test < tests.length || this.isListAsked || options.edition !== undefined) return;
-    this.isListAsked = true;
-    if (tools.known !== undefined) verifyAhead(tools.known, workers, tools.host.interrupted);
+    if (this.next.test >= tests.length) this.list?.askRest();
   }
 
   private async ask(
@@ -153,14 +163,10 @@ export class Lookahead {
     return answer;
   }
 
-  private orderOf(test: TestCase, round: number): SuiteOrder {
+  private orderOf(test: TestCase, round: number): Omit<SuiteOrder, 'test'> {
     const { known, host } = this.tools;
     const { seed, seeds, strict = false, updateKnown = false } = this.options;
-    const { file, sources, index } = test;
     return {
-      file,
-      sources,
-      index,
       seed: seeds === undefined ? seed : String(seeds.first + round),
       suite: known?.inSuite(test).suite ?? { knownLines: [] },
       // Verifying a case only adds the name of its test, which must not outdate a run.
@@ -188,7 +194,7 @@ function compare(one: Place, other: Place): number {
 }
 
 /** What can change while the suite runs. */
-function inputsOf({ suite, known }: SuiteOrder): string {
+function inputsOf({ suite, known }: Omit<SuiteOrder, 'test'>): string {
   // The place of a listed panic is left out. A panic ends its run whether it is known or not, so
   // that place cannot change the run.
   return JSON.stringify([suite, known?.map(({ site: _site, line: _line, ...rest }) => rest)]);

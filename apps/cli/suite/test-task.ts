@@ -1,11 +1,6 @@
 // What a thread does for the suite: a test with the further runs that its result calls for, or the scenario of a known bug.
 
-import {
-  isOnlyOfSuite,
-  type ParsedFile,
-  type TestCase,
-  type TestResult,
-} from '../../../dsl/index.ts';
+import { isOnlyOfSuite, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import { acceptorsOf, type FindingPattern, findingsOf } from '../../../sim/index.ts';
 import { engineOf, type Modules } from '../../system/engine-loader.ts';
 import { executeTest, explainTest } from '../../system/execute.ts';
@@ -13,9 +8,11 @@ import { runScenario, type ScenarioRun } from '../../system/known/scenarios.ts';
 import { withOptions } from '../../system/with-options.ts';
 import type { Heartbeat } from '../../system/workers/index.ts';
 import { finishReruns } from '../run/strict.ts';
+import { fromPlain, type PlainTest } from './plain-test.ts';
 
 /** All that a run depends on, besides what is tested. Plain data. */
-export interface SuiteOrder extends Pick<TestCase, 'file' | 'sources' | 'index' | 'suite'> {
+export interface SuiteOrder extends Pick<TestCase, 'suite'> {
+  readonly test: PlainTest;
   readonly seed: string;
   /** The known bugs that count in this test. */
   readonly known: readonly FindingPattern[] | undefined;
@@ -31,9 +28,6 @@ export interface SuiteAnswer {
   readonly examined?: TestResult | undefined;
 }
 
-/** With `--seeds`, a thread gets the same file many times in a row. */
-let last: { readonly modules: Modules; readonly parsed: ParsedFile } | undefined;
-
 /** Null if it was stopped. */
 export async function suiteTest(
   modules: Modules,
@@ -41,8 +35,7 @@ export async function suiteTest(
   heartbeat: Heartbeat,
 ): Promise<SuiteAnswer | null> {
   const { seed, known, explains, isStrict, coverage } = order;
-  const { tests } = parsedFile(modules, order);
-  const test = { ...tests[order.index], suite: order.suite };
+  const test = { ...fromPlain(order.test), suite: order.suite };
   const engine = engineOf(known === undefined ? modules : withOptions(modules, () => ({ known })));
   const { signal, progress } = listenTo(heartbeat);
   const settings = { seed, trace: false, staysInModel: true, coverage };
@@ -52,15 +45,16 @@ export async function suiteTest(
     examined = await explainTest(engine, searchedFor(test, result), result, signal, {
       update: progress,
     });
-  else if (isStrict && result.verdict === 'passed')
-    examined = await finishReruns(engine.strictResult(test, tests, result), signal, progress);
+  else if (isStrict && result.verdict === 'passed') {
+    const reruns = engine.strictResult(test, testsBeside(modules, test), result);
+    examined = await finishReruns(reruns, signal, progress);
+  }
   return signal.aborted ? null : { result, examined };
 }
 
 /** A `ScenarioRun` as plain data. */
-export interface ScenarioOrder extends Pick<TestCase, 'file' | 'sources' | 'index'> {
-  /** What the list has changed in the test, or has read in another way than a thread does. */
-  readonly own: Pick<TestCase, 'suite' | 'seed' | 'failOn'>;
+export interface ScenarioOrder {
+  readonly test: PlainTest;
   readonly options: ScenarioRun['options'];
 }
 
@@ -70,7 +64,7 @@ export async function listedScenario(
   order: ScenarioOrder,
   heartbeat: Heartbeat,
 ): Promise<TestResult | null> {
-  const test = { ...parsedFile(modules, order).tests[order.index], ...order.own };
+  const test = fromPlain(order.test);
   const { signal, progress } = listenTo(heartbeat);
   const result = await runScenario(modules, { test, options: order.options }, signal, { progress });
   return signal.aborted ? null : result;
@@ -96,17 +90,7 @@ function isNewFailure(result: TestResult, known: SuiteOrder['known'] = []): bool
   return acceptorsOf(known, findingsOf(result)).at(-1)?.length === 0;
 }
 
-function parsedFile(
-  modules: Modules,
-  { file, sources }: Pick<TestCase, 'file' | 'sources'>,
-): ParsedFile {
-  const isSame =
-    last?.modules === modules &&
-    last.parsed.path === file &&
-    [...sources].every(([path, text]) => last?.parsed.sources.get(path) === text);
-  if (last === undefined || !isSame) {
-    const files = { read: (path: string) => sources.get(path) };
-    last = { modules, parsed: modules.parseFile(file, sources.get(file) ?? '', files) };
-  }
-  return last.parsed;
+function testsBeside(modules: Modules, { file, sources }: TestCase): readonly TestCase[] {
+  const files = { read: (path: string) => sources.get(path) };
+  return modules.parseFile(file, sources.get(file) ?? '', files).tests;
 }

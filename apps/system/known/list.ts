@@ -167,10 +167,10 @@ export class KnownFindings {
     );
   }
 
-  /** Returns the runs that `verify` is going to make. From now on, it asks `madeAhead` for a result first. */
-  runAhead(madeAhead: Scenarios['madeAhead']): ScenarioRun[] {
+  /** From now on, `verify` asks `madeAhead` for a result first. Returns a function that lists the runs that it has yet to make. */
+  runAhead(madeAhead: Scenarios['madeAhead']): () => ScenarioRun[] {
     this.scenarios.madeAhead = madeAhead;
-    return this.verifier.openRuns();
+    return () => this.verifier.openRuns();
   }
 
   /** Whether a test is the scenario of a case. */

@@ -4,3 +4,4 @@
 export { type Answered, PATIENCE_MS, WorkerPool, workerFile } from './pool.ts';
 export { ProcessPool } from './processes.ts';
 export { Heartbeat, serve } from './heartbeat.ts';
+export type { Workload } from './v8-flags.ts';

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import type { Piscina } from 'piscina';
 import { type Envelope, Heartbeat } from './heartbeat.ts';
-import { BRIEF_V8_FLAGS, V8_FLAGS } from './v8-flags.ts';
+import { FLAGS_BY_WORKLOAD, type Workload } from './v8-flags.ts';
 
 /** What a pool is made of. */
 export interface PoolOptions {
@@ -17,8 +17,8 @@ export interface PoolOptions {
   readonly patienceMs?: number;
   /** Bytes that the process may grow by while an order gives no beat; see `GROWTH_MAX`, the default. */
   readonly growthMax?: number;
-  /** Whether each thread has only some seconds of work. It sets V8 for the whole process. */
-  readonly isBrief?: boolean;
+  /** What the threads have to do; `long` by default. It sets V8 for the whole process. */
+  readonly workload?: Workload;
   /** Milliseconds that `close` waits at most for open orders, and again for the last order of each thread, `'leave'`. Without it, there is no such order. */
   readonly graceMs?: number;
 }
@@ -49,12 +49,11 @@ export class WorkerPool<Order, Answer> {
   private readonly working = new Map<Heartbeat, Promise<Answer>>();
 
   constructor(options: PoolOptions) {
-    const { worker, jobs, patienceMs = PATIENCE_MS, growthMax = GROWTH_MAX, isBrief } = options;
+    const { worker, jobs, patienceMs = PATIENCE_MS, growthMax = GROWTH_MAX } = options;
     this.patienceMs = patienceMs;
     this.growthMax = growthMax;
     this.graceMs = options.graceMs ?? 0;
-    for (const flag of [...V8_FLAGS, ...(isBrief === true ? BRIEF_V8_FLAGS : [])])
-      setFlagsFromString(flag);
+    for (const flag of FLAGS_BY_WORKLOAD[options.workload ?? 'long']) setFlagsFromString(flag);
     // The threads import this file too, and do not need the library.
     const library = createRequire(import.meta.url)('piscina') as { Piscina: typeof Piscina };
     this.threads = new library.Piscina({

@@ -17,3 +17,23 @@ export const BRIEF_V8_FLAGS = [
   '--always-sparkplug',
   '--no-lazy-feedback-allocation',
 ];
+
+/**
+ * For threads that run hundreds of different tests once. Most optimized code would soon meet a new case
+ * and be thrown away, so optimization starts later. Newer versions of Node lack that flag. With more
+ * room for new objects, most of those of a test die before their first collection.
+ */
+const VARIED_V8_FLAGS = [
+  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=600000'] : []),
+  '--min-semi-space-size=16',
+  '--no-parallel-scavenge',
+  '--no-flush-bytecode',
+];
+
+export const FLAGS_BY_WORKLOAD = {
+  long: V8_FLAGS,
+  brief: [...V8_FLAGS, ...BRIEF_V8_FLAGS],
+  varied: [...V8_FLAGS, ...BRIEF_V8_FLAGS, ...VARIED_V8_FLAGS],
+};
+
+export type Workload = keyof typeof FLAGS_BY_WORKLOAD;

@@ -8,6 +8,7 @@ import {
   type Heartbeat,
   WorkerPool,
   workerFile,
+  type Workload,
 } from '../../../system/workers/index.ts';
 import { TASKS } from './tasks.ts';
 import { usefulJobs } from './useful-jobs.ts';
@@ -44,8 +45,13 @@ export interface Setup {
     isStopped?: undefined,
     signal?: AbortSignal,
   ): Promise<Modules>;
-  /** The workers stop when the signal comes. `isBrief`: they have little to do. */
-  openWorkers(jobs: number, tested: EngineOptions, signal: AbortSignal, isBrief?: boolean): Workers;
+  /** The workers stop when the signal comes. */
+  openWorkers(
+    jobs: number,
+    tested: EngineOptions,
+    signal: AbortSignal,
+    workload?: Workload,
+  ): Workers;
   /** How many of the jobs are to make runs. Without it, all. */
   readonly usefulJobs?: typeof usefulJobs;
 }
@@ -53,8 +59,8 @@ export interface Setup {
 export const THREADS: Setup = {
   loadModules,
   usefulJobs,
-  openWorkers(jobs, tested, signal, isBrief = false) {
-    const pool = new WorkerPool<Asked | Prepare, never>({ ...threadsFor(tested), jobs, isBrief });
+  openWorkers(jobs, tested, signal, workload = 'long') {
+    const pool = new WorkerPool<Asked | Prepare, never>({ ...threadsFor(tested), jobs, workload });
     signal.addEventListener('abort', () => pool.stop(), { once: true });
     if (tested.adapter !== undefined) void pool.run({ tested });
     return workersOn(pool, tested);

@@ -1,0 +1,19 @@
+// A parsed test as plain data, so that a thread need not read its file again.
+
+import { reachable, type TestCase } from '../../../dsl/index.ts';
+
+export interface PlainTest extends Omit<TestCase, 'define'> {
+  /** By the names that the test calls. */
+  readonly definitions: ReadonlyMap<string, ReturnType<TestCase['define']>>;
+}
+
+export function toPlain({ define, ...test }: TestCase): PlainTest {
+  const called = reachable(test.statements, define).flatMap(({ action }) =>
+    action.kind === 'call' ? action.name.text : [],
+  );
+  return { ...test, definitions: new Map(called.map((name) => [name, define(name)])) };
+}
+
+export function fromPlain({ definitions, ...test }: PlainTest): TestCase {
+  return { ...test, define: (name) => definitions.get(name) };
+}
