@@ -8,6 +8,7 @@ import type { LogIndex } from './types.ts';
 
 /** Commits what a quorum stores durably, if its last entry is from the leader's own term. */
 export function advanceCommitIndex(node: Node, leader: Leader, out: Output): void {
+  if (node.commitIndex === node.log.lastIndex) return;
   const index = quorumIndex(node.configuration, leader.matchIndex);
   if (index <= node.commitIndex) return;
   // Count only entries of our own term; older ones become committed with them (5.4.2, Figure 8).

@@ -119,7 +119,7 @@ export function hasLostQuorum(node: Node, leader: Leader): boolean {
   leader.quorumCheckTicks = 0;
   leader.contacted[node.id] = true;
   const reached = isQuorum(node.configuration, leader.contacted);
-  leader.contacted.fill(false);
+  for (let id = 0; id < leader.contacted.length; id++) leader.contacted[id] = false;
   return !reached;
 }
 

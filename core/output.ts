@@ -36,8 +36,11 @@ export class Bag<T> {
 
   push(item: T): void {
     this.items[this.count++] = item;
-    if (this.count >= WATCHED_EVERY && this.count % WATCHED_EVERY === 0)
-      this.onGrowth?.(this.count);
+    if (this.count >= WATCHED_EVERY) this.watch();
+  }
+
+  private watch(): void {
+    if (this.count % WATCHED_EVERY === 0) this.onGrowth?.(this.count);
   }
 
   clear(): void {

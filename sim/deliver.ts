@@ -6,7 +6,7 @@ import { deliverToClient } from './clients/simulated-clients.ts';
 import { type Endpoint, isClient } from './common/endpoint.ts';
 import { hashPacket } from './common/determinism/packet-hash.ts';
 import type { OtherMessage, Packet } from './common/packet.ts';
-import { takeRequest, takeResponse } from './fast-path.ts';
+import { takeAppend } from './fast-path.ts';
 import { noteDeparture } from './faults/outside-model.ts';
 import { linkKey } from './network/link.ts';
 import type { LossReason } from './network/network.ts';
@@ -32,8 +32,7 @@ export function deliver(world: World, packet: Packet, cause: number): Endpoint {
     const server = world.nodes[packet.to];
     const { core } = server;
     if (core !== null && isOrdinary(world, server)) {
-      if (kind === 'append-request') takeRequest(world, server, core, packet);
-      else takeResponse(world, server, core, packet);
+      takeAppend(world, server, core, packet);
       world.afterEvent?.();
       return server.id;
     }

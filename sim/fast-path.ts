@@ -53,43 +53,35 @@ export function takeTick(world: World, server: Server, core: Node): void {
   else if (!out.isEmpty || !before.hasSameLog(core)) finish(world, server, core, -1);
 }
 
-/** A node gets entries or a heartbeat. */
-export function takeRequest(
+/**
+ * A node gets entries or a heartbeat, or the answer to that. As two small functions, V8 would inline
+ * these into their caller instead of inlining the many that they call.
+ */
+export function takeAppend(
   world: World,
   server: Server,
   core: Node,
-  request: AppendRequest,
-): void {
-  const { before, checks } = world;
-  hashAppendRequest(world.hash, world.now, request);
-  // No keeper of facts notes that the built-in Raft gets such a request.
-  checks.rules.delivered(request);
-  before.capture(core, -1);
-  CORE.step(core, request, world.out);
-  checks.heardLeader(server, core, request.term);
-  if (before.hasSameRole(core)) finish(world, server, core, -1);
-  else afterCall(world, server, core, -1);
-}
-
-/** A node gets the answer to that. */
-export function takeResponse(
-  world: World,
-  server: Server,
-  core: Node,
-  response: AppendResponse,
+  message: AppendRequest | AppendResponse,
 ): void {
   const { before, checks, out, now } = world;
-  const { from, term } = response;
-  hashAppendResponse(world.hash, now, response);
-  if (term > core.currentTerm) checks.leasePromises.delivered(response, world.nodes);
-  checks.rules.delivered(response);
-  server.answeredAt[from] = now;
-  before.capture(core, from);
-  CORE.step(core, response, out);
-  checks.answered(server, core, from, term, response);
-  if (!before.hasSameRole(core)) afterCall(world, server, core, from);
-  else if (!out.isEmpty || !before.hasSameLog(core)) finish(world, server, core, from);
-  else checks.progressed(server, core, before, from);
+  const { term } = message;
+  let peer = -1;
+  // No keeper of facts notes that the built-in Raft gets such a request.
+  if (message.kind === 'append-request') hashAppendRequest(world.hash, now, message);
+  else {
+    peer = message.from;
+    hashAppendResponse(world.hash, now, message);
+    if (term > core.currentTerm) checks.leasePromises.delivered(message, world.nodes);
+  }
+  checks.rules.delivered(message);
+  if (peer >= 0) server.answeredAt[peer] = now;
+  before.capture(core, peer);
+  CORE.step(core, message, out);
+  if (message.kind === 'append-request') checks.heardLeader(server, core, term);
+  else checks.answered(server, core, peer, term, message);
+  if (!before.hasSameRole(core)) afterCall(world, server, core, peer);
+  else if (peer < 0 || !out.isEmpty || !before.hasSameLog(core)) finish(world, server, core, peer);
+  else checks.progressed(server, core, before, peer);
 }
 
 /** What follows any other call that took no answer of a peer, on whichever path can do it. */
@@ -106,7 +98,8 @@ function finish(world: World, server: Server, core: Node, peer: NodeId): void {
   if (out.install !== null) return afterCall(world, server, core, peer);
 
   const changedFrom = firstChange(before, core, out.write.fromIndex);
-  noteTruncation(world, server, changedFrom);
+  if (changedFrom > 0 && changedFrom <= before.lastIndex)
+    noteTruncation(world, server, changedFrom);
   const hasCommitted = core.commitIndex !== before.commitIndex;
   if (hasCommitted) {
     hashState(world, server, core);
@@ -114,9 +107,9 @@ function finish(world: World, server: Server, core: Node, peer: NodeId): void {
   }
   if (hasCommitted || changedFrom > 0 || peer >= 0)
     checks.changed(server, core, before, changedFrom, peer);
-  if (out.isEmpty) return;
 
   const writes = out.write.needed;
+  if (!writes && out.messages.count === 0 && out.isEmpty) return;
   const waits = writes ? !syncsAtOnce(world, server) : server.disk.pending.length > 0;
   if (waits || out.reads.count > 0 || out.events.count > 0) return carryOut(world, server, core);
   if (writes) {
@@ -125,7 +118,7 @@ function finish(world: World, server: Server, core: Node, peer: NodeId): void {
   }
   if (out.messages.count > 0) sendAll(world, server, out.messages);
   if (out.messagesAfterWrite.count > 0) sendAll(world, server, out.messagesAfterWrite);
-  applyCommitted(world, server, core);
+  if (out.committed.count > 0 || server.applier.isSlow) applyCommitted(world, server, core);
   out.clear();
   if (world.halted || server.core !== core) return;
   if (writes) confirmWrite(world, server, core);
@@ -148,7 +141,8 @@ function sendAll(world: World, server: Server, { items, count }: Output['message
     const { kind } = message;
     if (kind === 'append-request' || kind === 'append-response') {
       if (message.id === 0) message.id = world.nextMessageId();
-      world.checks.sentAppend(server, message);
+      if (kind === 'append-request') world.checks.sentRequest(server, message);
+      else world.checks.sentResponse(server, message);
       dispatch(world, message, message.from, message.to);
     } else send(world, message);
   }

@@ -26,16 +26,17 @@ const DELIVERIES_PER_REQUEST = 1_000;
 export function settle(world: World, only: readonly NodeId[] | null, most: number): Settling {
   const accepts = only === null ? undefined : ({ to }: Packet): boolean => only.includes(to);
   const { wheel } = world.network;
-  for (const server of world.nodes) completeWrites(world, server);
+  for (let id = 0; id < world.nodes.length; id++) completeWrites(world, world.nodes[id]);
   // The built-in Raft never polls.
   const polls = world.raft.library === undefined ? null : new Polls(world);
-  let lastRequest = -Infinity;
+  const looksAhead = world.raft.workAhead !== null;
+  let lastRequest = -DELIVERIES_PER_REQUEST;
   /** How many of the next packets the nodes had the chance to take ahead of their turn. */
   let seen = 0;
   for (let count = 0; count <= most; count++) {
     if (world.halted) return 'settled';
     if (polls?.isCertain === true && wheel.count > 0) return 'polling';
-    if (world.raft.workAhead !== null && seen <= 0) {
+    if (looksAhead && seen <= 0) {
       // What is sent from now on arrives after these.
       const last = world.now + world.network.latencyMin;
       const due = wheel.dueNext(world.now, last).filter((packet) => accepts?.(packet) ?? true);

@@ -356,7 +356,8 @@ export class World implements WorldView {
    * with true, if all that is left is nodes that poll for a leader.
    */
   settle(only: readonly NodeId[] | null = null, most = 10_000): boolean {
-    return ['settled', 'polling'].includes(this.trySettling(only, most));
+    const end = this.trySettling(only, most);
+    return end === 'settled' || end === 'polling';
   }
 
   /** @internal The same, but it says why it ended. */

@@ -161,8 +161,8 @@ export class Checks implements Partial<Events> {
 
   sent(packet: Packet): void {
     const { kind } = packet;
-    if (kind === 'append-request' || kind === 'append-response')
-      return this.sentAppend(this.world.nodes[packet.from], packet);
+    if (kind === 'append-request') return this.sentRequest(this.world.nodes[packet.from], packet);
+    if (kind === 'append-response') return this.sentResponse(this.world.nodes[packet.from], packet);
     if (kind === 'client-response') {
       this.requests.sent(packet);
       this.reads.sent(packet);
@@ -175,17 +175,22 @@ export class Checks implements Partial<Events> {
       this.staleReads.sent(packet);
       this.receivers.sent(packet);
       this.reads.sent(packet);
-      if (kind === 'snapshot-request') this.offers.sent(packet, this.world.now);
+      if (kind === 'snapshot-request') this.offers.sentSnapshot(packet, this.world.now);
     }
     this.rules.sent(packet);
   }
 
   /** `sent`, for the two most frequent kinds. */
-  sentAppend(sender: Server, message: AppendRequest | AppendResponse): void {
-    if (this.contacts.hasRpcs) this.contacts.sent(message);
-    if (message.kind === 'append-request') this.offers.sent(message, this.world.now);
-    this.checker.sentAppend(sender, message);
-    this.rules.sent(message);
+  sentRequest(sender: Server, request: AppendRequest): void {
+    if (this.contacts.hasRpcs) this.contacts.sent(request);
+    this.offers.sentEntries(request, this.world.now);
+    this.checker.sentRequest(sender, request);
+    this.rules.sent(request);
+  }
+
+  sentResponse(sender: Server, response: AppendResponse): void {
+    this.checker.sentResponse(sender, response);
+    this.rules.sent(response);
   }
 
   handedOver(order: TimeoutNow): void {
@@ -232,7 +237,7 @@ export class Checks implements Partial<Events> {
     this.evidence.answered(server, node, by, term, response);
     this.contacts.answered(server, node, by, term, response);
     this.leaderships.answered(server, node, by, term, response.id);
-    this.requests.answered(server, node, by, term, response);
+    this.requests.answered(server, response);
     this.commitStalls.answered(server, node, by, term, response);
   }
 
@@ -271,8 +276,8 @@ export class Checks implements Partial<Events> {
 
   changed(server: Server, node: NodeView, before: Before, from: LogIndex, peer: NodeId): void {
     this.checker.changed(server, node, before, from, peer);
-    this.leaderships.changed(server, node, before);
-    this.reads.changed(server, node, before);
+    if (node.role.kind !== before.role) this.leaderships.roleChanged(server, node, before);
+    if (node.configuration !== before.configuration) this.reads.reconfigured(server, node, before);
     this.rules.changed(server, node, before, from);
   }
 

@@ -70,7 +70,7 @@ class Book {
   waived: readonly string[] = [];
   /** Takes the failures instead of the world, during `firstFailure`. */
   collected: Failure[] | null = null;
-  private isOn: readonly boolean[];
+  isOn: readonly boolean[];
   private readonly world: World;
   private readonly ledger: SafetyChecker;
 
@@ -82,8 +82,11 @@ class Book {
 
   /** The rule at a place of `RULES`. Undefined if it is off. */
   open(at: number): RuleInWorld | undefined {
-    if (!this.isOn[at]) return undefined;
-    return (this.opened[at] ??= new RuleInWorld(RULES[at], this.world, this.ledger));
+    return this.isOn[at] ? (this.opened[at] ?? this.begin(at)) : undefined;
+  }
+
+  begin(at: number): RuleInWorld {
+    return (this.opened[at] = new RuleInWorld(RULES[at], this.world, this.ledger));
   }
 
   /** Undefined if the rule is off. */
@@ -207,15 +210,12 @@ function routeTo(places: readonly number[], event: RuleEvent): Route {
   const [first, second] = places.map((at) => RULES[at].on[event] as Handler);
   if (places.length === 1) {
     return function (a, b, c, d) {
-      const check = this.opened[one] ?? this.open(one);
-      if (check !== undefined) first(check, a, b, c, d);
+      if (this.isOn[one]) first(this.opened[one] ?? this.begin(one), a, b, c, d);
     };
   }
   return function (a, b, c, d) {
-    const check = this.opened[one] ?? this.open(one);
-    if (check !== undefined) first(check, a, b, c, d);
-    const next = this.opened[other] ?? this.open(other);
-    if (next !== undefined) second(next, a, b, c, d);
+    if (this.isOn[one]) first(this.opened[one] ?? this.begin(one), a, b, c, d);
+    if (this.isOn[other]) second(this.opened[other] ?? this.begin(other), a, b, c, d);
   };
 }
 

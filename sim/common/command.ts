@@ -41,7 +41,7 @@ export function readCommand(key: string): string {
 }
 
 export function isReadCommand(text: string): boolean {
-  return text.startsWith(READ);
+  return !isPlainValue(text) && text.startsWith(READ);
 }
 
 /** Whether an encoded command is a plain value, which is carried as it is. */

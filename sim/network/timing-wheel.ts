@@ -110,8 +110,9 @@ export class Wheel {
   /** Puts a packet on the way in tick `now`, to arrive in tick `due`, which may be `now`. */
   put(packet: Packet, cause: number, due: number, now: number): void {
     this.count += 1;
-    if (due - now < NEAR) this.slotFor(due).push(packet, cause);
-    else this.putFar(packet, cause, due);
+    if (due - now >= NEAR) return this.putFar(packet, cause, due);
+    const slot = this.slots[due & LAST_SLOT];
+    (slot === NO_SLOT ? this.slotFor(due) : slot).push(packet, cause);
   }
 
   /** The slot of a tick, to put packets into. */

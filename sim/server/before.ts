@@ -27,17 +27,18 @@ export class Before {
   nextIndex = -1;
 
   capture(node: Node, peer: NodeId): void {
+    const { role, log } = node;
     this.term = node.currentTerm;
     this.votedFor = node.votedFor;
-    this.role = node.role.kind;
+    this.role = role.kind;
     this.leaderId = node.leaderId;
     this.commitIndex = node.commitIndex;
-    this.lastIndex = node.log.lastIndex;
-    this.lastTerm = node.log.lastTerm;
+    this.lastIndex = log.lastIndex;
+    this.lastTerm = log.lastTerm;
     if (this.configuration !== node.configuration) this.configuration = node.configuration;
-    if (peer >= 0 && node.role.kind === 'leader') {
-      this.matchIndex = node.role.matchIndex[peer] ?? -1;
-      this.nextIndex = node.role.nextIndex[peer] ?? -1;
+    if (peer >= 0 && role.kind === 'leader') {
+      this.matchIndex = role.matchIndex[peer] ?? -1;
+      this.nextIndex = role.nextIndex[peer] ?? -1;
     } else this.matchIndex = this.nextIndex = -1;
   }
 

@@ -198,15 +198,19 @@ export function carryOut(world: World, server: Server, core: Node): void {
 /** Applies the entries that a call has committed, and answers the reads that waited for them. */
 export function applyCommitted(world: World, server: Server, core: Node): void {
   const { out } = world;
-  const { applier } = server;
-  if (applier.isSlow) {
-    if (out.committed.count > 0) applier.waiting = [...applier.waiting, ...out.committed];
-    return applyWaiting(world, server, core);
-  }
+  if (server.applier.isSlow) return applySlowly(world, server, core);
   for (let offset = 0; offset < out.committed.count && server.core === core; offset++) {
     apply(world, server, core, out.committed.items[offset]);
   }
-  if (out.committed.count > 0 || out.install !== null) answerReads(world, server);
+  if (server.reads.length > 0 && (out.committed.count > 0 || out.install !== null))
+    answerReads(world, server);
+}
+
+function applySlowly(world: World, server: Server, core: Node): void {
+  const { committed } = world.out;
+  const { applier } = server;
+  if (committed.count > 0) applier.waiting = [...applier.waiting, ...committed];
+  applyWaiting(world, server, core);
 }
 
 /** The same for a state machine that lags: it applies what waits, up to its limit. */

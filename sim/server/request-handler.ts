@@ -228,12 +228,16 @@ export function answerApplied(
   result: ApplyResult,
 ): void {
   if (server.unplaced.length > 0) place(server, entry);
-  if (server.proposals.length > 0) {
-    for (const proposal of takeDecided(server, entry)) {
-      answerProposal(world, server, proposal, entry, result);
-    }
-  }
-  if (entry.kind !== 'configuration') return;
+  if (server.proposals.length > 0) answerDecided(world, server, entry, result);
+  if (entry.kind === 'configuration') answerConfiguration(world, server, entry);
+}
+
+function answerDecided(world: World, server: Server, entry: Entry, result: ApplyResult): void {
+  for (const proposal of takeDecided(server, entry))
+    answerProposal(world, server, proposal, entry, result);
+}
+
+function answerConfiguration(world: World, server: Server, entry: Entry): void {
   // Other implementations know the members only once they apply the entry.
   const applied = server.core?.configurations.find(({ index }) => index === entry.index);
   const configuration = entry.configuration ?? applied?.configuration;

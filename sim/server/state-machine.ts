@@ -216,7 +216,7 @@ export class StateMachine {
 
   private noteData(value: string): void {
     this.data = value;
-    const digest = foldText(1, value);
+    const digest = valueDigest(value);
     this.digest ^= this.dataDigest ^ digest;
     this.dataDigest = digest;
     this.effects += 1;
@@ -240,4 +240,15 @@ function responseOf({ outcome, value }: Applied): string {
 function resultOf(response: string): Applied {
   if (response === '') return DONE;
   return { outcome: response.startsWith('!') ? 'mismatch' : 'done', value: response.slice(1) };
+}
+
+/** The nodes apply the same value one after the other. */
+const lastStored = { value: '', digest: foldText(1, '') };
+
+function valueDigest(value: string): number {
+  if (value !== lastStored.value) {
+    lastStored.value = value;
+    lastStored.digest = foldText(1, value);
+  }
+  return lastStored.digest;
 }

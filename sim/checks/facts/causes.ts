@@ -102,7 +102,13 @@ export class Causes {
     this.hasFailedOperation ||= core?.role.kind === 'leader';
   }
 
-  answered({ id, currentTerm }: NodeView, response: PeerResponse, before: Before): void {
+  answered(node: NodeView, response: PeerResponse, before: Before): void {
+    const isSuccess = response.kind === 'append-response' && response.success;
+    if (!isSuccess || response.term > node.currentTerm || this.rejectedProbes.length > 0)
+      this.noteResponse(node, response, before);
+  }
+
+  private noteResponse({ id, currentTerm }: NodeView, response: PeerResponse, before: Before) {
     if (response.term > currentTerm) this.outdatedIn = replaced(this.outdatedIn, id, currentTerm);
     if (before.nextIndex <= before.matchIndex) return;
     const isRejected =
@@ -117,7 +123,12 @@ export class Causes {
   }
 
   /** A log that ended at `oldEnd` has changed from `from` on. */
-  logChanged(
+  logChanged(server: Server, node: NodeView, from: LogIndex, oldEnd: LogIndex): void {
+    if (from <= oldEnd || node.log.lastIndex < from || this.truncated.length > 0)
+      this.noteTruncation(server, node, from, oldEnd);
+  }
+
+  private noteTruncation(
     { id, incarnation }: Server,
     { log }: NodeView,
     from: LogIndex,
@@ -134,8 +145,8 @@ export class Causes {
       this.hasChangeOverEntry ||= log.entryAt(index)?.kind === 'configuration';
   }
 
-  stored({ disk, hasStorageError }: Server, { log }: NodeView): void {
-    this.hasDiskAhead ||= hasStorageError && disk.lastIndex > log.lastIndex;
+  storedAfterError({ disk }: Server, { log }: NodeView): void {
+    this.hasDiskAhead ||= disk.lastIndex > log.lastIndex;
   }
 
   /**

@@ -152,22 +152,25 @@ export class SafetyChecker extends Ledger implements Listener {
 
   applying(server: Server, node: NodeView, entry: Entry): void {
     if (!this.isChecked(server)) return;
-    const { index, term } = entry;
-    if (!this.claim.isTrusted) {
-      // A sole voter may never send anything.
-      const leads = node.role.kind === 'leader' && term === node.currentTerm;
-      const isSure =
-        isSoleVoter(node.configuration, server.id) || !isInBlockedCall(this.world, server);
-      if (leads && isSure && this.actedInTerm[server.id] !== term)
-        noteFirstAct(this, server, node, term);
-      if (index > this.committedIndex) noteApplied(this, server, node, entry);
-    }
+    const { index } = entry;
+    if (!this.claim.isTrusted) this.noteApplyAsAct(server, node, entry);
     this.rules.applying(server, node, entry);
     const isUsual =
       index === server.machine.lastApplied + 1 &&
       index <= node.commitIndex &&
       this.committed.chain[index] === this.seen.chainOf(server.chain[index - 1], entry);
     if (!isUsual) this.rules.applyInDoubt(server, node, entry);
+  }
+
+  private noteApplyAsAct(server: Server, node: NodeView, entry: Entry): void {
+    const { index, term } = entry;
+    // A sole voter may never send anything.
+    const leads = node.role.kind === 'leader' && term === node.currentTerm;
+    const isSure =
+      isSoleVoter(node.configuration, server.id) || !isInBlockedCall(this.world, server);
+    if (leads && isSure && this.actedInTerm[server.id] !== term)
+      noteFirstAct(this, server, node, term);
+    if (index > this.committedIndex) noteApplied(this, server, node, entry);
   }
 
   applied(server: Server, entry: Entry, _result: ApplyResult, hadEffect: boolean): void {
@@ -185,7 +188,7 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   synced(server: Server, node: NodeView): void {
-    this.causes.stored(server, node);
+    if (server.hasStorageError) this.causes.storedAfterError(server, node);
     if (this.isChecked(server)) noteStored(this, server);
   }
 
@@ -246,14 +249,16 @@ export class SafetyChecker extends Ledger implements Listener {
 
   /** `sent`, for the two most frequent kinds. */
   sentAppend(sender: Server, message: AppendRequest | AppendResponse): void {
+    if (message.kind === 'append-request') this.sentRequest(sender, message);
+    else this.sentResponse(sender, message);
+  }
+
+  /** @internal */
+  sentRequest(sender: Server, message: AppendRequest): void {
     if (!this.isChecked(sender)) return;
     const { id, core, disk } = sender;
     const { term } = message;
     if (term > disk.term) this.rules.sendsUnwrittenTerm(sender, message);
-    if (message.kind === 'append-response') {
-      if (message.success) this.sentAcknowledgement(sender, message);
-      return;
-    }
     // Nearly all requests show nothing that the status and the disk of their leader do not.
     const isShown =
       core?.currentTerm === term &&
@@ -264,10 +269,13 @@ export class SafetyChecker extends Ledger implements Listener {
     if (disk.pending.length > 0) this.sentWhileWriting(message);
   }
 
-  private sentAcknowledgement(sender: Server, response: AppendResponse): void {
+  /** @internal */
+  sentResponse(sender: Server, response: AppendResponse): void {
+    if (!this.isChecked(sender)) return;
     const { term, matchIndex } = response;
     const { id, disk, chain } = sender;
-    if (this.isOfLibrary && this.sentBeforeWrite.includes(response)) return;
+    if (term > disk.term) this.rules.sendsUnwrittenTerm(sender, response);
+    if (!response.success || (this.isOfLibrary && this.sentBeforeWrite.includes(response))) return;
     this.notePromise(response);
     if (term < this.lastVote[id].term)
       this.rules.answersBelowVote(sender, response, this.lastVote[id]);

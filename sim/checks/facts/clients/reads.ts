@@ -74,8 +74,7 @@ export class Reads extends Keeper {
     });
   }
 
-  changed({ id }: Server, node: NodeView, { configuration, role }: Before): void {
-    if (node.configuration === configuration) return;
+  reconfigured({ id }: Server, node: NodeView, { configuration, role }: Before): void {
     const former = { configuration, until: this.world.now, nextIndex: node.configurationIndex };
     // A read that is older than the recent changes may still be open.
     const kept = Math.max(this.recent(id).length, FORMER_QUORUMS_KEPT);

@@ -75,9 +75,12 @@ export class Requests extends Keeper {
     else requests.push(open);
   }
 
-  answered(server: Server, _core: NodeView, by: Endpoint, _term: Term, { id }: PeerResponse): void {
+  answered(server: Server, response: PeerResponse): void {
     // Only answers to messages that leave after a request has arrived count for it.
-    if (this.mayHaveOpen[server.id] !== true) return;
+    if (this.mayHaveOpen[server.id] === true) this.noteAnswer(server, response);
+  }
+
+  private noteAnswer(server: Server, { id, from: by }: PeerResponse): void {
     const answered = (this.newestAnswered[server.id] ??= []);
     if (id > (answered[by] ?? 0)) answered[by] = id;
   }

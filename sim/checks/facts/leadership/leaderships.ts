@@ -100,6 +100,11 @@ export class Leaderships extends Keeper {
     if (term > core.currentTerm) this.outdatedAt[id] = ownTicks;
     if (term !== core.currentTerm) return;
     (this.answeredAt[id] ??= [])[by] = ownTicks;
+    if (this.isLibrary || this.blocks) this.noteConfirmation(server, by, request);
+  }
+
+  private noteConfirmation(server: Server, by: NodeId, request: MessageId): void {
+    const { id, ownTicks } = server;
     if (this.isLibrary) {
       const lastEarlier = this.lastEarlier[id] ?? 0;
       if (request <= Math.max(lastEarlier, this.lastStale[id] ?? 0))
@@ -120,10 +125,10 @@ export class Leaderships extends Keeper {
     if (known !== undefined) this.leaderships[id] = { ...known, transferAt: ownTicks + 1 };
   }
 
-  changed(server: Server, core: NodeView, before: Before): void {
-    if (this.isLibrary && before.role !== 'leader' && core.role.kind === 'leader')
+  roleChanged(server: Server, core: NodeView, before: Before): void {
+    if (this.isLibrary && core.role.kind === 'leader')
       this.lastEarlier[server.id] = this.world.lastMessageId;
-    if (before.role !== 'leader' || core.role.kind === 'leader') return;
+    if (before.role !== 'leader') return;
     if (core.currentTerm === before.term && server.generation === this.world.generation)
       this.rules.leadershipEnded(server, core, this);
   }
@@ -159,7 +164,7 @@ export class Leaderships extends Keeper {
     } else if (now < known.dueAt) return;
     else if (quorumOf(this.world.raft.about)(configuration, this.heardBy(id, now - timeout))) {
       // A quorum that answered within one timeout is good for another.
-      this.leaderships[id] = { ...known, dueAt: now + timeout };
+      this.leaderships[id] = renewed(known, now);
     } else this.rules.quorumSilent(server, known, this);
   }
 
@@ -175,6 +180,13 @@ export class Leaderships extends Keeper {
     copy.outdatedAt = this.outdatedAt.slice();
     return copy;
   }
+}
+
+/** Names each field, because in V8 a spread of a spread gets a new shape, which slows every reader down. */
+function renewed(known: Leadership, now: number): Leadership {
+  const { term, configuration, timeout, configuredAt, transferAt } = known;
+  const dueAt = now + timeout;
+  return { term, configuration, timeout, configuredAt, transferAt, dueAt };
 }
 
 /** Whether there has been no fault since a tick. Links may differ in their latency. */

@@ -1,6 +1,6 @@
 // What each leader has last sent to each peer. It tells a leader that is idle from a peer that is deaf.
 
-import type { LogIndex, NodeId, Term } from '../../../../core/index.ts';
+import type { AppendRequest, LogIndex, NodeId, Term } from '../../../../core/index.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 
@@ -34,20 +34,24 @@ export class Offers {
     return Math.max(-1, ...offers.flatMap(({ appendAt, snapshotAt }) => [appendAt, snapshotAt]));
   }
 
-  sent(request: Request, now: number): void {
-    const byPeer = (this.offers[request.from] ??= []);
-    let offer = byPeer[request.to];
-    if (offer === undefined || offer.term < request.term)
-      offer = byPeer[request.to] = nothingIn(request.term);
-    if (request.kind === 'snapshot-request') {
-      offer.snapshotAt = now;
-      return;
-    }
+  sentSnapshot(request: Request, now: number): void {
+    this.inTermOf(request).snapshotAt = now;
+  }
+
+  sentEntries(request: AppendRequest, now: number): void {
+    const known = this.offers[request.from]?.[request.to];
+    const offer = known?.term === request.term ? known : this.inTermOf(request);
     offer.appendAt = now;
     if (request.entries.length > 0) offer.entriesAt = now;
     if (request.leaderCommit === 0) return;
     offer.commitIndex = request.leaderCommit;
     offer.commitAt = now;
+  }
+
+  private inTermOf({ from, to, term }: Request): Offer {
+    const byPeer = (this.offers[from] ??= []);
+    const known = byPeer[to];
+    return known === undefined || known.term < term ? (byPeer[to] = nothingIn(term)) : known;
   }
 
   copy(): Offers {
