@@ -57,3 +57,9 @@ test('null is still wrong for a number that is needed, and in an unknown field',
     `[Error: the adapter’s answer to \`stop\` has a field \`mesages\`, which the protocol does not have]`,
   );
 });
+
+test('a line that was a valid answer to one call is checked again for a tick', () => {
+  expect(read({ log: ['x'] })).toEqual({ log: ['x'] });
+  const tick = () => answerIn('{"log":["x"]}', { call: 'tick', nodes: [1], count: 1 });
+  expect(tick).toThrow('`tick`');
+});
