@@ -154,7 +154,8 @@ export function isFaultless(world: WorldView, server: Server, since: number): bo
   if (server.core === null) return server.condition === 'absent';
   if (server.since > since || server.clock.stoppedUntil > since || server.disk.isSpoilt)
     return false;
-  return !isHeldUp(world, server, FAULTS) && !wasHeldUp(server, ['storage-error']);
+  // An error may leave a connection broken until the restart. The final check reports that, as a stall.
+  return !server.hasStorageError && !isHeldUp(world, server, FAULTS);
 }
 
 /** Brings the record of each node up to the end of a tick. */
