@@ -145,8 +145,8 @@ export class Causes {
       this.hasChangeOverEntry ||= log.entryAt(index)?.kind === 'configuration';
   }
 
-  storedAfterError({ disk }: Server, { log }: NodeView): void {
-    this.hasDiskAhead ||= disk.lastIndex > log.lastIndex;
+  stored({ disk, hasStorageError }: Server, { log }: NodeView): void {
+    if (hasStorageError) this.hasDiskAhead ||= disk.lastIndex > log.lastIndex;
   }
 
   /**

@@ -188,7 +188,7 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   synced(server: Server, node: NodeView): void {
-    if (server.hasStorageError) this.causes.storedAfterError(server, node);
+    this.causes.stored(server, node);
     if (this.isChecked(server)) noteStored(this, server);
   }
 
