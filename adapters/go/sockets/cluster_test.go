@@ -54,6 +54,7 @@ func runAdapter(start program, perNode []any) {
 		ElectionTimeout: time.Second,
 		Heartbeat:       100 * time.Millisecond,
 		Addresses:       func(id int) []string { return []string{fmt.Sprint("localhost:800", id)} },
+		RequestTimeout:  30 * time.Millisecond,
 		PerNode:         perNode,
 		Start: func(host *Host) Node {
 			do := start(host)

@@ -144,18 +144,18 @@ func (c *conn) addressOf(e end) net.Addr {
 }
 
 func (c *conn) SetDeadline(deadline time.Time) error {
-	c.writeDeadline = deadline
+	c.writeDeadline = postponed(deadline)
 	return c.SetReadDeadline(deadline)
 }
 
 func (c *conn) SetReadDeadline(deadline time.Time) error {
-	c.readDeadline = deadline
+	c.readDeadline = postponed(deadline)
 	c.wake()
 	return nil
 }
 
 func (c *conn) SetWriteDeadline(deadline time.Time) error {
-	c.writeDeadline = deadline
+	c.writeDeadline = postponed(deadline)
 	return nil
 }
 

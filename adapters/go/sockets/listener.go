@@ -62,7 +62,9 @@ func (w *waiters) wait(deadline time.Time) {
 		w.changed = make(chan struct{})
 	}
 	if !deadline.IsZero() {
-		defer time.AfterFunc(time.Until(deadline), w.wake).Stop()
+		timer := time.AfterFunc(time.Hour, w.wake)
+		timer.Reset(time.Until(deadline)) // Reset is never lengthened.
+		defer timer.Stop()
 	}
 	<-w.changed
 }

@@ -111,6 +111,30 @@ func TestACallWithoutAResponseEnds(t *testing.T) {
 	c.tick(12).expect("connection reset")
 }
 
+func TestAShortRequestTimeoutLastsAnElectionTimeout(t *testing.T) {
+	const short = 30 * time.Millisecond
+	c := newCluster(t, func(*Host) func(string) any {
+		must(net.Listen("tcp", ":80"))
+		return func(how string) any {
+			switch how {
+			case "client":
+				return textOf((&http.Client{Timeout: short}).Get("http://n1"))
+			case "deadline":
+				conn := must(net.Dial("tcp", "n1:80"))
+				must(0, conn.SetDeadline(time.Now().Add(short)))
+				_, err := io.ReadAll(conn)
+				return err
+			}
+			<-time.After(short)
+			return "late"
+		}
+	})
+	for how, want := range map[string]string{"client": "exceeded", "deadline": "i/o timeout", "select": "late"} {
+		c.do(0, how).tick(9).expect()
+		c.tick(2).expect(want)
+	}
+}
+
 // stream has one connection from n0 to n1, which reports all that it has read once that is closed.
 func stream(host *Host) func(string) any {
 	if host.ID == 1 {

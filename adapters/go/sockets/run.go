@@ -23,6 +23,10 @@ type Server struct {
 	About protocol.About
 	// ElectionTimeout is the server's shortest one, and Heartbeat its interval between heartbeats.
 	ElectionTimeout, Heartbeat time.Duration
+	// RequestTimeout is how long the server waits for a peer. Set it if that is less than half of
+	// ElectionTimeout, because a simulated message takes up to a tenth. Timeouts and deadlines of
+	// exactly this length then last one ElectionTimeout. Sleeps and tickers stay as they are.
+	RequestTimeout time.Duration
 	// Addresses returns each "host:port" at which peers dial a node. Node 0 is also the host n0.
 	Addresses func(id int) []string
 	// PerNode has pointers to package variables. Each start of a node gets their initial values, with

@@ -29,6 +29,10 @@ var socketEdits = []edit{
 	{"internal/poll/sockopt.go", "l *syscall.Linger) error {", "$ if fd.Sysfd == SimSysfd { return nil }"},
 	{"internal/poll/fd.go", "type errNetClosing struct{}", "$; const SimSysfd = 1<<31 - 1"},
 
+	// The timeouts of requests. A context's timeout is an AfterFunc.
+	{"time/sleep.go", "func NewTimer(d Duration) *Timer {", "var SimLength func(d Duration, hasChannel bool) Duration; $ if SimLength != nil { d = SimLength(d, true) }"},
+	{"time/sleep.go", "func AfterFunc(d Duration, f func()) *Timer {", "$ if SimLength != nil { d = SimLength(d, false) }"},
+
 	// Names, and the sockets that are not carried.
 	{"net/lookup.go", "trace, _ := ctx.Value(nettrace.TraceKey{})", "if Sim != nil { return Sim.Lookup(host) }; $"},
 	{"net/lookup.go", "return r.lookupHost(ctx, host)", "if Sim != nil { return simLookupHost(host) }; $"},
