@@ -40,7 +40,11 @@ export function takeEntries(node: Node, request: Message<'append-request'>): voi
 export function refuse(node: Node, request: Message<'append-request' | 'snapshot-request'>): void {
   const { from, serial } = request;
   const { commit } = node;
-  const { index } = request.kind === 'append-request' ? request.previous : request.snapshot;
+  if (request.kind === 'snapshot-request') {
+    node.sendEarly(from, { kind: 'snapshot-response', serial, index: 0, offset: 0 });
+    return;
+  }
+  const { index } = request.previous;
   const hint = hintFor(node, index);
   node.sendEarly(from, { kind: 'append-response', serial, refused: true, index, hint, commit });
 }

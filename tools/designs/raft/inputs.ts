@@ -82,6 +82,7 @@ export function receive(node: Node, message: Message): void {
 /** A pre-vote is about a term that has not begun, and a removed node must not depose a leader. */
 function bringsTerm({ members }: Node, message: Message): boolean {
   if (message.kind === 'pre-vote-response') return message.refused;
-  if (message.kind === 'append-response') return isMember(members, message.from);
+  if (message.kind === 'append-response' || message.kind === 'snapshot-response')
+    return isMember(members, message.from);
   return message.kind !== 'pre-vote-request';
 }
