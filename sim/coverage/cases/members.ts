@@ -165,6 +165,17 @@ export const MEMBERS: readonly Table[] = [
     ],
   }),
   table({
+    name: 'member-append',
+    source: 'thesis 4.1',
+    on: ['append-request'],
+    needs,
+    when: (step) => {
+      const index = conflictIn(step)?.index ?? 0;
+      return index > 2 && step.node.log.entryAt(index - 1)?.kind === 'configuration';
+    },
+    sentence: ['An AppendEntries replaces the entry right after a membership change'],
+  }),
+  table({
     name: 'client',
     source: 'thesis 4.1, 6.2, 6.4',
     on: ['client-request'],

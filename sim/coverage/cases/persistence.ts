@@ -104,7 +104,7 @@ export const PERSISTENCE: readonly Table[] = [
     sentence: [
       axis(
         {
-          state: 'A write of the term or vote',
+          state: 'A write of the term, the vote or a compaction',
           entries: 'A write of entries',
           snapshot: ['A write of a snapshot', 'snapshots'],
         },

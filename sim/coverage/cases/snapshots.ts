@@ -50,11 +50,53 @@ export const SNAPSHOTS: readonly Table[] = [
     impossible: { 'beyond/entries': 'The log ends before the snapshot.' },
   }),
   table({
+    name: 'snapshot-suffix',
+    source: 'paper Figure 13; thesis 4.1',
+    on: ['snapshot-request'],
+    needs,
+    when: (step) => isCurrent(step) && step.node.log.holds(step.input.index, step.input.indexTerm),
+    sentence: [
+      'A follower gets a snapshot that matches its log, and has',
+      axis(
+        { stale: 'entries that its leader lacks', change: ['a membership change', 'changes'] },
+        ({ input, node, world }: Step<'snapshot-request'>) => {
+          const { lastIndex, lastTerm } = node.log;
+          const sender = world.nodes[input.from].core?.log;
+          if (sender && lastIndex > sender.baseIndex && !sender.holds(lastIndex, lastTerm))
+            return 'stale';
+          return hasChangeAfter(node, input.index) ? 'change' : undefined;
+        },
+      ),
+      'after it',
+    ],
+  }),
+  table({
     name: 'snapshot-response',
     source: 'paper Figure 13',
     on: ['snapshot-response'],
     needs,
     sentence: [LEADS, 'gets a response to InstallSnapshot', TERM],
+  }),
+  table({
+    name: 'snapshot-confirmed',
+    source: 'paper 7',
+    on: ['snapshot-response'],
+    needs,
+    when: (step) => isToItsLeader(step) && step.input.matchIndex > 0,
+    sentence: [
+      'A peer confirms a snapshot',
+      axis(
+        {
+          newest: 'that is its leader’s newest',
+          replaced: 'after its leader has taken a newer one',
+          overtaken: 'after it has acknowledged later entries',
+        },
+        ({ input: { from, matchIndex }, node, past }: Step<'snapshot-response'>) => {
+          if (matchIndex < (past.acknowledged[from] ?? 0)) return 'overtaken';
+          return matchIndex < (node.snapshot?.index ?? 0) ? 'replaced' : 'newest';
+        },
+      ),
+    ],
   }),
   table({
     name: 'append-compacted',
@@ -128,6 +170,21 @@ export const SNAPSHOTS: readonly Table[] = [
           if (hasChangeAfter(node, index)) return 'change';
           return node.log.holds(index, node.log.lastTerm) ? 'entries' : 'later-term';
         },
+      ),
+    ],
+  }),
+  table({
+    name: 'own-snapshot-order',
+    source: 'thesis 5.1',
+    on: ['own-snapshot'],
+    needs,
+    when: ({ past }) => past.received > 0,
+    sentence: [
+      'A node takes a snapshot after a leader has sent it',
+      axis(
+        { newer: 'a newer one', older: 'an older one' },
+        ({ input, past }: Step<'own-snapshot'>) =>
+          compared(past.received, input.index, ['older', undefined, 'newer']),
       ),
     ],
   }),

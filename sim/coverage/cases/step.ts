@@ -36,6 +36,10 @@ export interface Past {
   readonly startTerm: Term;
   /** What the node's last step was, if that was a special one. */
   after: 'start' | 'restore' | 'install' | undefined;
+  /** The highest index of a snapshot that a leader has sent to the node. */
+  received: LogIndex;
+  /** Whether the node's last call was a tick. */
+  hasTicked: boolean;
   /** How often the node was elected. */
   wins: number;
   /** The last term in which a leader reached the node. */

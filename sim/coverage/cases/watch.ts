@@ -57,7 +57,15 @@ export class CaseWatch implements Partial<Events> {
     const { cause } = this;
     this.cause = undefined;
     const past = this.pastOf(node);
-    if (cause === 'timer') this.tick(server, node, before);
+    // With blocking storage, a campaign shows only once its term is written.
+    const showsLate =
+      cause === undefined &&
+      past.hasTicked &&
+      before.role !== 'pre-candidate' &&
+      node.role.kind !== 'follower' &&
+      (before.role === 'follower' || before.term !== node.currentTerm);
+    past.hasTicked = cause === 'timer';
+    if (cause === 'timer' || showsLate) this.tick(server, node, before);
     else if (cause?.kind === 'append-request' || cause?.kind === 'snapshot-request') {
       for (const sent of this.outgoing())
         if (sent.to === cause.from) this.askedIn.set(sent, cause.term);
@@ -124,6 +132,8 @@ export class CaseWatch implements Partial<Events> {
     return (this.pasts[id] ??= {
       startTerm: currentTerm,
       after: undefined,
+      received: 0,
+      hasTicked: false,
       wins: 0,
       followedIn: -1,
       ...inNewRole(),
@@ -140,6 +150,7 @@ function remember(past: Past, node: NodeView, packet: Packet): void {
   if (!('term' in packet) || packet.term < node.currentTerm || packet.kind === 'pre-vote-request')
     return;
   const { kind, from, term } = packet;
+  if (kind === 'snapshot-request') past.received = Math.max(past.received, packet.index);
   past.after = undefined;
   if (kind === 'append-request' || kind === 'snapshot-request') {
     past.followedIn = term;
