@@ -218,13 +218,12 @@ describe('a disk thread', () => {
     expect(failedConformanceChecks(() => libraryWith([hasDiskThread]))).toEqual([]);
   });
 
-  test.each(Array.from({ length: sweep(40, 2, 'long') }, (_, seed) => `${seed}`))(
-    'passes run %s',
-    (seed) => {
-      const create = () => libraryWith([repeatsMembers, hasDiskThread]);
-      expect(randomRun(create, seed).result.failure?.message).toBeUndefined();
-    },
-  );
+  test.each(
+    Array.from({ length: sweep(sweep(40, 10, 'full'), 2, 'long') }, (_, seed) => `${seed}`),
+  )('passes run %s', (seed) => {
+    const create = () => libraryWith([repeatsMembers, hasDiskThread]);
+    expect(randomRun(create, seed).result.failure?.message).toBeUndefined();
+  });
 
   test('needs version 4 of the protocol', () => {
     expect(endOf(WAITING, [hasDiskThread], [], { protocol: 3 })).toMatch(

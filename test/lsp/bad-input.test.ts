@@ -19,7 +19,7 @@ const ENDLESS = 'cluster of 5\nrepeat 999999 times\n  tick 9999\nend\n';
 test('every beginning of a file gets an answer to every request', async () => {
   const text =
     'define a $n\n  crash $n # "x\nend\ntest "t"\ncluster of 3 with preVote on\nwhen 0.term in {1 2}: cut 0 <-> 1\na 2\nshow log 0\n> x';
-  for (let length = 0; length <= text.length; length += sweep(1, 13)) {
+  for (let length = 0; length <= text.length; length += sweep(1, 13, 'full')) {
     const lines = text.slice(0, length).split('\n');
     const end = at(lines.length, lines.at(-1)!.length);
     const range = { start: { line: 0, character: 0 }, end: end.position };

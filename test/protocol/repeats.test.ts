@@ -27,7 +27,7 @@ function withExtraWrites(count: (n: number) => number): Answer {
   };
 }
 
-const IDLE = `cluster of 5\ntick ${sweep(2000, 200)}\n`;
+const IDLE = `cluster of 5\ntick ${sweep(2000, 200, 'full')}\n`;
 
 test('a library that saves on every heartbeat repeats nothing', () => {
   const { calls, repeats } = countCalls(() => connectionTo(() => withExtraWrites(() => 1)), IDLE);
@@ -43,7 +43,7 @@ test.each([30, 70])('nor much, if it writes more than ever after each %i message
 
 test('a library with blocking storage, in a random run', () => {
   const open = () => connectionTo(() => createDesign('like-openraft'));
-  const { calls, repeats } = countCalls(open, randomScenario(sweep(2000, 100)));
+  const { calls, repeats } = countCalls(open, randomScenario(sweep(2000, 100, 'full')));
   expect(repeats / calls).toBeLessThanOrEqual(0.2);
 });
 

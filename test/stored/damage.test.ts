@@ -15,7 +15,7 @@ import { sampleOf, sweep } from '../setup/sweep.ts';
 import { tier } from '../setup/tier.ts';
 import { lastLines } from '../excerpts.ts';
 
-const PLACES = Number(process.env.DAMAGE_PLACES ?? sweep(20, 3));
+const PLACES = Number(process.env.DAMAGE_PLACES ?? sweep(20, 3, 'full'));
 
 /** Damaged copies of a text. Those that are `isSubtle` differ in one printable character. */
 function damaged(whole: string, places = PLACES): { text: string; isSubtle: boolean }[] {

@@ -3,8 +3,8 @@
 //
 //   -- ID …              first measures these libraries again; `--only suite` or `--only fuzz`
 //   -- ID --from FILE    takes the output of an earlier `suite --json` or `fuzz --json` instead
-//   -- --check [ID …]    fails if a page or a list is out of date. It runs the scenarios of every list, one
-//                        topic of the suite, and for each adapter one documented command for each kind
+//   -- --check [ID …]    fails if a page or a list is out of date. It runs the scenarios of every list, three
+//                        files of the suite, and for each adapter one documented command for each kind
 //                        of failure. With IDs, it runs their whole suites and all their commands.
 
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -25,7 +25,9 @@ import {
 import { formatted, pages } from './pages.ts';
 import { type Program, PROGRAMS } from './programs.ts';
 
-const SAMPLE = 'commit';
+const SAMPLE = ['committed-survives-its-leader', 'figure-8', 'no-quorum-no-commit'].map(
+  (name) => `commit/${name}.raft`,
+);
 
 const { values, positionals: ids } = parseArgs({
   allowPositionals: true,
@@ -82,7 +84,7 @@ async function check(): Promise<void> {
   const adapters = byAdapter(ids.length > 0 ? chosen : PROGRAMS).values();
   const queue = (ids.length > 0 ? chosen : PROGRAMS).values();
   // The programs run side by side, so threads would only start more adapters.
-  const words = ids.length > 0 ? ['suite'] : ['suite', SAMPLE, '--jobs', '1'];
+  const words = ids.length > 0 ? ['suite'] : ['suite', ...SAMPLE, '--jobs', '1'];
   const perImpactMax = ids.length > 0 ? Infinity : 1;
   const work = async (): Promise<void> => {
     for (const program of queue) cleanSummary(program, await whitewater(program, words));
