@@ -55,7 +55,7 @@ test('a report has totals, and each test its file, line, time and output', async
 
 test('the totals of the suite are those of its tests', async () => {
   tier('slow');
-  const xml = readXml(await report('suite --grep figure-8'));
+  const xml = readXml(await report('suite commit --grep figure-8'));
   expect(xml.count('testcase')).toBeGreaterThan(0);
   expect(xml.first('testsuites')).toMatchObject({ tests: String(xml.count('testcase')) });
   expect(xml.first('testcase')).toMatchObject({

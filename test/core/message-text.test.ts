@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { describe, expect, it } from 'vitest';
 import { type Message, MESSAGE_KINDS, messageText, readMessage } from '../../core/index.ts';
@@ -10,8 +11,13 @@ tier('slow');
 
 /** Messages of every kind, as scenarios send them, a few hundred of each at most. */
 const messages = messagesOf(
-  globSync('scenarios/{elections,snapshots,reads,transfer,read-only}/*.raft').sort(),
+  globSync('scenarios/{elections,snapshots,reads,transfer,read-only}/*.raft').sort(byName),
 );
+
+/** Mixes the topics, so that a sample soon has every kind. */
+function byName(one: string, other: string): number {
+  return basename(one) + one < basename(other) + other ? -1 : 1;
+}
 
 function messagesOf(files: readonly string[]): readonly Message[] {
   const byKind = new Map<string, Message[]>();

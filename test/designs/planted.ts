@@ -2,13 +2,16 @@
 
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { runInThisContext } from 'node:vm';
-import { build, type Plugin } from 'esbuild';
 import type * as designs from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
+import { type CompiledModule, compileModule } from '../../tools/planting/compile.ts';
+import { linkModules } from '../../tools/planting/loader.ts';
 import type { DesignBug } from './bugs.ts';
 
 export type Edit = DesignBug['edit'];
+
+/** By path and edited text. Hundreds of builds share most of their files, and V8's code for them. */
+const compiled = new Map<string, Promise<CompiledModule>>();
 
 export function planted({
   design,
@@ -27,23 +30,12 @@ export async function edited(design: string, edits: readonly Edit[]): Promise<()
     if (parts.length !== 2) throw new Error(`${file} has \`${find}\` ${parts.length - 1} times`);
     texts.set(file, parts.join(replacement));
   }
-  const editing: Plugin = {
-    name: 'edit',
-    setup: (bundler) =>
-      bundler.onLoad({ filter: /\.ts$/ }, ({ path }) => {
-        const contents = texts.get(basename(path));
-        return contents === undefined ? undefined : { contents, loader: 'ts' };
-      }),
-  };
-  const { outputFiles } = await build({
-    entryPoints: ['tools/designs/designs.ts'],
-    bundle: true,
-    write: false,
-    globalName: 'edited',
-    plugins: [editing],
+  const { namespace } = await linkModules(['designs.ts'], (file) => {
+    const text = texts.get(basename(file));
+    const key = `${file}\n${text ?? ''}`;
+    if (!compiled.has(key))
+      compiled.set(key, compileModule(file, text ?? readFileSync(`tools/designs/${file}`, 'utf8')));
+    return compiled.get(key)!;
   });
-  const built = runInThisContext(
-    `(() => { ${outputFiles[0].text} return edited; })()`,
-  ) as typeof designs;
-  return () => built.createDesign(design);
+  return () => (namespace as typeof designs).createDesign(design);
 }

@@ -8,6 +8,7 @@ import { explain } from '../../apps/web/model/explanation.ts';
 import { parseFile, type RunOptions, runTest } from '../../dsl/index.ts';
 import { ADAPTER_RULE, RULES } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
+import { runProcess } from '../cli/built-command.ts';
 import { withoutThreads } from '../cli/fuzz/local-workers.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { tier } from '../setup/tier.ts';
@@ -119,7 +120,11 @@ function project(hello: object = {}) {
     'a.raft': 'cluster of 2\ncall keep 9 on 0\n',
   });
   const adapter = ['--adapter', `"${process.execPath}" "${folder}/a.mjs"`];
-  return { folder, type: (...words: string[]) => whitewater(folder, [...words, ...adapter]) };
+  return {
+    folder,
+    adapter,
+    type: (...words: string[]) => whitewater(folder, [...words, ...adapter]),
+  };
 }
 
 test('its message and its stack stay text in the terminal and in JUnit', async () => {
@@ -174,7 +179,9 @@ test('a failure shrinks to its call, with the lowest number that fails', async (
 
 test('`fuzz` finds it by a call, and a shard can hold its waiver', async () => {
   tier('slow');
-  const { folder, type } = project();
+  const { folder, adapter } = project();
+  // The threads of the built command start sooner than those of the sources.
+  const type = (...words: string[]) => runProcess(folder, [...words, ...adapter]);
   const fuzz = ['fuzz', '--jobs', '1', '--ticks', '40', '--no-shrink', '--no-cause'];
   const found = await type(...fuzz, '--runs', '50', '--bail');
   expect([found.status, found.out]).toEqual([1, expect.stringContaining('adapter-keeps-few')]);

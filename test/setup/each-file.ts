@@ -4,7 +4,9 @@ import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { BroadcastChannel, threadId } from 'node:worker_threads';
 import { afterAll, beforeEach, expect } from 'vitest';
+import { ADAPTERS } from '../../apps/system/engine-loader.ts';
 import { BUDGETS } from '../../apps/system/failures/budget.ts';
+import type { RaftFactory } from '../../sim/index.ts';
 import { CHANNEL, type Running } from './watchdog.ts';
 
 // If the last file that Node examined was a named pipe, it follows no links in imports, and so loads a
@@ -15,6 +17,15 @@ statSync('.');
 BUDGETS.edits.runs = 0;
 BUDGETS.related.runs = 0;
 
+// A command may leave its adapter to the end of the process. Here, its guard would keep polling until the last test.
+const real = { ...ADAPTERS };
+const opened: RaftFactory[] = [];
+ADAPTERS.open = async (...given) => {
+  const adapter = await real.open(...given);
+  opened.push(adapter);
+  return adapter;
+};
+
 const channel = new BroadcastChannel(CHANNEL).unref();
 const begin = (name: string | null): void =>
   channel.postMessage({ thread: threadId, name } satisfies Running);
@@ -22,6 +33,8 @@ const begin = (name: string | null): void =>
 begin(relative('.', expect.getState().testPath ?? ''));
 beforeEach(({ task }) => begin(task.fullName));
 afterAll(() => {
+  for (const adapter of opened.splice(0)) adapter.end();
+  Object.assign(ADAPTERS, real);
   begin(null);
   channel.close();
 });

@@ -9,11 +9,17 @@ import { watchThreads } from './watchdog.ts';
 /** The timeout of vitest goes first, because the other tests continue after it. */
 const GRACE_MS = 10_000;
 
+/** A thread keeps all test files, so each full collection takes a second. These flags make them rare. */
+const HEAP_FLAGS = ['--heap-growing-percent=100', '--no-memory-reducer'];
+
 export default function setup({ config }: TestProject): () => void {
   // The first worker pool would set the product's flags for the whole process anyway.
-  for (const flag of [...V8_FLAGS, ...BRIEF_V8_FLAGS, ...TEST_V8_FLAGS]) setFlagsFromString(flag);
+  for (const flag of [...V8_FLAGS, ...BRIEF_V8_FLAGS, ...TEST_V8_FLAGS, ...HEAP_FLAGS])
+    setFlagsFromString(flag);
   // Reading certificates triples the cost of starting Node, and no test uses the network.
   delete process.env.NODE_EXTRA_CA_CERTS;
+  // esbuild is written in Go, and spends less time on garbage with this.
+  process.env.GOGC ??= '400';
   if (config.testTimeout === 0) return () => undefined;
   return watchThreads(config.testTimeout + GRACE_MS, (name) => {
     const hint = 'look for an endless loop; to debug it without a limit, add --testTimeout 0';

@@ -15,6 +15,9 @@ import { objectsOf } from '../odd-library.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { tier } from '../../setup/tier.ts';
 import { inject } from './injected.ts';
+import { withFewFaults } from './few-faults.ts';
+
+withFewFaults();
 
 const [VOTE, LACKS, EARLY] = [
   'vote-for-shorter-log',

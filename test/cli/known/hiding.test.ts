@@ -2,9 +2,8 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { loadModules } from '../../../apps/system/engine-loader.ts';
-import { BUDGETS } from '../../../apps/system/failures/budget.ts';
 import {
   FORMAT,
   type KnownCase,
@@ -18,6 +17,9 @@ import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { tier } from '../../setup/tier.ts';
 import { inject, type Injected } from './injected.ts';
+import { withFewFaults } from './few-faults.ts';
+
+withFewFaults();
 
 /** Defects tell the scenarios apart by their sizes. */
 const SIZES = { 'two.raft': 2, 'four.raft': 4, 'six.raft': 6 };
@@ -108,9 +110,6 @@ describe('in the suite', () => {
 
   test.each(['text', 'tap', 'junit', 'markdown'])('%s says once what is fixed', async (name) => {
     tier('slow');
-    const { runs } = BUDGETS.faults;
-    BUDGETS.faults.runs = 3;
-    onTestFinished(() => void (BUDGETS.faults.runs = runs));
     bySize({ 6: [LACKS] });
     const { type } = project(
       2,

@@ -37,11 +37,11 @@ const STAYS_CANDIDATE: readonly Edit[] = [
 const RIVALS = 'cluster of 3 with preVote off; time out 0; time out 1; tick 20';
 
 /** A node may hand over or stand still at any time, here at the first read. With the bug, each read causes it. */
-function leaderChanges(atRead: string): ExemptionCases {
+function leaderChanges(atRead: string, nodes = 3): ExemptionCases {
   const trial = (condition: string) =>
     paper(
       // The final check repeats a missing read in many copies, which rare heartbeats make cheaper.
-      'cluster of 3 with checkQuorum off, heartbeat 8; elect 0; tick 10',
+      `cluster of ${nodes} with checkQuorum off, heartbeat 8; elect 0; tick 10`,
       onInput(`if (node.now < node.sleepsUntil) return;
       const leads = node.role.kind === 'leader';
       const sleep = () => void (node.sleepsUntil = node.now + 70);
@@ -128,5 +128,5 @@ export const LAST_STEPS = {
   'member-ignores-read/leader-changed': leaderChanges(
     'if (leads) handOver(); else if (node.id === 2) return sleep();',
   ),
-  'leader-refuses-read/leader-changed': leaderChanges('if (leads) return handOver();'),
+  'leader-refuses-read/leader-changed': leaderChanges('if (leads) return handOver();', 2),
 } satisfies SomeCases;

@@ -7,8 +7,8 @@ import type { ExemptionCases, SomeCases } from '../trial.ts';
 import { before, onInput, paper } from './edits.ts';
 
 const STEADY = 'cluster of 3 with checkQuorum off; campaign 0; settle; tick 10';
-/** The final check repeats a missing read in many copies, which rare heartbeats make cheaper. */
-const QUIET = 'cluster of 3 with checkQuorum off, heartbeat 5; campaign 0; settle; tick 10';
+/** The final check repeats a missing read in many copies, which two nodes and rare heartbeats make cheaper. */
+const QUIET = 'cluster of 2 with checkQuorum off, heartbeat 5; campaign 0; settle; tick 10';
 const SLOW = 'set network.latency to 6; tick 20';
 
 /** Sets `node.isSlow` while requests or responses take long, and `node.wasSlow` for good. */
