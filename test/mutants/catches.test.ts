@@ -17,8 +17,6 @@ const NEVER_CAUGHT = [
   'etcd-ack-whole-log',
   'etcd-commit-beyond-match',
   'etcd-commit-past-verified-prefix',
-  'etcd-ignored-snapshot-acks-log',
-  'etcd-ignored-snapshot-acks-tail',
   'etcd-reads-survive-step-down',
   'hashicorp-transfer-picks-nonvoter',
 ];
