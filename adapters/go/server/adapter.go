@@ -4,7 +4,6 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -33,17 +32,13 @@ func startNode(host *sockets.Host) sockets.Node {
 	}
 	r := NewRaft(host.ID, addresses)
 	go serve(r, addressOf(host.ID))
-
 	url, reported := "http://"+addressOf(host.ID)+"/commands", 0
 	return sockets.Node{
-		// An error that comes at once says that the command never takes effect.
-		Propose: func(command string) error {
+		Propose: func(command string) error { // an error that comes at once rejects the command
 			return errorOf(http.Post(url, "text/plain", strings.NewReader(command)))
 		},
-		// The server's own handler decides whether a read is served.
-		Read: func() error { return errorOf(http.Get(url)) },
-		// Runs after every event, and needs no lock.
-		Status: func() (role string, term int) {
+		Read: func() error { return errorOf(http.Get(url)) }, // nil if the server's handler has served the read
+		Status: func() (role string, term int) { // runs after every event, and needs no lock
 			for ; reported < len(r.applied); reported++ {
 				host.Apply(r.applied[reported]) // commands only, without no-ops
 			}
@@ -58,7 +53,7 @@ func errorOf(response *http.Response, err error) error {
 	}
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
-		return errors.New(response.Status)
+		return fmt.Errorf("status %s", response.Status)
 	}
 	return nil
 }
