@@ -12,14 +12,7 @@ const BUGS = globSync('fixtures/mutants/*/*.json').map(loadMutant);
 const CATCHES = BUGS.flatMap(({ caught }) => caught ?? []);
 
 /** Only a new bug may be added here, never one whose catch was lost. */
-const NEVER_CAUGHT = [
-  'etcd-ack-reports-last-index',
-  'etcd-ack-whole-log',
-  'etcd-commit-beyond-match',
-  'etcd-commit-past-verified-prefix',
-  'etcd-reads-survive-step-down',
-  'hashicorp-transfer-picks-nonvoter',
-];
+const NEVER_CAUGHT = ['etcd-reads-survive-step-down', 'hashicorp-transfer-picks-nonvoter'];
 
 test('a bug without a scenario is declared as never caught', () => {
   const rest = BUGS.filter(({ caught }) => caught === undefined);

@@ -1,3 +1,8 @@
 import type { Unreachable } from './unreachable.ts';
 
-export const ELECTIONS: readonly Unreachable[] = [];
+export const ELECTIONS: readonly Unreachable[] = [
+  {
+    cases: 'pre-vote-response/candidate|leader/granted/newer',
+    because: 'A node that asks for pre-votes gives up the election of its present term.',
+  },
+];
