@@ -125,7 +125,8 @@ export class FrameStack {
 
   /** A place that keeps its line in `file` after the call of its definition has returned. */
   pin(file: string, place: Place): Place {
-    return { ...place, line: this.lineIn(file, place) };
+    // In V8, a spread with a new field gets a new shape each time, which slows every reader down.
+    return Object.assign({}, place, { line: this.lineIn(file, place) });
   }
 
   copy(): FrameStack {

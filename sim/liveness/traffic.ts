@@ -14,7 +14,9 @@ export class Traffic implements Listener {
 
   sent(packet: Packet): void {
     const key = `${packet.from} ${packet.to} ${packet.kind} ${isRare(packet)}`;
-    this.packets.set(key, [...(this.packets.get(key) ?? []).slice(1 - KEPT), packet]);
+    const last = this.packets.get(key);
+    if (last === undefined) this.packets.set(key, [packet]);
+    else if (last.push(packet) > KEPT) last.shift();
     this.counts.set(key, (this.counts.get(key) ?? 0) + 1);
   }
 

@@ -15,6 +15,7 @@ const OWN_NAME = /^(\.\.?\/.+?\.raft): (.+)$/is;
 export function placeOfTest(test: TestCase, folder: string): TestPlace {
   const { file, name, sources, edition = DEFAULT_EDITION } = test;
   const place = testAt(resolve(folder, file), name);
+  if (place.suiteName !== undefined) return place;
   const text = sources.get(file) ?? '';
   const isFile = /\.raft$/i.test(file) || file === STANDARD_INPUT;
   if (!isFile || test.plan || isSealed(text) || !isOwnScenario(place.path, text)) return place;

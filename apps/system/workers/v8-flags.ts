@@ -16,19 +16,16 @@ export const BRIEF_V8_FLAGS = [
   '--max-inlined-bytecode-size-cumulative=200',
   '--always-sparkplug',
   '--no-lazy-feedback-allocation',
+  // With more room, most objects of a run die before their first collection.
+  '--min-semi-space-size=16',
+  '--no-flush-bytecode',
 ];
 
 /**
  * For threads that run hundreds of different tests once. Most optimized code would soon meet a new case
- * and be thrown away, so optimization starts later. Newer versions of Node lack that flag. With more
- * room for new objects, most of those of a test die before their first collection.
+ * and be thrown away, so optimization starts later. Newer versions of Node lack that flag.
  */
-const VARIED_V8_FLAGS = [
-  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=600000'] : []),
-  '--min-semi-space-size=16',
-  '--no-parallel-scavenge',
-  '--no-flush-bytecode',
-];
+const VARIED_V8_FLAGS = process.version.startsWith('v20.') ? ['--interrupt-budget=400000'] : [];
 
 export const FLAGS_BY_WORKLOAD = {
   long: V8_FLAGS,
