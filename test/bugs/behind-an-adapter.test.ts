@@ -1,41 +1,14 @@
 // The planted bugs of the core are also found if the checks see only what the protocol reports.
 
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
 import * as fuzz from '../../fuzz/index.ts';
-import { loadBug, plantInCore } from '../../tools/planting/index.ts';
+import { plantInCore } from '../../tools/planting/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
-import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
+import { bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
+import { bugs, leftOut } from './protocol-bugs.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
-
-/** By feature that the protocol does not have. */
-const LEFT_OUT = {
-  'read-only peers': [
-    'ro-peer-ignores-upstream-truncation',
-    'ro-peer-stuck-on-dead-or-looping-upstream',
-    'ro-peer-trusts-upstream-last-index-as-commit',
-  ],
-  'automatic promotion': [
-    'promote-before-addition-committed',
-    'promotion-needs-the-whole-log',
-    'promotion-never-fires-after-snapshot-only-catchup',
-  ],
-  'client sessions': ['expired-session-treated-as-new', 'response-discarded-too-early'],
-  'the check of a disk': [
-    'corrupt-snapshot-falls-back-silently',
-    'corruption-treated-as-torn-tail',
-    'stale-last-entry-accepted',
-    'vote-not-covered-by-checksum',
-    'zeroed-entry-ends-the-log',
-    'zeroed-term-taken-for-new-disk',
-  ],
-  'node numbers that are used again': ['reused-number-campaigns-by-old-members'],
-};
-
-/** These also edit the simulated host, which is no part of a library. */
-const OF_THE_HOST = ['compacted-before-snapshot-durable', 'lost-write-not-detected'];
 
 const MISSED = {
   'forwarded-read-carries-term-and-is-dropped': 'a message does not say which read it forwards',
@@ -44,12 +17,6 @@ const MISSED = {
   'truncate-below-commit': 'it shortens the log only in memory, and the protocol shows writes',
 };
 
-const leftOut = [...Object.values(LEFT_OUT).flat(), ...OF_THE_HOST];
-const bugs = bugIds
-  .map((id) => loadBug(join(BUGS, id)))
-  .filter(
-    ({ id, edits }) => edits.some(({ file }) => file.startsWith('core/')) && !leftOut.includes(id),
-  );
 const engine = { ...dsl, ...fuzz };
 
 const toPlant = sampleOf(bugs, sweep(Math.ceil(bugs.length / 3), 3), 'full');
