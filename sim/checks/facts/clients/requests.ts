@@ -2,7 +2,7 @@
 // nodes for as long as faults last, so its time starts when it needs nothing more from them.
 
 import { type Ask, isDone } from '../../../../core/client/index.ts';
-import { NO_REQUEST, type RequestId, type Term } from '../../../../core/index.ts';
+import { NO_REQUEST, type RequestId } from '../../../../core/index.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import { clientEndpoint, type Endpoint, endpointName } from '../../../common/endpoint.ts';
 import { NEVER } from '../../../common/latency.ts';
