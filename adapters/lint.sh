@@ -96,7 +96,7 @@ lint_python() {
   "$tools/bin/pip" install --quiet --disable-pip-version-check -r python/lint-requirements.txt
   "$tools/bin/ruff" format --check --no-cache python pysyncobj
   "$tools/bin/ruff" check --no-cache python pysyncobj
-  "$tools/bin/mypy" --strict --cache-dir "$tools/cache" python
+  MYPYPATH=python "$tools/bin/mypy" --strict --explicit-package-bases --cache-dir "$tools/cache" python
   "$tools/bin/mypy" --config-file pysyncobj/mypy.ini --cache-dir "$tools/cache" pysyncobj/*.py pysyncobj/reports/*.py pysyncobj/reports/*/*.py
 }
 

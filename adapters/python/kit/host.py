@@ -25,6 +25,8 @@ class Host(Outbox):
         self.writes: list[tuple[Callable[[], Write], asyncio.Future[None]]] = []
         self.waiting: dict[str, asyncio.Future[Any]] = {}
         self.requests = 0
+        # Reads leave after `report`, which may be the first to say what the node has applied.
+        self.confirmed: list[str] = []
         self.stores_by: str | None = None
         self.storage = Storage(start, "writes" in reports)
 
@@ -74,6 +76,10 @@ class Host(Outbox):
         super().apply(entry)
         if not isinstance(entry, str):
             self.storage.applied = entry.get("index", 0)
+
+    def confirm_read(self, request: str) -> None:
+        """The node serves this read. Whitewater answers it from what the node has applied."""
+        self.confirmed.append(request)
 
     def send(self, message: Message | Packet) -> None:
         """Sends a message that has no response. The receiver gets its body in `receive`."""

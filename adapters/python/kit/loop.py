@@ -28,7 +28,7 @@ class Loop(asyncio.BaseEventLoop):
     def run(self, seconds: float = 0) -> None:
         """Lets time pass, and runs all tasks until they wait. Raises what they have not handled."""
         self.end, self.rounds = self.end + seconds, 0
-        self.run_forever()
+        super().run_forever()
         for task in self.failed:
             # The flag says that no other task has asked for the result.
             if getattr(task, "_log_traceback", True):
@@ -52,12 +52,15 @@ class Loop(asyncio.BaseEventLoop):
         """Where a real loop would wait for sockets, this one moves its clock or stops."""
         self.rounds += 1
         if self.rounds > ROUNDS_MAX:
-            raise RuntimeError("its tasks never all wait: look for a loop with `sleep(0)`")
+            raise RuntimeError(
+                "its tasks never all wait: look for a loop with `sleep(0)`; "
+                "a Raft that polls in a busy loop cannot be simulated"
+            )
         if timeout is not None and self.now + timeout <= self.end + ROUNDING:
             self.now += timeout
         else:
             self.now = max(self.now, self.end)
-            self.stop()
+            super().stop()
         return []
 
     def create_task(self, coro: Any, **named: Any) -> asyncio.Task[Any]:

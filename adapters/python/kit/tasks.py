@@ -66,9 +66,11 @@ class Node:
         start: Callable[[Host, StartCall], Any],
         call: StartCall,
         reports: Collection[str] = REPORTS,
+        host: Host | None = None,
+        loop: Loop | None = None,
     ) -> None:
-        self.host = Host(call, reports)
-        self.loop = Loop()
+        self.host = host or Host(call, reports)
+        self.loop = loop or Loop()
         self.library: Library | None = None
         # The call whose answer can still refuse it.
         self.call: Any = None
@@ -97,6 +99,9 @@ class Node:
         self.call = None
         if "status" in self.host.reports or hasattr(self.library, "report"):
             plain.method_of(self.library, "report")(self.host.out)
+        while self.host.confirmed:
+            request, index = self.host.confirmed.pop(0), self.host.storage.applied
+            self.host.out.setdefault("reads", []).append({"request": request, "index": index})
         return self.host.take()
 
     def release(self) -> None:

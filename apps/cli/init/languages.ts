@@ -173,6 +173,10 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     clashes: ['pyproject.toml', 'setup.py', 'raft', 'adapter'],
     ignored: ['__pycache__/'],
     setUp: "uses: actions/setup-python@v6\n  with: { python-version: '3.11' }",
+    server: {
+      edit: 'server/adapter.py',
+      commands: (below) => ({ adapter: `python3 ${posix.join(below, 'server/adapter.py')}` }),
+    },
   },
   typescript: {
     folder: 'javascript',

@@ -1,0 +1,121 @@
+"""The kit for a whole asyncio server, which opens its own sockets and files.
+
+Each node gets a fresh copy of the server's modules, files of its own, and TCP and UDP over
+Whitewater's network. It is no sandbox: native code can still reach the real machine.
+"""
+
+from __future__ import annotations
+
+import gc
+import os
+from collections.abc import Callable, Collection, Mapping
+from typing import Any, cast
+
+from .. import plain
+from ..errors import Misuse, Refusal, file_that_defines
+from ..host import Host
+from ..messages import About, StartCall
+from ..turns import Turns
+from . import files, limits, modules, running, runtime, sockets
+from .node import ServerNode
+from .program import Program, Settings
+
+__all__ = ["Host", "Refusal", "connect", "current_host", "instance_of", "run"]
+
+# With so many ticks in an election timeout, a message is fast enough for a server's fixed times.
+ELECTION_TICKS = 10
+
+
+def connect(
+    about: Mapping[str, Any],
+    start: Callable[[Host, StartCall], Any],
+    *,
+    election_seconds: float,
+    heartbeat_seconds: float,
+    address: Callable[[int], str] | None = None,
+    delays: Mapping[float, float] | None = None,
+    power_cuts: bool = False,
+    fresh_packages: Collection[str] = (),
+) -> None:
+    """Answers calls until the input ends. The kit's README explains the settings.
+
+    `about` has `name`, and any other fields of `hello`. `start` is that of `kit.tasks.serve`.
+    """
+    if not 0 < heartbeat_seconds < election_seconds:
+        got = f"{election_seconds} and {heartbeat_seconds}"
+        raise Misuse(f"election_seconds must be greater than heartbeat_seconds (got {got})")
+    adapter_files = file_that_defines(start)
+    folder = os.path.dirname(os.path.abspath(adapter_files[0]))
+    settings = Settings(folder, election_seconds, address, delays or {}, power_cuts)
+    hello = hello_of(about, settings, heartbeat_seconds)
+
+    def start_node(call: StartCall) -> Turns:
+        modules.refuse_shared(start.__module__)
+        node = ServerNode(start, Program(Host(call, hello["reports"]), settings))
+        return Turns(node.host, node)
+
+    runtime.install()
+    sockets.install()
+    files.install()
+    limits.install()
+    modules.install(folder, fresh_packages)
+    # The collector would close forgotten sockets and files at random moments.
+    gc.disable()
+    try:
+        plain.serve(hello, start_node, adapter_files=adapter_files)
+    finally:
+        running.switch_to(None)
+        gc.freeze()  # No `finally` of a node may run on the real disk as Python exits.
+
+
+async def run(file: str, *arguments: object) -> Any:
+    """Runs `python FILE ARGUMENTS…` until it waits for time or a peer, and returns its module.
+
+    The file is relative to the adapter. A name without `.py` is a module, as for `python -m`.
+    """
+    program = running.program()
+    module, execute = modules.main_of(file, [str(one) for one in arguments])
+    program.loop.main.start(execute)
+    await program.loop.idle()
+    return module
+
+
+def instance_of(kind: type) -> Any:
+    """This node's newest object of one of the server's classes, even in a local variable."""
+    if kind.__module__ not in running.program().modules:
+        raise Misuse(f"all nodes share `{kind.__name__}`: list its package in `fresh_packages`")
+    for generation in (0, None):
+        for one in reversed(gc.get_objects(generation)):
+            if kind in type(one).__mro__:
+                return one
+    raise Misuse(
+        f"the server has made no `{kind.__name__}` yet: "
+        "if it sleeps first, skip that sleep, as with `delays={5: 0}`"
+    )
+
+
+def current_host() -> Host:
+    """The host of the node that is running. Its `id` is the node."""
+    return running.program().host
+
+
+def hello_of(about: Mapping[str, Any], settings: Settings, heartbeat_seconds: float) -> About:
+    heartbeats = max(2, int(round(settings.election_seconds / heartbeat_seconds, 6)))
+    model = about.get("model", {})
+    hello: Any = {
+        "protocol": 5,
+        "version": "server",
+        "reports": ["status"],
+        "options": [],
+        **({} if settings.power_cuts else {"unseenSyncs": "the node's own files"}),
+        **about,
+        "can": sorted({*about.get("can", []), "lost-messages"}),
+        "contract": {"heartbeatsPerTimeout": heartbeats, **about.get("contract", {})},
+        "model": {
+            "electionTimeoutTicksMin": ELECTION_TICKS,
+            **model,
+            # The server ignores the options, so different ones would only make its clocks drift.
+            "excludes": sorted({*model.get("excludes", []), "mixed-options"}),
+        },
+    }
+    return cast(About, hello)

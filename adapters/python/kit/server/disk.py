@@ -1,0 +1,223 @@
+"""A node's files, in memory. They cover the real files, which the node can only read."""
+
+from __future__ import annotations
+
+import errno
+import functools
+import io
+import itertools
+import json
+import os
+import stat
+from os import listdir as real_listdir
+from os import stat as real_stat
+from typing import Any
+
+from ..host import Host
+from .running import os_error
+
+FOLDER, REMOVED = True, False
+WRITES = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
+
+
+class Content:
+    def __init__(self, data: bytes = b"") -> None:
+        self.data = self.synced = data
+
+
+class Disk:
+    def __init__(self, host: Host, power_cuts: bool) -> None:
+        self.host = host
+        self.power_cuts = power_cuts
+        self.stored = host.start.get("state") or "{}"
+        self.paths: dict[str, Content | bool] = {
+            path: Content(one.encode("latin-1")) if isinstance(one, str) else one
+            for path, one in json.loads(self.stored).items()
+        }
+        self.open_files: dict[int, OpenFile] = {}
+        # Far above the descriptors of real files.
+        self.numbers = itertools.count(1 << 28)
+
+    def store(self) -> None:
+        """Makes one blocking write, if what would survive a crash has changed."""
+        image = {
+            path: one
+            if isinstance(one, bool)
+            else (one.synced if self.power_cuts else one.data).decode("latin-1")
+            for path, one in self.paths.items()
+        }
+        if (state := json.dumps(image)) != self.stored:
+            self.stored = state
+            self.host.store_sync({"state": state})
+
+    def find(self, path: Any) -> Content | bool:
+        key = key_of(path)
+        if key in self.paths:
+            return self.paths[key]
+        if stat.S_ISREG(mode := real_mode(key)):
+            with io.FileIO(key) as file:
+                return Content(file.readall())
+        return stat.S_ISDIR(mode)
+
+    def get(self, path: Any) -> Content | bool:
+        if not (found := self.find(path)):
+            raise os_error(errno.ENOENT, os.fspath(path))
+        return found
+
+    def put(self, path: Any, value: Content | bool) -> None:
+        key = key_of(path)
+        if self.find(os.path.dirname(key)) is not FOLDER:
+            raise os_error(errno.ENOENT, os.fspath(path))
+        self.paths[key] = value
+
+    def drop(self, key: str) -> None:
+        self.paths[key] = REMOVED
+        if not real_mode(key):
+            del self.paths[key]
+
+    def open(self, path: Any, flags: int) -> int:
+        found = self.find(path) if flags & os.O_CREAT else self.get(path)
+        if found and flags & os.O_EXCL and flags & os.O_CREAT:
+            raise os_error(errno.EEXIST, os.fspath(path))
+        content = found if isinstance(found, Content) else Content()
+        if flags & WRITES:
+            if found is FOLDER:
+                raise os_error(errno.EISDIR, os.fspath(path))
+            self.put(path, content)
+            if flags & os.O_TRUNC:
+                content.data = content.synced = b""
+            self.store()
+        number = next(self.numbers)
+        self.open_files[number] = OpenFile(self, number, content, flags)
+        return number
+
+    def mkdir(self, path: Any, mode: int = 0) -> None:
+        if self.find(path):
+            raise os_error(errno.EEXIST, os.fspath(path))
+        self.put(path, FOLDER)
+        self.store()
+
+    def listdir(self, path: Any = ".") -> list[str]:
+        if self.get(path) is not FOLDER:
+            raise os_error(errno.ENOTDIR, os.fspath(path))
+        key = key_of(path)
+        names = dict.fromkeys(real_listdir(key) if real_mode(key) else (), True)
+        for other, value in self.paths.items():
+            if key_of(os.path.dirname(other)) == key:
+                names[os.path.basename(other)] = bool(value)
+        return sorted(name for name in names if names[name])
+
+    def remove(self, path: Any) -> None:
+        if self.get(path) is FOLDER:
+            raise os_error(errno.EISDIR, os.fspath(path))
+        self.drop(key_of(path))
+        self.store()
+
+    def rmdir(self, path: Any) -> None:
+        if self.listdir(path):
+            raise os_error(errno.ENOTEMPTY, os.fspath(path))
+        self.drop(key_of(path))
+        self.store()
+
+    def rename(self, src: Any, dst: Any) -> None:
+        self.get(src)
+        if key_of(src) != key_of(dst):
+            if self.find(dst) is FOLDER and self.listdir(dst):
+                raise os_error(errno.ENOTEMPTY, os.fspath(dst))
+            self.move(key_of(src), key_of(dst))
+            self.store()
+
+    def move(self, old: str, new: str) -> None:
+        found = self.get(old)
+        names = self.listdir(old) if found is FOLDER else []
+        self.put(new, found)
+        for name in names:
+            self.move(f"{old}/{name}", f"{new}/{name}")
+        self.drop(old)
+
+
+class OpenFile(io.RawIOBase):
+    """Python's own buffers lie above it, so a crash loses what was not flushed."""
+
+    name: Any
+    mode: str
+
+    def __init__(self, disk: Disk, number: int, content: Content, flags: int) -> None:
+        self.disk = disk
+        self.number = number
+        self.content = content
+        self.flags = flags
+        self.offset = len(content.data) if flags & os.O_APPEND else 0
+
+    def readinto(self, buffer: Any) -> int:
+        data = self.content.data[self.offset : self.offset + len(buffer)]
+        buffer[: len(data)] = data
+        self.offset += len(data)
+        return len(data)
+
+    def write(self, data: Any) -> int:
+        old, added = self.content.data, bytes(data)
+        start = len(old) if self.flags & os.O_APPEND else self.offset
+        self.offset = start + len(added)
+        self.change(old[:start].ljust(start, b"\0") + added + old[self.offset :])
+        return len(added)
+
+    def truncate(self, size: int | None = None) -> int:
+        size = self.offset if size is None else size
+        self.change(self.content.data[:size].ljust(size, b"\0"))
+        return size
+
+    def change(self, data: bytes) -> None:
+        if not self.writable():
+            raise os_error(errno.EBADF)
+        self.content.data = data
+        if self.flags & (getattr(os, "O_SYNC", 0) | getattr(os, "O_DSYNC", 0)):
+            self.content.synced = data
+        self.disk.store()
+
+    def sync(self) -> None:
+        self.content.synced = self.content.data
+        if self.disk.power_cuts:
+            self.disk.store()
+
+    def seek(self, offset: int, whence: int = 0) -> int:
+        offset += (0, self.offset, len(self.content.data))[whence]
+        if offset < 0:
+            raise os_error(errno.EINVAL)
+        self.offset = offset
+        return offset
+
+    def close(self) -> None:
+        self.disk.open_files.pop(self.number, None)
+        super().close()
+
+    def fileno(self) -> int:
+        return self.number
+
+    def readable(self) -> bool:
+        return not self.flags & os.O_WRONLY
+
+    def writable(self) -> bool:
+        return bool(self.flags & (os.O_WRONLY | os.O_RDWR))
+
+    def seekable(self) -> bool:
+        return True
+
+
+def key_of(path: Any) -> str:
+    return normalized(os.fsdecode(path))
+
+
+@functools.lru_cache(1024)
+def normalized(path: str) -> str:
+    """Relative within the project, so that a run is the same wherever the project is."""
+    whole, here = os.path.abspath(path), os.getcwd()
+    return "." if whole == here else whole.removeprefix(here + os.sep).replace(os.sep, "/")
+
+
+@functools.lru_cache(1024)
+def real_mode(key: str) -> int:
+    try:
+        return real_stat(key).st_mode
+    except OSError:
+        return 0

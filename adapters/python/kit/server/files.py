@@ -1,0 +1,204 @@
+"""Leads `open` and the functions of `os` to the node's disk. pathlib and shutil build on them."""
+
+from __future__ import annotations
+
+import builtins
+import genericpath
+import glob
+import inspect
+import io
+import os
+import pathlib
+import shutil
+import stat
+import sys
+import tempfile
+from collections.abc import Callable
+from typing import Any
+
+from ..surroundings import START
+from .disk import WRITES, Content, Disk, OpenFile, key_of
+from .running import FILES, ignore, program, refuse, replace
+
+MODES = {
+    "r": 0,
+    "w": os.O_CREAT | os.O_TRUNC,
+    "a": os.O_CREAT | os.O_APPEND,
+    "x": os.O_CREAT | os.O_EXCL,
+}
+
+
+def open_file(
+    file: Any,
+    mode: str = "r",
+    buffering: int = -1,
+    encoding: str | None = None,
+    errors: str | None = None,
+    newline: str | None = None,
+    closefd: bool = True,
+    opener: Callable[[Any, int], int] | None = None,
+) -> Any:
+    disk, kind = program().disk, mode.strip("bt+")
+    if kind not in MODES or file == os.devnull:
+        return NotImplemented
+    flags = MODES[kind] | (os.O_RDWR if "+" in mode else 0 if kind == "r" else os.O_WRONLY)
+    if isinstance(file, int):
+        number = file
+    elif flags & WRITES or key_of(file) in disk.paths:
+        number = (opener or disk.open)(file, flags)
+    else:
+        return NotImplemented
+    if (raw := disk.open_files.get(number)) is None:
+        return NotImplemented
+    if not closefd:
+        refuse("`closefd=False`", FILES)
+    raw.name, raw.mode = file if isinstance(file, int) else os.fspath(file), mode
+    if buffering == 0:
+        return raw
+    buffer: Any = (
+        io.BufferedRandom
+        if "+" in mode
+        else io.BufferedReader
+        if kind == "r"
+        else io.BufferedWriter
+    )
+    buffered = buffer(raw, buffering if buffering > 1 else 8192)
+    if "b" in mode:
+        return buffered
+    text = io.TextIOWrapper(buffered, encoding or "utf-8", errors, newline, buffering == 1)
+    vars(text)["mode"] = mode
+    return text
+
+
+def status_of(found: Content | bool) -> os.stat_result:
+    kind, size = (stat.S_IFDIR, 0) if isinstance(found, bool) else (stat.S_IFREG, len(found.data))
+    times = {f"st_{one}time_ns": START * 10**9 for one in "amc"}
+    return os.stat_result((kind | 0o755, id(found), 0, 1, 0, 0, size, START, START, START), times)
+
+
+def stat_path(disk: Disk, path: Any, follow_symlinks: bool = True) -> Any:
+    if isinstance(path, int):
+        return os.fstat(path)
+    return status_of(disk.get(path)) if key_of(path) in disk.paths else NotImplemented
+
+
+def truncate(disk: Disk, path: Any, length: int) -> None:
+    with open(path, "r+b") as file:
+        file.truncate(length)
+
+
+class FolderEntry:
+    def __init__(self, folder: Any, name: str) -> None:
+        self.name = name
+        self.path: str = os.path.join(folder, name)
+
+    def __fspath__(self) -> str:
+        return self.path
+
+    def stat(self, follow_symlinks: bool = True) -> os.stat_result:
+        return os.stat(self.path)
+
+    def is_dir(self, follow_symlinks: bool = True) -> bool:
+        return os.path.isdir(self.path)
+
+    def is_file(self, follow_symlinks: bool = True) -> bool:
+        return os.path.isfile(self.path)
+
+    def is_symlink(self) -> bool:
+        return False
+
+    is_junction = is_symlink
+
+
+class Scan:
+    def __init__(self, disk: Disk, path: Any = ".") -> None:
+        self.entries = (FolderEntry(path, name) for name in disk.listdir(path))
+
+    def __next__(self) -> FolderEntry:
+        return next(self.entries)
+
+    def __iter__(self) -> Any:
+        return self
+
+    __enter__ = __iter__
+    __exit__ = close = ignore
+
+
+def rmtree(path: Any, ignore_errors: bool = False, *values: Any, **named: Any) -> None:
+    """The real function goes by descriptors of folders."""
+    if ignore_errors and not os.path.isdir(path):
+        return
+    for entry in os.scandir(path):
+        if entry.is_dir():
+            rmtree(entry.path)
+        else:
+            os.remove(entry.path)
+    os.rmdir(path)
+
+
+BY_PATH: dict[str, Callable[..., Any]] = {
+    "open": lambda disk, path, flags, mode=0: disk.open(path, flags),
+    "stat lstat": stat_path,
+    "access": lambda disk, path, mode, **named: bool(disk.find(path)),
+    "mkdir": Disk.mkdir,
+    "listdir": Disk.listdir,
+    "scandir": Scan,
+    "remove unlink": Disk.remove,
+    "rmdir": Disk.rmdir,
+    "rename replace": Disk.rename,
+    "truncate": truncate,
+    "chmod utime": ignore,
+    "listxattr": lambda *values, **named: [],
+}
+BY_DESCRIPTOR: dict[str, Callable[..., Any]] = {
+    "read": OpenFile.read,
+    "write": OpenFile.write,
+    "lseek": OpenFile.seek,
+    "ftruncate": OpenFile.truncate,
+    "fsync fdatasync": OpenFile.sync,
+    "fstat": lambda file: status_of(file.content),
+    "close": OpenFile.close,
+    "fchmod": ignore,
+}
+
+
+def by_path(function: Callable[..., Any]) -> Callable[..., Any]:
+    def call(*values: Any, dir_fd: int | None = None, **named: Any) -> Any:
+        if dir_fd is not None:
+            refuse("`dir_fd`", FILES)
+        return function(program().disk, *values, **named)
+
+    return call
+
+
+def by_descriptor(function: Callable[..., Any]) -> Callable[..., Any]:
+    def call(fd: Any, *values: Any) -> Any:
+        file = program().disk.open_files.get(fd if isinstance(fd, int) else fd.fileno())
+        return NotImplemented if file is None else function(file, *values)
+
+    return call
+
+
+def install() -> None:
+    tempfile.gettempdir()  # Its first call writes a file.
+    replace(builtins, "open", open_file)
+    replace(io, "open", open_file)
+    replace(shutil, "rmtree", rmtree)
+    for table, wrap in ((BY_PATH, by_path), (BY_DESCRIPTOR, by_descriptor)):
+        for names, function in table.items():
+            for name in names.split():
+                replace(os, name, wrap(function))
+    # Some versions of pathlib and glob have kept the real functions.
+    kept = getattr(pathlib, "_NormalAccessor", None) or getattr(glob, "_StringGlobber", object)
+    for name in list(vars(kept)):
+        for simulated in (getattr(os, name, None), io.open):
+            if callable(simulated) and inspect.unwrap(simulated) is getattr(kept, name):
+                setattr(kept, name, simulated)
+    if sys.platform == "win32":
+        for name in ("exists", "isfile", "isdir"):
+            replace(os.path, name, getattr(genericpath, name))
+    else:
+        import fcntl
+
+        for name in ("flock", "lockf"):
+            replace(fcntl, name, by_descriptor(ignore))

@@ -1,0 +1,255 @@
+"""TCP and UDP on top of Whitewater's messages.
+
+Nothing is sent again, so a lost message breaks its connection. Bytes travel as Latin-1 text.
+"""
+
+from __future__ import annotations
+
+import errno
+import itertools
+from collections import deque
+from typing import Any
+
+from ..host import Host
+from ..plain import Json
+from .addresses import Address, Addresses
+from .running import os_error
+
+FIRST_FREE_PORT, FREE_PORTS, NODES_MAX = 32768, 32768, 32
+# An idle connection is first probed after so many election timeouts. One that awaits a response is
+# probed after each, so that a call to a peer that has crashed ends.
+IDLE_TIMEOUTS = 8
+
+
+class Inbox:
+    """What has arrived for a socket: bytes, datagrams or connections."""
+
+    def __init__(self, network: Network) -> None:
+        self.number = next(network.numbers)
+        self.readable = network.readable
+        self.items: deque[Any] = deque()
+
+    def put(self, item: Any) -> None:
+        self.items.append(item)
+        self.readable[self.number] = None
+
+    def take(self) -> Any:
+        if len(self.items) == 1:
+            self.readable.pop(self.number, None)
+        return self.items.popleft()
+
+
+class Network:
+    def __init__(self, host: Host, addresses: Addresses, timeout_ticks: int) -> None:
+        self.host = host
+        self.addresses = addresses
+        self.timeout_ticks = timeout_ticks
+        self.ticks = 0
+        # Tells this start of the node from its others.
+        self.life = host.start["seed"]
+        # Far above the descriptors of real files.
+        self.numbers = itertools.count(1 << 24)
+        self.readable: dict[int, None] = {}
+        self.listeners: dict[int, Inbox] = {}
+        self.receivers: dict[int, Inbox] = {}
+        # By name, and by whether this end has dialed.
+        self.connections: dict[tuple[str, bool], Connection] = {}
+        # A duplicate must not open a connection again.
+        self.accepted: set[str] = set()
+
+    def free_port(self) -> int:
+        """Nodes can share a host, so no two choose the same port."""
+        number = (self.life + next(self.numbers)) * NODES_MAX + self.host.id
+        return FIRST_FREE_PORT + number % FREE_PORTS
+
+    def dial(self, inbox: Inbox, source: Address, to: Address) -> Connection:
+        """Waits for no peer: a real handshake is a tiny part of an election timeout."""
+        peer = self.addresses.node_at(to)
+        if peer == self.host.id and to[1] not in self.listeners:
+            self.host.log(
+                f"network: no peer has the address {to[0]}:{to[1]}, and it is closed here"
+            )
+            raise os_error(errno.ECONNREFUSED)
+        connection = Connection(
+            self, (f"{self.host.id}.{self.life}.{inbox.number}", True), peer, inbox
+        )
+        connection.opening = {"source": source, "port": to[1]}
+        connection.write(b"")
+        return connection
+
+    def send(self, to: int, name: str, body: Json) -> None:
+        body["from"] = self.host.id
+        if to == self.host.id:
+            self.receive(body)
+        else:
+            self.host.enclose(
+                {"kind": "other", "to": to, "term": 0, "name": name, "body": None}, body
+            )
+
+    def receive(self, body: Json) -> None:
+        if "connection" not in body:
+            self.receive_datagram(body)
+            return
+        name, has_dialed = key = body["connection"], not body["dialer"]
+        if key in self.connections:
+            self.connections[key].receive(body)
+        elif "error" in body:
+            return
+        elif (
+            not has_dialed and "at" in body and body["knows"] is None and name not in self.accepted
+        ):
+            self.accepted.add(name)
+            Connection(self, key, body["from"], Inbox(self)).receive(body)
+        # A first segment is a duplicate here, and the response to it may be under way.
+        elif "probe" in body or (body["data"] and body["at"] > 0):
+            self.reset(key, body["from"], errno.ECONNRESET)
+
+    def receive_datagram(self, body: Json) -> None:
+        source = tuple(body["source"])
+        self.addresses.exact.setdefault(source, body["from"])  # For the response.
+        if body["port"] in self.receivers:
+            self.receivers[body["port"]].put((body["data"].encode("latin-1"), source))
+        else:
+            self.host.log(f"network: a datagram has arrived at the closed port {body['port']}")
+
+    def reset(self, key: tuple[str, bool], peer: int, code: int) -> None:
+        error = "refused" if code == errno.ECONNREFUSED else "reset"
+        self.send(peer, error, {"connection": key[0], "dialer": key[1], "error": error})
+
+    def lose(self, body: Json) -> None:
+        if "connection" not in body or "error" in body:
+            return
+        key = body["connection"], body["dialer"]
+        if connection := self.connections.get(key):
+            if "port" in body and connection.sent == 1 and not (body["data"] or body["end"]):
+                connection.sent = 0  # A real dial would still be trying.
+                return
+            connection.fail(errno.ECONNRESET)
+        if body["knows"] is not None and body.get("data"):
+            self.reset(key, body["to"], errno.ECONNRESET)
+
+    def tick(self) -> None:
+        self.ticks += 1
+        for connection in self.connections.values():
+            if self.ticks >= connection.probe_at and connection.peer != self.host.id:
+                connection.probe()
+
+
+class Connection:
+    """One end. Its inbox gets bytes, and finally None."""
+
+    def __init__(self, network: Network, key: tuple[str, bool], peer: int, inbox: Inbox) -> None:
+        self.network = network
+        self.key = key
+        self.peer = peer
+        self.inbox = inbox
+        self.opening: Json = {}
+        self.peer_life: int | None = None
+        # Counts of segments.
+        self.sent = self.received = 0
+        # Segments that have overtaken another.
+        self.early: dict[int, Json] = {}
+        # The last segment, and the answer that it leaves with.
+        self.last: tuple[Json, object] = {}, None
+        self.error = 0
+        self.has_ended = False
+        # The counts when a probe last showed that a segment is missing.
+        self.stuck_at: tuple[int, int] | None = None
+        self.awaits_response = False
+        # In ticks.
+        self.heard_at = self.probe_at = 0
+        self.note_heard()
+        network.connections[key] = self
+
+    def write(self, data: bytes, end: str = "") -> None:
+        """`end` is `writes` or `all`. What a node writes after one event is one message."""
+        network = self.network
+        if self.key not in network.connections:
+            self.error = self.error or errno.EPIPE  # As with TCP, only the second write fails.
+            return
+        if self.key[1] and not self.awaits_response:
+            self.awaits_response, self.probe_at = True, network.ticks + network.timeout_ticks
+        segment, out = self.last
+        if out is network.host.out and self.peer != network.host.id:
+            segment["data"] += data.decode("latin-1")
+            segment["end"] = end
+            return
+        segment = {"at": self.sent, "data": data.decode("latin-1"), "end": end}
+        if self.sent == 0:
+            segment.update(self.opening)
+        self.sent += 1
+        self.last = segment, network.host.out
+        self.send("close" if end else "request" if self.key[1] else "response", segment)
+
+    def send(self, name: str, segment: Json) -> None:
+        segment["connection"], segment["dialer"] = self.key
+        segment.update(to=self.peer, life=self.network.life, knows=self.peer_life)
+        self.network.send(self.peer, name, segment)
+
+    def close(self) -> None:
+        self.write(b"", "all")
+        self.network.connections.pop(self.key, None)
+
+    def receive(self, segment: Json) -> None:
+        if "error" in segment:
+            self.fail(errno.ECONNREFUSED if segment["error"] == "refused" else errno.ECONNRESET)
+        elif self.peer_life not in (None, segment["life"]):
+            # A duplicate has opened the connection again after the peer's restart.
+            self.abort(errno.ECONNRESET)
+        elif "probe" in segment:
+            self.answer_probe(*segment["probe"])
+        elif segment["at"] >= self.received:
+            self.peer_life = segment["life"]
+            self.early[segment["at"]] = segment
+            while self.received in self.early and not self.error:
+                self.take(self.early.pop(self.received))
+
+    def take(self, segment: Json) -> None:
+        self.received += 1
+        self.note_heard()
+        if "port" in segment:
+            if segment["port"] not in self.network.listeners:
+                self.network.host.log(
+                    f"network: n{self.peer} dials the closed port {segment['port']}"
+                )
+                self.abort(errno.ECONNREFUSED)
+                return
+            self.network.listeners[segment["port"]].put((self, tuple(segment["source"])))
+        if segment["data"]:
+            self.inbox.put(segment["data"].encode("latin-1"))
+        if segment["end"]:
+            self.has_ended = True
+            self.inbox.put(None)
+        if segment["end"] == "all":
+            del self.network.connections[self.key]
+
+    def note_heard(self) -> None:
+        self.awaits_response = False
+        self.heard_at = self.network.ticks
+        self.probe_at = self.heard_at + IDLE_TIMEOUTS * self.network.timeout_ticks
+
+    def probe(self) -> None:
+        self.probe_at = self.network.ticks + self.network.timeout_ticks
+        if self.opening and self.sent == 0:
+            self.write(b"")
+            return
+        if not self.awaits_response:
+            # Longer and longer waits keep forgotten connections from flooding the network.
+            self.probe_at += self.network.ticks - self.heard_at
+        self.send("probe", {"probe": [self.sent, self.received]})
+
+    def answer_probe(self, sent: int, received: int) -> None:
+        """Finds a segment that a test has dropped without telling its sender."""
+        if sent > self.received or received < self.sent:
+            if self.stuck_at == (self.received, received):
+                self.abort(errno.ECONNRESET)
+            self.stuck_at = self.received, received
+
+    def abort(self, code: int) -> None:
+        self.fail(errno.ECONNRESET)
+        self.network.reset(self.key, self.peer, code)
+
+    def fail(self, code: int) -> None:
+        self.error = code
+        self.inbox.put(None)
+        self.network.connections.pop(self.key, None)

@@ -1,0 +1,111 @@
+"""Carries the calls of Whitewater to one server."""
+
+from __future__ import annotations
+
+import asyncio
+import gc
+import io
+import os
+import sys
+import traceback
+from collections.abc import Callable
+from typing import Any
+
+from .. import surroundings, tasks
+from ..errors import Misuse, Refusal
+from ..host import Host
+from ..messages import Output, StartCall
+from ..printed import printer
+from . import running
+from .program import Program
+
+# After so many new objects, garbage is collected between runs, or even within one.
+OBJECTS_BETWEEN_RUNS, OBJECTS_MAX = 50_000, 3_000_000
+
+alive: set[Program] = set()
+# They are kept until a collection, so that no `finally` of theirs runs as part of another node.
+crashed: list[Program] = []
+
+
+class ServerNode(tasks.Node):
+    def __init__(self, start: Callable[[Host, StartCall], Any], program: Program) -> None:
+        self.program = program
+        host, loop = program.host, program.loop
+        alive.add(program)
+        running.switch_to(program)
+
+        def begin(host: Host, call: StartCall) -> Any:
+            # Servers seed their generators from the clock, so no two start in the same instant.
+            offset = call["seed"] % 9973 * 1e-6
+            assert surroundings.current
+            surroundings.current.clock = lambda: loop.now + offset
+            return start(host, call)
+
+        try:
+            super().__init__(begin, host.start, host.reports, host, loop)
+        except Exception as error:
+            if isinstance(error, (Misuse, Refusal)) or host.start.get("state"):
+                raise
+            raise Misuse(load_failure(error)) from None
+
+    def run(self, work: Any) -> None:
+        running.switch_to(self.program)
+        super().run(self.watch(work))
+
+    async def watch(self, work: Any) -> None:
+        """An exception in the adapter's task ends the node, unlike one in a task of the server."""
+        try:
+            await work
+        except Exception as error:  # noqa: BLE001
+            self.program.loop.fail(error)
+
+    async def do(self, call: Any) -> None:
+        try:
+            await super().do(call)
+        except (TimeoutError, asyncio.TimeoutError, ConnectionError) as error:
+            self.host.log(f"the outcome of `{call['call']}` is unknown: {error!r}")
+
+    def output(self) -> Output:
+        running.switch_to(self.program)
+        return super().output()
+
+    def tick(self, call: Any) -> None:
+        running.switch_to(self.program)
+        self.program.network.tick()
+        super().tick(call)
+
+    def step(self, call: Any) -> None:
+        running.switch_to(self.program)
+        self.program.network.receive(call["body"])
+        self.loop.run()
+
+    def lost(self, call: Any) -> None:
+        running.switch_to(self.program)
+        self.program.network.lose(call["body"])
+        self.loop.run()
+
+    def release(self) -> None:
+        """What the server still does as it is unwound has no effect, and is not shown."""
+        running.switch_to(self.program)
+        alive.discard(self.program)
+        before = printer.stream, printer.is_listening
+        printer.stream, printer.is_listening = io.StringIO(), False
+        self.program.loop.main.kill()
+        if gc.get_count()[0] > (OBJECTS_MAX if alive else OBJECTS_BETWEEN_RUNS):
+            # Without a loop to wait in, a bare `except` around a `sleep` would spin for ever.
+            asyncio._set_running_loop(self.loop)
+            hook, sys.unraisablehook = sys.unraisablehook, running.ignore
+            crashed.clear()
+            gc.collect()
+            sys.unraisablehook = hook
+            asyncio._set_running_loop(None)
+        crashed.append(self.program)
+        printer.stream, printer.is_listening = before
+
+
+def load_failure(error: BaseException) -> str:
+    if isinstance(error, SyntaxError) and error.filename:
+        place = f"{os.path.basename(error.filename)}:{error.lineno}"
+    else:
+        place = running.place_of(reversed(list(traceback.walk_tb(error.__traceback__))))
+    return f"{place} throws as it loads: {type(error).__name__}: {error}"

@@ -1,0 +1,69 @@
+"""What a real server would have to itself as a process."""
+
+from __future__ import annotations
+
+import logging
+import os
+import sys
+import tempfile
+from collections.abc import Callable, Mapping
+from types import ModuleType
+from typing import Any, NamedTuple
+
+from ..host import Host
+from .addresses import Addresses
+from .disk import Disk
+from .loop import ServerLoop
+from .network import Network
+from .runtime import SilentInput
+
+ADAPTER = sys.modules["__main__"]
+PATH = sys.path
+
+
+class Settings(NamedTuple):
+    adapter_folder: str
+    election_seconds: float
+    address: Callable[[int], str] | None
+    delays: Mapping[float, float]
+    power_cuts: bool
+
+
+class Program:
+    def __init__(self, host: Host, settings: Settings) -> None:
+        timeout_ticks = host.start["options"]["electionTimeoutTicksMin"]
+        host.tick_seconds = settings.election_seconds / timeout_ticks
+        self.host = host
+        self.settings = settings
+        self.network = Network(host, Addresses(host.start, settings.address), timeout_ticks)
+        self.loop = ServerLoop(self.network.readable, settings.delays)
+        self.disk = Disk(host, settings.power_cuts)
+        self.modules: dict[str, ModuleType] = {}
+        # Globals of Python, each with the value that is not in place.
+        self.globals: list[list[Any]] = [
+            [sys, "argv", ["server"]],
+            [sys, "path", list(PATH)],
+            [sys, "stdin", SilentInput()],
+            [sys, "stdout", sys.stderr],
+            [os, "environ", {}],
+            [tempfile, "_name_sequence", None],
+            [logging.root, "handlers", []],
+            [logging.root, "level", logging.WARNING],
+            [logging.root, "_cache", {}],
+            [logging.root.manager, "loggerDict", {}],
+        ]
+
+    def enter(self) -> None:
+        sys.modules.update(self.modules)
+        self.swap_globals()
+
+    def leave(self) -> None:
+        self.modules = {name: sys.modules.pop(name) for name in self.modules if name in sys.modules}
+        sys.modules["__main__"] = ADAPTER
+        self.swap_globals()
+
+    def swap_globals(self) -> None:
+        for one in self.globals:
+            owner, name, value = one
+            one[2] = getattr(owner, name)
+            setattr(owner, name, value)

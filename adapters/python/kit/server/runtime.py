@@ -1,0 +1,113 @@
+"""Gives a server its node's event loop, calendar, entropy, standard input and log."""
+
+from __future__ import annotations
+
+import asyncio
+import atexit
+import datetime
+import io
+import logging
+import os
+import random
+import signal
+import sys
+import time
+from collections.abc import Iterable
+from typing import Any
+
+from ..loop import ROUNDS_MAX
+from .loop import WaitsForEver, stable_hash
+from .running import THREADS, ignore, program, refuse, replace
+
+RealDatetime = datetime.datetime
+
+
+class SilentInput(io.TextIOBase):
+    def read(self, size: int | None = -1) -> Any:
+        if program().loop.is_in_executor:
+            raise WaitsForEver
+        refuse("a blocking read of standard input", THREADS)
+
+    readline = read
+
+    def fileno(self) -> int:
+        return 0
+
+
+class LogFile(io.StringIO):
+    """A log is no state of the Raft, so its lines go to the report."""
+
+    def write(self, text: str) -> int:
+        return sys.stderr.write(text)
+
+
+class AnyDatetime(type):
+    def __instancecheck__(cls, instance: object) -> bool:
+        return type.__instancecheck__(RealDatetime if cls is Datetime else cls, instance)
+
+
+class Datetime(RealDatetime, metaclass=AnyDatetime):
+    __slots__ = ()
+
+    @classmethod
+    def now(cls, tz: datetime.tzinfo | None = None) -> Any:
+        return cls.fromtimestamp(time.time(), tz)
+
+    @classmethod
+    def utcnow(cls) -> Any:
+        return cls.now(datetime.timezone.utc).replace(tzinfo=None)
+
+
+def sleep(seconds: float) -> None:
+    """A blocking sleep takes no time, so a loop around it is a busy loop."""
+    loop = program().loop
+    loop.rounds += ROUNDS_MAX // 1000
+    if loop.rounds > ROUNDS_MAX:
+        refuse("a loop around `time.sleep`", "a Raft that polls in a busy loop cannot be simulated")
+
+
+def in_order(awaitables: Iterable[Any]) -> list[Any]:
+    """asyncio would start coroutines in the order of their addresses."""
+    return [asyncio.ensure_future(one) for one in dict.fromkeys(awaitables)]
+
+
+def install() -> None:
+    install_loop()
+    install_calendar()
+    seed = random.Random.seed
+    replace(
+        random.Random,
+        "seed",
+        lambda self, a=None, version=2: seed(self, os.urandom(8) if a is None else a, version),
+    )
+    replace(random, "_urandom", os.urandom)
+    replace(os, "getpid", lambda: 1000 + program().host.id)
+    replace(os, "_exit", sys.exit)
+    replace(signal, "signal", ignore)
+    replace(atexit, "register", lambda function, *values, **named: function)
+    replace(logging.FileHandler, "_open", lambda self: LogFile())
+
+
+def install_loop() -> None:
+    wait, as_completed = asyncio.wait, asyncio.as_completed
+    replace(asyncio, "wait", lambda fs, **named: wait(in_order(fs), **named))
+    replace(asyncio, "as_completed", lambda fs, **named: as_completed(in_order(fs), **named))
+    replace(asyncio.StreamWriter, "__hash__", stable_hash)
+    replace(asyncio, "run", lambda main, **named: program().loop.run_until_complete(main))
+    for module in (asyncio, asyncio.events):
+        replace(module, "new_event_loop", lambda: program().loop)
+        replace(module, "get_event_loop", lambda: program().loop)
+        replace(module, "set_event_loop_policy", ignore)
+
+
+def install_calendar() -> None:
+    gmtime, strftime = time.gmtime, time.strftime
+    if hasattr(time, "tzset"):
+        os.environ["TZ"] = "UTC"
+        time.tzset()
+    for name in ("gmtime", "localtime"):
+        replace(time, name, lambda at=None: gmtime(time.time() if at is None else at))
+    replace(time, "strftime", lambda form, at=None: strftime(form, at or time.gmtime()))
+    replace(time, "ctime", lambda at=None: time.asctime(time.gmtime(at)))
+    replace(time, "sleep", sleep)
+    vars(datetime)["datetime"] = Datetime

@@ -1,0 +1,259 @@
+"""`kit.server`, with small programs. It changes Python for good, so it runs in a process."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import textwrap
+import unittest
+from pathlib import Path
+from typing import Any
+
+ADAPTER = """
+import sys
+from kit.server import connect, run
+
+async def start(host, call):
+    return await run(call["file"], host.id)
+
+connect({"name": "test", "reports": []}, start, address=lambda id: f"localhost:{8000 + id}",
+        election_seconds=1, heartbeat_seconds=0.1, delays={77: 0}, power_cuts="cuts" in sys.argv)
+"""
+HEAD = "import asyncio, os, socket, sys; me = int(sys.argv[1])\n"
+STREAM = """
+    async def serve(reader, writer):
+        print(await reader.read())
+        writer.write(b"done")
+        writer.close()
+    await asyncio.start_server(serve, "0.0.0.0", 8000 + me)
+    if me == 0:
+        reader, writer = await asyncio.open_connection("127.0.0.1", 8001)
+        writer.writelines([b"a", b"\\xff"])
+        await asyncio.sleep(0.1)
+        writer.write(b"b")
+        writer.write_eof()
+        try:
+            print(await reader.read())
+        except ConnectionError:
+            print("broken")
+"""
+
+
+def in_main(body: str) -> str:
+    lines = textwrap.indent(textwrap.dedent(body), " ")
+    return f"async def main():\n{lines}\n await asyncio.Future()\nasyncio.run(main())"
+
+
+class Case(unittest.TestCase):
+    arguments: tuple[str, ...] = ()
+    folder: Path
+    process: subprocess.Popen[str]
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        folder = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(folder.cleanup)
+        cls.folder = Path(folder.name)
+        (cls.folder / "adapter.py").write_text(ADAPTER)
+        cls.process = subprocess.Popen(
+            [sys.executable, "adapter.py", *cls.arguments],
+            cwd=cls.folder,
+            env={**os.environ, "PYTHONHASHSEED": "0", "PYTHONPATH": str(Path(__file__).parents[1])},
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+            text=True,
+        )
+        cls.addClassCleanup(cls.process.communicate)
+
+    def setUp(self) -> None:
+        self.printed: list[str] = []
+        self.sent: list[Any] = []
+        self.states: list[str] = []
+
+    def call(self, call: str, node: int, **fields: Any) -> Any:
+        assert self.process.stdin and self.process.stdout
+        line = json.dumps({"call": call, "node": node, **fields})
+        print(line, file=self.process.stdin, flush=True)
+        answer = json.loads(self.process.stdout.readline())
+        answer = (answer.get("outputs") or [answer])[0]
+        self.printed += answer.get("log", [])
+        self.printed += [answer[name] for name in ("panic", "adapterError") if name in answer]
+        self.sent += answer.get("messages", [])
+        if "write" in answer:
+            self.states.append(answer["write"]["state"])
+            return self.call("written", node)
+        return answer
+
+    def start(self, source: str, node: int = 0, **fields: Any) -> Any:
+        file = f"p{len(os.listdir(self.folder))}.py"
+        (self.folder / file).write_text(HEAD + textwrap.dedent(source))
+        self.call("stop", node)
+        fields = {"id": node, "seed": node, "file": file, "verbose": True, **fields}
+        options, members = {"electionTimeoutTicksMin": 10}, {"voters": [0, 1]}
+        return self.call("start", node, options=options, members=members, **fields)
+
+    def start_both(self, source: str) -> None:
+        self.start(source, 0)
+        self.start(source, 1)
+
+    def tick(self, count: int = 1) -> None:
+        self.call("tick", 0, nodes=[0], count=count)
+
+    def deliver(self) -> None:
+        while self.sent:
+            message = self.sent.pop(0)
+            self.call("step", message["to"], body=message["body"])
+
+
+class Server(Case):
+    def test_bytes_arrive_once_and_in_order(self) -> None:
+        self.start_both(in_main(STREAM))
+        self.tick()
+        first, second = self.sent
+        self.sent = [second, second, first, first]
+        self.deliver()
+        self.assertEqual(self.printed, [r"b'a\xffb'", "b'done'"])
+
+    def test_a_lost_message_breaks_its_connection(self) -> None:
+        self.start_both(in_main(STREAM))
+        self.tick()
+        self.call("lost", 0, body=self.sent[0]["body"])
+        self.assertEqual(self.printed, ["broken"])
+
+    def test_a_call_ends_if_the_peer_has_forgotten_it(self) -> None:
+        self.start_both(in_main(STREAM))
+        self.tick()
+        self.sent = []
+        self.tick(10)
+        self.deliver()
+        self.assertEqual(self.printed, ["broken"])
+
+    def test_bad_addresses_give_the_errors_of_a_real_network(self) -> None:
+        body = """
+            for host in ("nowhere.invalid", "localhost", "n1")[3 * me :]:
+                try:
+                    reader, writer = await asyncio.open_connection(host, 9)
+                    await reader.read()
+                except OSError as error:
+                    print(type(error).__name__)
+        """
+        self.start_both(in_main(body))
+        self.deliver()
+        errors = [line for line in self.printed if not line.startswith("network:")]
+        self.assertEqual(errors, ["gaierror", *["ConnectionRefusedError"] * 2])
+
+    def test_a_datagram_can_be_answered(self) -> None:
+        self.start_both("""
+            class Echo(asyncio.DatagramProtocol):
+                def datagram_received(self, data, source):
+                    udp.sendto(data * 2, source) if me else print(data, source)
+            loop = asyncio.get_event_loop()
+            where = {"local_addr" if me else "remote_addr": ("localhost", 8001)}
+            udp, _ = loop.run_until_complete(loop.create_datagram_endpoint(Echo, **where))
+            me or udp.sendto(b"a")
+            try:
+                loop.run_forever()
+            finally:
+                print("ended")
+        """)
+        self.deliver()
+        self.assertEqual(self.printed, ["b'aa' ('127.0.0.1', 8001)"])
+
+    def test_nodes_share_no_variables(self) -> None:
+        (self.folder / "raft").mkdir()
+        (self.folder / "raft/state.py").write_text("class State: seen = []")
+        self.start_both("""
+            import logging
+            from raft import state
+            logging.basicConfig(filename="raft.log", format=f"n{me} %(message)s")
+            state.State.seen.append(os.environ.setdefault("ID", str(me)))
+            logging.warning(state.State.seen)
+        """)
+        self.assertEqual((self.printed, self.states), (["n0 ['0']", "n1 ['1']"], []))
+
+    def test_the_same_seed_gives_the_same_run(self) -> None:
+        body = """
+            import datetime, random, secrets, uuid
+            await asyncio.sleep(77)
+            asyncio.create_task(asyncio.to_thread(input))
+            random.seed()
+            done, _ = await asyncio.wait([asyncio.create_task(asyncio.sleep(0, n)) for n in range(20)])
+            order = [await one for one in asyncio.as_completed([asyncio.sleep(0, n) for n in range(20)])]
+            print(datetime.datetime.now(), [one.result() for one in done], order, uuid.uuid4(),
+                  random.random(), random.Random().random(), secrets.token_hex())
+        """
+        self.start(in_main(body))
+        self.start(in_main(body))
+        self.assertRegex(self.printed[0], "^2030-01-01")
+        self.assertEqual(self.printed[0], self.printed[1])
+
+    def test_files_survive_a_crash_and_never_reach_the_real_disk(self) -> None:
+        self.start("""
+            import pathlib, pickle, shelve, shutil, tempfile
+            class Entry: pass
+            pathlib.Path("data/old").mkdir(parents=True)
+            with tempfile.NamedTemporaryFile(dir="data", delete=False) as file:
+                pickle.dump(Entry(), file)
+            os.replace(file.name, "data/old/a")
+            shutil.copy("data/old/a", "data/a")
+            shutil.rmtree("data/old")
+            with shelve.open("shelf") as shelf:
+                shelf["term"] = 3
+            pathlib.Path("adapter.py").resolve().write_text("flushed")
+            file = open("adapter.py", "a")
+            file.write(" buffered")
+        """)
+        self.assertEqual(self.printed, [])
+        source = """
+            import pathlib, pickle, shelve
+            class Entry: pass
+            [path] = pathlib.Path("data").glob("*")
+            print(type(pickle.loads(path.read_bytes())) is Entry, shelve.open("shelf")["term"])
+            print(open("adapter.py").read())
+        """
+        self.start(source, state=self.states[-1])
+        self.start("print(os.path.exists('data'))", 1)
+        self.assertEqual(self.printed, ["True 3", "flushed", "False"])
+        self.assertEqual((self.folder / "adapter.py").read_text(), ADAPTER)
+
+    def test_a_crash_can_come_between_emptying_a_file_and_writing_it(self) -> None:
+        self.start("with open('a', 'w') as file: file.write('new')", state='{"a": "old"}')
+        self.assertEqual(self.states, ['{"a": ""}', '{"a": "new"}'])
+
+    def test_a_limit_is_an_adapter_error_even_if_it_is_caught(self) -> None:
+        for what, line in {
+            "a thread": "import threading; threading.Timer(0, print).start()",
+            "a blocking socket": "socket.create_connection(('n1', 8001))",
+            "a Unix, raw or inherited socket": "socket.socket(type=socket.SOCK_RAW)",
+            "`subprocess.Popen`": "import subprocess; subprocess.run([sys.executable, '-V'])",
+            "a write that bypasses `open`": "import io; io.FileIO('raw', 'w')",
+            "a loop around `time.sleep`": "import time; [time.sleep(1) for _ in range(9999)]",
+        }.items():
+            answer = self.start(f"try: {line}\nexcept Exception: pass")
+            self.assertRegex(answer["adapterError"], rf"^{what} is not simulated, at p\d+.py:2: ")
+
+    def test_a_failed_start_is_a_panic_only_at_a_restart(self) -> None:
+        for line in ("1 / 0", "sys.exit(2)", "import missing", "def"):
+            self.assertRegex(self.start(line)["adapterError"], r"^p\d+.py:2 throws as it loads")
+        self.assertRegex(self.start("1 / 0", state="{}")["panic"], r"^ZeroDivision.* p\d+.py:2$")
+
+    def test_an_exception_ends_only_its_task(self) -> None:
+        answer = self.start(in_main("async def f(): 1 / 0\nasyncio.create_task(f())"))
+        self.assertEqual(list(answer), ["log"])
+        self.assertRegex(self.printed[0], r"unhandled ZeroDivisionError.* p\d+.py:3$")
+
+    def test_a_proposal_that_times_out_is_neither_refused_nor_a_panic(self) -> None:
+        self.start("def propose(call): raise asyncio.TimeoutError")
+        self.assertEqual(list(self.call("propose", 0, data="x")), ["log"])
+
+
+class PowerCuts(Case):
+    arguments = ("cuts",)
+
+    def test_only_synced_content_survives(self) -> None:
+        self.start("file = open('a', 'wb', 0); file.write(b'1'); os.fsync(file); file.write(b'2')")
+        self.assertEqual(self.states[-1], '{"a": "1"}')
