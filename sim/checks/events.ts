@@ -224,8 +224,13 @@ export interface RuleEvents {
   logsDue(): void;
   /** In the final check, a leader has kept a committed joint configuration for so many idle ticks. A write would end it. */
   idledInJoint(server: Server, node: NodeView, ticks: number): void;
-  /** Nothing has held up a shutdown for so many ticks. If it has returned, `open` requests still wait. */
-  shutdownOverdue(server: Server, ticks: number, open: number | undefined): void;
+  /** A shutdown is overdue after so many ticks: nothing holds it up, or it `takesEntries` still. If it has returned, `open` requests still wait. */
+  shutdownOverdue(
+    server: Server,
+    ticks: number,
+    open: number | undefined,
+    takesEntries?: true,
+  ): void;
   /** The cluster recovered so many ticks ago, and one of its members has not ended this operation. */
   operationOverdue(server: Server, operation: OpenOperation, ticks: number): void;
   /** The cluster has recovered, but has idled for a part of the ticks in which these clients repeated their requests. */

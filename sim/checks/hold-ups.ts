@@ -61,7 +61,7 @@ export const WAITING = ['pause', 'write', 'withheld-entries'] as const;
 export const UNFINISHED = ['pause', 'write', 'slow-applier'] as const;
 /** A library that blocks does nothing else meanwhile. */
 export const BLOCKING = ['write', 'slow-applier'] as const;
-const FAULTS = ['bad-disk', 'failing-disk', 'slow-applier', 'pause', 'clock', 'shutdown'] as const;
+const FAULTS = ['bad-disk', 'failing-disk', 'pause', 'clock', 'shutdown'] as const;
 
 /** The reasons that hold up a node now. */
 function reasonsOf(world: WorldView, server: Server): number {
@@ -151,11 +151,27 @@ export function diskIdleAt({ holdUps, holdUpsUntil }: Server): number {
 
 /** Whether a node has run since a tick of the world and no fault holds it up, or it was never started. */
 export function isFaultless(world: WorldView, server: Server, since: number): boolean {
+  const isImpaired = server.core !== null && (server.hasStorageError || server.applier.isSlow);
+  return !isImpaired && hasRunSince(world, server, since);
+}
+
+/** `isFaultless`, apart from storage errors and the state machine. */
+export function hasRunSince(world: WorldView, server: Server, since: number): boolean {
   if (server.core === null) return server.condition === 'absent';
   if (server.since > since || server.clock.stoppedUntil > since || server.disk.isSpoilt)
     return false;
-  // An error may leave a connection broken until the restart. The final check reports that, as a stall.
-  return !server.hasStorageError && !isHeldUp(world, server, FAULTS);
+  return !isHeldUp(world, server, FAULTS);
+}
+
+/** Whether a state machine lags too little to explain a missed deadline. In a library that blocks, lags add up. */
+export function lagsBriefly(world: World, { applier, clock, options }: Server): boolean {
+  const { lag, pausedSince, dueAt } = applier;
+  if (world.edition.narrowsExcuses !== true || lag === null || pausedSince >= 0) return false;
+  const ticks = dueAt.reduce((most, due) => Math.max(most, due - world.now), lag.max);
+  return (
+    !blocksOnWrites(world) &&
+    3 * ticks * (clock.ratePercent / 100) < options.electionTimeoutTicksMin
+  );
 }
 
 /** Brings the record of each node up to the end of a tick. */

@@ -122,6 +122,8 @@ export interface Edition {
   readonly failsOnSubstitutes?: boolean;
   /** `show trace` says that the host keeps a node with lost data out. Otherwise the node "refuses to serve". */
   readonly showsKeptOutNodes?: boolean;
+  /** Deadlines of requests and transfers also run next to a fault that cannot explain the wait. */
+  readonly narrowsExcuses?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -232,6 +234,7 @@ const EDITION_1_0: Edition = {
   pinsStaleReads: true,
   failsOnSubstitutes: true,
   showsKeptOutNodes: true,
+  narrowsExcuses: true,
 };
 
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {

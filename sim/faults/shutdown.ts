@@ -2,7 +2,7 @@
 // its host only waits for the disk.
 
 import type { NodeId } from '../../core/index.ts';
-import { rpcTicksOf } from '../checks/design.ts';
+import { blocksOnWrites, rpcTicksOf } from '../checks/design.ts';
 import { holdUpOf, isHeldUp, UNFINISHED, WAITING } from '../checks/hold-ups.ts';
 import { Unsupported } from '../common/declared/implementation.ts';
 import { completeDueWrites } from '../server/output-handler.ts';
@@ -59,8 +59,15 @@ export function advanceShutdown(world: World, server: Server): void {
   const { ticks = 0, at = ownTicks } = shutdown.free ?? {};
   const free = { ticks: holdUp === undefined ? ticks + ownTicks - at : ticks, at: ownTicks };
   const freeSince = isHeldUp(world, server, UNFINISHED) ? ownTicks : shutdown.freeSince;
-  server.shutdown = { ...shutdown, freeSince, free };
+  const lastIndex = server.core?.log.lastIndex ?? 0;
+  server.shutdown = { ...shutdown, freeSince, free, lastIndex };
   const hasReturned = open !== undefined;
+  // A library that blocks may still be working off what arrived before the shutdown.
+  const takesEntries =
+    !isCore && !blocksOnWrites(world) && lastIndex > (shutdown.lastIndex ?? lastIndex);
+  const isLate = !hasReturned && world.now - shutdown.since > INTERRUPTED * bound;
+  if (takesEntries && isLate && holdUp === 'during-write')
+    world.checks.rules.shutdownOverdue(server, INTERRUPTED * bound, open, takesEntries);
   if (ownTicks - freeSince > bound || (!hasReturned && free.ticks > INTERRUPTED * bound)) {
     world.checks.rules.shutdownOverdue(server, bound, open);
     if (world.halted) return;

@@ -129,6 +129,8 @@ export interface Shutdown {
   readonly freeSince: number;
   /** In how many of its own ticks nothing held it up, counted until the tick `at`. */
   readonly free?: { readonly ticks: number; readonly at: number };
+  /** @internal The end of the node's log at the last look. */
+  readonly lastIndex?: number;
   /** Once the library's shutdown has returned: how many requests still wait for it. */
   readonly open?: number;
 }

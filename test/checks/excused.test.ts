@@ -6,6 +6,7 @@ import { tier } from '../setup/tier.ts';
 import { outcomeOf } from './case.ts';
 import { before, onInput } from './exemptions/progress/edits.ts';
 import { runTrial } from './exemptions/trial.ts';
+import { HELD_UP_BUGS, insert } from './held-up-bugs.ts';
 
 tier('slow');
 
@@ -32,13 +33,14 @@ const failsWrites = (reportsRaised: boolean): Edit[] => [
 ];
 
 /** The outcome of the lines as a written test, and its warnings. */
-async function reported(lines: string, edits: readonly Edit[]): Promise<string[]> {
-  const [result] = await runTrial({
-    design: 'paper',
-    edits,
-    lines,
-    options: { failOn: 'convention' },
-  });
+async function reported(
+  lines: string,
+  edits: readonly Edit[],
+  design = 'paper',
+): Promise<string[]> {
+  const [result] = await runTrial({ design, edits, lines, options: { failOn: 'convention' } }, [
+    false,
+  ]);
   return [outcomeOf(result), ...(result.warnings ?? []).map(({ rule }) => rule)];
 }
 
@@ -120,4 +122,11 @@ it('a candidate that drops votes after 6 ticks gets a warning', async () => {
   );
   expect(await reported(lines, [])).toEqual(['passed']);
   expect(await reported(lines, [bug])).toEqual(['passed', 'stalls-under-delays']);
+});
+
+it.each(HELD_UP_BUGS)('$name', async ({ design, lines, sound, at, when, does, report }) => {
+  tier('long');
+  const bug = insert(at, `if (${when}) { ${does} }`);
+  expect(await reported(lines, sound, design)).toEqual(['passed']);
+  expect(await reported(lines, [...sound, bug], design)).toEqual(report);
 });

@@ -3,8 +3,10 @@
 
 import type { Edit } from '../designs/planted.ts';
 
-export interface HeldUpBug {
+interface HeldUpBug {
   readonly name: string;
+  /** The outcome, and then the warnings. */
+  readonly report: readonly string[];
   readonly design: string;
   readonly lines: string;
   /** The features and bookkeeping that the bug needs. They leave the Raft correct. */
@@ -48,6 +50,7 @@ const NOTES_STALLS = insert(
 export const HELD_UP_BUGS: readonly HeldUpBug[] = [
   {
     name: 'each write restarts the quorum check of an isolated leader',
+    report: ['leads-without-quorum'],
     design: 'blocking',
     lines: `${LED}; disk 0 slow 3; isolate 0; ${commands(20, 6)}`,
     sound: [],
@@ -57,6 +60,7 @@ export const HELD_UP_BUGS: readonly HeldUpBug[] = [
   },
   {
     name: 'a leader whose removal commits during its write forgets to step down',
+    report: ['removed-leader-leads'],
     design: 'paper',
     lines: `${LED}; disk 0 slow 4 for 10; remove 0; tick 100`,
     sound: [],
@@ -66,6 +70,8 @@ export const HELD_UP_BUGS: readonly HeldUpBug[] = [
   },
   {
     name: 'a membership change that arrives during a write waits for the next command',
+    // Not found: the operator repeats the change, and that attempt succeeds.
+    report: ['passed'],
     design: 'blocking',
     lines: `${LED}; disk 0 slow 4 for 10; client 1 sends a to 0; tick 2; add 3 as learner; tick 100; client 1 sends b to 0; tick 20`,
     sound: [
@@ -77,6 +83,7 @@ export const HELD_UP_BUGS: readonly HeldUpBug[] = [
   },
   {
     name: 'a follower that is writing entries forgets that it hears a leader',
+    report: ['follower-heeds-candidate'],
     design: 'paper',
     lines: `cluster of 3 with preVote off; elect 0; tick until all follow 0; disk 1 slow 6; client 1 sends a to 0; tick 3; campaign 2; tick 40`,
     sound: [],
@@ -86,6 +93,7 @@ export const HELD_UP_BUGS: readonly HeldUpBug[] = [
   },
   {
     name: 'the first write after a stall that is long over deposes the leader',
+    report: ['steps-down-with-quorum'],
     design: 'paper',
     lines: `${LED}; disk 0 full for 10; client 1 sends a to 0; tick 40; disk 0 slow 2; client 1 sends b to 0; tick 40`,
     sound: [NOTES_STALLS],
@@ -95,6 +103,7 @@ export const HELD_UP_BUGS: readonly HeldUpBug[] = [
   },
   {
     name: 'a leader whose disk was full never counts its own log again',
+    report: ['quorum-is-ready'],
     design: 'paper',
     lines: `${LED}; disk 0 full for 10; client 1 sends a to 0; tick 30; disk 2 full; client 1 sends b to 0; tick 150`,
     sound: [NOTES_STALLS],
@@ -104,6 +113,7 @@ export const HELD_UP_BUGS: readonly HeldUpBug[] = [
   },
   {
     name: 'a leader that has survived a storage error confirms no read until its next write',
+    report: ['unanswered-read'],
     design: 'paper',
     lines: `${LED}; disk 0 fails next write; client 1 sends a to 0; tick 60; client 2 reads x from 0; tick 150; client 3 sends b to 0; tick 10`,
     sound: [
@@ -122,6 +132,7 @@ export const HELD_UP_BUGS: readonly HeldUpBug[] = [
   },
   {
     name: 'a read waits for an idle applier, which steady commands never allow',
+    report: ['unanswered-read'],
     design: 'paper',
     lines: `${LED}; apply on 0 lags 3; after 10 ticks: client 1 reads x from 0; ${commands(60, 2)}`,
     sound: [insert(['apply.ts', 'node.applied = upTo;'], 'node.handedOutAt = node.now;')],
@@ -131,6 +142,7 @@ export const HELD_UP_BUGS: readonly HeldUpBug[] = [
   },
   {
     name: 'after a pause of its ticker, heartbeats no longer reset the timer of a follower',
+    report: ['times-out-early'],
     design: 'paper',
     lines: `${LED}; pause goroutines at "ticker" on 1 for 8; tick 80`,
     sound: [
@@ -153,6 +165,7 @@ export const HELD_UP_BUGS: readonly HeldUpBug[] = [
   },
   {
     name: 'a follower takes new entries while its shutdown waits for an idle disk',
+    report: ['passed', 'shutdown-hangs'],
     design: 'paper',
     lines: `${LED}; disk 1 slow 6; keep 4 clients busy for 200; tick 20; shut down 1 cleanly; tick 10`,
     sound: [
@@ -173,6 +186,7 @@ export const HELD_UP_BUGS: readonly HeldUpBug[] = [
   },
   {
     name: 'a leader never again sends entries to a peer whose response was once slow',
+    report: ['flood'],
     design: 'paper',
     lines: `${LED}; delay 14 on 2 -> 0 for 30; tick 60; set network.latency to 3; client 1 sends a to 0; tick 40`,
     sound: [
@@ -187,6 +201,7 @@ export const HELD_UP_BUGS: readonly HeldUpBug[] = [
   },
   {
     name: 'a follower whose disk was once slow ignores TimeoutNow',
+    report: ['transfer-fails'],
     design: 'paper',
     lines: `${LED}; disk 1 slow 9 for 4; client 1 sends a to 0; tick 8; transfer leadership to 1; tick 60`,
     sound: [NOTES_STALLS],

@@ -20,8 +20,18 @@ export const shutdownHangs = rule({
     },
   },
   on: {
-    shutdownOverdue(check, { id, name }, ticks, open) {
+    shutdownOverdue(check, { id, name }, ticks, open, takesEntries) {
       if (open !== undefined) return;
+      // The shutdown may still end once the load does, so this only warns.
+      if (takesEntries) {
+        return check.fail(id, {
+          evidence: 'convention',
+          onlyWarns: true,
+          message: `the shutdown of ${name} has not returned after ${ticks} ticks, and ${name} still takes new entries`,
+          expected: 'it finishes its writes, and begins no others',
+          observed: 'its log grows',
+        });
+      }
       check.fail(id, {
         message: `the shutdown of ${name} does not return`,
         expected: `it returns within ${ticks} ticks in which nothing holds it up`,

@@ -10,6 +10,7 @@ import {
   type Obstacles,
   obstaclesOf,
 } from '../facts/leadership/transfers.ts';
+import { isFaultless, UNFINISHED, wasHeldUp } from '../hold-ups.ts';
 import { type Check, rule } from '../rule.ts';
 import type { NodeView } from '../../common/node-view.ts';
 
@@ -31,6 +32,8 @@ interface Transfer {
   readonly lastIndex?: LogIndex;
   /** The TimeoutNow left before the target had that entry. Then the target may wait for it, and give up. */
   readonly isEarly?: boolean;
+  /** The target has idled with the TimeoutNow and the whole log, which no earlier fault explains. */
+  readonly isIgnored?: boolean;
 }
 
 interface Transfers {
@@ -156,12 +159,18 @@ function checkTransfer(check: Check<Transfers, Waiver>, server: Server, transfer
   const delay = waitsForWrite(server, transfer) ? obstacles.ticks : 0;
   const usual = lastIndex === undefined ? shortest : 2 * shortest;
   const span = usual + delay;
+  if (ignoresOrder(check, server, transfer))
+    state.open[server.id] = { ...transfer, isIgnored: true };
   if (!hasLed && world.now - startedAt <= span) return;
   state.open[server.id] = undefined;
   // Messages lost shortly before the transfer may be missing at the target.
   const since = startedAt - longest - rpcTicksOf(world, server.options);
   const isInTime = hasLed && world.now - startedAt <= usual + 1;
-  if (isInTime || !isUndisturbedSince(world, since)) return;
+  const isIgnored =
+    transfer.isIgnored === true &&
+    core?.currentTerm === term &&
+    isFaultless(world, world.node(target), since);
+  if (isInTime || !isUndisturbedSince(world, isIgnored ? startedAt - 1 : since)) return;
   if (hasLed) return check.waive(obstacles.isSlow ? 'slow-messages' : 'backlog');
   if (isEarly === true && core?.currentTerm === term) return;
   const waiver = waiverOf(check, server, transfer);
@@ -172,6 +181,24 @@ function checkTransfer(check: Check<Transfers, Waiver>, server: Server, transfer
     expected: `${name} leads a term above ${term}`,
     observed: `${name} ${core === null ? 'does not run' : `is a ${core.role.kind} in term ${core.currentTerm}`}`,
   });
+}
+
+function ignoresOrder(
+  { world, ledger }: Check,
+  leader: Server,
+  { target, term }: Transfer,
+): boolean {
+  const server = world.node(target);
+  const order = ledger.orders.openTo(target, term).find(({ by }) => by === 'timeout-now');
+  if (world.edition.narrowsExcuses !== true || order === undefined || leader.core === null)
+    return false;
+  const { lastIndex, lastTerm } = leader.core.log;
+  return (
+    server.state === 'follower' &&
+    server.core?.log.termAt(lastIndex) === lastTerm &&
+    2 * (server.ownTicks - order.at) >= server.options.electionTimeoutTicksMin &&
+    !wasHeldUp(server, UNFINISHED, order.at + 1)
+  );
 }
 
 /** Why a correct implementation may have failed, too. */

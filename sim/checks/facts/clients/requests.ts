@@ -15,7 +15,7 @@ import type { World } from '../../../world.ts';
 import type { ExemptionId } from '../../catalogue.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { INTERVAL } from '../replication/clear-link.ts';
-import { holdUpOf } from '../../hold-ups.ts';
+import { holdUpOf, lagsBriefly } from '../../hold-ups.ts';
 import {
   clearLinksFrom,
   endedOnArrival,
@@ -200,7 +200,8 @@ export class Requests extends Keeper {
     // Any library may apply an entry only after its write. The record of hold-ups does not say whether an entry waited.
     const write = core.lastApplied < core.commitIndex ? 'write' : 'blocking-write';
     const by = holdUpOf(this.world, server, ['pause', write, 'withheld-entries']);
-    const owed = by === undefined ? wait : { ...wait, held: { by, until: ownTicks } };
+    const isBrief = by === 'slow-apply' && lagsBriefly(this.world, server);
+    const owed = by === undefined || isBrief ? wait : { ...wait, held: { by, until: ownTicks } };
     open.wait = owed;
     this.rules.requestOwed(server, core, open, owed);
   }
