@@ -42,7 +42,7 @@ import { handOut } from './mirror/answers.ts';
 import { Extent } from './mirror/extent.ts';
 import { finishCall, handOutAfterOldRequest } from './mirror/first-call.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
-import { countWriteInRow } from './mirror/writes-in-row.ts';
+import { countInput, countWriteInRow } from './mirror/writes-in-row.ts';
 import { compactTo } from './mirror/writes.ts';
 import { type NodeCall, type Past, WRITTEN } from './past.ts';
 import { changeRefusalOf, impossibleTransfer, isChanging, refusalOf } from './refusals.ts';
@@ -99,7 +99,7 @@ export class AdapterRaft implements Raft {
   tick(node: Node, _electionTimeout: number, out: Output): void {
     if (standsStill(node)) return;
     const { remote, mirror } = mirrored(node);
-    mirror.writesInRow = 0;
+    countInput(mirror);
     mirror.unheardTicks += 1;
     if (remote.reach('tick') === undefined) {
       askTick(this.adapter, remote);
@@ -339,7 +339,7 @@ function mirrored(node: Node): MirroredNode {
 /** Makes a call, unless the node has answered it ahead of its `turn`. Returns why it was refused. */
 function ask(node: Node, call: NodeCall, turn?: Turn): string | undefined {
   const { remote, mirror } = mirrored(node);
-  if (call.call !== 'snapshot') mirror.writesInRow = 0;
+  if (call.call !== 'snapshot') countInput(mirror);
   return (remote.reach(turn, call) ?? remote.ask(call)).refused;
 }
 

@@ -44,6 +44,9 @@ export class AdapterFailure extends ImplementationFailure {
     super(cutOff(message), kind === 'silent');
     this.kind = kind;
     this.ownWords = ownWords;
+    if (kind === 'unclear')
+      this.headline =
+        ownWords === '' ? 'Invalid answer from the adapter' : `Invalid answer: ${ownWords}`;
   }
 }
 

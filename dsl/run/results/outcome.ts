@@ -270,6 +270,7 @@ export class Outcome {
     const problem = {
       ...this.state.world.checks.rules.firstFailure('crashed', crash),
       ...(failure.details && { details: failure.details }),
+      ...(failure.headline !== undefined && { headline: failure.headline }),
     };
     const silence = {
       ...problem,

@@ -184,6 +184,8 @@ export class ImplementationFailure extends Error {
   ownWords = '';
   /** The same as data, if its adapter reports that. */
   panic: Panic | undefined;
+  /** @internal What happened, if nothing crashed. */
+  headline: string | undefined;
   /** Whether the fault is known to be in the adapter's own code, so that it says nothing about the library. */
   isOfAdapter = false;
   /** Whether its process was ended from outside, as when memory runs out. */

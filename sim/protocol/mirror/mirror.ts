@@ -56,6 +56,8 @@ export class Mirror {
   /** The node's term and last index at the first of the writes that `writesInRow` counts. */
   termOfFirstWrite = 0;
   indexOfFirstWrite = 0;
+  /** The calls and ticks that the node got while it was writing, and may have queued. */
+  backlog = 0;
   /** Set from the limit of writes in a row until the next write is durable. */
   delaysWrite = false;
   waiting: readonly WaitingCommit[] = [];

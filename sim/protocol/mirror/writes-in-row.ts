@@ -1,12 +1,22 @@
 // On a disk without latency, a node that answers each `written` with another write never lets the tick end.
 
 import { AdapterFailure } from '../connection.ts';
-import type { MirroredNode } from './mirror.ts';
+import type { Mirror, MirroredNode } from './mirror.ts';
 
 /** Writes that may follow each other without another call. Each takes a level of the stack. */
 const WRITES_IN_ROW_MAX = 500;
 
-/** Errors: throws at the limit, unless the node is storing its leader's entries, and the disk `canWait` for the next tick. */
+/** The writes that one queued call or tick explains. */
+const WRITES_PER_INPUT = 20;
+
+/** A call or a tick ends the row. The wait at the limit adds no backlog, so endless writes use theirs up. */
+export function countInput(mirror: Mirror): void {
+  mirror.writesInRow = 0;
+  if (mirror.writes.length === 0) mirror.backlog = 0;
+  else if (!mirror.delaysWrite) mirror.backlog += 1;
+}
+
+/** Errors: throws at the limit, unless the node works off a backlog or stores its leader's entries, and the disk `canWait` for the next tick. */
 export function countWriteInRow(node: MirroredNode, canWait: boolean): void {
   const { id, mirror, currentTerm, log, role } = node;
   if (mirror.writesInRow === 0) {
@@ -15,19 +25,31 @@ export function countWriteInRow(node: MirroredNode, canWait: boolean): void {
   }
   mirror.writesInRow += 1;
   if (mirror.writesInRow < WRITES_IN_ROW_MAX) return;
+  mirror.backlog -= WRITES_IN_ROW_MAX / WRITES_PER_INPUT;
+  if (mirror.backlog >= 0 && canWait) return delayWrite(mirror);
+  mirror.backlog = 0;
   const seen = `n${id} answers \`written\` with another write ${WRITES_IN_ROW_MAX} times in a row`;
   // A write that the adapter reports again and again can raise the term once. More terms point to
   // an election loop in the library.
   if (currentTerm > mirror.termOfFirstWrite + 1) {
     const message = `${seen}, and goes from term ${mirror.termOfFirstWrite} to ${currentTerm} while no time passes: look for an election that starts again without waiting for its timeout`;
-    throw new AdapterFailure('unclear', message);
+    throw endlessWrites(message);
   }
   const isCatchingUp =
     role.kind !== 'leader' &&
     log.lastIndex > mirror.indexOfFirstWrite + 1 &&
     log.lastIndex <= mirror.offeredIndex;
-  if (!isCatchingUp || !canWait)
-    throw new AdapterFailure('unclear', `${seen}: report each write once`);
+  if (!isCatchingUp || !canWait) throw endlessWrites(`${seen}: report each write once`);
+  delayWrite(mirror);
+}
+
+function delayWrite(mirror: Mirror): void {
   mirror.writesInRow = 0;
   mirror.delaysWrite = true;
+}
+
+function endlessWrites(message: string): AdapterFailure {
+  return Object.assign(new AdapterFailure('unclear', message), {
+    headline: 'Too many writes in a row',
+  });
 }
