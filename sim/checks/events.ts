@@ -235,8 +235,8 @@ export interface RuleEvents {
   operationOverdue(server: Server, operation: OpenOperation, ticks: number): void;
   /** The cluster has recovered, but has idled for a part of the ticks in which these clients repeated their requests. */
   leftWaiting(clients: readonly Client[], ticks: number, idleTicks: number): void;
-  /** Slow messages excuse what is `missing` after so many ticks, but the built-in Raft recovers under them. */
-  stalledByDelays(missing: string, ticks: number, builtInTicks: number): void;
+  /** Slow messages or writes excuse what is `missing` after so many ticks. `trial`: what another cluster has shown. */
+  stalledByDelays(missing: string, ticks: number, trial: string): void;
   /** The cluster has not recovered in time. The first rule that fails names the stall. */
   stalled(stall: Stall): void;
   /** No order of the clients' requests explains all answers. */

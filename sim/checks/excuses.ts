@@ -32,6 +32,10 @@ export const EXCUSE_TERMS: Readonly<Record<Excused, ExcuseTerms>> = {
     still: 'a copy of the cluster recovers once messages and writes are fast',
     blamesTiming: true,
   },
+  'slow-disk': {
+    still: 'a copy of the stalled cluster passes the final check once only its disks are fast',
+    proves: 'member-behind/slow-disk',
+  },
   'equal-timeouts': {
     still: 'nodes keep campaigning, and the cluster recovers under a leader that lasts',
     blamesTiming: true,

@@ -9,6 +9,7 @@ import { checkClientHistory } from '../checks/facts/clients/client-history.ts';
 import { probeOldClusters } from '../clients/split-brain.ts';
 import { checkGap, type Excuse } from '../common/findings/gaps.ts';
 import { isReported } from '../common/declared/model.ts';
+import { grouped } from '../common/text/grouped.ts';
 import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
 import { type Reason, reasonText, whyStalled } from '../explain/index.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
@@ -23,6 +24,7 @@ import { outrunExcuse } from './term-race.ts';
 import { phasesOf, type Ticks } from './phases.ts';
 import { usualTicks } from './recovery-time.ts';
 import { Recovery } from './recovery.ts';
+import { slowDiskExcuse } from './slow-disk.ts';
 import { stallDetails, stallFacts } from './stall-facts.ts';
 import { type StallExcuse, unrecoverable } from './unrecoverable.ts';
 
@@ -52,6 +54,8 @@ export class Convergence {
   /** The check of a copy that has stalled with a better timing, too. Reports are about that one. */
   private retimed: Convergence | undefined;
   private isRetimed = false;
+  /** Whether only another check reads the result. */
+  private isTrial: boolean;
 
   /**
    * Ends all faults of the world and restarts nodes. With `among`, only these nodes recover; the
@@ -64,6 +68,7 @@ export class Convergence {
     this.world = world;
     this.startedAt = world.now;
     this.isFinal = among === null && from !== 'write';
+    this.isTrial = from === 'write';
     this.recovery = new Recovery(world, among);
     this.ticks = this.runPhases();
     if (from === 'write') return;
@@ -142,7 +147,7 @@ export class Convergence {
   private resumePhase(): void {
     const { value } = this.ticks.next();
     if (this.state !== 'running' || value === 'waiting') return;
-    if (value !== 'missing') this.state = 'stalled';
+    if (value !== 'missing') this.endAsStalled();
     else if (this.recovery.deadline.hasPassed()) this.checkStall();
   }
 
@@ -172,7 +177,7 @@ export class Convergence {
     ) {
       // Only a run that would fail goes on, so that all others keep their hashes.
       const isProven = world.halted || this.retimed !== undefined;
-      if (isProven || !this.recovery.deadline.extendForLateLeader()) this.state = 'stalled';
+      if (isProven || !this.recovery.deadline.extendForLateLeader()) this.endAsStalled();
     } else {
       if (excuse.code === 'slow-messages') this.compareWithBuiltIn();
       this.endAsImpossible(excuse);
@@ -185,7 +190,26 @@ export class Convergence {
     if (twin === undefined || new Convergence(twin).finish() !== 'converged') return;
     const ticks = world.now - this.startedAt;
     // If the built-in Raft needs nearly as long, the difference may be luck.
-    if (2 * twin.now <= ticks) world.checks.rules.stalledByDelays(this.missing(), ticks, twin.now);
+    if (2 * twin.now > ticks) return;
+    const trial = `with the same delays and timeouts, a new cluster of the built-in Raft commits a write within ${grouped(twin.now)} ticks`;
+    world.checks.rules.stalledByDelays(this.missing(), ticks, trial);
+  }
+
+  /** The disk is blamed last, and in no trial, so that only a run that would fail is affected. */
+  private endAsStalled(): void {
+    const { world, recovery } = this;
+    this.state = 'stalled';
+    const isProven = world.halted || this.retimed !== undefined;
+    if (isProven || this.isTrial || !world.checker.checks('convergence')) return;
+    const excuse = slowDiskExcuse(world, (copy) => {
+      const rest = new Convergence(copy, recovery.among);
+      if (rest.finish() !== 'converged') return false;
+      checkClientHistory(copy);
+      return true;
+    });
+    if (excuse === undefined) return;
+    world.checks.rules.stalledByDelays(this.missing(), world.now - this.startedAt, excuse.detail);
+    this.endAsImpossible(excuse);
   }
 
   /** Whether the other nodes stall even without the one that an excuse blames. Tried in a copy. */
@@ -194,7 +218,9 @@ export class Convergence {
     const others = liveServers(this.world).flatMap(({ id }) => (id === culprit ? [] : id));
     if (others.length === 0) return false;
     const copy = this.world.copy();
-    const state = Convergence.alone(copy, others).finish();
+    const rest = Convergence.alone(copy, others);
+    rest.isTrial = true;
+    const state = rest.finish();
     takeWaivers(this.world, copy);
     return state === 'stalled';
   }

@@ -15,6 +15,7 @@ import { liveServers } from './electable.ts';
 import { patientCopy, runUntil, takeOutcome } from './trials.ts';
 import { repeatRequest } from '../clients/simulated-clients.ts';
 import { silenceOperators } from '../clients/operators.ts';
+import { slowDiskExcuse } from './slow-disk.ts';
 import { unrecoverable } from './unrecoverable.ts';
 import { waitingFor } from './deadline.ts';
 
@@ -50,7 +51,7 @@ function serve(world: World, copy: World, isRetimed: boolean): void {
     idleTicks += round;
     if (idleTicks <= usualTicks(copy, copy.nodes) + catchUpTicks(copy, liveServers(copy))) continue;
     // What excuses the check's own write excuses the clients' requests, on the same terms.
-    const excuse = unrecoverable(copy);
+    const excuse = unrecoverable(copy) ?? slowDiskExcuse(copy, servesAll);
     const exemption = excuse && exemptionFor(copy, excuse.code, 'no-write');
     if (excuse === undefined || exemption === undefined) {
       // No message has caused the violation.
@@ -59,11 +60,18 @@ function serve(world: World, copy: World, isRetimed: boolean): void {
     }
     world.noteGap(checkGap('waiting-clients', excuse.code, excuse.detail));
     world.checks.rules.waive(exemption);
+    if (excuse.code === 'slow-disk')
+      world.checks.rules.stalledByDelays('clients still wait', copy.now - world.now, excuse.detail);
     const retimed = isRetimed ? undefined : retimedCopy(copy, excuse);
     if (retimed !== undefined) serve(world, retimed, true);
     return;
   }
   omit(world, 'still-busy');
+}
+
+function servesAll(copy: World): boolean {
+  serve(copy, copy, true);
+  return waitingIn(copy).length === 0;
 }
 
 function omit(world: World, reason: 'still-busy' | 'long-command'): void {

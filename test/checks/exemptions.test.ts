@@ -10,7 +10,7 @@ import { type ExemptionCases, runTrial } from './exemptions/trial.ts';
 
 /** These trials make the final check wait to its end in many copies, or exchange thousands of messages. */
 const DEAR =
-  /\/(slow-messages|short-terms|still-busy)$|-read\/leader-changed$|^endless-exchange\//;
+  /\/(slow-messages|slow-disk|short-terms|still-busy)$|-read\/leader-changed$|^endless-exchange\//;
 const AS_PLAN = sweep([false, true], [false], 'slow');
 
 it('each exemption has its cases', () => {

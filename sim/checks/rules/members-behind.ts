@@ -27,7 +27,7 @@ export const memberBehind = rule({
   source: 'paper 5.6',
   reports: [],
   exemptions: {
-    ...excuses('damaged-leader', 'slow-messages', 'short-terms'),
+    ...excuses('damaged-leader', 'slow-messages', 'slow-disk', 'short-terms'),
     'obeys-as-candidate': {
       when: 'a member stays a candidate, and `candidate-stays` has warned of that',
       still: 'it has the leader’s term, and applies the new write',

@@ -7,16 +7,16 @@ export const stallsUnderDelays = rule({
   code: 'stalls-under-delays',
   headline: 'Cluster stalls under bearable delays',
   evidence: 'convention',
-  says: 'A cluster recovers under delays that the built-in Raft bears. This only warns.',
+  says: 'A cluster recovers under delays that the built-in Raft bears, and keeps up with its disks. This only warns.',
   source: 'paper 5.6',
   level: 'expectation',
   needs: ['adapter'],
   reports: [],
   on: {
-    stalledByDelays(check, missing, ticks, builtInTicks) {
+    stalledByDelays(check, missing, ticks, trial) {
       check.fail(WORLD, {
         onlyWarns: true,
-        message: `after ${grouped(ticks)} ticks with slow messages or writes, ${missing}; with the same delays and timeouts, a new cluster of the built-in Raft commits a write within ${grouped(builtInTicks)} ticks`,
+        message: `after ${grouped(ticks)} ticks with slow messages or writes, ${missing}; ${trial}`,
         expected: 'the cluster recovers',
         observed: missing,
       });

@@ -40,6 +40,7 @@ export const EXCUSES = {
   'damaged-leader': 'an entry is damaged in the memory of the leader',
   'removed-disturber': 'a former voter campaigns without pre-vote',
   'slow-messages': 'messages and writes are too slow for the election timeout',
+  'slow-disk': 'the disk is too slow for this Raft, whose writes were queued throughout a stall',
   'equal-timeouts':
     'election timeouts vary too little to decide an election, or keep every possible winner behind in terms',
   'short-terms': '`maxLeaderTicks` leaves a leader too little time',

@@ -2,6 +2,7 @@ import { ANSWERS } from './progress/answers.ts';
 import { DEADLINES } from './progress/deadlines.ts';
 import { LAST_STEPS } from './progress/last-steps.ts';
 import { REQUESTS } from './progress/requests.ts';
+import { SLOW_DISK } from './progress/slow-disk.ts';
 import { SLOW_MESSAGES } from './progress/slow-messages.ts';
 import { STALLS } from './progress/stalls.ts';
 import { WAITING_CLIENTS } from './progress/waiting-clients.ts';
@@ -11,6 +12,7 @@ export const PROGRESS = {
   ...REQUESTS,
   ...DEADLINES,
   ...STALLS,
+  ...SLOW_DISK,
   ...SLOW_MESSAGES,
   ...LAST_STEPS,
   ...ANSWERS,
