@@ -63,6 +63,21 @@ test('a black box that takes no writes is told what the first stage needs', asyn
   });
 });
 
+test('no stage is suggested if another run has applied a write', async () => {
+  tier('slow');
+  useYoungRaft({ replicates: true, bug: 'no-writes-among-three' });
+  const files = { 'a.raft': 'cluster of 3\n', 'b.raft': 'cluster of 1\n' };
+  const outcome = async (line: string) => {
+    const { status, out } = await projectAt(undefined, files).ww(line);
+    return [status, /--stage\s+elections/.test(out)];
+  };
+  expect(await outcome('run a.raft --no-cause')).toEqual([1, true]);
+  expect(await outcome('run --no-cause')).toEqual([1, false]);
+  expect(
+    await outcome(`${FUZZ.replace(' --nodes 3', '')} --seed 1 --runs 6 --stage replication`),
+  ).toEqual([1, false]);
+});
+
 test('a wrong test or a bug suggests no stage', async () => {
   useYoungRaft({ replicates: true });
   const lost =

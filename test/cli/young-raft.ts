@@ -16,6 +16,9 @@ export type YoungBug =
   | 'keeps-its-vote'
   | 'obeys-old-leaders'
   | 'campaigns-once'
+  | 'names-no-leader'
+  | 'no-no-op'
+  | 'no-writes-among-three'
   | 'commits-alone'
   | 'ignores-logs';
 
@@ -86,6 +89,8 @@ class YoungNode {
 
   propose(data: string): AdapterOutput {
     if (this.youth.replicates !== true) return { refused: 'not written yet' };
+    if (this.youth.bug === 'no-writes-among-three' && this.start.members.voters.length === 3)
+      return { refused: 'busy' };
     if (this.role !== 'leader') return { refused: 'not the leader' };
     this.append({ term: this.term, data });
     return this.output();
@@ -124,7 +129,7 @@ class YoungNode {
   private follow({ from, term, log, commit }: Message & { type: 'append' }): void {
     if (term < this.term && this.youth.bug !== 'obeys-old-leaders')
       return this.send(from, { type: 'appended', length: 0 });
-    [this.role, this.leader] = ['follower', from];
+    [this.role, this.leader] = ['follower', this.youth.bug === 'names-no-leader' ? -1 : from];
     this.resetTimer();
     if (log.some((entry, at) => this.log.at(at)?.term !== entry.term)) this.log = log;
     this.commit = Math.max(this.commit, commit);
@@ -145,7 +150,8 @@ class YoungNode {
     if (!this.votes.includes(voter) || this.youth.bug === 'counts-answers') this.votes.push(voter);
     if (!this.isMajority(this.votes.length)) return;
     [this.role, this.leader, this.matches] = ['leader', this.start.id, new Map<number, number>()];
-    if (this.youth.replicates === true) this.append({ term: this.term });
+    if (this.youth.replicates === true && this.youth.bug !== 'no-no-op')
+      this.append({ term: this.term });
     else this.broadcast();
   }
 

@@ -7,6 +7,7 @@ import { isSilent, runToEnd } from '../../system/execute.ts';
 import { bySize } from '../report/by-cause.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 import { isAccepted, type TestOutcome } from '../report/reporter.ts';
+import { unrefuted } from '../report/suggested-stage.ts';
 import { type Case, type Circumstances, findCommonCause } from './common-cause.ts';
 
 type Grouped = { -readonly [Name in keyof TestOutcome]: TestOutcome[Name] };
@@ -31,7 +32,7 @@ export class TestCauses {
   /** Also moves the outcomes that have the cause into one group. */
   async commonCause(
     settings: RunSettings,
-    circumstances: Circumstances,
+    circumstances: Circumstances & { readonly appliedWrite: boolean },
   ): Promise<CommonCause | undefined> {
     const { signal } = circumstances;
     const cases = [...this.tests]
@@ -46,7 +47,8 @@ export class TestCauses {
                 signal,
                 {},
               );
-        const { finding, evidence, suggestedStage } = failure ?? {};
+        const { finding, evidence } = failure ?? {};
+        const suggestedStage = unrefuted(failure?.suggestedStage, circumstances);
         const message = messageOf(failure ?? unreached);
         const { group = '' } = outcome;
         return { outcome, group, count: 1, finding, evidence, suggestedStage, message, runOn };

@@ -15,7 +15,7 @@ import { optionsIn, statementLines, statementsIn } from '../../system/failures/s
 import { asReady, Triage } from '../../system/failures/triage.ts';
 import { type Progress as Bar, whileShowing } from '../../system/progress.ts';
 import type { CommonCause } from '../report/common-cause.ts';
-import { stageAdvice } from '../report/suggested-stage.ts';
+import { stageAdvice, unrefuted } from '../report/suggested-stage.ts';
 import { commonCauseOfRuns } from './common-cause.ts';
 import type { BugReport } from './reports/report.ts';
 import type { Tools } from './run-session.ts';
@@ -92,7 +92,7 @@ export class Findings {
       for await (const [bug, report] of asReady(order, (one) => this.reportOf(one, totals), pool)) {
         ready.set(bug, report);
         this.bar.hide();
-        if (cause?.cases[0].bug === bug) cause = void this.showCommonCause(cause, report);
+        if (cause?.cases[0].bug === bug) cause = void this.showCommonCause(cause, report, totals);
         let isShown = false;
         while (cause === undefined && families.at(0)?.every((one) => ready.has(one))) {
           const family = families.shift() ?? [];
@@ -171,7 +171,7 @@ export class Findings {
     };
   }
 
-  private showCommonCause({ cause }: FoundCause, report: BugReport): void {
+  private showCommonCause({ cause }: FoundCause, report: BugReport, totals: Totals): void {
     const { folder, reporter } = this.tools;
     const { rule, message } = cause;
     const { failure } = report.outcome?.result ?? {};
@@ -179,7 +179,7 @@ export class Findings {
     const isOther = rule !== undefined && failure !== undefined && failure.finding?.rule !== rule;
     const file = isOther ? report.plan : (report.shrunk ?? report.plan ?? report.known);
     const statements = statementLines(folder.textOf(file) ?? '');
-    const { suggestedStage } = failure ?? {};
+    const suggestedStage = unrefuted(failure?.suggestedStage, totals);
     const advice = stageAdvice(
       suggestedStage,
       testedIn(this.tools.options),
@@ -194,13 +194,15 @@ export class Findings {
     reporter.commonCause?.(this.commonCause);
   }
 
-  /** The first that a bug has. */
-  get suggestedStage(): StageSuggestion | undefined {
+  /** The first that a bug has, and no run refutes. */
+  suggestedStage(totals: Totals): StageSuggestion | undefined {
     const outcomes = this.reports.map(
       ({ outcome, smallest, signature }) =>
         outcome ?? this.earlier.showing(groupIn(this.tools.session, { ...smallest, signature })),
     );
-    return outcomes.map((outcome) => outcome?.result.failure?.suggestedStage).find(Boolean);
+    return outcomes
+      .map((outcome) => outcome?.result.failure?.suggestedStage)
+      .find((one) => unrefuted(one, totals));
   }
 
   private async showFamily(all: readonly BugReport[], earlier: readonly string[]): Promise<void> {

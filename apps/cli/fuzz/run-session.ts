@@ -117,7 +117,7 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     failOn: session.failOn ?? 'convention',
     stage: session.stage,
     suggestedStage: stageAdvice(
-      findings.suggestedStage,
+      findings.suggestedStage(totals),
       testedIn(tools.options),
       tools.commandWith,
     ),

@@ -233,6 +233,8 @@ const TotalsSchema = closed({
   accepted: Count,
   /** Runs that broke a known rule or expectation, and then passed. They are not among those that passed. */
   continued: Count,
+  /** Present if a library applied a write in any run. */
+  appliedWrite: optional(Type.Literal(true)),
   /** If tests are repeated: the moments whose last fault is among these runs. */
   moments: optional(Count),
   /** By entry of the known findings: the runs that showed it. */

@@ -83,6 +83,7 @@ export function sumOf(one: Totals, other: Totals): Totals {
     skipped: one.skipped + other.skipped,
     accepted: one.accepted + other.accepted,
     continued: one.continued + other.continued,
+    ...((one.appliedWrite ?? other.appliedWrite) && { appliedWrite: true }),
     ...((one.moments ?? other.moments) !== undefined && {
       moments: (one.moments ?? 0) + (other.moments ?? 0),
     }),

@@ -11,6 +11,14 @@ export interface StageAdvice extends StageSuggestion {
   readonly hasProject: boolean;
 }
 
+/** One run's suggestion, unless another run of the session has shown that the Raft is further. */
+export function unrefuted(
+  suggested: StageSuggestion | undefined,
+  session: { readonly appliedWrite?: boolean | undefined },
+): StageSuggestion | undefined {
+  return suggested?.stage === 'elections' && session.appliedWrite === true ? undefined : suggested;
+}
+
 export function stageAdvice(
   suggested: StageSuggestion | undefined,
   tested: Tested,

@@ -236,6 +236,7 @@ class Run {
       searches: this.tools.engine.findCause !== undefined,
       total,
       unit: 'test',
+      appliedWrite: this.tally.appliedWrite,
       raft,
       tested,
       commandWith,

@@ -32,6 +32,7 @@ import {
   type CaseCoverage,
   type TestOutcome,
 } from '../report/reporter.ts';
+import { unrefuted } from '../report/suggested-stage.ts';
 import {
   type CountedWarning,
   countedWarnings,
@@ -63,8 +64,9 @@ export class Tally {
   private readonly stages = new Set<Stage | undefined>();
   /** The cases of the protocol that any run was in. */
   private readonly cases = new Set<string>();
-  /** The first that a failure has. */
-  suggestedStage: StageSuggestion | undefined;
+  private readonly suggestions: StageSuggestion[] = [];
+  /** Whether any run applied a write. */
+  appliedWrite = false;
   /** By report: the skipped tests that need only that. */
   private readonly unlocked: Partial<Record<Report, number>> = {};
   /** Tests of the suite that are inconclusive, and do not fail by that. */
@@ -93,7 +95,8 @@ export class Tally {
     if (result.skipped === undefined) this.runs += 1;
     this.stages.add(result.stage);
     for (const id of Object.keys(result.coverage?.cases ?? {})) this.cases.add(id);
-    this.suggestedStage ??= result.failure?.suggestedStage;
+    if (result.failure?.suggestedStage) this.suggestions.push(result.failure.suggestedStage);
+    this.appliedWrite ||= result.appliedWrite === true;
     for (const entry of known?.entries ?? []) this.seen[entry] = (this.seen[entry] ?? 0) + 1;
   }
 
@@ -120,6 +123,11 @@ export class Tally {
   /** The stage of all runs, if they have the same. */
   get stage(): Stage | undefined {
     return this.stages.size === 1 ? [...this.stages][0] : undefined;
+  }
+
+  /** The first that a failure has, and no run refutes. */
+  get suggestedStage(): StageSuggestion | undefined {
+    return this.suggestions.find((one) => unrefuted(one, this));
   }
 
   get failures(): number {

@@ -20,7 +20,6 @@ import {
   type Report,
   skipGap,
   stateRows,
-  suggestionText,
   Unsupported,
   type Violation,
   withDeclaration,
@@ -40,7 +39,7 @@ import type { RunState } from '../run.ts';
 import { goldenShows } from '../shows.ts';
 import { consequenceOf, isOfClaim, unreachedText, warnOfClaim } from './suite-lines.ts';
 import { firstUnreportedValue, unreportedValueIn } from './unreported-values.ts';
-import { suggestedStage } from './suggested-stage.ts';
+import { hasAppliedWrite, suggestedStage } from './suggested-stage.ts';
 
 const OF_ADAPTER = 'this is a fault of the adapter, and says nothing about the library';
 const BUSY_LOOP = 'a Raft that polls in a busy loop cannot be simulated';
@@ -392,7 +391,6 @@ export class Outcome {
     const gaps = gapsOf(world.raft.about, world.gaps);
     const { waived } = world.checks.rules;
     const { unreached } = this;
-    const suggested = this.failure?.suggestedStage;
     const verdict = unreached && this.verdict === 'passed' ? 'skipped' : this.verdict;
     const warnings = verdict === 'passed' ? this.warnings.list() : [];
     const noted = [...warnings, ...this.warnings.listNotes(verdict, warnings)];
@@ -405,6 +403,7 @@ export class Outcome {
       ticks: world.now,
       hash: world.hash.toString(),
       ...(world.setup.stage && { stage: world.setup.stage }),
+      ...(hasAppliedWrite(world) && { appliedWrite: true }),
       ...(this.failure === null ? {} : { failure: this.failure }),
       ...(tolerated.length === 0 ? {} : { tolerated }),
       ...(warned.length === 0 ? {} : { warnings: warned }),
@@ -422,7 +421,6 @@ export class Outcome {
         ...world.notes,
         ...this.hostNotes(),
         ...(this.failure?.finding?.rule === 'operation-hangs' ? [] : openOperationNotes(world)),
-        ...(suggested ? [`${suggestionText(suggested)} --stage ${suggested.stage}`] : []),
         ...noted.map((warning) => noteOf(warning, test)),
       ],
     };

@@ -241,6 +241,8 @@ export interface TestResult {
   readonly hash: string;
   /** Absent if everything was tested. */
   readonly stage?: Stage;
+  /** @internal Present if a library applied a write, which refutes the stage `elections` that another run suggests. */
+  readonly appliedWrite?: true;
   readonly failure?: Failure;
   /** The known rules and expectations that the run went on past; absent if there are none. */
   readonly tolerated?: readonly Tolerated[];

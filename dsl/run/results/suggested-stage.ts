@@ -31,6 +31,13 @@ export function suggestedStage(world: World, failure: Failure): StageSuggestion 
   return observed && hasBegun && !isWriting ? { stage: 'replication', observed } : undefined;
 }
 
+/** False for the built-in Raft, which gets no suggestion. */
+export function hasAppliedWrite({ raft, checks, nodes }: World): boolean {
+  if (raft.library === undefined) return false;
+  if (checks.commands !== null) return checks.commands.all.length > 0;
+  return nodes.some(({ core }) => core !== null && core.lastApplied > 0);
+}
+
 function neverWrites(world: World, failure: Failure): boolean {
   const { checks, clients, network, nodes, now, raft } = world;
   const leader = world.leader();

@@ -208,6 +208,7 @@ function totalsOf(
     skipped: verdict === 'skipped' ? 1 : 0,
     accepted: isAccepted ? 1 : 0,
     continued: verdict === 'passed' && tolerated.length > 0 ? 1 : 0,
+    ...(result.appliedWrite && { appliedWrite: true }),
     ...(variant?.endsMoment && { moments: 1 }),
     seen: Object.fromEntries(entries.map((entry) => [entry, 1])),
     ...(session.known && {
