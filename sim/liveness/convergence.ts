@@ -33,6 +33,13 @@ const RETIMED =
   'the timing of this test does not explain the stall: this report shows a copy of the cluster with a better timing, such as fast messages and writes, which stalls too';
 const NO_OP_ASSUMED =
   'this assumes that a new leader appends an empty entry; if the library does not, declare `fixed.noOp: false` in `hello`, but first rule out a bug that looks the same: a new leader may forget its no-op';
+const LEADER_UNNAMED =
+  'if the library does not track its leader, let the adapter report the sender of the last AppendEntries that the node accepted in its term, or take `status` out of `reports`';
+
+/** Whether a reason for a stall says what the adapter may have to change. Even short reports show those. */
+export function isAdapterHint(reason: string): boolean {
+  return reason === NO_OP_ASSUMED || reason === LEADER_UNNAMED;
+}
 
 /** `impossible`: a fault took away what a convergence needs, so it is not checked. */
 export type ConvergenceState = 'running' | 'converged' | 'stalled' | 'impossible';
@@ -290,7 +297,9 @@ export class Convergence {
         !isReported(raft.about, 'writes') && nodes.some(({ options }) => options.noOp);
       return [...why, CURED, ...(isAssumed ? [NO_OP_ASSUMED] : [])];
     }
-    const { read } = this.recovery.stall;
+    const { read, unaware } = this.recovery.stall;
+    const isUnnamed = unaware.length > 0 && this.lack().rule === 'member-behind';
+    if (isUnnamed && this.world.raft.library !== undefined) return [...why, LEADER_UNNAMED];
     return read === undefined ? why : [read.why, ...why];
   }
 }

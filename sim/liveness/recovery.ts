@@ -4,6 +4,7 @@ import type { NodeId } from '../../core/index.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
 import { isReported } from '../common/declared/model.ts';
 import { leavesOut } from '../common/declared/stage.ts';
+import type { NodeView } from '../common/node-view.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { Deadline, recoveringServers } from './deadline.ts';
@@ -66,9 +67,21 @@ export class Recovery {
       arePeersUpToDate: arePeersUpToDate(world, this.servers, write.index),
       /** A read that was not served, although all members have the new write. */
       read: this.hasEqualLogs() ? this.unread : undefined,
+      /** The members that name no leader, or another one, if nothing else is missing. */
+      unaware: leader === undefined ? [] : this.unawareOf(leader),
       /** Whether the leader has a joint configuration to end. */
       isChanging: leader !== undefined && isChanging(leader.core),
     };
+  }
+
+  private unawareOf({ core: leader }: RunningServer): readonly NodeId[] {
+    const members = this.servers.flatMap(({ id, core }) =>
+      core !== null && isMember(leader.configuration, id) ? core : [],
+    );
+    const isDone = ({ currentTerm, lastApplied }: NodeView): boolean =>
+      currentTerm === leader.currentTerm && lastApplied >= this.write.index;
+    if (!members.every(isDone)) return [];
+    return members.flatMap(({ id, leaderId }) => (leaderId === leader.id ? [] : id));
   }
 
   /** Whether the new write has reached every node that must get it, and no promotion is due. */

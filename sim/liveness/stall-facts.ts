@@ -50,8 +50,13 @@ export function stallDetails(world: World, traffic: Traffic): readonly string[] 
 }
 
 /** Where messages or logs are not reported, little more is known than what clients get. */
-function reportedFacts({ nodes }: World, target: LogIndex, traffic: Traffic): readonly string[] {
-  if (target > 0) return ['member-does-not-apply'];
+function reportedFacts(world: World, target: LogIndex, traffic: Traffic): readonly string[] {
+  const { nodes } = world;
+  const term = world.currentLeader()?.core.currentTerm;
+  const hasAll = ({ core }: Server): boolean =>
+    core === null || (core.lastApplied >= target && core.currentTerm === term);
+  if (target > 0)
+    return [nodes.every(hasAll) ? 'member-names-other-leader' : 'member-does-not-apply'];
   const allRefuse = nodes.every(({ id, isLive }) => !isLive || traffic.hasRejected(id));
   return [allRefuse ? 'all-refuse' : 'write-is-not-applied'];
 }

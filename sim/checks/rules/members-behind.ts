@@ -1,3 +1,4 @@
+import { endpointNames } from '../../common/endpoint.ts';
 import { excuses } from '../excuses.ts';
 import { like, reportMissing, rule } from '../rule.ts';
 import { leavesOut } from '../../common/declared/stage.ts';
@@ -35,9 +36,15 @@ export const memberBehind = rule({
   },
   on: {
     // This rule is the last in the list, and names every stall that no other rule does.
-    stalled(check) {
+    stalled(check, { leader, unaware }) {
       if (leavesOut(check.world.raft.about, 'clients'))
         return reportMissing(check, 'not all members follow the leader in its term');
+      if (leader !== undefined && unaware.length > 0) {
+        return reportMissing(
+          check,
+          `all members have applied the new write, but \`leader\` in the status of ${endpointNames(unaware)} does not name ${leader.name}`,
+        );
+      }
       const hasLogs = check.world.checks.commands === null;
       reportMissing(
         check,

@@ -3,6 +3,7 @@
 import {
   type Ending,
   findRule,
+  isAdapterHint,
   isProbe,
   type Level,
   type NodeStack,
@@ -235,5 +236,5 @@ export function reasonsOf({
   );
   return untold
     .filter((reason, at) => reason.length > 0 && shapes.indexOf(shapes[at]) === at)
-    .slice(0, refusal === undefined ? REASONS_MAX : Infinity);
+    .filter(([{ text }], at) => at < REASONS_MAX || refusal !== undefined || isAdapterHint(text));
 }

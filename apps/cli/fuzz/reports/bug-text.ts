@@ -1,7 +1,7 @@
 // One bug on a part of a screen: what happened, its shrunk scenario, and what to type next.
 
 import type { Failure } from '../../../../dsl/index.ts';
-import { cellsOf, findRule } from '../../../../sim/index.ts';
+import { cellsOf, findRule, isAdapterHint } from '../../../../sim/index.ts';
 import {
   counted,
   hanging,
@@ -53,11 +53,13 @@ export function bugLines(bug: ShownBug, look: ReportLook): string[] {
   const story = [...short.story, ...stackOf(failure)]
     .flatMap((sentence) => wrapped(sentence, columns - 2))
     .flatMap((line) => hanging(line, width));
+  const hints = 'span' in failure ? failure.why.filter(isAdapterHint) : [];
   const label = (text: string): string => style.faint(text.padEnd(8));
   return [
     ...title.map(style.bad),
     ...indented([
       ...firstLines(story, PROSE_MAX - title.length - facts.length),
+      ...hints.flatMap((hint) => wrapped(hint, columns - 2)),
       ...(scenario === null ? [] : ['', ...statementLines(scenario, bug, short, look)]),
       '',
       ...facts.map(([name, text]) => `${label(name)}${printable(text)}`),
