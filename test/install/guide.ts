@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { blocksOf } from '../../tools/docs/pages.ts';
 import type { Shell } from './shell.ts';
-import { patched } from './steps.ts';
+import { patched } from '../../tools/kits/steps.ts';
 
 const PAGE = 'docs/testing-your-library.md';
 

@@ -9,7 +9,7 @@ import { quoted } from '../../sim/view/index.ts';
 import { REPORTS } from '../../sim/index.ts';
 import { checkExpress } from './server.ts';
 import type { Shell } from './shell.ts';
-import { afterStep } from './steps.ts';
+import { afterStep } from '../../tools/kits/steps.ts';
 import { checkThrow, plantThrow } from './thrown.ts';
 
 const PASSED = /✓ a planted fault/;

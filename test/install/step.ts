@@ -4,7 +4,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { REPORTS } from '../../sim/index.ts';
-import { afterStep } from './steps.ts';
+import { afterStep } from '../../tools/kits/steps.ts';
 
 const [folder, file, count] = process.argv.slice(2);
 const readme = readFileSync(join(folder, 'README.md'), 'utf8');

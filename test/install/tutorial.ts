@@ -8,7 +8,7 @@ import { blocksOf } from '../../tools/docs/pages.ts';
 import { assertShown, commandsOf } from '../docs/transcripts.ts';
 import { runIn } from '../web/carried.ts';
 import type { Shell } from './shell.ts';
-import { patched } from './steps.ts';
+import { patched } from '../../tools/kits/steps.ts';
 
 /** `empty` is a folder without a project, and `packed` is the file that `npm pack` made. */
 export async function checkTutorial(empty: Shell, packed: string): Promise<void> {

@@ -8,7 +8,7 @@ import { NIGHTLY_WORKFLOW, PUSH_WORKFLOW } from '../../apps/cli/init/workflows.t
 import { REPORTS } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { workflowIn } from '../install/runner.ts';
-import { afterStep } from '../install/steps.ts';
+import { afterStep } from '../../tools/kits/steps.ts';
 import { lastLines } from '../excerpts.ts';
 import { tier } from '../setup/tier.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { REPORTS } from '../../sim/index.ts';
 import { folderWith } from '../cli/surroundings.ts';
-import { afterStep } from '../install/steps.ts';
+import { afterStep } from '../../tools/kits/steps.ts';
 
 const PROJECT = new URL('../../adapters/javascript/', import.meta.url);
 
