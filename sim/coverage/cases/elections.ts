@@ -97,6 +97,20 @@ export const ELECTIONS: readonly Table[] = [
     ],
   }),
   table({
+    name: 'stale-vote',
+    source: 'paper 5.1',
+    on: ['vote-request'],
+    needs: ['writes'],
+    when: ({ input, node: { currentTerm, votedFor, log } }) =>
+      input.term < currentTerm &&
+      votedFor === NOBODY &&
+      input.lastLogTerm >= log.lastTerm &&
+      input.lastLogIndex >= log.lastIndex,
+    sentence: [
+      'A node with a free vote gets a RequestVote of an earlier term, with an up-to-date log',
+    ],
+  }),
+  table({
     name: 'vote-response',
     source: 'paper 5.1',
     on: ['vote-response'],
