@@ -60,7 +60,8 @@ function checkPrevious(node: Node, request: AppendRequest): AppendRefusal {
  */
 export function takeEntries(node: Node, entries: readonly Entry[], out: Output): LogIndex {
   const { log } = node;
-  for (const entry of entries) {
+  for (let at = 0; at < entries.length; at++) {
+    const entry = entries[at];
     if (entry.index <= log.baseIndex) continue;
     const known = log.entryAt(entry.index);
     if (known !== undefined && known.term === entry.term) {

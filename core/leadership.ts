@@ -82,7 +82,8 @@ export function propose(
 /** One tick: sends a heartbeat to each peer that got no message for `heartbeatTicks`. */
 export function tickHeartbeats(node: Node, leader: Leader, out: Output): void {
   const { heartbeatTicks } = node.options;
-  for (const peer of leader.targets) {
+  for (let at = 0; at < leader.targets.length; at++) {
+    const peer = leader.targets[at];
     const progress = leader.peers[peer];
     if (progress === undefined) continue;
     progress.silentTicks += 1;

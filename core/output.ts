@@ -234,11 +234,11 @@ export class Output {
     this.write.fromIndex = 0;
     this.write.snapshot = null;
     this.write.movesBase = false;
-    this.messages.clear();
-    this.messagesAfterWrite.clear();
-    this.committed.clear();
-    this.reads.clear();
-    this.events.clear();
+    this.messages.count = 0;
+    this.messagesAfterWrite.count = 0;
+    this.committed.count = 0;
+    this.reads.count = 0;
+    this.events.count = 0;
     this.install = null;
   }
 }

@@ -305,7 +305,8 @@ export class World implements WorldView {
    */
   leader(): RunningServer | undefined {
     let best: RunningServer | undefined;
-    for (const server of this.nodes) {
+    for (let at = 0; at < this.nodes.length; at++) {
+      const server = this.nodes[at];
       if (!isRunning(server) || server.core.role.kind !== 'leader') continue;
       const { generation, core } = server;
       const isNewer =

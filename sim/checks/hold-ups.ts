@@ -177,7 +177,8 @@ export function lagsBriefly(world: World, { applier, clock, options }: Server): 
 /** Brings the record of each node up to the end of a tick. */
 export function recordHoldUps(world: World): void {
   const trip = 2 * world.network.latencyMax;
-  for (const server of world.nodes) {
+  for (let at = 0; at < world.nodes.length; at++) {
+    const server = world.nodes[at];
     if (server.hasStorageError) maybeEndError(world, server);
     const isSlow = server.options.heartbeatTicks + trip >= server.options.electionTimeoutTicksMin;
     const own = reasonsOf(world, server) & ~BIT['slow-messages'];

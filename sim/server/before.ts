@@ -30,7 +30,8 @@ export class Before {
     const { role, log } = node;
     this.term = node.currentTerm;
     this.votedFor = node.votedFor;
-    this.role = role.kind;
+    // Storing a pointer costs more than comparing it.
+    if (this.role !== role.kind) this.role = role.kind;
     this.leaderId = node.leaderId;
     this.commitIndex = node.commitIndex;
     this.lastIndex = log.lastIndex;

@@ -27,7 +27,9 @@ export const conflictKeptAfterSnapshot = rule({
       ledger.keptEntries = [...ledger.keptEntries, { ...write, id, incarnation }];
     },
     sent(check, packet) {
-      for (const kept of check.ledger.keptEntries) {
+      const { keptEntries } = check.ledger;
+      for (let at = 0; at < keptEntries.length; at++) {
+        const kept = keptEntries[at];
         if (kept.id !== packet.from || !dependsOnLog(packet)) continue;
         if (isInMemory(kept, check.world.node(kept.id))) reportKept(check, kept);
       }

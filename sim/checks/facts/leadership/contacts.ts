@@ -350,7 +350,8 @@ export class Contacts extends Keeper {
   tickEnded(): void {
     if (this.leader === NOBODY) return;
     const { nodes, now } = this.world;
-    for (const server of nodes) {
+    for (let at = 0; at < nodes.length; at++) {
+      const server = nodes[at];
       const contact = this.contacts[server.id];
       contact.since = this.refusesAll(server) ? Math.min(contact.since, now) : NEVER;
     }

@@ -134,7 +134,8 @@ export class Leaderships extends Keeper {
   }
 
   tickEnded(): void {
-    for (const server of this.world.nodes) {
+    for (let at = 0; at < this.world.nodes.length; at++) {
+      const server = this.world.nodes[at];
       const { core, id } = server;
       const leads = core?.role.kind === 'leader';
       if (leads && this.isOutdated(server) && isHeldUp(this.world, server, ['write']))
