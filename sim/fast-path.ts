@@ -3,16 +3,7 @@
 // general path would, and leaves anything unusual to that path (deliver.ts, server/timers.ts and
 // server/output-handler.ts). A traced run always takes that path, and must come to the same hash.
 
-import {
-  acknowledgeWrite,
-  type AppendRequest,
-  type AppendResponse,
-  type Node,
-  type NodeId,
-  type Output,
-  step,
-  tick,
-} from '../core/index.ts';
+import type { AppendRequest, AppendResponse, Node, NodeId, Output } from '../core/index.ts';
 import { hashAppendRequest, hashAppendResponse } from './common/determinism/packet-hash.ts';
 import { CORE } from './common/raft.ts';
 import type { Events } from './listener.ts';
@@ -57,7 +48,7 @@ export function takeTick(world: World, server: Server, core: Node): void {
   const { before, checks, out } = world;
   checks.timerDue(server);
   before.capture(core, -1);
-  tick(core, nextElectionTimeout(server, core), out);
+  CORE.tick(core, nextElectionTimeout(server, core), out);
   if (!before.hasSameRole(core)) afterTimer(world, server, core);
   else if (!out.isEmpty || !before.hasSameLog(core)) finish(world, server, core, -1);
 }
@@ -85,7 +76,7 @@ export function takeAppend(
   checks.rules.delivered(message);
   if (peer >= 0) server.answeredAt[peer] = now;
   before.capture(core, peer);
-  step(core, message, out);
+  CORE.step(core, message, out);
   if (message.kind === 'append-request') checks.heardLeader(server, core, term);
   else checks.answered(server, core, peer, term, message);
   if (!before.hasSameRole(core)) afterCall(world, server, core, peer);
@@ -138,7 +129,7 @@ function finish(world: World, server: Server, core: Node, peer: NodeId): void {
 function confirmWrite(world: World, server: Server, core: Node): void {
   const { before, out } = world;
   before.capture(core, -1);
-  acknowledgeWrite(core, positionOf(core), out);
+  CORE.acknowledgeWrite(core, positionOf(core), out);
   const isUnchanged = out.isEmpty && before.hasSameRole(core) && before.hasSameLog(core);
   if (!isUnchanged) afterCall(world, server, core, -1);
 }
