@@ -6,7 +6,7 @@ import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
 import { grouped } from '../../sim/index.ts';
 import { createDesign, DESIGNS, SMALL_RAFTS, switchesIn, VARIANTS } from './designs.ts';
 import { reachOf } from './reach.ts';
-import { failureLine, runSuite, suiteTests } from './suite.ts';
+import { canSetUp, failureLine, runSuite, suiteTests } from './suite.ts';
 import { failedConformanceChecks, randomRun, type Trial } from './trial.ts';
 
 const command = new Command('npm run designs --')
@@ -67,7 +67,8 @@ function passes(design: string, count: number): boolean {
 }
 
 function passesSuite(design: string): boolean {
-  const results = runSuite(() => createDesign(design), tests, `${first}`, cases);
+  const possible = tests.filter((test) => canSetUp(design, test));
+  const results = runSuite(() => createDesign(design), possible, `${first}`, cases);
   for (const result of results) {
     const [{ file, line }, failure] = [result, failureLine(result)];
     if (failure === undefined) continue;

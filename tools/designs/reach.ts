@@ -6,11 +6,10 @@ import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createDesign, switchesIn } from './designs.ts';
 import { switchesOf } from './raft/switches.ts';
 import { ELECTIONS } from './unreachable/elections.ts';
-import { MEMBERS } from './unreachable/members.ts';
 import { REPLICATION } from './unreachable/replication.ts';
 import { SNAPSHOTS } from './unreachable/snapshots.ts';
 
-const UNREACHABLE = [...ELECTIONS, ...REPLICATION, ...SNAPSHOTS, ...MEMBERS];
+const UNREACHABLE = [...ELECTIONS, ...REPLICATION, ...SNAPSHOTS];
 
 interface Reach {
   readonly reached: number;

@@ -1,3 +1,0 @@
-import type { Unreachable } from './unreachable.ts';
-
-export const MEMBERS: readonly Unreachable[] = [];
