@@ -1,6 +1,7 @@
 // Bugs next to an excuse: each fails or warns, and the correct Raft passes the same lines in silence.
 
 import { expect, it } from 'vitest';
+import type { RunOptions } from '../../dsl/index.ts';
 import type { Edit } from '../designs/planted.ts';
 import { tier } from '../setup/tier.ts';
 import { outcomeOf } from './case.ts';
@@ -104,6 +105,23 @@ it.each(['sends a to 0', 'sends a to 0 without redirects', 'reads x from 0'])(
     expect(await outcome([bug])).toBe('clients-wait');
   },
 );
+
+it('a listed unanswered read is not reported again as a waiting client', async () => {
+  const lines = `${LED}; client 1 reads x from 0 without redirects; tick 100`;
+  const edits = [
+    before(
+      'requests.ts',
+      'if (!role.reads.has',
+      'if (request.request === (node.ignored ??= request.request)) return undefined;',
+    ),
+  ];
+  const run = async (options: RunOptions) =>
+    (await runTrial({ design: 'paper', edits, lines, options }, [false]))[0];
+  const first = await run({ failOn: 'convention' });
+  expect(outcomeOf(first)).toBe('unanswered-read');
+  expect(outcomeOf(await run({ known: [first.failure!.finding!] }))).toBe('passed');
+  expect(outcomeOf(await run({ waive: ['unanswered-read'] }))).toBe('clients-wait');
+});
 
 it('a leader that keeps leading on a failing disk gets a warning', async () => {
   const lines = `${LED}; disk 0 fails all writes; keep 2 clients busy; tick 100`;

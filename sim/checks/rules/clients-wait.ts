@@ -8,6 +8,7 @@ export const clientsWait = rule({
   code: 'clients-wait',
   headline: 'Recovered cluster leaves clients waiting',
   evidence: 'outcome',
+  actFormOf: ['unanswered-read', 'unanswered-command'],
   says: 'After faults end, the cluster does not idle while clients repeat their requests.',
   source: 'paper 8',
   level: 'expectation',
