@@ -31,7 +31,7 @@ function library(design: string, source = DESIGNS) {
 
 const withBug = () =>
   library('no-no-op', DESIGNS.replace(/ \|\| log\w*\.termAt\(index\w*\) !== node\w*\.term/, ''));
-const FIGURE_8 = ['commit', '--grep', 'Figure 8:'];
+const FIGURE_8 = ['commit', '--grep', 'Figure 8: an entry'];
 const objectsIn = (out: string) =>
   out
     .trim()
