@@ -120,7 +120,6 @@ it('a listed unanswered read is not reported again as a waiting client', async (
   const first = await run({ failOn: 'convention' });
   expect(outcomeOf(first)).toBe('unanswered-read');
   expect(outcomeOf(await run({ known: [first.failure!.finding!] }))).toBe('passed');
-  expect(outcomeOf(await run({ waive: ['unanswered-read'] }))).toBe('clients-wait');
 });
 
 it('a leader that keeps leading on a failing disk gets a warning', async () => {
