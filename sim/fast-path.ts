@@ -66,9 +66,12 @@ export function takeAppend(
   const { before, checks, out, now } = world;
   const { term } = message;
   let peer = -1;
-  // No keeper of facts notes that the built-in Raft gets such a request.
-  if (message.kind === 'append-request') hashAppendRequest(world.hash, now, message);
-  else {
+  if (message.kind === 'append-request') {
+    hashAppendRequest(world.hash, now, message);
+    // No keeper of facts notes any other request to the built-in Raft.
+    if (message.leaderCommit > message.prevLogIndex + message.entries.length)
+      checks.checker.causes.delivered(message, world.nodes);
+  } else {
     peer = message.from;
     hashAppendResponse(world.hash, now, message);
     if (term > core.currentTerm) checks.leasePromises.delivered(message, world.nodes);
