@@ -68,9 +68,8 @@ export function takeAppend(
   let peer = -1;
   if (message.kind === 'append-request') {
     hashAppendRequest(world.hash, now, message);
-    // No keeper of facts notes any other request to the built-in Raft.
-    if (message.leaderCommit > message.prevLogIndex + message.entries.length)
-      checks.checker.causes.delivered(message, world.nodes);
+    // No other keeper of facts notes that the built-in Raft gets such a request.
+    checks.checker.causes.delivered(message, world.nodes);
   } else {
     peer = message.from;
     hashAppendResponse(world.hash, now, message);
