@@ -39,6 +39,7 @@ import { statementOf, tickTo } from './statements.ts';
 import { isLeftOut, keepingOrder, profileWithin } from './within-model.ts';
 import { aimed, isUnreported, load, opening, withinReports } from './unreported.ts';
 import { tuningOf } from './tuning.ts';
+import { unlikeNodes } from './unlike-nodes.ts';
 
 /** How many kinds of faults to try when one is not possible now, before time passes instead. */
 const TRIES = 4;
@@ -259,6 +260,7 @@ export class Generator implements RandomStream {
     this.hasSequel = false;
     const until = this.order.until ?? this.order.from + COVERED_TICKS_MAX;
     if (world.now < until && !this.hasEnoughStatements(until) && !this.isCovered(world)) {
+      if (this.decisions === 1) this.queue.push(this.firstDifferences(world));
       if (reportsLess(world.raft.about)) this.queue.push(this.decisions === 1 ? opening : load);
       // A steady load begins at once, so that it meets the first faults.
       if (this.decisions === 1 && isOn({ profile: this.profile }, 'steady-load'))
@@ -277,6 +279,14 @@ export class Generator implements RandomStream {
       } else this.queue.push(`check {${majority.join(' ')}} recover alone`);
       if (tuningOf(world).hasColdStarts) this.queue.push(coldStart);
     }
+  }
+
+  /** Only a new cluster with every kind of fault gets unlike nodes. */
+  private firstDifferences(world: World): Step {
+    const { words, from } = this.order;
+    const hasEverything = words.length === 0 || words.includes('everything');
+    if (from > 0 || !hasEverything || this.isBusyPhase) return null;
+    return unlikeNodes(this.context(world, streamsOf(this.seed, 'random run')('unlike nodes')));
   }
 
   /** Whether another fault begins before this step. That happens once in a sequence at most, where it waits. */

@@ -195,10 +195,20 @@ export function unreachablePeers(context: Context): Step {
 
 /** Nodes restart one after the other with another option or setting, as in an upgrade. */
 export function otherOptions(context: Context): Step {
-  const { dice, world } = context;
-  const { options, settings = [] } = drawable(world);
+  const { dice } = context;
   const id = victim(context);
   if (id === null) return null;
+  const changes = optionChanges(context, id);
+  if (changes.length === 0) return null;
+  const change = dice.pick(changes);
+  const nodes = dice.chance(70) ? [id] : dice.some(ids(running(context)));
+  return nodes.map((node) => [`crash ${node}`, change(node), `restart ${node}`, wait(context)]);
+}
+
+/** For each option or setting in which nodes may differ, the line that gives a node another value than `id` has. */
+export function optionChanges(context: Context, id: NodeId): ((node: NodeId) => string)[] {
+  const { dice, world } = context;
+  const { options, settings = [] } = drawable(world);
   const now = world.node(id).options;
   // Leases rely on the check-quorum of all nodes.
   const hasLeases = present(context).some((server) => server.options.leaseReads);
@@ -207,7 +217,7 @@ export function otherOptions(context: Context): Step {
   const values = VARIED_OPTIONS.filter((name) => options?.has(name) ?? true)
     .filter((name) => name !== 'checkQuorum' || !hasLeases)
     .map((name) => [name, other(now[name])] as const);
-  const changes = [
+  return [
     ...values.map(
       ([name, value]) =>
         (node: number) =>
@@ -222,10 +232,6 @@ export function otherOptions(context: Context): Step {
             `setting ${name} is ${value} on ${node}`,
       ),
   ];
-  if (changes.length === 0) return null;
-  const change = dice.pick(changes);
-  const nodes = dice.chance(70) ? [id] : dice.some(ids(running(context)));
-  return nodes.map((node) => [`crash ${node}`, change(node), `restart ${node}`, wait(context)]);
 }
 
 function drawable({ raft, edition }: World): Implementation {

@@ -27,6 +27,8 @@ const TUNING_0_5 = {
   ownSettingPercent: 0,
   /** The runs that make requests which a library must reject, such as removing the last voter. */
   invalidRequestsPercent: 100,
+  /** The runs in which each node begins with its own timeout, settings and term. */
+  unlikeNodesPercent: NEVER,
   /** A run multiplies the weights of all sequences of faults by one of these factors. */
   sequenceFactors: [1],
   /** A run picks one value from each of these three lists for its `Profile`. */
@@ -149,6 +151,8 @@ const TUNING_0_9: Tuning = {
   hasColdStarts: true,
 };
 
+const TUNING_1_0: Tuning = { ...TUNING_0_9, unlikeNodesPercent: 10 };
+
 export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.1': TUNING_0_5,
   '0.5': TUNING_0_5,
@@ -156,7 +160,7 @@ export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.7': TUNING_0_6,
   '0.8': TUNING_0_8,
   '0.9': TUNING_0_9,
-  '1.0': TUNING_0_9,
+  '1.0': TUNING_1_0,
 };
 
 export function tuningOf({ edition }: World): Tuning {

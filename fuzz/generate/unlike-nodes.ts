@@ -1,0 +1,54 @@
+// Some runs begin by giving each node its own timeout, settings and term. Among equal nodes, another candidate soon
+// wins by luck, which hides a bug that keeps one node from winning or from voting.
+
+import type { NodeId } from '../../core/index.ts';
+import { leavesOut } from '../../sim/index.ts';
+import { type Context, ids, running, type Step } from './context.ts';
+import { optionChanges } from './host-faults.ts';
+import { tuningOf } from './tuning.ts';
+
+/** A library may derive its heartbeat from its timeout, so the slowest leader must still satisfy the fastest follower. */
+const TIMEOUT_PERCENTS = [100, 130, 160, 200];
+
+export function unlikeNodes(context: Context): Step {
+  const { dice, world } = context;
+  const nodes = ids(running(context));
+  if (nodes.length < 2 || !dice.chance(tuningOf(world).unlikeNodesPercent)) return null;
+  return [
+    nodes.map((id) => ownOptions(context, id)),
+    dice.take(nodes, nodes.length >> 1).map((id) => higherTerm(context, id)),
+  ];
+}
+
+/** Most libraries take options only at a start. A slower clock stands in for a timeout that cannot be chosen. */
+function ownOptions(context: Context, id: NodeId): Step {
+  const { dice, world } = context;
+  const { about } = world.raft;
+  const { electionTimeoutTicksMin: usual, leaseReads } = world.node(id).options;
+  // Leases rely on equal timeouts.
+  const percent = leaseReads ? 100 : dice.pick(TIMEOUT_PERCENTS);
+  const least = Math.trunc((usual * percent) / 100);
+  const takesOptions = !leavesOut(about, 'mixed-options') && !leavesOut(about, 'crashes');
+  const takesTimeout = takesOptions && (about.options?.has('electionTimeoutTicksMin') ?? true);
+  const changes = takesOptions ? optionChanges(context, id) : [];
+  const lines = dice.take(changes, 1).map((change) => change(id));
+  if (least > usual && takesTimeout)
+    lines.push(`set ${id}.electionTimeout to ${least}..${2 * least}`);
+  return [
+    lines.length > 0 && [`crash ${id}`, lines, `restart ${id}`],
+    least > usual && !takesTimeout && `clock ${id} runs ${Math.trunc(10_000 / percent)}%`,
+  ];
+}
+
+/** The node campaigns unnoticed, and stays away while the others elect a leader in a lower term. */
+function higherTerm({ dice, world }: Context, id: NodeId): Step {
+  const timeout = world.node(id).options.electionTimeoutTicksMax;
+  const campaign = world.raft.about.can.has('campaign')
+    ? `campaign ${id}`
+    : `tick ${id} ${2 * timeout} times`;
+  return [
+    `drop all vote-request from ${id} for 1`,
+    Array.from({ length: dice.between(1, 4) }, () => [campaign, 'settle']),
+    `isolate ${id} for ${dice.between(1, 4) * timeout}`,
+  ];
+}
