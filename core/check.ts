@@ -7,6 +7,25 @@ import { NOBODY } from './types.ts';
 
 /** Asserts the invariants of a node. The cost does not depend on the length of the log. */
 export function checkNode(node: Node): void {
+  if (!isPlainlySound(node)) assertEach(node);
+}
+
+/** `assertEach` in one condition, for the roles that make nearly all calls. */
+function isPlainlySound(node: Node): boolean {
+  const { log, currentTerm, commitIndex, handedOutIndex } = node;
+  return (
+    log.lastTerm <= currentTerm &&
+    commitIndex <= log.lastIndex &&
+    commitIndex >= log.baseIndex &&
+    handedOutIndex <= commitIndex &&
+    node.lastApplied <= handedOutIndex &&
+    node.stableIndex <= log.lastIndex &&
+    node.stableTerm <= currentTerm &&
+    node.role.kind === (node.leaderId === node.id ? 'leader' : 'follower')
+  );
+}
+
+function assertEach(node: Node): void {
   const { log, role, currentTerm, commitIndex, handedOutIndex, lastApplied, leaderId } = node;
   const { stableIndex, stableTerm } = node;
   assert(log.lastTerm <= currentTerm, 'no entry has a term above the node’s', log.lastTerm);

@@ -18,6 +18,10 @@ export function foldText(sum: number, text: string): number {
   return foldNumber(h, 1);
 }
 
+function turned(bits: number): number {
+  return (bits << 13) | (bits >>> 19);
+}
+
 /**
  * The rolling hash of a run. It covers what happened, not how it was written: no line numbers,
  * names or layout, and nothing that depends on whether a trace is kept.
@@ -28,17 +32,23 @@ export class RollingHash {
 
   /** Folds one integer in. */
   add(value: number): void {
-    const a = Math.imul(this.a ^ value, 0x85ebca6b);
-    this.a = (a << 13) | (a >>> 19);
-    this.b = Math.imul((this.b + value) | 0, 0xc2b2ae35) ^ this.a;
+    this.a = turned(Math.imul(this.a ^ value, 0x85ebca6b));
+    this.b = Math.imul(this.b + value, 0xc2b2ae35) ^ this.a;
   }
 
-  /** Folds four integers in. */
+  /** `add` four times. Every message passes here, so the fields are written only once. */
   addFour(first: number, second: number, third: number, fourth: number): void {
-    this.add(first);
-    this.add(second);
-    this.add(third);
-    this.add(fourth);
+    let { a, b } = this;
+    a = turned(Math.imul(a ^ first, 0x85ebca6b));
+    b = Math.imul(b + first, 0xc2b2ae35) ^ a;
+    a = turned(Math.imul(a ^ second, 0x85ebca6b));
+    b = Math.imul(b + second, 0xc2b2ae35) ^ a;
+    a = turned(Math.imul(a ^ third, 0x85ebca6b));
+    b = Math.imul(b + third, 0xc2b2ae35) ^ a;
+    a = turned(Math.imul(a ^ fourth, 0x85ebca6b));
+    b = Math.imul(b + fourth, 0xc2b2ae35) ^ a;
+    this.a = a;
+    this.b = b;
   }
 
   /** Folds a text in. */
