@@ -150,9 +150,15 @@ export function diskIdleAt({ holdUps, holdUpsUntil }: Server): number {
 }
 
 /** Whether a node has run since a tick of the world and no fault holds it up, or it was never started. */
-export function isFaultless(world: WorldView, server: Server, since: number): boolean {
-  const isImpaired = server.core !== null && (server.hasStorageError || server.applier.isSlow);
-  return !isImpaired && hasRunSince(world, server, since);
+export function isFaultless(world: World, server: Server, since: number): boolean {
+  const isImpaired = server.applier.isSlow || suffersFromError(world, server);
+  return !(isImpaired && server.core !== null) && hasRunSince(world, server, since);
+}
+
+/** Whether a storage error may still disturb a node. In older editions, it may until the restart. */
+export function suffersFromError({ edition }: World, server: Server): boolean {
+  if (!server.hasStorageError) return false;
+  return edition.narrowsExcuses !== true || wasHeldUp(server, ['storage-error']);
 }
 
 /** `isFaultless`, apart from storage errors and the state machine. */

@@ -75,6 +75,18 @@ it.each([true, false])(
   },
 );
 
+it('an earlier storage error excuses no failed transfer', async () => {
+  const lines = `${LED}; disk 0 fails next write; client 1 sends a to 0; tick 2; elect 1; tick 80; transfer leadership to 0; tick 60`;
+  const sound = failsWrites(true);
+  const bug = before(
+    'inputs.ts',
+    'if (isCurrent) campaign(node, true);',
+    'if (node.id === 0) return;',
+  );
+  expect(await reported(lines, sound)).toEqual(['passed']);
+  expect(await reported(lines, [...sound, bug])).toEqual(['transfer-fails']);
+});
+
 it('a leader may admit one command at a time, but not idle in between', async () => {
   const burst = Array.from({ length: 9 }, (_, at) => `client ${at + 1} sends v${at} to 0`);
   const lines = `${LED}; set client.timeout to 5000; ${burst.join('; ')}; tick 40`;

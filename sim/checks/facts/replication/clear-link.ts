@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../core/index.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import { rpcTicksOf } from '../../design.ts';
-import { hasRunSince, isHeldUp, lagsBriefly, wasHeldUp } from '../../hold-ups.ts';
+import { hasRunSince, isHeldUp, lagsBriefly, suffersFromError } from '../../hold-ups.ts';
 
 /** Ticks between two looks of a watch. Most requests and entries are done before the first. */
 export const INTERVAL = 4;
@@ -29,13 +29,11 @@ export function isClear(
   if (peer === undefined || peer.core?.currentTerm !== leader.core?.currentTerm) return false;
   if (peer.generation !== leader.generation) return false;
   // A storage error may break replication until the restart. The final check reports that, as a stall.
-  const errorsLast =
-    world.edition.narrowsExcuses !== true ||
-    leader.core?.commitIndex !== leader.core?.log.lastIndex;
+  const errorsLast = leader.core?.commitIndex !== leader.core?.log.lastIndex;
   const works = (server: Server): boolean =>
     hasRunSince(world, server, since) &&
     !isHeldUp(world, server, lagsBriefly(world, server) ? ['write'] : ['write', 'slow-applier']) &&
-    !(server.hasStorageError && (errorsLast || wasHeldUp(server, ['storage-error'])));
+    !(errorsLast ? server.hasStorageError : suffersFromError(world, server));
   const hasLost = (from: NodeId, to: NodeId): boolean =>
     (network.lastLoss(from, to)?.tick ?? -1) >= since;
   if (!works(leader) || !works(peer) || hasLost(leader.id, id) || hasLost(id, leader.id))
