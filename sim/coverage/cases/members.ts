@@ -100,6 +100,33 @@ export const MEMBERS: readonly Table[] = [
     ],
   }),
   table({
+    name: 'brief-voter',
+    source: 'thesis 4.2.2',
+    on: ['timeout'],
+    needs: [...needs, 'learners', 'demotions', 'members-on-append'],
+    when: ({ node: { id, configurations, configurationIndex, commitIndex } }) => {
+      const votes = configurations.slice(-3).map(({ configuration }) => mayVote(configuration, id));
+      return (
+        configurationIndex > commitIndex && votes.length === 3 && !votes[0] && votes[1] && !votes[2]
+      );
+    },
+    sentence: [
+      'A node times out while an uncommitted change takes the vote that the change before gave it',
+    ],
+  }),
+  table({
+    name: 'first-change',
+    source: 'thesis 4.1',
+    on: ['client-request'],
+    needs: [...needs, 'no-op'],
+    when: ({ input, node: { role, log, commitIndex, currentTerm } }) =>
+      input.ask.kind === 'change' &&
+      role.kind === 'leader' &&
+      log.holds(commitIndex, currentTerm) &&
+      log.entryAt(commitIndex)?.kind === 'no-op',
+    sentence: ['A leader that has committed only its no-op is asked for a membership change'],
+  }),
+  table({
     name: 'joint',
     source: 'thesis 4.3',
     on: ['vote-response', 'append-response'],

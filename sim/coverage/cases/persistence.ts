@@ -1,6 +1,6 @@
 // The cases of starts, of completed writes, and of the first step after a node's state was replaced.
 
-import { hasChangeAfter } from './axes.ts';
+import { hasChangeAfter, isCurrent } from './axes.ts';
 import { conflictIn, isProgress } from './replication.ts';
 import type { Step } from './step.ts';
 import { axis, type Table, table } from './table.ts';
@@ -68,6 +68,45 @@ export const PERSISTENCE: readonly Table[] = [
         },
         ({ input }: Step<'vote-request' | 'append-request' | 'snapshot-request' | 'timeout'>) =>
           input.kind,
+      ),
+    ],
+  }),
+  table({
+    name: 'before-restart',
+    source: 'thesis 3.8',
+    on: ['vote-response', 'append-response'],
+    when: ({ input, past, server }) => server.incarnation > 1 && input.term <= past.startTerm,
+    sentence: [
+      axis(
+        {
+          vote: 'A former candidate gets a vote of its term',
+          acknowledgement: 'A leader gets an acknowledgement',
+        },
+        ({ input, node }: Step<'vote-response' | 'append-response'>) => {
+          if (input.kind === 'vote-response')
+            return input.granted && input.term === node.currentTerm ? 'vote' : undefined;
+          return node.role.kind === 'leader' && input.success ? 'acknowledgement' : undefined;
+        },
+      ),
+      ', which it asked for before a restart',
+    ],
+  }),
+  table({
+    name: 'append-during-install',
+    source: 'paper Figure 13; thesis 10.2.1',
+    on: ['append-request'],
+    needs: ['writes', 'snapshots', 'concurrent-writes'],
+    when: isCurrent,
+    sentence: [
+      'A follower gets an AppendEntries while the write of a snapshot',
+      axis(
+        { longer: 'replaces a longer log', queued: 'waits behind a write of entries' },
+        ({ node, server: { disk } }: Step) => {
+          const at = disk.pending.findIndex(({ snapshot }) => snapshot !== null);
+          if (at < 0) return undefined;
+          if (disk.pending.slice(0, at).some(({ entries }) => entries.length > 0)) return 'queued';
+          return disk.lastIndex > node.log.lastIndex ? 'longer' : undefined;
+        },
       ),
     ],
   }),

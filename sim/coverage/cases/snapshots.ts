@@ -50,6 +50,15 @@ export const SNAPSHOTS: readonly Table[] = [
     impossible: { 'beyond/entries': 'The log ends before the snapshot.' },
   }),
   table({
+    name: 'snapshot-overtaken',
+    source: 'paper Figure 13',
+    on: ['snapshot-request'],
+    needs,
+    when: (step) =>
+      isCurrent(step) && step.past.after === 'install' && step.input.index < step.past.received,
+    sentence: ['Right after it has installed a snapshot, a follower gets an older one'],
+  }),
+  table({
     name: 'snapshot-suffix',
     source: 'paper Figure 13; thesis 4.1',
     on: ['snapshot-request'],
@@ -182,9 +191,13 @@ export const SNAPSHOTS: readonly Table[] = [
     sentence: [
       'A node takes a snapshot after a leader has sent it',
       axis(
-        { newer: 'a newer one', older: 'an older one' },
-        ({ input, past }: Step<'own-snapshot'>) =>
-          compared(past.received, input.index, ['older', undefined, 'newer']),
+        { newer: 'a newer one', continued: 'a newer one and later entries', older: 'an older one' },
+        ({ input, past: { received, offered } }: Step<'own-snapshot'>) =>
+          compared(received, input.index, [
+            'older',
+            undefined,
+            offered > received ? 'continued' : 'newer',
+          ]),
       ),
     ],
   }),

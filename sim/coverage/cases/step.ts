@@ -38,6 +38,8 @@ export interface Past {
   after: 'start' | 'restore' | 'install' | undefined;
   /** The highest index of a snapshot that a leader has sent to the node. */
   received: LogIndex;
+  /** The highest index at which an AppendEntries to the node has ended. */
+  offered: LogIndex;
   /** Whether the node's last call was a tick. */
   hasTicked: boolean;
   /** How often the node was elected. */

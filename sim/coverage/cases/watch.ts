@@ -133,6 +133,7 @@ export class CaseWatch implements Partial<Events> {
       startTerm: currentTerm,
       after: undefined,
       received: 0,
+      offered: 0,
       hasTicked: false,
       wins: 0,
       followedIn: -1,
@@ -151,6 +152,8 @@ function remember(past: Past, node: NodeView, packet: Packet): void {
     return;
   const { kind, from, term } = packet;
   if (kind === 'snapshot-request') past.received = Math.max(past.received, packet.index);
+  if (kind === 'append-request')
+    past.offered = Math.max(past.offered, packet.prevLogIndex + packet.entries.length);
   past.after = undefined;
   if (kind === 'append-request' || kind === 'snapshot-request') {
     past.followedIn = term;

@@ -24,7 +24,7 @@ export const SNAPSHOTS: readonly Unreachable[] = [
     because: 'The entry after the snapshot is sent later, with a commit index that covers it.',
   },
   {
-    cases: 'own-snapshot-order/newer',
+    cases: 'own-snapshot-order/newer|continued',
     in: (on) => !on.has('blocking'),
     because: 'A node that never waits for its disk installs a snapshot as it arrives.',
   },
