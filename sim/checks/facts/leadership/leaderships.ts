@@ -117,12 +117,17 @@ export class Leaderships extends Keeper {
   }
 
   /** The quorum check may share its timer with a transfer. */
-  coreEvent({ id, ownTicks }: Server, { kind }: CoreEvent): void {
+  coreEvent({ id, core }: Server, { kind }: CoreEvent): void {
     if (kind !== 'transfer-started' || this.world.raft.about.can.has('steady-quorum-checks'))
       return;
-    const known = this.leaderships[id];
+    // A follower may forward the request, and then only that follower reports it.
+    const leader = core?.role.kind === 'follower' ? core.leaderId : id;
+    const known = this.leaderships[leader];
+    if (known === undefined) return;
+    const { nodes, network } = this.world;
+    const trip = leader === id ? 0 : network.latencyOf(id, leader).max;
     // The timer may start again only with the next tick.
-    if (known !== undefined) this.leaderships[id] = { ...known, transferAt: ownTicks + 1 };
+    this.leaderships[leader] = { ...known, transferAt: nodes[leader].ownTicks + trip + 1 };
   }
 
   roleChanged(server: Server, core: NodeView, before: Before): void {
