@@ -149,6 +149,17 @@ export function diskIdleAt({ holdUps, holdUpsUntil }: Server): number {
   return end;
 }
 
+/** The own ticks that each burst of writes took, among those that ended after an own tick. */
+export function writeBursts({ holdUps, holdUpsUntil }: Server, since: number): number[] {
+  const bursts = [0];
+  for (let one = holdUps, end = holdUpsUntil; one.earlier && end > since; one = one.earlier) {
+    if (one.reasons & BIT.write) bursts[bursts.length - 1] += end - one.after;
+    else bursts.push(0);
+    end = one.after;
+  }
+  return bursts.filter((ticks) => ticks > 0);
+}
+
 /** Whether a node has run since a tick of the world and no fault holds it up, or it was never started. */
 export function isFaultless(world: World, server: Server, since: number): boolean {
   const isImpaired = server.applier.isSlow || suffersFromError(world, server);

@@ -1,19 +1,25 @@
 // A simulated write can take a third of an election timeout, which no real disk needs. A correct Raft can stall on that:
 // 1. It saves for every heartbeat, or several times for each vote, and waits for each write.
-// 2. Messages arrive faster than writes end, so its queue grows for ever.
-// A race also vanishes on a faster disk. So one disk must have had no break, and the trial goes on from
+// 2. Messages arrive faster than writes end, so its queue grows for ever. Or each vote comes too late.
+// A race also vanishes on a faster disk. So the writes must explain the stall, and the trial goes on from
 // the stalled state, which keeps whatever a race has broken.
 
-import { diskIdleAt } from '../checks/hold-ups.ts';
+import { diskIdleAt, writeBursts } from '../checks/hold-ups.ts';
+import { isReported } from '../common/declared/model.ts';
 import type { Excuse } from '../common/findings/gaps.ts';
 import { grouped } from '../common/text/grouped.ts';
+import type { Server } from '../server/server.ts';
 import { takeTolerated } from '../tolerance.ts';
 import type { World } from '../world.ts';
 import { liveServers } from './electable.ts';
 import { usualTicks } from './recovery-time.ts';
+import { hasSteadyLeader } from './timing-requirement.ts';
 import { patientCopy, unlessCrashed } from './trials.ts';
 
-/** The excuse for a stalled world, if writes were queued throughout, and a copy with fast disks `recovers`. */
+/** Fewer long bursts of writes may be chance. */
+const BURSTS_MIN = 3;
+
+/** The excuse for a stalled world, if queued writes explain the stall, and a copy with fast disks `recovers`. */
 export function slowDiskExcuse(
   world: World,
   recovers: (copy: World) => boolean,
@@ -23,15 +29,38 @@ export function slowDiskExcuse(
   if (max === 0 || world.raft.library === undefined) return undefined;
   const live = liveServers(world);
   // The first half of the time may go to an election, before which there is little to save.
-  const busy = live.find((one) => 2 * (one.ownTicks - diskIdleAt(one)) >= usualTicks(world, live));
-  if (busy === undefined) return undefined;
+  const ticks = usualTicks(world, live) / 2;
+  const reason = backlogReason(live, ticks) ?? burstsReason(world, live, ticks);
+  if (reason === undefined) return undefined;
   const copy = patientCopy(world);
   copy.settings.diskLatency = { min: 0, max: 0 };
   if (!unlessCrashed(false, () => recovers(copy)) || copy.halted) return undefined;
   takeTolerated(world, copy);
-  const ticks = grouped(busy.ownTicks - diskIdleAt(busy));
   return {
     code: 'slow-disk',
-    detail: `the disk is too slow for this Raft: ${busy.name} has been writing for ${ticks} ticks without a break, and a copy of the cluster recovers with \`set disk.latency to 0\``,
+    detail: `the disk is too slow for this Raft: ${reason}, and a copy of the cluster recovers with \`set disk.latency to 0\``,
   };
+}
+
+function backlogReason(live: readonly Server[], ticks: number): string | undefined {
+  const busy = live.find((one) => one.ownTicks - diskIdleAt(one) >= ticks);
+  if (busy === undefined) return undefined;
+  return `${busy.name} has been writing for ${grouped(busy.ownTicks - diskIdleAt(busy))} ticks without a break`;
+}
+
+/**
+ * The timing requirement of `latencyReason`, with the measured time of a save in place of one write. Without the report
+ * `writes`, each operation on a file may be a write. With it, a save is one write, and bursts may come from a livelock.
+ */
+function burstsReason(world: World, live: readonly Server[], ticks: number): string | undefined {
+  if (isReported(world.raft.about, 'writes') || hasSteadyLeader(world, live)) return undefined;
+  const timeout = Math.min(...live.map(({ options }) => options.electionTimeoutTicksMin));
+  const isLong = (burst: number): boolean =>
+    burst > world.settings.diskLatency.max && 2 * (world.network.latency.max + burst) >= timeout;
+  for (const server of live) {
+    const long = writeBursts(server, server.ownTicks - ticks).filter(isLong);
+    if (long.length < BURSTS_MIN) continue;
+    return `${server.name} keeps writing for up to ${grouped(Math.max(...long))} ticks at a time, so an election may outlast the shortest election timeout of ${timeout}`;
+  }
+  return undefined;
 }

@@ -1,0 +1,37 @@
+// With power cuts, a save of the example server is three writes, and a vote is two saves. Its disk rests between elections.
+
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { tier } from '../setup/tier.ts';
+
+tier('long');
+
+const EXAMPLE = new URL('../../adapters/javascript/server/', import.meta.url);
+const read = (name: string): string => readFileSync(new URL(name, EXAMPLE), 'utf8');
+
+function run(server: string) {
+  const folder = folderWith({
+    'server.mjs': server,
+    'adapter.mjs': read('adapter.mjs')
+      .replace('../kit/', new URL('../kit/', EXAMPLE).href)
+      .replace('const about = {', '$& powerCuts: true,'),
+    'a.raft': 'cluster of 2\nset disk.latency to 3\n',
+  });
+  const adapter = `node --experimental-vm-modules "${folder}/adapter.mjs"`;
+  return whitewater(folder, ['run', 'a.raft', '--adapter', adapter, '--no-cause', '--json']);
+}
+
+it('a server whose votes take too many writes gets a warning', async () => {
+  const { status, out } = await run(read('server.mjs'));
+  expect(out).toMatch(/the disk is too slow for this Raft: n\d keeps writing/);
+  expect(status).toBe(0);
+});
+
+it('it fails if the lost elections leave damage that a fast disk does not cure', async () => {
+  const { status, out } = await run(
+    read('server.mjs').replace('if (success) votes', 'if (success && term < 9) votes'),
+  );
+  expect(out).toContain('"rule":"no-leader","facts"');
+  expect(status).toBe(1);
+});
