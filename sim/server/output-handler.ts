@@ -189,7 +189,7 @@ export function carryOut(world: World, server: Server, core: Node): void {
   if (world.halted || server.core !== core) return;
   if (syncedAtOnce && server.crashesBeforeSync && world.raft.about.unseenSyncs !== undefined)
     return crashNode(world, server, 'after a write, because its syncs are not seen');
-  if (syncedAtOnce) confirmWrite(world, server, core, positionOf(core));
+  if (syncedAtOnce) confirmAtOnce(world, server, core);
   else if (last !== undefined) completeDueWrites(world, server, world.now);
   if (server.core !== core) return;
   afterOutput(world, server, core);
@@ -333,6 +333,24 @@ function completeWrite(world: World, server: Server, core: Node): void {
 /** What a write of a node's present state makes durable. */
 export function positionOf(core: Node): WritePosition {
   return { term: core.currentTerm, lastIndex: core.log.lastIndex, lastTerm: core.log.lastTerm };
+}
+
+/** For each node that is in the loop of `confirmAtOnce`: its writes so far. */
+const rows = new WeakMap<Node, WritePosition[]>();
+
+/** With unseen syncs, no write can wait for the next tick. So a loop confirms a row of them, which would overflow the stack. */
+function confirmAtOnce(world: World, server: Server, core: Node): void {
+  if (world.raft.about.unseenSyncs === undefined)
+    return confirmWrite(world, server, core, positionOf(core));
+  const row = rows.get(core) ?? [];
+  if (row.push(positionOf(core)) > 1) return;
+  rows.set(core, row);
+  try {
+    for (const position of row)
+      if (server.core === core && !world.halted) confirmWrite(world, server, core, position);
+  } finally {
+    rows.delete(core);
+  }
 }
 
 function confirmWrite(world: World, server: Server, core: Node, position: WritePosition): void {

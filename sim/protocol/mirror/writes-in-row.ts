@@ -6,6 +6,9 @@ import type { Mirror, MirroredNode } from './mirror.ts';
 /** Writes that may follow each other without another call. Each takes a level of the stack. */
 const WRITES_IN_ROW_MAX = 500;
 
+/** The same for a disk that cannot wait, whose writes take no stack. One request may bring hundreds of entries, each with several writes. */
+const UNSEEN_WRITES_MAX = 10_000;
+
 /** The writes that one queued call or tick explains. */
 const WRITES_PER_INPUT = 20;
 
@@ -25,13 +28,15 @@ export function countWriteInRow(node: MirroredNode, canWait: boolean): void {
   }
   mirror.writesInRow += 1;
   if (mirror.writesInRow < WRITES_IN_ROW_MAX) return;
+  const raisesTerms = currentTerm > mirror.termOfFirstWrite + 1;
+  if (!canWait && !raisesTerms && mirror.writesInRow < UNSEEN_WRITES_MAX) return;
   mirror.backlog -= WRITES_IN_ROW_MAX / WRITES_PER_INPUT;
   if (mirror.backlog >= 0 && canWait) return delayWrite(mirror);
   mirror.backlog = 0;
-  const seen = `n${id} answers \`written\` with another write ${WRITES_IN_ROW_MAX} times in a row`;
+  const seen = `n${id} answers \`written\` with another write ${mirror.writesInRow} times in a row`;
   // A write that the adapter reports again and again can raise the term once. More terms point to
   // an election loop in the library.
-  if (currentTerm > mirror.termOfFirstWrite + 1) {
+  if (raisesTerms) {
     const message = `${seen}, and goes from term ${mirror.termOfFirstWrite} to ${currentTerm} while no time passes: look for an election that starts again without waiting for its timeout`;
     throw endlessWrites(message);
   }
