@@ -116,7 +116,7 @@ export async function checkAdapterCommand(
     const next = nextStep(tested, adapter.about, results, grep === '', style);
     const advice = stageLines(suggestedStage, style, width);
     out.write(
-      `\n${[summaryOf(results, style, stage), '', next, ...(advice.length > 0 ? ['', ...advice.slice(0, -1)] : [])].join('\n')}\n`,
+      `\n${[summaryOf(results, adapter.about, style, stage), '', next, ...(advice.length > 0 ? ['', ...advice.slice(0, -1)] : [])].join('\n')}\n`,
     );
   }
   return status;

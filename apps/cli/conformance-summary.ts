@@ -1,12 +1,6 @@
 // The last lines of `check-adapter`: what was checked, what was left out, and what to type next.
 
-import {
-  type Implementation,
-  isReported,
-  REPORTS,
-  type Stage,
-  withStageName,
-} from '../../sim/index.ts';
+import { type Implementation, nextSteps, type Stage, withStageName } from '../../sim/index.ts';
 import type { ConformanceResult } from '../../sim/protocol/index.ts';
 import {
   checkAdapterLine,
@@ -30,6 +24,7 @@ const REASONS = [
 
 export function summaryOf(
   results: readonly ConformanceResult[],
+  { unseenSyncs }: Pick<Implementation, 'unseenSyncs'>,
   style: Style,
   stage?: Stage,
 ): string {
@@ -39,13 +34,22 @@ export function summaryOf(
   const parts = [withStageName(style.good(`${grouped(passed)} passed`), stage)];
   if (failed > 0) parts.push(style.bad(`${grouped(failed)} failed`));
   if (skipped > 0) parts.push(style.remark(`${grouped(skipped)} skipped`));
+  // `unseenSyncs` excludes disk faults, whatever `model` says.
+  const unsynced = results.filter(
+    ({ excluded }) => excluded === 'disk-faults' && unseenSyncs !== undefined,
+  );
+  const others = results.filter((result) => !unsynced.includes(result));
   const reasons = REASONS.flatMap(([field, words]) => {
-    const names = results.flatMap((result) => result[field] ?? []);
+    const names = others.flatMap((result) => result[field] ?? []);
     const list = [...new Set(names)]
       .map((name) => (field === 'waitsFor' ? name : `\`${name}\``))
       .join(', ');
     return names.length === 0 ? [] : [{ count: names.length, why: `because ${words} ${list}` }];
   });
+  if (unsynced.length > 0) {
+    const why = `because the adapter does not see the syncs of ${unseenSyncs ?? ''}`;
+    reasons.push({ count: unsynced.length, why });
+  }
   if (reasons.length <= 1) return [...parts, ...reasons.map(({ why }) => why)].join(', ');
   const lines = reasons.map(({ count, why }) => `  ${grouped(count)} ${why}`);
   return [`${parts.join(', ')}:`, ...lines].join('\n');
@@ -83,10 +87,7 @@ export function nextStep(
     return `${calls}\n${step(defect, fuzz)}`;
   }
   if (!isComplete) return step('To make all checks:', check);
-  const missing = REPORTS.find(
-    (report) =>
-      !isReported(about, report) && (report !== 'writes' || about.unseenSyncs === undefined),
-  );
+  const missing = nextSteps(about).at(0);
   // Most tests of the stage `elections` need only the report `status`.
   if (missing === undefined || (tested.stage === 'elections' && missing !== 'status'))
     return step('Now the adapter can run scenarios:', suite);

@@ -1,16 +1,22 @@
 // What the host does for a library that keeps its own files.
 
 import { expect, test } from 'vitest';
+import { summaryOf } from '../../apps/cli/conformance-summary.ts';
+import { nextStepLine } from '../../apps/cli/report/account.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
+import { nextSteps, OutsideModel } from '../../sim/common/declared/model.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
+import { PLAIN } from '../../sim/view/index.ts';
+import { tier } from '../setup/tier.ts';
+
+const ABOUT = { protocol: 5, name: 'files', version: '1', reports: [], can: [], options: [] };
 
 /** Each node writes `before` as it starts, and `after` in its tenth tick. `starts` gets the states. */
 function writer(hello: object, starts: (string | undefined)[] = [], partialState?: string) {
   const create = () => {
     let ticks = 0;
     return (call: Call): object => {
-      const about = { protocol: 5, name: 'files', version: '1', reports: [], can: [], options: [] };
-      if (call.call === 'hello') return { ...about, ...hello };
+      if (call.call === 'hello') return { ...ABOUT, ...hello };
       if (call.call === 'start') {
         starts.push(call.state);
         return call.state === undefined ? { write: { state: 'before' } } : {};
@@ -68,4 +74,43 @@ test.each([
   [{ unseenSyncs: ' ' }, 'an empty `unseenSyncs`'],
 ])('a wrong declaration is an error of the adapter: %#', (hello, message) => {
   expect(() => writer(hello)).toThrow(message);
+});
+
+test.each([
+  [3_000, undefined],
+  [Infinity, 'Too many writes in a row'],
+])('with unseen syncs, %d writes in a row give the failure %s', (count, headline) => {
+  tier('slow');
+  let written = 0;
+  const answer = ({ call }: Call): object => {
+    if (call === 'hello') return { ...ABOUT, ...UNSEEN };
+    if (call === 'tick') return { ticks: 1 };
+    const writes = call === 'start' || (call === 'written' && ++written < count);
+    return writes ? { write: { state: `${written}` } } : {};
+  };
+  const { failure } = run(new Adapter(() => connectionTo(() => answer)), 'crash 0');
+  expect(failure?.headline ?? failure?.message).toBe(headline);
+  expect(written).toBeGreaterThanOrEqual(3_000);
+});
+
+test('no advice names a report that the adapter cannot give', () => {
+  const store = writer({ ...UNSEEN, reports: ['status'] });
+  const server = writer({ unseenSyncs: "the node's own files", reports: ['status'] });
+  expect([nextSteps(store.about), nextSteps(server.about)]).toEqual([['messages'], []]);
+  expect(run(server, 'check 0.log is []').skipped?.reason).toMatchInlineSnapshot(
+    `"its adapter does not report logs and what is stored"`,
+  );
+  expect(nextStepLine({ report: 'messages', rules: 8, tests: 0 })).toMatch(/8 rules$/);
+});
+
+test('a skip names the unseen syncs, and no model', () => {
+  const { about } = writer(UNSEEN);
+  expect(new OutsideModel(about, 'disk-faults').message).toMatchInlineSnapshot(
+    `"its adapter does not see the syncs of RocksDB, which rules out that a disk or a state machine is slow, fails or loses data"`,
+  );
+  const check = { name: '', required: '', section: 'nodes', exchanges: [] } as const;
+  const skipped = { ...check, outcome: 'skipped', excluded: 'disk-faults' } as const;
+  expect(summaryOf([skipped], about, PLAIN)).toMatchInlineSnapshot(
+    `"0 passed, 1 skipped, because the adapter does not see the syncs of RocksDB"`,
+  );
 });

@@ -168,8 +168,8 @@ export function briefAccountLines(account: Account): string[] {
   ];
 }
 
-export function nextStepLine({ report, rules, tests }: NextStep): string {
-  const more = tests === undefined ? '' : ` and ${counted(tests, 'test')}`;
+export function nextStepLine({ report, rules, tests = 0 }: NextStep): string {
+  const more = tests === 0 ? '' : ` and ${counted(tests, 'test')}`;
   return `next step: \`${report}\` in the adapter’s \`reports\` would add ${counted(rules, 'rule')}${more}`;
 }
 

@@ -20,11 +20,19 @@ export function missingReports(about: Implementation): readonly Report[] {
   return REPORTS.filter((report) => !isReported(about, report));
 }
 
+/** What the kits for whole servers declare as `unseenSyncs`. Such a kit owns the messages, the files and the model. */
+const SERVER_FILES = "the node's own files";
+
+/** Whether an adapter can add a report to `reports`. The protocol rules out `writes` together with `unseenSyncs`. */
+export function canReport({ unseenSyncs }: Implementation, report: Report): boolean {
+  if (report === 'messages') return unseenSyncs !== SERVER_FILES;
+  return report === 'status' || unseenSyncs === undefined;
+}
+
 /** The reports that an adapter can add next. */
 export function nextSteps(about: Implementation): readonly Report[] {
   if (!isReported(about, 'status')) return ['status'];
-  // The protocol rules out `writes` together with `unseenSyncs`.
-  return missingReports(about).filter((one) => one !== 'writes' || about.unseenSyncs === undefined);
+  return missingReports(about).filter((one) => canReport(about, one));
 }
 
 /** An implementation as it would be with one more report, and no other change of its adapter. */
@@ -130,12 +138,22 @@ export function departureText({ model }: Implementation, departure: Departure): 
   return `the number of voters at the start is not ${(model?.clusterSizes ?? []).join(' or ')}`;
 }
 
+/** What has put a fault outside the model, which the adapter's author may never have declared. */
+function excluderOf({ unseenSyncs }: Implementation, departure: Departure): string {
+  if (departure === 'disk-faults' && unseenSyncs !== undefined)
+    return `its adapter does not see the syncs of ${unseenSyncs}, which`;
+  const isOfTimes = departure === 'mixed-options' || departure === 'short-timeout';
+  return isOfTimes && unseenSyncs === SERVER_FILES
+    ? 'the server has fixed timeouts, which'
+    : 'its model';
+}
+
 /** A test that must stay within the library's model is about to leave it. Ends the test as skipped. */
 export class OutsideModel extends Unsupported {
   readonly departure: Departure;
 
   constructor(about: Implementation, departure: Departure) {
-    super(`its model rules out that ${departureText(about, departure)}`);
+    super(`${excluderOf(about, departure)} rules out that ${departureText(about, departure)}`);
     this.departure = departure;
   }
 }

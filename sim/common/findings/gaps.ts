@@ -9,7 +9,7 @@ import {
 } from '../declared/implementation.ts';
 import { OutsideModel, reportFor } from '../declared/model.ts';
 import { PROPERTIES, type Property, type PropertyId, propertyOf } from './properties.ts';
-import { isReported, type Report, REPORT_TEXTS, REPORTS } from '../declared/model.ts';
+import { canReport, isReported, type Report, REPORT_TEXTS, REPORTS } from '../declared/model.ts';
 import { isStageLack, stageGap, stageLack, topicOfCapability } from '../declared/stage.ts';
 
 /** Something that a run did not test. */
@@ -146,9 +146,10 @@ export function lackOf(needs: readonly Requirement[], about: Implementation): La
 
 function reportLack(report: Report, about: Implementation): Lack {
   const first = report === 'status' || isReported(about, 'status') ? '' : '`status` and ';
+  const advice = `: add ${first}\`${report}\` to \`reports\` in \`hello\``;
   return {
     code: `needs-${report}`,
-    reason: `its adapter does not report ${REPORT_TEXTS[report]}: add ${first}\`${report}\` to \`reports\` in \`hello\``,
+    reason: `its adapter does not report ${REPORT_TEXTS[report]}${canReport(about, report) ? advice : ''}`,
   };
 }
 
