@@ -190,3 +190,9 @@ test('the summary fits a screen even if everything fails', () => {
   );
   expect(lines.length).toBeLessThanOrEqual(44);
 });
+
+test('it names the given files that it leaves out', async () => {
+  const files = ['reads/minority-confirms-nothing.raft', 'recovery/after-entries-were-lost.raft'];
+  const { out } = await whitewater(folderWith({}), ['suite', ...files, '--json', '--jobs', '1']);
+  expect(objectsIn(out).at(-1)?.optionNotes).toEqual([expect.stringContaining(`: ${files[1]}`)]);
+});

@@ -24,3 +24,9 @@ export function shippedListNotes(about: Implementation | undefined, folder: stri
     `Whitewater ships a list of the known bugs of ${about.name} ${about.version}; to fail only on other bugs, add ${option}`,
   ];
 }
+
+/** For files that were named, but have no test of the suite. */
+export function leftOutNotes(files: readonly string[]): string[] {
+  if (files.length === 0) return [];
+  return [`the suite leaves out what is only for the built-in Raft: ${files.join(', ')}`];
+}

@@ -10,7 +10,7 @@ import { commandName, grouped, testedIn } from '../../../sim/view/index.ts';
 import { TestCauses } from '../causes/tests.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import { tooManyInconclusive } from '../report/inconclusive.ts';
-import { idleWaiverNotes, shippedListNotes } from '../report/option-notes.ts';
+import { idleWaiverNotes, leftOutNotes, shippedListNotes } from '../report/option-notes.ts';
 import { isAccepted, isFailure, type TestOutcome } from '../report/reporter.ts';
 import { Lookahead } from '../suite/lookahead.ts';
 import { isInSuite, placeOf, Score, suiteGaps } from '../suite/score.ts';
@@ -79,6 +79,8 @@ class Run {
   private readonly used = new Set<string>();
   /** Tests that `--grep` passed over. */
   private readonly passedOver: TestCase[] = [];
+  /** Files that were named for the suite, although it has none of their tests. */
+  private readonly leftOut = new Set<string>();
   /** The results of the tests that have failed. */
   private readonly failures: TestResult[] = [];
   /** The last tests in a row in which the implementation did not answer. */
@@ -137,6 +139,7 @@ class Run {
       const hasRun = this.tally.tests > this.tally.verdicts.skipped;
       const mayBeListed = known === undefined && this.tally.failures > 0;
       const optionNotes = [
+        ...(this.tally.tests > 0 ? leftOutNotes([...this.leftOut]) : []),
         ...(hasRun ? idleWaiverNotes(this.options.waive ?? [], tolerated.waivers ?? []) : []),
         ...(mayBeListed ? shippedListNotes(implementation, this.tools.host.folder) : []),
       ];
@@ -301,9 +304,14 @@ class Run {
   }
 
   private testsOf(loaded: LoadedFile): TestCase[] {
-    const { grep, isSuite } = this.options;
+    const { grep, isSuite, topics = [] } = this.options;
     const isOffered = (test: TestCase): boolean => !isSuite || isInSuite(test);
-    const tests = pickTests(loaded, grep).filter(isOffered);
+    const picked = pickTests(loaded, grep);
+    const tests = picked.filter(isOffered);
+    if (tests.length === 0 && picked.length > 0) {
+      const { scenario } = placeOf(picked[0], this.tools.host.folder);
+      for (const named of topics) if (named.split(':')[0] === scenario) this.leftOut.add(named);
+    }
     if (tests.length === 0) this.passedOver.push(...loaded.parsed.tests.filter(isOffered));
     return tests;
   }
