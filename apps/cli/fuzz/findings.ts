@@ -23,7 +23,7 @@ import type { EarlierFiles } from './saved/earlier-files.ts';
 import type { SavedOutcome } from './saved/saved.ts';
 import type { Bug, FailedRun, Progress, Small, Totals } from './schemas.ts';
 import { filesOf, searchText } from './session.ts';
-import { groupIn, groupOf } from './totals.ts';
+import { groupIn, groupOf, indexesOf, lowestIndexes } from './totals.ts';
 
 /** An earlier file shows the bug, so it gets none of its own. */
 const UNSAVED = { plan: null, shrunk: null, text: null, outcome: null } as const;
@@ -143,7 +143,14 @@ export class Findings {
     const { session, examiner, host } = this.tools;
     const { runs, smallest } = bug;
     const key = keyOf(smallest);
-    const found = { signature: bug.signature, key, runs, firstRun: bug.first.index, smallest };
+    const found = {
+      signature: bug.signature,
+      key,
+      runs,
+      firstRun: bug.first.index,
+      indexes: indexesOf(bug),
+      smallest,
+    };
     const known = this.earlier.showing(groupOf(bug))?.result.file;
     if (known !== undefined) return { ...found, ...UNSAVED, known };
     const rate = { count: runs, runs: totals.runs - totals.skipped, options: searchText(session) };
@@ -258,7 +265,13 @@ function familyOf({ key, smallest }: Bug): string {
 /** The first, with the runs of all. */
 function joined(reports: readonly BugReport[]): BugReport {
   const runs = reports.reduce((sum, report) => sum + report.runs, 0);
-  return { ...reports[0], runs, firstRun: Math.min(...reports.map(({ firstRun }) => firstRun)) };
+  const indexes = lowestIndexes(reports.flatMap((report) => report.indexes));
+  return {
+    ...reports[0],
+    runs,
+    indexes,
+    firstRun: Math.min(...reports.map(({ firstRun }) => firstRun)),
+  };
 }
 
 function filesIn({ plan, shrunk }: BugReport): string[] {

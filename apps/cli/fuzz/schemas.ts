@@ -202,6 +202,8 @@ const BugSchema = closed({
   /** What its runs have in common. Absent before edition 0.8, where that is the signature. */
   key: optional(Text),
   runs: Count,
+  /** The lowest indexes of its runs. Absent for a single run, and before version 1.0. */
+  indexes: optional(Type.Array(Count)),
   /** The one with the lowest index. It has its plan only until that is saved. */
   first: FailedRunSchema,
   /** The one with the shortest plan. */

@@ -17,6 +17,9 @@ import { joinedGaps, joinedWaivers } from '../report/account.ts';
 import { joinedWarnings } from '../report/warnings.ts';
 import type { Bug, FailedRun, FuzzSession, Totals } from './schemas.ts';
 
+/** The most runs of a bug that are named. */
+const INDEXES_MAX = 20;
+
 export const NOTHING: Totals = {
   runs: 0,
   ticks: 0,
@@ -101,13 +104,31 @@ export function sumOf(one: Totals, other: Totals): Totals {
     }),
     ...(warnings.length > 0 && { warnings }),
     digest: [(a + c) >>> 0, (b + d) >>> 0],
-    bugs: joinedGroups([...one.bugs, ...other.bugs], groupOf, (run) => run.statements),
+    bugs: joinedBugs([...one.bugs, ...other.bugs]),
     coverage: joinedCoverage(one.coverage, other.coverage),
     ...([one, other].every(({ runs, firstReached }) => runs === 0 || firstReached) && {
       firstReached: earliest(one.firstReached, other.firstReached),
     }),
     faults: joinedFaults(one.faults, other.faults),
   };
+}
+
+function joinedBugs(bugs: readonly Bug[]): Bug[] {
+  const indexes = new Map<string, number[]>();
+  for (const bug of bugs)
+    indexes.set(groupOf(bug), [...(indexes.get(groupOf(bug)) ?? []), ...indexesOf(bug)]);
+  return joinedGroups(bugs, groupOf, (run) => run.statements).map((bug) =>
+    bug.runs === 1 ? bug : { ...bug, indexes: lowestIndexes(indexes.get(groupOf(bug)) ?? []) },
+  );
+}
+
+/** The runs of a bug that can be named. */
+export function indexesOf({ indexes, first, smallest }: Bug): readonly number[] {
+  return indexes ?? lowestIndexes([first.index, smallest.index]);
+}
+
+export function lowestIndexes(indexes: readonly number[]): number[] {
+  return [...new Set(indexes)].sort((one, other) => one - other).slice(0, INDEXES_MAX);
 }
 
 /** In the order of `RANDOM_FAULTS`, so that a report does not depend on the order of the sums. */

@@ -125,6 +125,19 @@ describe('a campaign that finds bugs', () => {
     expect(findings(four)).toEqual(findings(one));
   });
 
+  test('names the runs of each bug', async () => {
+    tier('slow');
+    const options = { ...FINDS, shrink: false, jobs: 1 };
+    const done = await campaign(hostIn(folderWith({})), { ...options, json: true });
+    const indexes = findings(done).flatMap((one) => (one as { indexes?: number[] }).indexes ?? []);
+    expect(new Set(indexes).size).toBe(summaryOf(done).failed);
+    const { out } = await campaign(hostIn(folderWith({})), { ...options, verbose: true });
+    expect(linesWith(out, /failing runs/)).toMatchInlineSnapshot(`
+      "  failing runs  1.2, 1.7
+        failing runs  1.0, 1.1, 1.5, 1.6, 1.8, 1.9"
+    `);
+  });
+
   test('identifies the run that crashed its thread, and counts the others', async () => {
     const setup = localSetup((task, order) => {
       if (task !== 'batch' || !('from' in order) || order.from > 5 || order.to <= 5)

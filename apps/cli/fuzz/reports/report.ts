@@ -41,6 +41,8 @@ export interface BugReport extends SavedBug {
   readonly runs: number;
   /** The number of the first of them. */
   readonly firstRun: number;
+  /** The numbers of the first few. */
+  readonly indexes: readonly number[];
   readonly smallest: FailedRun;
   /** A file of an earlier fuzz session that fails in the same way. */
   readonly known: string | null;
@@ -138,14 +140,14 @@ export function jsonReporter(engine: Engine, { out, codeChanged }: Host): FuzzRe
     differed: (ticket, { index, difference }) =>
       line({ type: 'difference', ticket, index, ...difference }),
     worker: (event) => line({ type: 'worker', ...event }),
-    bug: ({ outcome, smallest, signature, runs, plan, shrunk, known, key, problem }) => {
+    bug: ({ outcome, smallest, signature, runs, plan, shrunk, known, key, problem, indexes }) => {
       line({
         type: 'bug',
         level: smallest.level ?? outcome?.result.failure?.level,
         evidence: smallest.evidence ?? outcome?.result.failure?.evidence,
         ...{ signature, runs, plan, shrunk, known },
         smallest: withoutPlan(smallest),
-        ...{ key, problem },
+        ...{ key, problem, indexes },
       });
       if (outcome !== null) tests.tested(outcome);
     },

@@ -253,8 +253,14 @@ class TextReport {
 
   private details(report: BugReport): void {
     const outcome = this.outcomeOf(report);
-    if (this.head.session.tests === undefined)
+    const { session } = this.head;
+    if (session.tests === undefined) {
       this.detail(`  replay id     ${report.smallest.ticket}`);
+      const seeds = report.indexes.map((index) => specOf(session, index).seed);
+      const more =
+        report.runs > seeds.length ? ` and ${grouped(report.runs - seeds.length)} more` : '';
+      if (report.runs > 1) this.detail(`  failing runs  ${seeds.join(', ')}${more}`);
+    }
     if (report.plan !== null) this.detail(`  recorded run  ${printable(report.plan)}`);
     if (outcome !== null) this.longForm(outcome);
   }
