@@ -2,7 +2,7 @@
 
 import type { Client, Ended } from '../../core/client/index.ts';
 import { NOBODY } from '../../core/index.ts';
-import { askText, clientName, requestName, whyWaiting } from '../../sim/index.ts';
+import { askText, clause, clientName, requestName, whyWaiting } from '../../sim/index.ts';
 import { numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest, nearestHint } from '../syntax/diagnostics.ts';
@@ -71,10 +71,15 @@ export const client = predicate({
       `${clientName(id)} has been waiting since tick ${next.submittedAt} (${askText(next.operation.ask)})`,
     ];
   },
-  explain({ number }, scope) {
+  explain({ number, asked }, scope, value) {
     const client = scope.world.clients.get(clientNumberOf(number, scope));
+    const forbidden = value && asked.kind === 'got' ? client?.ended.at(-1) : undefined;
+    const isServed = forbidden?.operation.ask.kind === 'read' && forbidden.outcome.status === 'ok';
     return {
-      facts: client === undefined ? [] : whyWaiting(scope.world, [client]),
+      facts: [
+        ...(isServed ? [[clause('forbidden-read', [forbidden.answeredBy])]] : []),
+        ...(client === undefined ? [] : whyWaiting(scope.world, [client])),
+      ],
       cause: 'replication',
     };
   },

@@ -53,6 +53,8 @@ const NODES = {
     `${node} has had a disk that fails all writes since tick ${tick}`,
   writing: ([node]: Names, { count, until }: Numbers<'count' | 'until'>) =>
     `${node} waits for its disk: ${countIs(count, 'write')} not durable yet, the first until tick ${until}`,
+  'forbidden-read': ([node]: Names) =>
+    `${node} served the read, but the test forbids that result: a value may be stale unless a quorum has confirmed the leader`,
   'clock-stopped': ([node]: Names) => `${node} has a stopped clock`,
   'clock-waits': ([node]: Names, { until }: Numbers<'until'>) =>
     `${node} has a clock that is stopped until tick ${until}`,

@@ -9,6 +9,7 @@ import { Convergence } from './convergence.ts';
 import { configurationText } from '../common/text/describe-requests.ts';
 import { nodeProblem } from '../explain/links.ts';
 import { endpointName, endpointNames } from '../common/endpoint.ts';
+import { ImplementationFailure } from '../common/declared/implementation.ts';
 import { isMember, mayVote } from '../common/majority.ts';
 import type { Excuse } from '../common/findings/gaps.ts';
 import { drawChance, type Salt, shuffle } from '../common/determinism/random.ts';
@@ -43,22 +44,40 @@ export interface IsolatedQuorumResult {
 /**
  * Checks whether the nodes `ids` recover alone: without faults among them, reachable by clients,
  * with all others frozen. Within the bound of a convergence, they must follow one leader and apply
- * a new write. `world` does not change.
+ * a new write. `world` does not change, except that it keeps a copy in which the library has crashed.
  */
 export function checkIsolatedQuorum(world: World, ids: readonly NodeId[]): IsolatedQuorumResult {
   const obstacle = reasonAgainstAll(world, ids);
-  const result = { world, ticks: 0, reason: '', why: [] };
-  const impossible = ({ code: excuse, detail: reason }: Excuse) =>
-    ({ ...result, state: 'impossible', excuse, reason }) as const;
-  if (obstacle !== undefined) return impossible(obstacle);
+  if (obstacle !== undefined) return impossible(world, obstacle);
   const copy = world.copy();
+  try {
+    return recoverAlone(copy, ids);
+  } catch (error) {
+    if (error instanceof ImplementationFailure) {
+      world.failedCopy = copy;
+      const where = `in tick ${copy.now} of a copy of the cluster`;
+      world.remark(
+        'note',
+        `recovery of ${endpointNames(ids)} alone: ${where}, ${error.message.split('\n', 1)[0]}`,
+      );
+    }
+    throw error;
+  }
+}
+
+function impossible(world: World, { code, detail }: Excuse): IsolatedQuorumResult {
+  return { world, ticks: 0, reason: detail, why: [], state: 'impossible', excuse: code };
+}
+
+function recoverAlone(copy: World, ids: readonly NodeId[]): IsolatedQuorumResult {
+  const startedAt = copy.now;
   const convergence = Convergence.alone(copy, ids);
   const broken = copy.nodes.find((server) => ids.includes(server.id) && server.core === null);
   if (broken !== undefined && !copy.halted) {
-    return { ...impossible({ code: 'lost-data', detail: reasonAgainst(broken) }), world: copy };
+    return impossible(copy, { code: 'lost-data', detail: reasonAgainst(broken) });
   }
   const state = convergence.finish();
-  const end = { ...result, world: copy, ticks: copy.now - world.now };
+  const end = { world: copy, ticks: copy.now - startedAt, reason: '', why: [] };
   if (copy.halted) return { ...end, state: 'violated' };
   if (state === 'converged') return { ...end, state: 'recovered' };
   const { reason, code: excuse } = convergence;

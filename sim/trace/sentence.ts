@@ -7,15 +7,14 @@ import { fateOf } from './fates.ts';
 import { faultVerb } from './find-event.ts';
 import type { TraceEvent } from './trace.ts';
 
-/** Faults that happen to a part of a node, or to a link. */
-const OF_PARTS = ['clock', 'corrupt', 'disk', 'disk-fails', 'disk-full', 'disk-loses', 'disk-ok'];
+/** Faults that happen to a link. */
 const OF_LINKS = ['cut', 'clog'];
 
 /** The subject of an event's text: its node (`crashes`), a part of it (`its disk is full`), or another. */
 export function subjectOf(event: TraceEvent): 'node' | 'part' | 'other' {
-  const { node, kind, said } = event;
+  const { node, kind, said, text } = event;
   const verb = faultVerb(event);
-  if (kind === 'timer' || OF_PARTS.includes(verb)) return 'part';
+  if (kind === 'timer' || (kind === 'fault' && text.startsWith('its '))) return 'part';
   const hasOwn = kind === 'client' || kind === 'violation' || kind === 'sync' || said !== undefined;
   return node === WORLD || hasOwn || OF_LINKS.includes(verb) ? 'other' : 'node';
 }

@@ -74,7 +74,7 @@ test('megabytes that nothing keeps get one warning', () => {
   adapter.end();
   expect(warnings).toMatchInlineSnapshot(`
     [
-      "the adapter writes megabytes to standard error; lower its log level, or keep them with --stderr-out stderr.log",
+      "the Raft or its adapter writes megabytes to standard error; lower its log level, or keep them with --stderr-out stderr.log",
     ]
   `);
 });

@@ -96,7 +96,7 @@ function keep(text) {
   if (said.length > 2 * KEPT) said = said.slice(-KEPT);
   if (log === '' && written < LOUD && written + text.length >= LOUD) {
     warning =
-      'the adapter writes megabytes to standard error; lower its log level, or keep them with --stderr-out stderr.log';
+      'the Raft or its adapter writes megabytes to standard error; lower its log level, or keep them with --stderr-out stderr.log';
   }
   written += text.length;
   if (!isLogging) return;

@@ -251,15 +251,17 @@ export class Outcome {
   /** Ends the test because the implementation failed by itself. Silence breaks no property. */
   private reportImplementation(failure: ImplementationFailure): void {
     const { message, lastOutput, isSilent, ownWords, isOfAdapter, panic, lastLines } = failure;
-    if (lastLines !== undefined) this.state.world.trace?.saidLast(lastLines.node, lastLines.lines);
+    const world =
+      (isSilent || isOfAdapter ? null : this.state.world.failedCopy) ?? this.state.world;
+    if (lastLines !== undefined) world.trace?.saidLast(lastLines.node, lastLines.lines);
     if (isOfAdapter) {
       this.failure = null;
       const problem = { message, expected: '', observed: lastOutput, why: [OF_ADAPTER] };
       const headline = 'Error in the adapter';
       return this.fail('broken', this.state.frames.current(), { ...problem, headline });
     }
-    if (failure.after !== undefined) this.state.world.tolerated = failure.after;
-    if (panic !== undefined) this.state.world.trace?.panicked(panic.node);
+    if (failure.after !== undefined) world.tolerated = this.state.world.tolerated = failure.after;
+    if (panic !== undefined) world.trace?.panicked(panic.node);
     const crash = {
       said: ownWords,
       message,
@@ -277,7 +279,7 @@ export class Outcome {
       why: [SILENT, BUSY_LOOP],
     };
     if (isSilent) this.fail('stalled', this.state.frames.current(), silence);
-    else this.violate('violated', 'assertion', { ...problem, ...(panic && { panic }) });
+    else this.violate('violated', 'assertion', { ...problem, ...(panic && { panic }) }, { world });
     if (!failure.isKilled || this.failure === null) return;
     // That says nothing about the library, so no list of known findings takes it.
     const { finding: _finding, ...rest } = this.failure;

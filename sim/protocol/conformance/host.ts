@@ -26,6 +26,7 @@ import { ownSettingsOf } from '../start.ts';
 import { withLookalike } from './declared/lookalikes.ts';
 import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
 import { diskAfter, EMPTY_DISK, ConformanceNode, type StoredState } from './node.ts';
+import { mismatchOfPanic } from './panic.ts';
 import { BeyondStage, topicOfCall } from './stages.ts';
 
 export const OPTIONS = {
@@ -370,7 +371,7 @@ export class ConformanceHost {
         'correct the adapter there; this says nothing about the library',
       );
     }
-    if (panic !== undefined) throw new Mismatch(`it panicked: ${panic}`);
+    if (panic !== undefined) throw mismatchOfPanic(panic, output);
     const undeclared = undeclaredIn(output, this.hello, this.about);
     ensure(undeclared === undefined, `an answer of n${node.id} ${undeclared ?? ''}`);
     for (const snapshot of [write.snapshot, write.taken])
