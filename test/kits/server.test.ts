@@ -16,6 +16,8 @@ interface Answer {
   readonly write?: { state: string };
   readonly messages?: { to: number; name: string }[];
   readonly adapterError?: string;
+  readonly applied?: string[];
+  readonly violations?: { rule: string }[];
   readonly panic?: string;
   readonly outputs?: Answer[];
 }
@@ -112,7 +114,21 @@ const OTHERS: Record<string, string> = {
   'renames.cjs': `const fs = require('fs'); for (const text of 'ab') { fs.writeFileSync('t', text); fs.renameSync('t', 'f'); }`,
   'hasty.cjs': `fetch('http://n1', { signal: AbortSignal.timeout(20) }).catch(() => {});`,
   'saves.cjs': `const fs = require('fs'); fs.writeFileSync('f', 'a', { flush: true }); fs.writeFileSync('f', 'b');`,
+  'loses.cjs': `const log = [{ data: 'a' }, {}, { data: 'b' }]; let last = 0;
+    exports.adapt = (host) => ({ report: () => host.applyUpTo(last++, (index) => log[index - 1], ({ data }) => data) });`,
+  'restores.cjs': `exports.adapt = (host) => { host.restore(['a'], 2); return { report: () => host.applyUpTo(3, String, String) }; };`,
+  'confirms.cjs': `exports.adapt = (host) => ({ async propose({ data }) {
+    if (data === 'waits') await fetch('http://n1/append?term=1');
+    host.confirmWrite(data); host.apply(data);
+  } });`,
   'restarts.cjs': `JSON.parse(require('fs').readFileSync('f', 'utf8'));`,
+};
+
+const CALLS: Record<string, object[] | undefined> = {
+  'confirms.cjs': [
+    ...['early', 'early', 'waits'].map((data) => ({ call: 'propose', data })),
+    { call: 'step', body: { response: '0.1.1', body: { status: 200, headers: {}, body: '' } } },
+  ],
 };
 
 let folder: string;
@@ -131,14 +147,14 @@ beforeAll(() => {
     'node_modules/modern/package.json': '{ "type": "module", "exports": { "import": "./a.js" } }',
     'node_modules/modern/a.js': 'let count = 0; export const next = () => ++count;',
     'adapter.mjs': `import { connect, run } from '${KIT}';
-      const about = { reports: [], describe: (path) => ({ name: path }),
+      const about = { reports: [], describe: (path) => path === '/' ? { name: path } : undefined,
         electionMilliseconds: 100, heartbeatMilliseconds: 10, delays: { 77: 500 },
         address: (id) => 'localhost:' + (8000 + id), powerCuts: process.argv[2] === 'true' };
       await connect(about, async (host, { file }) => {
         process.env.COUNT ??= 0;
         const variables = await run(file, 7);
         if (file.startsWith('variables')) variables.hidden += 1;
-        return {};
+        return /^(loses|restores|confirms)/.test(file) ? variables.adapt(host) : {};
       });`,
   };
   folder = join(mkdtempSync(join(tmpdir(), 'whitewater-server-')), 'project');
@@ -163,6 +179,7 @@ function answersOf(files: readonly string[], powerCuts: boolean): Record<string,
   const calls = files.flatMap((file, node) =>
     [
       { ...start, ...(file === 'restarts.cjs' && { state: '[["f",0]]\n' }) },
+      ...(CALLS[file] ?? []),
       ...Array.from({ length: 8 }, () => ({ call: 'written' })),
       ...Array.from({ length: 3 }, () => ({ call: 'tick', nodes: [node], count: 10 })),
       { call: 'stop' },
@@ -199,6 +216,22 @@ test('a request is one message, unless a node sends it to itself', () => {
     '2/',
   ]);
   expect(answers['fetch.mjs'].flatMap(({ messages = [] }) => messages)).toEqual([]);
+});
+
+test('a message that the adapter does not describe is named after its route', () => {
+  expect(answers['confirms.cjs'][3].messages?.[0].name).toBe('GET /append');
+});
+
+test.each([
+  ['loses.cjs', ['a', 'b', 'applied-entry-lost']],
+  ['restores.cjs', ['3']],
+  ['confirms.cjs', ['early', 'success-before-commit', 'early', 'waits']],
+])('%s applies commands and breaks rules: %j', (file, expected) => {
+  const events = answers[file].flatMap(
+    ({ applied = [], violations = [], adapterError }) =>
+      adapterError ?? [...applied, ...violations.map(({ rule }) => rule)],
+  );
+  expect(events).toEqual(expected);
 });
 
 test('what cannot run is one adapter error, with its line', () => {

@@ -48,6 +48,8 @@ export class Node {
   failure;
   /** @type {Guest | undefined} */
   program;
+  /** Sees each call before the library does. @type {((call: Call) => void) | undefined} */
+  onCall;
   /** The reason of every `AbortSignal.timeout`. @type {Error | undefined} */
   timedOut;
   /**
@@ -89,6 +91,7 @@ export class Node {
     const { host } = this;
     switchTo(this);
     this.call = call;
+    this.onCall?.(call);
     try {
       if (call.call === 'tick') await this.tick();
       else if (call.call !== 'written') await this.settle(this.take(call));

@@ -3,13 +3,15 @@
 // It is no sandbox: a native module can still reach the real machine.
 
 /** @import { About, Message, StartCall } from './messages.mjs' */
-/** @import { Host, Library } from './promises.mjs' */
+/** @import { Library } from './promises.mjs' */
+/** @import { ServerHost } from './server/commands.mjs' */
 /** @import { HttpRequest } from './server/network.mjs' */
 
 import { adapterFor, serve } from './promises.mjs';
 import { dirname, resolve } from 'node:path';
 import { Mistake } from './errors.mjs';
 import { runningNode } from './globals.mjs';
+import { Commands } from './server/commands.mjs';
 import './server/fetch.mjs';
 import './server/fs.mjs';
 import './server/http-client.mjs';
@@ -38,7 +40,7 @@ const ELECTION_TICKS = 10;
 /**
  * Runs the adapter of a server, until its input ends.
  * @param {Settings & Pick<About, 'name'> & Partial<About>} declared Settings, and fields of `hello`.
- * @param {(host: Host, call: StartCall) => Promise<Library>} start Starts one node with `run`.
+ * @param {(host: ServerHost, call: StartCall) => Promise<Library>} start Starts one node with `run`.
  */
 export function connect(declared, start) {
   const { electionMilliseconds, heartbeatMilliseconds, address, describe, ...rest } = declared;
@@ -53,12 +55,11 @@ export function connect(declared, start) {
   const settings = { ...times, address, describe, powerCuts, logFiles, sharedPackages };
   const adapter = adapterFor(helloOf(about, settings), async (host, call) => {
     host.tickMilliseconds = electionMilliseconds / call.options.electionTimeoutTicksMin;
-    const { network } = new Program(
-      /** @type {import('./node.mjs').Node} */ (runningNode()),
-      call,
-      settings,
-    );
-    const library = await start(host, call);
+    const node = /** @type {import('./node.mjs').Node} */ (runningNode());
+    const { network } = new Program(node, call, settings);
+    const commands = new Commands(host, call.members.voters.length > 1);
+    node.onCall = (next) => commands.note(next);
+    const library = await start(commands.host, call);
     if (typeof library !== 'object')
       throw new Mistake('the function for `connect` must return an object with `propose`');
     library.serve = (body, from) => network.serve(/** @type {HttpRequest} */ (body), from);

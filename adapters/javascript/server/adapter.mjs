@@ -16,24 +16,22 @@ await connect(about, async (host, { id, members }) => {
   process.env.CLUSTER = members.voters.map(address).join(',');
   // Like `node server.mjs ID`. The result has the file's top-level variables, exported or not.
   const raft = await run('./server.mjs', id);
-  let reported = 0;
+  const entryAt = (index) => raft.log[index]; // The first index is 1.
   return {
     async propose({ data }) {
       // Return a reason only if the command can never take effect.
       if (raft.role !== 'leader') return 'not the leader';
       const headers = { 'content-type': 'application/json' };
       const body = JSON.stringify({ key: 'k', value: data });
-      await fetch(`http://${address(id)}/set`, { method: 'POST', headers, body });
+      const { ok } = await fetch(`http://${address(id)}/set`, { method: 'POST', headers, body });
+      if (ok) host.confirmWrite(data);
     },
     async read({ request }) {
       const { ok, status } = await fetch(`http://${address(id)}/get?key=k`, { redirect: 'manual' });
       return ok ? host.confirmRead(request) : `status ${status}`;
     },
     report(out) {
-      while (reported < raft.lastApplied) {
-        const { command } = raft.log[++reported];
-        if (command) host.apply(command.value);
-      }
+      host.applyUpTo(raft.lastApplied, entryAt, (entry) => entry.command?.value);
       out.status = { role: raft.role, term: raft.term, leader: raft.leader ?? -1 };
     },
   };

@@ -85,7 +85,8 @@ export class Network {
     const body = await this.#deliver(request, from);
     const fields =
       'error' in body || body.status >= 500 ? undefined : this.#describe(request, body);
-    return { ...fields, body };
+    const name = `${'error' in body ? body.error : body.status} ${routeOf(request)}`;
+    return { ...(fields ?? { name }), body };
   }
 
   /** Call it as a request begins, and its result if the caller gives up. */
@@ -112,7 +113,8 @@ export class Network {
    */
   #request(to, body) {
     const timeout = TIMEOUTS_MAX * this.#settings.electionMilliseconds;
-    const response = this.#node.host.request({ ...this.#describe(body), to, body }, timeout);
+    const fields = this.#describe(body) ?? { name: `${body.method} ${routeOf(body)}` };
+    const response = this.#node.host.request({ ...fields, to, body }, timeout);
     return /** @type {Promise<Outcome>} */ (response.catch(() => ({ error: 'ETIMEDOUT' })));
   }
 
@@ -151,6 +153,9 @@ export class Network {
     }
   }
 }
+
+/** For a message's name in traces. @param {HttpRequest} request */
+const routeOf = ({ path }) => path.split('?')[0].slice(0, 31);
 
 /** @param {string} hostname */
 const hostOf = (hostname) => (LOCAL.includes(hostname) ? 'localhost' : hostname.toLowerCase());
