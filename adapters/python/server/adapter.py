@@ -1,11 +1,7 @@
 """Connects server.py, unedited. For your server, follow docs/connecting.md in Whitewater."""
 
-import os
-import sys
-from types import SimpleNamespace
 from typing import Any
 
-sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from kit.server import Host, Refusal, connect, instance_of, run
 
 
@@ -15,13 +11,14 @@ def address(node: int) -> str:
 
 async def start(host: Host, call: Any) -> Any:
     # Like `python server.py ID ADDRESS…`. The result is this node's copy of the module.
-    server = await run("server.py", host.id, *map(address, call["members"]["voters"]))
-    raft, reported = instance_of(server.Raft), 0
+    server = await run("server.py", host.id, *map(address, host.voters))
+    raft = instance_of(server.Raft)
 
     async def propose(call: Any) -> None:
         if raft.role != "leader":  # Refuse only a command that can never take effect.
             raise Refusal("not the leader")
-        await raft.handle({"type": "set", "key": "k", "value": call["data"]})
+        if "error" not in await raft.handle({"type": "set", "key": "k", "value": call["data"]}):
+            host.confirm_write(call["data"])
 
     async def read(call: Any) -> None:
         response = await raft.handle({"type": "get", "key": "k"})
@@ -30,14 +27,14 @@ async def start(host: Host, call: Any) -> Any:
         host.confirm_read(call["request"])
 
     def report(out: Any) -> None:
-        nonlocal reported
-        while reported < raft.last_applied:
-            reported += 1
-            if command := raft.log[reported]["command"]:
-                host.apply(command["value"])
+        host.apply_up_to(
+            raft.last_applied,
+            lambda index: raft.log[index],  # The first index is 1.
+            lambda entry: entry["command"] and entry["command"]["value"],
+        )
         out["status"] = {"role": raft.role, "term": raft.term, "leader": raft.leader}
 
-    return SimpleNamespace(propose=propose, read=read, report=report)
+    return propose, read, report
 
 
 # `noOp`: whether a new leader appends an empty entry. The election timeout is the shortest one.

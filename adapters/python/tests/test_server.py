@@ -82,6 +82,8 @@ class Case(unittest.TestCase):
         answer = (answer.get("outputs") or [answer])[0]
         self.printed += answer.get("log", [])
         self.printed += [answer[name] for name in ("panic", "adapterError") if name in answer]
+        self.printed += answer.get("applied", [])
+        self.printed += [one["rule"] for one in answer.get("violations", [])]
         self.sent += answer.get("messages", [])
         if "write" in answer:
             self.states.append(answer["write"]["state"])
@@ -249,6 +251,41 @@ class Server(Case):
     def test_a_proposal_that_times_out_is_neither_refused_nor_a_panic(self) -> None:
         self.start("def propose(call): raise asyncio.TimeoutError")
         self.assertEqual(list(self.call("propose", 0, data="x")), ["log"])
+
+    def test_a_lost_entry_is_the_failure_of_the_server(self) -> None:
+        self.start_both("""
+            from kit.server import current_host
+            host, log = current_host(), [{"data": "a"}, {"data": None}, {"data": "b"}]
+            if me: host.restore(["a"], 2)
+            for last in (1, 3) if me else (2, 3, 5, 6):
+                host.apply_up_to(last, lambda index: log[index - 1], lambda entry: entry["data"])
+        """)
+        self.assertEqual(self.printed, ["a", "b", "applied-entry-lost", "b"])
+
+    def test_success_needs_a_message_from_a_peer_unless_it_is_a_retry(self) -> None:
+        self.start("""
+            from kit.server import current_host
+            async def propose(call):
+                if call["data"] == "waits": await asyncio.sleep(0.05)
+                current_host().confirm_write(call["data"])
+                current_host().apply(call["data"])
+        """)
+        for data in ("early", "early", "waits"):
+            self.call("propose", 0, data=data)
+        self.call("step", 0, body={"connection": "old", "dialer": True, "error": "reset"})
+        self.tick()
+        self.assertEqual(self.printed, ["early", "success-before-commit", "early", "waits"])
+
+    def test_a_message_is_named_after_its_content(self) -> None:
+        body = """
+            for data in (b'..{"type": "vote"}', b"POST /log?a HTTP/1.1", b"..AppendEntries.", b"?"):
+                _, writer = await asyncio.open_connection("n1", 8001)
+                writer.write(data[:2])
+                writer.write(data[2:])
+        """
+        self.start(in_main(body))
+        names = [message["name"] for message in self.sent]
+        self.assertEqual(names, ["vote", "POST /log", "AppendEntries", "TCP data"])
 
 
 class PowerCuts(Case):

@@ -13,10 +13,10 @@ from typing import Any, cast
 
 from .. import plain
 from ..errors import Misuse, Refusal, file_that_defines
-from ..host import Host
 from ..messages import About, StartCall
 from ..turns import Turns
 from . import files, limits, modules, running, runtime, sockets
+from .host import Host
 from .node import ServerNode
 from .program import Program, Settings
 
@@ -39,7 +39,8 @@ def connect(
 ) -> None:
     """Answers calls until the input ends. The kit's README explains the settings.
 
-    `about` has `name`, and any other fields of `hello`. `start` is that of `kit.tasks.serve`.
+    `about` has `name`, and any other fields of `hello`. `start` is that of `kit.tasks.serve`,
+    but may also return its functions as a tuple, such as `propose, report`.
     """
     if not 0 < heartbeat_seconds < election_seconds:
         got = f"{election_seconds} and {heartbeat_seconds}"

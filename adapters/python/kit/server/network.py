@@ -13,6 +13,7 @@ from typing import Any
 from ..host import Host
 from ..plain import Json
 from .addresses import Address, Addresses
+from .names import name_of
 from .running import os_error
 
 FIRST_FREE_PORT, FREE_PORTS, NODES_MAX = 32768, 32768, 32
@@ -86,6 +87,15 @@ class Network:
                 {"kind": "other", "to": to, "term": 0, "name": name, "body": None}, body
             )
 
+    def name_messages(self) -> None:
+        """Call it once nothing more is written to the messages of this answer."""
+        for part in (*self.host.held, self.host.out):
+            for message in part.get("messages", []):
+                body: Any = message["body"]
+                if data := body.get("data"):
+                    plain = "TCP data" if body.get("dialer") else "response"
+                    message["name"] = name_of(data, plain if "dialer" in body else "datagram")
+
     def receive(self, body: Json) -> None:
         if "connection" not in body:
             self.receive_datagram(body)
@@ -114,7 +124,7 @@ class Network:
 
     def reset(self, key: tuple[str, bool], peer: int, code: int) -> None:
         error = "refused" if code == errno.ECONNREFUSED else "reset"
-        self.send(peer, error, {"connection": key[0], "dialer": key[1], "error": error})
+        self.send(peer, "TCP reset", {"connection": key[0], "dialer": key[1], "error": error})
 
     def lose(self, body: Json) -> None:
         if "connection" not in body or "error" in body:
@@ -179,7 +189,7 @@ class Connection:
             segment.update(self.opening)
         self.sent += 1
         self.last = segment, network.host.out
-        self.send("close" if end else "request" if self.key[1] else "response", segment)
+        self.send("TCP close" if end else "TCP open", segment)
 
     def send(self, name: str, segment: Json) -> None:
         segment["connection"], segment["dialer"] = self.key
@@ -236,7 +246,7 @@ class Connection:
         if not self.awaits_response:
             # Longer and longer waits keep forgotten connections from flooding the network.
             self.probe_at += self.network.ticks - self.heard_at
-        self.send("probe", {"probe": [self.sent, self.received]})
+        self.send("TCP keep-alive", {"probe": [self.sent, self.received]})
 
     def answer_probe(self, sent: int, received: int) -> None:
         """Finds a segment that a test has dropped without telling its sender."""

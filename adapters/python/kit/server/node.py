@@ -9,14 +9,15 @@ import os
 import sys
 import traceback
 from collections.abc import Callable
+from types import SimpleNamespace
 from typing import Any
 
 from .. import surroundings, tasks
 from ..errors import Misuse, Refusal
-from ..host import Host
 from ..messages import Output, StartCall
 from ..printed import printer
 from . import running
+from .host import Host
 from .program import Program
 
 # After so many new objects, garbage is collected between runs, or even within one.
@@ -34,12 +35,15 @@ class ServerNode(tasks.Node):
         alive.add(program)
         running.switch_to(program)
 
-        def begin(host: Host, call: StartCall) -> Any:
+        async def begin(_: object, call: StartCall) -> Any:
             # Servers seed their generators from the clock, so no two start in the same instant.
             offset = call["seed"] % 9973 * 1e-6
             assert surroundings.current
             surroundings.current.clock = lambda: loop.now + offset
-            return start(host, call)
+            library = await tasks.result_of(start(host, call))
+            if isinstance(library, tuple) and not hasattr(library, "propose"):
+                return SimpleNamespace(**{function.__name__: function for function in library})
+            return library
 
         try:
             super().__init__(begin, host.start, host.reports, host, loop)
@@ -60,6 +64,8 @@ class ServerNode(tasks.Node):
             self.program.loop.fail(error)
 
     async def do(self, call: Any) -> None:
+        if call["call"] == "propose":
+            self.program.host.note_proposal(call["data"])
         try:
             await super().do(call)
         except (TimeoutError, asyncio.TimeoutError, ConnectionError) as error:
@@ -67,6 +73,7 @@ class ServerNode(tasks.Node):
 
     def output(self) -> Output:
         running.switch_to(self.program)
+        self.program.network.name_messages()
         return super().output()
 
     def tick(self, call: Any) -> None:
@@ -76,6 +83,7 @@ class ServerNode(tasks.Node):
 
     def step(self, call: Any) -> None:
         running.switch_to(self.program)
+        self.program.host.unreplicated.clear()
         self.program.network.receive(call["body"])
         self.loop.run()
 

@@ -10,9 +10,9 @@ from collections.abc import Callable, Mapping
 from types import ModuleType
 from typing import Any, NamedTuple
 
-from ..host import Host
 from .addresses import Addresses
 from .disk import Disk
+from .host import Host
 from .loop import ServerLoop
 from .network import Network
 from .runtime import SilentInput
