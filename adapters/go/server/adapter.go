@@ -8,40 +8,35 @@ import (
 	"net/http"
 	"strings"
 
-	"whitewater/protocol"
 	"whitewater/sockets"
 )
 
 func init() {
 	sockets.Run(sockets.Server{ // runs in the place of main
-		About:           protocol.About{Name: "server.go", Can: []string{"reads"}},
+		About:           sockets.About{Name: "server.go", Can: []string{"reads"}},
 		ElectionTimeout: electionTimeout, // the shortest one
 		Heartbeat:       heartbeat,
-		Addresses:       func(id int) []string { return []string{addressOf(id)} },
+		Addresses:       func(id int) []string { return []string{fmt.Sprint("localhost:", 8000+id)} },
 		PerNode:         []any{}, // package variables that change, such as &mu, &store
 		Start:           startNode,
 	})
 }
 
-func addressOf(id int) string { return fmt.Sprint("localhost:", 8000+id) }
-
 func startNode(host *sockets.Host) sockets.Node {
-	var addresses []string
-	for _, id := range host.Voters {
-		addresses = append(addresses, addressOf(id))
-	}
-	r := NewRaft(host.ID, addresses)
-	go serve(r, addressOf(host.ID))
-	url, reported := "http://"+addressOf(host.ID)+"/commands", 0
+	r := NewRaft(host.ID, host.Addresses)
+	go serve(r, host.Addresses[host.ID])
+	url := "http://" + host.Addresses[host.ID] + "/commands"
 	return sockets.Node{
 		Propose: func(command string) error { // an error that comes at once rejects the command
-			return errorOf(http.Post(url, "text/plain", strings.NewReader(command)))
+			err := errorOf(http.Post(url, "text/plain", strings.NewReader(command)))
+			if err == nil {
+				host.ConfirmWrite(command)
+			}
+			return err
 		},
 		Read: func() error { return errorOf(http.Get(url)) }, // nil if the server's handler has served the read
 		Status: func() (role string, term int) { // runs after every event, and needs no lock
-			for ; reported < len(r.applied); reported++ {
-				host.Apply(r.applied[reported]) // commands only, without no-ops
-			}
+			host.ApplyUpTo(r.commit, func(i int) (string, error) { return r.Log[i].Command, nil })
 			return r.role, r.Term // "follower", "candidate" or "leader"
 		},
 	}

@@ -48,6 +48,9 @@ func newCluster(t *testing.T, start program, perNode ...any) *cluster {
 	return c
 }
 
+// listedFiles is Server.Files. Each adapter runs only one test.
+var listedFiles []string
+
 func runAdapter(start program, perNode []any) {
 	Run(Server{
 		About:           protocol.About{Can: []string{"reads"}},
@@ -56,6 +59,7 @@ func runAdapter(start program, perNode []any) {
 		Addresses:       func(id int) []string { return []string{fmt.Sprint("localhost:800", id)} },
 		RequestTimeout:  30 * time.Millisecond,
 		PerNode:         perNode,
+		Files:           listedFiles,
 		Start: func(host *Host) Node {
 			do := start(host)
 			return Node{
@@ -106,6 +110,9 @@ func (c *cluster) call(id int, call protocol.Call) {
 			if text != "" {
 				c.results = append(c.results, kind+": "+text)
 			}
+		}
+		for _, violation := range out.Violations {
+			c.results = append(c.results, violation.Rule)
 		}
 		if len(out.Reads)+len(out.Failed) > 0 {
 			c.results = append(c.results, fmt.Sprint(len(out.Reads), " served, ", len(out.Failed), " failed"))

@@ -3,8 +3,11 @@
 package sockets
 
 import (
+	"cmp"
+	"fmt"
 	"os"
 	"path"
+	"path/filepath"
 	"strings"
 )
 
@@ -34,6 +37,34 @@ func (f *files) realPath(name string) string {
 		_ = os.Mkdir(f.root+"/tmp", 0o700) // Servers expect that it exists.
 	}
 	return f.root + name
+}
+
+// A fileCopy is one of Server.Files.
+type fileCopy struct {
+	name    string
+	content []byte
+}
+
+func readFiles(patterns []string) (copies []fileCopy, err error) {
+	for _, pattern := range patterns {
+		names, _ := filepath.Glob(pattern) // A malformed pattern matches nothing.
+		if len(names) == 0 {
+			return nil, fmt.Errorf("no file matches %q", pattern)
+		}
+		for _, name := range names {
+			content, err := os.ReadFile(name)
+			if err != nil {
+				return nil, err
+			}
+			copies = append(copies, fileCopy{name, content})
+		}
+	}
+	return copies, nil
+}
+
+// write must run in a node, where the name leads into the node's folder.
+func (c fileCopy) write() error {
+	return cmp.Or(os.MkdirAll(path.Dir(c.name), 0o700), os.WriteFile(c.name, c.content, 0o600))
 }
 
 func isBelow(name, folder string) bool { return strings.HasPrefix(name+"/", folder+"/") }

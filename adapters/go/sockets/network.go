@@ -138,6 +138,9 @@ func (n *network) extend(from end, more flags, data []byte) bool {
 		if s := decode(message.Body); s.from == from && s.flags < probes {
 			message.Body = append(message.Body, data...)
 			message.Body[0] |= byte(more)
+			if len(s.data) < namedBytesMax {
+				message.Name = decode(message.Body).name()
+			}
 			return true
 		}
 	}

@@ -27,6 +27,7 @@ type node struct {
 	adapter    Node
 	network    network
 	files      files
+	copies     []fileCopy
 	variables  variables
 	transports map[*http.Transport]*http.Transport
 
@@ -39,13 +40,17 @@ type node struct {
 }
 
 // starter notes the initial values of package variables, so it must follow every func init.
-func (s *Server) starter() goroutines.Start {
+func (s *Server) starter(copies []fileCopy) goroutines.Start {
 	initial := variablesAt(append(processVariables(), s.PerNode...))
 	return func(base *goroutines.Host, call *protocol.Call) (goroutines.Library, error) {
 		base.Jitter()
 		base.Tick = s.ElectionTimeout / time.Duration(call.Options.ElectionTimeoutTicksMin)
 		n := &node{
-			Host:       Host{ID: call.ID, Voters: slices.Clone(call.Members.Voters), base: base},
+			Host: Host{
+				ID: call.ID, Voters: slices.Clone(call.Members.Voters), base: base,
+				applied: map[string]bool{}, unreplicated: map[string]bool{},
+			},
+			copies:     copies,
 			server:     s,
 			network:    newNetwork(&base.Out, call),
 			files:      files{open: base.Folder},
@@ -77,6 +82,7 @@ func (n *node) intercept(call *protocol.Call) bool {
 	n.calls++
 	switch call.Call {
 	case "step":
+		clear(n.unreplicated)
 		s := decode(call.Body)
 		if s.leads > n.leaderTerm {
 			n.leader, n.leaderTerm = s.from.other().peer(), s.leads
@@ -95,6 +101,7 @@ func (n *node) intercept(call *protocol.Call) bool {
 func (n *node) Do(call *protocol.Call) error {
 	switch call.Call {
 	case "propose":
+		n.noteProposal(call.Data)
 		begun := n.calls
 		if err := n.adapter.Propose(call.Data); n.calls == begun {
 			return err
@@ -145,6 +152,15 @@ func (n *node) start() {
 			n.blameAdapter("Server.Addresses: " + err.Error())
 			return
 		}
+		for _, id := range n.Voters {
+			n.Addresses = append(n.Addresses, n.server.firstAddress(id))
+		}
+		for _, file := range n.copies {
+			if err := file.write(); err != nil {
+				n.blameAdapter("Server.Files: " + err.Error())
+				return
+			}
+		}
 		n.adapter = n.server.Start(&n.Host)
 		n.checkAdapter()
 	}()
@@ -154,6 +170,13 @@ func (n *node) start() {
 		n.blameAdapter("the adapter's Start does not return: call what serves, or waits for a peer, with `go`")
 	}
 	runtime.SimWait()
+}
+
+func (s *Server) firstAddress(id int) string {
+	if s.Addresses == nil || len(s.Addresses(id)) == 0 {
+		return fmt.Sprint("n", id)
+	}
+	return s.Addresses(id)[0]
 }
 
 func (n *node) checkAdapter() {

@@ -17,21 +17,31 @@ import (
 	"whitewater/protocol"
 )
 
+// About and Model spare an adapter the import of the package protocol.
+type (
+	About = protocol.About
+	Model = protocol.Model
+)
+
 // Server describes the program that each node runs.
 type Server struct {
 	// About needs only a Name, and "reads" in Can if nodes have Read.
-	About protocol.About
+	About About
 	// ElectionTimeout is the server's shortest one, and Heartbeat its interval between heartbeats.
 	ElectionTimeout, Heartbeat time.Duration
 	// RequestTimeout is how long the server waits for a peer. Set it if that is less than half of
 	// ElectionTimeout, because a simulated message takes up to a tenth. Timeouts and deadlines of
 	// exactly this length then last one ElectionTimeout. Sleeps and tickers stay as they are.
 	RequestTimeout time.Duration
-	// Addresses returns each "host:port" at which peers dial a node. Node 0 is also the host n0.
+	// Addresses returns each "host:port" at which peers dial a node. Node 0 is also the host n0,
+	// so a server that takes any host name needs no Addresses.
 	Addresses func(id int) []string
 	// PerNode has pointers to package variables. Each start of a node gets their initial values, with
 	// its own maps, slices and channels. What a pointer or an interface in them refers to is shared.
 	PerNode []any
+	// Files names real files that the server only reads, such as "conf/*.yml", from the project's
+	// folder. Each start of a node gets a fresh copy of them.
+	Files []string
 	// PowerCuts makes a crash lose what was not synced. By default, files survive as after kill -9.
 	PowerCuts bool
 	// Start starts or restarts a node. It may sleep, which costs the test no time, but must not wait
@@ -42,38 +52,14 @@ type Server struct {
 // Node is how the test uses one running server. Each function runs in a goroutine, and may block.
 type Node struct {
 	// Propose submits a command. An error that comes at once rejects the command, which must then
-	// never take effect. A later error leaves the outcome unknown.
+	// never take effect. A later error leaves the outcome unknown, and so does nil: see Host.ConfirmWrite.
 	Propose func(command string) error
 	// Read calls the server's own read handler, and returns nil if that has served the read. The
 	// client then sees the commands that this node has applied.
 	Read func() error
 	// Status returns "follower", "candidate" or "leader", and the term. It runs after every event, so
-	// it can also pass newly applied commands to Host.Apply.
+	// it can also call Host.ApplyUpTo.
 	Status func() (role string, term int)
-}
-
-// Host is one node, from its start to its crash.
-type Host struct {
-	// ID is the node's number. Voters has the numbers of all nodes, including this one.
-	ID     int
-	Voters []int
-
-	base *goroutines.Host
-}
-
-// Apply reports the next command that the server has applied. Leave out no-ops. After a restart,
-// begin with the first command again, or with Restore.
-func (h *Host) Apply(command string) { h.base.Apply(protocol.Entry{Data: command}) }
-
-// Restore reports that the server has loaded a snapshot, which holds these commands.
-func (h *Host) Restore(commands []string) { h.base.Restore(commands) }
-
-// CurrentHost returns the node that runs the calling goroutine, or nil.
-func CurrentHost() *Host {
-	if !runtime.SimIsServer() {
-		return nil
-	}
-	return &current.Host
 }
 
 // Run answers calls until standard input ends. If a func init calls it, that happens in the place of
@@ -83,8 +69,12 @@ func Run(server Server) {
 	if mistake := server.mistake(); mistake != "" {
 		exit(fmt.Sprintf("sockets.Server %s, at %s:%d", mistake, path.Base(file), line))
 	}
+	copies, err := readFiles(server.Files)
+	if err != nil {
+		exit(fmt.Sprintf("sockets.Server.Files: %v, at %s:%d", err, path.Base(file), line))
+	}
 	about := server.about(file)
-	runtime.SimMain(func() { goroutines.Run(about, server.starter()) })
+	runtime.SimMain(func() { goroutines.Run(about, server.starter(copies)) })
 }
 
 func (s *Server) mistake() string {

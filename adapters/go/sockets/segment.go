@@ -2,11 +2,7 @@
 
 package sockets
 
-import (
-	"bytes"
-	"encoding/binary"
-	"regexp"
-)
+import "encoding/binary"
 
 // A segment is the body of one message: all that a node writes to one connection after one event.
 type segment struct {
@@ -75,23 +71,4 @@ func decode(body []byte) segment {
 		*number, s.data = int(value), s.data[size:]
 	}
 	return s
-}
-
-var requestLine = regexp.MustCompile(`^(GET|POST|PUT|DELETE|PATCH) /[\w./-]{0,30}`)
-
-// name is for traces and diagrams.
-func (s segment) name() string {
-	switch {
-	case s.flags&(resets|refuses) != 0:
-		return "TCP reset"
-	case s.flags&probes != 0:
-		return "TCP keep-alive"
-	case len(s.data) == 0 && s.flags != 0:
-		return "TCP close"
-	case s.from.isAcceptor:
-		return "response"
-	case bytes.Contains(s.data, []byte(" HTTP/1.1\r\n")) && requestLine.Match(s.data):
-		return string(requestLine.Find(s.data))
-	}
-	return "request"
 }
