@@ -4,7 +4,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { ADAPTER_FOLDER } from '../../system/project-search.ts';
-import type { Language } from './languages.ts';
+import { isForServer, type Language, SERVER_FOLDER } from './languages.ts';
 import { ALONE, GUIDE, kitFiles, type Layout } from './project.ts';
 import { hasText, isTaken, textAt } from './write.ts';
 
@@ -29,6 +29,9 @@ export function layoutIn(folder: string, language: Language): Layout {
   for (let count = 1; ; count++) {
     const below = count === 1 ? ADAPTER_FOLDER : `${ADAPTER_FOLDER}-${count}`;
     if (!isTaken(join(folder, below))) return { below, readme: 'README.md' };
+    // A kit from `--server` lacks the other examples.
+    const isOnlyForServer = has(below, SERVER_FOLDER) && !has(below, language.programs[0].edit);
+    if (isOnlyForServer && !isForServer(language)) continue;
     // A subfolder that has its own `GUIDE` file is a separate project, so its kit is not reused.
     if (has(below, language.kitFile) && !has(below, GUIDE))
       return { below, readme: 'README.md', isEdited: true };

@@ -20,6 +20,9 @@ import { NIGHTLY_WORKFLOW, packageFile, PUSH_WORKFLOW, workflows } from './workf
 const LEFT_OUT =
   /^(\.(?!cargo$).*|target|bin|build|dist|node_modules|__pycache__|tests?|course|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
 
+/** The example Rafts and adapters for libraries, which a server's project does not need. */
+const FOR_LIBRARIES = /^([^/]+\.(go|py|mjs)$|(raft|lab|src)(\/|$)|README\.md)/;
+
 export const FIRST_TEST = 'scenarios/first.raft';
 
 export const GUIDE = 'WHITEWATER.md';
@@ -58,7 +61,11 @@ export function projectFiles(
   return new Map([
     // An existing kit keeps its files. It only gets the script that `build` names, which a kit of
     // an earlier release may lack, and the server's example.
-    ...placed(kitFiles(language), language, layout).filter(
+    ...placed(
+      isForServer(language) ? serverFiles(language) : kitFiles(language),
+      language,
+      layout,
+    ).filter(
       ([file]) =>
         layout.isEdited !== true ||
         file.startsWith(posix.join(below, SERVER_FOLDER)) ||
@@ -76,6 +83,16 @@ export function projectFiles(
 export function kitFiles(language: Language): Map<string, string> {
   const all = copies(join(packageRoot(), 'adapters', language.folder), '');
   return new Map(all.filter(([file]) => isForServer(language) || !file.startsWith(SERVER_FOLDER)));
+}
+
+function serverFiles(language: Language): Map<string, string> {
+  const all = copies(join(packageRoot(), 'adapters', language.folder), '', FOR_LIBRARIES);
+  const readme = `# Connect your Raft server
+
+\`${SERVER_FOLDER}\` has a small example server. Edit its adapter, \`${language.programs[0].edit}\`, so that it starts your server.
+The steps are in \`${SERVER_GUIDE}\` in Whitewater's package, which is usually in \`node_modules/whitewater\`.
+`;
+  return new Map([...all, ['README.md', readme]]);
 }
 
 function placed(
@@ -107,21 +124,25 @@ export function firstFiles(): Map<string, string> {
   return new Map([[FIRST_TEST, readFileSync(join(packageRoot(), 'adapters/first.raft'), 'utf8')]]);
 }
 
-function copies(root: string, folder: string): [path: string, text: string][] {
+function copies(root: string, folder: string, omitted?: RegExp): [path: string, text: string][] {
   return readdirSync(join(root, folder), { withFileTypes: true })
     .filter(({ name }) => !LEFT_OUT.test(name))
     .flatMap((entry) => {
       const path = posix.join(folder, entry.name);
-      if (entry.isDirectory()) return copies(root, path);
+      if (omitted?.test(path)) return [];
+      if (entry.isDirectory()) return copies(root, path, omitted);
       const text = readFileSync(join(root, path), 'utf8');
-      return [[path, path.endsWith('.md') ? withoutLinksOutside(text, root, folder) : text]];
+      return [
+        [path, path.endsWith('.md') ? withoutLinksOutside(text, root, folder, omitted) : text],
+      ];
     });
 }
 
 /** A link that leaves the project becomes the name of a file in the package. */
-function withoutLinksOutside(page: string, root: string, folder: string): string {
+function withoutLinksOutside(page: string, root: string, folder: string, omitted?: RegExp): string {
   return page.replace(/\[([^\]]+)\]\((\.\.[^)]*)\)/g, (link, text: string, target: string) => {
-    if (!posix.join(folder, target).startsWith('..')) return link;
+    const path = posix.join(folder, target);
+    if (!path.startsWith('..') && !omitted?.test(path)) return link;
     const place = posix.join('adapters', basename(root), folder, target);
     return place.startsWith(text)
       ? `Whitewater's \`${place}\``
@@ -180,7 +201,8 @@ This project works as it is, on a small example Raft. [${readme}](${readme}) exp
 that Raft with yours. The guide is \`${isForServer(language) ? SERVER_GUIDE : 'docs/testing-your-library.md'}\` in Whitewater's package, which is
 usually in \`node_modules/whitewater\`.
 
-Make \`check-adapter\` pass first, because a faulty adapter looks like a faulty library. \`run\` runs your
+Run \`check-adapter\` first, because a faulty adapter looks like a faulty library. A bug in your Raft
+can fail that check too. \`run\` runs your
 own tests, such as [${FIRST_TEST}](${FIRST_TEST}). \`suite\` runs Whitewater's tests, and
 \`fuzz\` searches for bugs with random faults. If Whitewater is not on your PATH, put \`npx --no-install\`
 before \`whitewater\`.
