@@ -39,6 +39,13 @@ function isFree({ input, node, past }: Asked): boolean {
   return !hearsLeader && input.term > node.currentTerm;
 }
 
+/** Whether neither an earlier vote nor the logs forbid a vote. */
+function deservesVote({ input, node: { votedFor, log } }: Asked): boolean {
+  return (
+    votedFor === NOBODY && input.lastLogTerm >= log.lastTerm && input.lastLogIndex >= log.lastIndex
+  );
+}
+
 export const ELECTIONS: readonly Table[] = [
   table({
     name: 'vote-request',
@@ -101,13 +108,22 @@ export const ELECTIONS: readonly Table[] = [
     source: 'paper 5.1',
     on: ['vote-request'],
     needs: ['writes'],
-    when: ({ input, node: { currentTerm, votedFor, log } }) =>
-      input.term < currentTerm &&
-      votedFor === NOBODY &&
-      input.lastLogTerm >= log.lastTerm &&
-      input.lastLogIndex >= log.lastIndex,
+    when: (step) => step.input.term < step.node.currentTerm && deservesVote(step),
     sentence: [
       'A node with a free vote gets a RequestVote of an earlier term, with an up-to-date log',
+    ],
+  }),
+  table({
+    name: 'known-term-vote',
+    source: 'paper Figure 2',
+    on: ['vote-request'],
+    needs: ['writes'],
+    when: (step) =>
+      step.input.term === step.node.currentTerm &&
+      step.past.followedIn !== step.node.currentTerm &&
+      deservesVote(step),
+    sentence: [
+      'A node with a free vote and no leader gets a RequestVote of its own term, with an up-to-date log',
     ],
   }),
   table({
