@@ -101,7 +101,9 @@ export async function checkAdapterCommand(
   // never does.
   const { failure } = results.at(-1) ?? {};
   const isWhole = grep === '' && (!failure || isOfStub(`${failure.message} ${failure.lastOutput}`));
-  const suggested = isWhole ? firstFailure && abilities.suggestion(stage) : undefined;
+  const suggested = isWhole
+    ? firstFailure && abilities.suggestion(stage, adapter.hello)
+    : undefined;
   const suggestedStage = stageAdvice(suggested, tested, checkAdapterLine);
   if (json) {
     writeJson(out, {

@@ -61,6 +61,10 @@ export function checkPlantedFault(open: () => Connection): CheckResult {
   const exchanges: Exchange[] = [];
   const failed = { ...PLANTED_FAULT, outcome: 'failed', exchanges } as const;
   const adapter = new Adapter(() => forgetful(open(), (start) => start, exchanges));
+  if (adapter.about.model?.excludes?.includes('crashes') === true) {
+    adapter.end();
+    return { ...PLANTED_FAULT, outcome: 'skipped', excluded: 'crashes', exchanges: [] };
+  }
   const sizes = adapter.about.model?.clusterSizes ?? [3];
   const size = Math.min(votersFor({ voters: 'any' }, adapter.hello), Math.max(...sizes));
   const scenario = `cluster of ${size}${SCENARIO}`;

@@ -1,6 +1,7 @@
 // What each stage tests: an unfinished Raft passes, and its bugs still fail.
 
 import { describe, expect, it } from 'vitest';
+import { checkPlantedFault } from '../../apps/cli/planted-fault.ts';
 import { isInSuite } from '../../apps/cli/suite/score.ts';
 import { parseFile, type TestCase, type TestResult, TestRun } from '../../dsl/index.ts';
 import { isInModel } from '../../fuzz/generate/fault-kinds.ts';
@@ -197,4 +198,20 @@ it.each([
     commands: stage === 'elections' ? 'skipped' : 'passed',
     'a restart': 'skipped',
   });
+});
+
+it('a model without crashes skips each restart, and needs no stage', () => {
+  const model = { excludes: ['crashes' as const] };
+  const declares = { protocol: 5, unseenSyncs: "the node's own files", model } as const;
+  const open = () => connectionTo(() => youngAnswerer({ replicates: true, declares }));
+  const results = [...checkConformance(open(), '', undefined, open), checkPlantedFault(open)];
+  expect(results.filter(({ outcome }) => outcome === 'failed').map(({ name }) => name)).toEqual([]);
+  expect(Object.fromEntries(results.map((one) => [one.name, one]))).toMatchObject({
+    'the same history twice': { outcome: 'passed' },
+    'a restart': { outcome: 'skipped', excluded: 'crashes' },
+    'a planted fault': { outcome: 'skipped', excluded: 'crashes' },
+  });
+  const abilities = new Abilities();
+  for (const { exchanges } of results) abilities.see(exchanges);
+  expect(abilities.suggestion(undefined, declares)).toBeUndefined();
 });

@@ -106,7 +106,7 @@ function useAllFeatures(cluster: ConformanceHost): void {
     const { leader } = cluster;
     const late = cluster.members.voters.find((id) => id !== leader?.id);
     if (leader === undefined || late === undefined) return;
-    if (can.includes('snapshots')) {
+    if (can.includes('snapshots') && cluster.has('restarts')) {
       const disk = cluster.stop(late);
       for (const data of ['1.3 c', '1.4 d', '1.5 e']) {
         propose(cluster, leader, data);

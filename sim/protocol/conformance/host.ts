@@ -27,7 +27,7 @@ import { withLookalike } from './declared/lookalikes.ts';
 import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
 import { diskAfter, EMPTY_DISK, ConformanceNode, type StoredState } from './node.ts';
 import { mismatchOfPanic } from './panic.ts';
-import { BeyondStage, topicOfCall } from './stages.ts';
+import { BeyondStage, ExcludedRestart, excludesCrashes, topicOfCall } from './stages.ts';
 
 export const OPTIONS = {
   electionTimeoutTicksMin: 10,
@@ -140,14 +140,15 @@ export class ConformanceHost {
     return isReported(this.about, report);
   }
 
-  /** Whether the stage has a topic. */
+  /** Whether the stage and the model have a topic. */
   has(topic: StageTopic): boolean {
-    return !isBeyond(this, topic);
+    return !isBeyond(this, topic) && !(topic === 'restarts' && excludesCrashes(this.hello));
   }
 
-  /** Errors: `BeyondStage`. */
+  /** Errors: `BeyondStage` or `ExcludedRestart`. */
   private require(topic: StageTopic | undefined): void {
-    if (topic !== undefined && !this.has(topic)) throw new BeyondStage();
+    if (topic === undefined || this.has(topic)) return;
+    throw isBeyond(this, topic) ? new BeyondStage() : new ExcludedRestart();
   }
 
   /** The leader of the highest term. */

@@ -25,7 +25,7 @@ import { type Skip, skipOf, votersFor } from './skipping.ts';
 import { SNAPSHOTS } from './snapshots.ts';
 import type { Exchange } from './transcript.ts';
 import { VOTES } from './votes.ts';
-import { BeyondStage } from './stages.ts';
+import { BeyondStage, ExcludedRestart } from './stages.ts';
 
 export { votersFor } from './skipping.ts';
 export { Abilities } from './stages.ts';
@@ -144,6 +144,11 @@ export function* checkConformance(
       }
       if (error instanceof BeyondStage && stage !== undefined) {
         yield { ...about, outcome: 'skipped', beyond: stage };
+        stopNodes();
+        continue;
+      }
+      if (error instanceof ExcludedRestart) {
+        yield { ...about, outcome: 'skipped', excluded: 'crashes' };
         stopNodes();
         continue;
       }

@@ -10,12 +10,19 @@ import {
   topicOfCapability,
   topicOfRule,
 } from '../../index.ts';
-import type { AdapterOutput, Call, TickAnswer } from '../messages.ts';
+import type { AdapterOutput, Call, HelloAnswer, TickAnswer } from '../messages.ts';
 import type { ConformanceCheck } from './check.ts';
 import type { Exchange } from './transcript.ts';
 
 /** Ends a conformance check as skipped. */
 export class BeyondStage extends Error {}
+
+/** Ends a conformance check as skipped, because it restarts a node and the model excludes crashes. */
+export class ExcludedRestart extends Error {}
+
+export function excludesCrashes({ model }: Pick<HelloAnswer, 'model'>): boolean {
+  return model?.excludes?.includes('crashes') === true;
+}
 
 const TOPIC_OF_CALL: Partial<Record<Call['call'], StageTopic>> = {
   propose: 'clients',
@@ -64,10 +71,14 @@ export class Abilities {
   }
 
   /** An earlier stage than that of the checks, if one would fit. */
-  suggestion(stage: Stage | undefined): StageSuggestion | undefined {
+  suggestion(
+    stage: Stage | undefined,
+    hello: Pick<HelloAnswer, 'model'> = {},
+  ): StageSuggestion | undefined {
     if ((this.hasLed || !this.hasStatus) && this.wasAsked && !this.hasApplied)
       return electionsSuggestion(this.hasStatus);
     if (!this.hasApplied || this.hasStored || isBeyond({ stage }, 'durability')) return undefined;
+    if (excludesCrashes(hello)) return undefined;
     return { stage: 'replication', observed: 'no node has ever stored anything' };
   }
 }
