@@ -14,7 +14,8 @@ const KIT = new URL('../../adapters/javascript/kit/server.mjs', import.meta.url)
 interface Answer {
   readonly log?: string[];
   readonly write?: { state: string };
-  readonly messages?: { to: number; name: string }[];
+  readonly messages?: { to: number; name: string; body: { leads?: number } }[];
+  readonly status?: { leader: number };
   readonly adapterError?: string;
   readonly applied?: string[];
   readonly violations?: { rule: string }[];
@@ -121,10 +122,19 @@ const OTHERS: Record<string, string> = {
     if (data === 'waits') await fetch('http://n1/append?term=1');
     host.confirmWrite(data); host.apply(data);
   } });`,
+  'leads.cjs': `let status = { role: 'follower', term: 2 };
+    exports.adapt = () => ({ report(out) { out.status = status; }, propose({ data }) {
+      status = data; fetch('http://n1').catch(() => {});
+    } });`,
   'restarts.cjs': `JSON.parse(require('fs').readFileSync('f', 'utf8'));`,
 };
 
 const CALLS: Record<string, object[] | undefined> = {
+  'leads.cjs': [
+    ...[1, 2].map((from) => ({ call: 'step', body: { response: '', from, leads: from } })),
+    { call: 'propose', data: { role: 'follower', term: 2, leader: -1 } },
+    { call: 'propose', data: { role: 'leader', term: 3 } },
+  ],
   'confirms.cjs': [
     ...['early', 'early', 'waits'].map((data) => ({ call: 'propose', data })),
     { call: 'step', body: { response: '0.1.1', body: { status: 200, headers: {}, body: '' } } },
@@ -147,14 +157,14 @@ beforeAll(() => {
     'node_modules/modern/package.json': '{ "type": "module", "exports": { "import": "./a.js" } }',
     'node_modules/modern/a.js': 'let count = 0; export const next = () => ++count;',
     'adapter.mjs': `import { connect, run } from '${KIT}';
-      const about = { reports: [], describe: (path) => path === '/' ? { name: path } : undefined,
+      const about = { reports: process.argv.slice(3), describe: (path) => path === '/' ? { name: path } : undefined,
         electionMilliseconds: 100, heartbeatMilliseconds: 10, delays: { 77: 500 },
         address: (id) => 'localhost:' + (8000 + id), powerCuts: process.argv[2] === 'true' };
       await connect(about, async (host, { file }) => {
         process.env.COUNT ??= 0;
         const variables = await run(file, 7);
         if (file.startsWith('variables')) variables.hidden += 1;
-        return /^(loses|restores|confirms)/.test(file) ? variables.adapt(host) : {};
+        return /^(loses|restores|confirms|leads)/.test(file) ? variables.adapt(host) : {};
       });`,
   };
   folder = join(mkdtempSync(join(tmpdir(), 'whitewater-server-')), 'project');
@@ -167,7 +177,11 @@ beforeAll(() => {
 });
 
 /** Runs each program as n0 of three nodes, and delivers none of its messages. */
-function answersOf(files: readonly string[], powerCuts: boolean): Record<string, Answer[]> {
+function answersOf(
+  files: readonly string[],
+  powerCuts: boolean,
+  reports: readonly string[] = [],
+): Record<string, Answer[]> {
   const start = {
     call: 'start',
     id: 0,
@@ -186,7 +200,7 @@ function answersOf(files: readonly string[], powerCuts: boolean): Record<string,
     ].map((call) => ({ ...call, node, file })),
   );
   const input = calls.map((call) => `${JSON.stringify(call)}\n`).join('');
-  const words = ['--experimental-vm-modules', 'adapter.mjs', String(powerCuts)];
+  const words = ['--experimental-vm-modules', 'adapter.mjs', String(powerCuts), ...reports];
   const { stdout, stderr, status } = spawnSync(process.execPath, words, {
     cwd: folder,
     input,
@@ -232,6 +246,13 @@ test.each([
       adapterError ?? [...applied, ...violations.map(({ rule }) => rule)],
   );
   expect(events).toEqual(expected);
+});
+
+test('a status without a leader gets the one that the node has heard from in its term', () => {
+  const all = answersOf(['leads.cjs'], false, ['status'])['leads.cjs'];
+  expect(all.flatMap(({ status }) => status?.leader ?? [])).toEqual([-1, 2, -1, 0]);
+  const sent = all.flatMap(({ messages = [] }) => messages);
+  expect(sent.map(({ body }) => body.leads)).toEqual([undefined, 3]);
 });
 
 test('what cannot run is one adapter error, with its line', () => {

@@ -50,6 +50,8 @@ export class Node {
   program;
   /** Sees each call before the library does. @type {((call: Call) => void) | undefined} */
   onCall;
+  /** May add to what follows from a call. @type {((parts: Output[]) => void) | undefined} */
+  onParts;
   /** The reason of every `AbortSignal.timeout`. @type {Error | undefined} */
   timedOut;
   /**
@@ -107,6 +109,7 @@ export class Node {
     }
     switchTo(undefined);
     const parts = host.takeParts();
+    this.onParts?.(parts);
     if (this.failure === undefined) return parts;
     const violations = parts.flatMap((part) => part.violations ?? []);
     return [{ log: parts.flatMap(({ log = [] }) => log), violations, ...this.failure }];

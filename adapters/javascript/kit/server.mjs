@@ -15,6 +15,7 @@ import { Commands } from './server/commands.mjs';
 import './server/fetch.mjs';
 import './server/fs.mjs';
 import './server/http-client.mjs';
+import { Leader } from './server/leader.mjs';
 import './server/limits.mjs';
 import { Program } from './server/program.mjs';
 import { programFor } from './server/running.mjs';
@@ -58,7 +59,12 @@ export function connect(declared, start) {
     const node = /** @type {import('./node.mjs').Node} */ (runningNode());
     const { network } = new Program(node, call, settings);
     const commands = new Commands(host, call.members.voters.length > 1);
-    node.onCall = (next) => commands.note(next);
+    const leader = new Leader(call.id);
+    node.onCall = (next) => {
+      commands.note(next);
+      leader.note(next);
+    };
+    node.onParts = (parts) => leader.addTo(parts);
     const library = await start(commands.host, call);
     if (typeof library !== 'object')
       throw new Mistake('the function for `connect` must return an object with `propose`');

@@ -276,6 +276,21 @@ class Server(Case):
         self.tick()
         self.assertEqual(self.printed, ["early", "success-before-commit", "early", "waits"])
 
+    def test_a_status_may_have_an_enum_and_no_leader(self) -> None:
+        source = """
+            import enum
+            status = {"role": enum.Enum("Role", "LEADER FOLLOWER")(me + 1), "term": 2}
+            def report(out): out["status"] = status
+            def propose(call): status.update(call["more"])
+        """
+        source = textwrap.dedent(source) + in_main(STREAM)
+        answers = [self.start(source, 0), self.start(source, 1)]
+        answers.append(self.call("step", 1, body=self.sent[0]["body"]))
+        for more in ({"term": 3}, {"term": 2, "leader": None}):
+            answers.append(self.call("propose", 1, data="", more=more))
+        self.assertEqual([one["status"]["leader"] for one in answers], [0, -1, 0, -1, -1])
+        self.assertEqual(answers[0]["status"]["role"], "leader")
+
     def test_a_message_is_named_after_its_content(self) -> None:
         body = """
             for data in (b'..{"type": "vote"}', b"POST /log?a HTTP/1.1", b"..AppendEntries.", b"?"):

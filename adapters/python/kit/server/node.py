@@ -19,6 +19,7 @@ from ..printed import printer
 from . import running
 from .host import Host
 from .program import Program
+from .status import Statuses
 
 # After so many new objects, garbage is collected between runs, or even within one.
 OBJECTS_BETWEEN_RUNS, OBJECTS_MAX = 50_000, 3_000_000
@@ -32,6 +33,7 @@ class ServerNode(tasks.Node):
     def __init__(self, start: Callable[[Host, StartCall], Any], program: Program) -> None:
         self.program = program
         host, loop = program.host, program.loop
+        self.statuses = Statuses(host.id)
         alive.add(program)
         running.switch_to(program)
 
@@ -74,7 +76,10 @@ class ServerNode(tasks.Node):
     def output(self) -> Output:
         running.switch_to(self.program)
         self.program.network.name_messages()
-        return super().output()
+        out = super().output()
+        if "status" in out:
+            out["status"] = self.statuses.complete(out["status"], (*self.host.held, out))
+        return out
 
     def tick(self, call: Any) -> None:
         running.switch_to(self.program)
@@ -84,6 +89,7 @@ class ServerNode(tasks.Node):
     def step(self, call: Any) -> None:
         running.switch_to(self.program)
         self.program.host.unreplicated.clear()
+        self.statuses.note_message(call["body"])
         self.program.network.receive(call["body"])
         self.loop.run()
 
