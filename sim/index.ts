@@ -19,6 +19,7 @@ export {
   whyOff,
 } from './checks/catalogue.ts';
 export {
+  canReport,
   EXCLUDABLE_FAULTS,
   type ExcludableFault,
   type FaultModel,

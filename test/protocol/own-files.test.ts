@@ -3,6 +3,8 @@
 import { expect, test } from 'vitest';
 import { summaryOf } from '../../apps/cli/conformance-summary.ts';
 import { nextStepLine } from '../../apps/cli/report/account.ts';
+import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
+import { placeOf, Score } from '../../apps/cli/suite/score.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { nextSteps, OutsideModel } from '../../sim/common/declared/model.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
@@ -101,6 +103,18 @@ test('no advice names a report that the adapter cannot give', () => {
     `"its adapter does not report logs and what is stored"`,
   );
   expect(nextStepLine({ report: 'messages', rules: 8, tests: 0 })).toMatch(/8 rules$/);
+});
+
+test.each([
+  [{}, ['needs-writes']],
+  [UNSEEN, []],
+])('with %j, the advice of the suite is %j', (hello, codes) => {
+  const raft = writer({ ...hello, reports: ['status'] });
+  const [one] = parseFile('a.raft', 'cluster of 1\ncheck 0.log is []\n').tests;
+  const score = new Score(raft.about);
+  score.count(one, placeOf(one, '.'), { result: runTest(one, { raft }) } as TestOutcome);
+  expect(score.summary().lacks.map(({ code }) => code)).toEqual(codes);
+  expect(score.summary().topics).toMatchObject([{ skipped: 1 }]);
 });
 
 test('a skip names the unseen syncs, and no model', () => {

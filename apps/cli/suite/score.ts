@@ -2,7 +2,7 @@
 
 import { resolve, sep } from 'node:path';
 import { isInconclusive, lacksFor, type TestCase, type TestResult } from '../../../dsl/index.ts';
-import type { Implementation, Lack } from '../../../sim/index.ts';
+import { canReport, type Implementation, type Lack, REPORTS } from '../../../sim/index.ts';
 import { type CountedGap, isMissedAim, isWholeTest } from '../report/account.ts';
 import {
   isAccepted,
@@ -71,6 +71,9 @@ export class Score {
     if (column === 'passed' && remarks.length > 0) this.missedAims.push({ ...named, remarks });
     if (column !== 'skipped') return;
     const lacks = new Map(this.lacksOf(test, outcome).map((lack) => [lack.code, lack]));
+    // Nothing unlocks a test that needs a report which the adapter cannot give.
+    const { about } = this;
+    if (about && REPORTS.some((one) => lacks.has(`needs-${one}`) && !canReport(about, one))) return;
     for (const { code, reason, general = reason } of lacks.values()) {
       const { tests = 0, unlocks = 0 } = this.lacks.get(code) ?? {};
       this.lacks.set(code, {
