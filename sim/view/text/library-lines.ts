@@ -80,10 +80,17 @@ export function allLogs(events: readonly TraceEvent[]): readonly Fact[] {
   return [...logs.map(factOf('log')), ...lastWords(events, logs)];
 }
 
-/** The last log lines up to a tick, how many others there are, and the own values. */
+/** Each node's last line about an exception that nothing handled. It often explains a stall. */
+function lastUnhandled(logs: readonly TraceEvent[]): readonly TraceEvent[] {
+  const lines = logs.filter(({ text }) => /\b(?:unhandled|uncaught)/i.test(text));
+  return [...new Map(lines.map((line) => [line.node, line])).values()];
+}
+
+/** The last log lines and exceptions up to a tick, how many others there are, and the own values. */
 export function briefLogs(events: readonly TraceEvent[], until: number): readonly Fact[] {
   const logs = events.filter(({ said, tick }) => said === 'log' && tick <= until);
-  const [shown, own] = [logs.slice(-BRIEF_LINES_MAX), ownValues(events)];
+  const chosen = new Set([...lastUnhandled(logs), ...logs.slice(-BRIEF_LINES_MAX)]);
+  const [shown, own] = [logs.filter((line) => chosen.has(line)), ownValues(events)];
   const more = allLogs(events).length - own.length - shown.length;
   const rest = counted(more, shown.length === 0 ? 'line' : 'more line');
   return [
