@@ -27,7 +27,7 @@ export function handleAppendRequest(node: Node, request: AppendRequest, out: Out
     refuseAppend(node, request, refusal, request.prevLogIndex, out);
     return;
   }
-  const corruptIndex = request.entries.length > 0 ? takeEntries(node, request.entries, out) : 0;
+  const corruptIndex = takeEntries(node, request.entries, out);
   if (corruptIndex !== 0) {
     out.events.push({ kind: 'checksum-mismatch', leader: request.from, index: corruptIndex });
     refuseAppend(node, request, 'checksum-mismatch', corruptIndex, out);
