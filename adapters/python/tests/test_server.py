@@ -223,8 +223,16 @@ class Server(Case):
         self.assertEqual((self.folder / "adapter.py").read_text(), ADAPTER)
 
     def test_a_crash_can_come_between_emptying_a_file_and_writing_it(self) -> None:
-        self.start("with open('a', 'w') as file: file.write('new')", state='{"a": "old"}')
-        self.assertEqual(self.states, ['{"a": ""}', '{"a": "new"}'])
+        self.start("with open('a', 'w') as file: file.write('new')", state='{"a": 3}\nold')
+        self.assertEqual(self.states, ['{"a": 0}\n', '{"a": 3}\nnew'])
+
+    def test_a_crash_can_leave_the_first_temporary_file_behind(self) -> None:
+        self.start("""
+            for text in "xy":
+                with open("t", "w") as file: file.write(text)
+                os.replace("t", "a")
+        """)
+        self.assertEqual(self.states, ['{"t": 0}\n', '{"t": 1}\nx', '{"a": 1}\nx', '{"a": 1}\ny'])
 
     def test_a_limit_is_an_adapter_error_even_if_it_is_caught(self) -> None:
         for what, line in {
@@ -241,7 +249,8 @@ class Server(Case):
     def test_a_failed_start_is_a_panic_only_at_a_restart(self) -> None:
         for line in ("1 / 0", "sys.exit(2)", "import missing", "def"):
             self.assertRegex(self.start(line)["adapterError"], r"^p\d+.py:2 throws as it loads")
-        self.assertRegex(self.start("1 / 0", state="{}")["panic"], r"^ZeroDivision.* p\d+.py:2$")
+        answer = self.start("1 / 0", state="{}\n")
+        self.assertRegex(answer["panic"], r"^ZeroDivision.* p\d+.py:2$")
 
     def test_an_exception_ends_only_its_task(self) -> None:
         answer = self.start(in_main("async def f(): 1 / 0\nasyncio.create_task(f())"))
@@ -308,4 +317,4 @@ class PowerCuts(Case):
 
     def test_only_synced_content_survives(self) -> None:
         self.start("file = open('a', 'wb', 0); file.write(b'1'); os.fsync(file); file.write(b'2')")
-        self.assertEqual(self.states[-1], '{"a": "1"}')
+        self.assertEqual(self.states[-1], '{"a": 1}\n1')

@@ -14,6 +14,7 @@ from os import stat as real_stat
 from typing import Any
 
 from ..host import Host
+from ..turns import extend
 from .running import os_error
 
 FOLDER, REMOVED = True, False
@@ -29,16 +30,34 @@ class Disk:
     def __init__(self, host: Host, power_cuts: bool) -> None:
         self.host = host
         self.power_cuts = power_cuts
-        self.stored = host.start.get("state") or "{}"
+        self.stored = decoded(host.start.get("state") or "{}\n")
         self.paths: dict[str, Content | bool] = {
             path: Content(one.encode("latin-1")) if isinstance(one, str) else one
-            for path, one in json.loads(self.stored).items()
+            for path, one in self.stored.items()
         }
         self.open_files: dict[int, OpenFile] = {}
         # Far above the descriptors of real files.
         self.numbers = itertools.count(1 << 28)
+        # The paths that files were renamed from.
+        self.temporary: set[str] = set()
+        # The file that the last writes have changed, and their number.
+        self.last: tuple[Content | None, int] = None, 0
 
-    def store(self) -> None:
+    def skip_temporary(self, key: str) -> None:
+        """Makes one write of filling a temporary file and renaming it, because writes are costly.
+
+        A crash can still leave that file behind the first time, and always with `power_cuts`.
+        """
+        (file, count), host = self.last, self.host
+        if key in self.temporary and file is self.find(key) and not self.power_cuts:
+            for _ in range(min(count, len(host.held))):
+                part = host.held.pop()
+                del part["write"]
+                extend(part, host.out)
+                host.out = part
+        self.temporary.add(key)
+
+    def store(self, file: Content | None = None) -> None:
         """Makes one blocking write, if what would survive a crash has changed."""
         image = {
             path: one
@@ -46,9 +65,11 @@ class Disk:
             else (one.synced if self.power_cuts else one.data).decode("latin-1")
             for path, one in self.paths.items()
         }
-        if (state := json.dumps(image)) != self.stored:
-            self.stored = state
+        if image != self.stored:
+            self.stored = image
+            state = encoded(image)
             self.host.store_sync({"state": state})
+            self.last = file, (self.last[1] + 1 if file is self.last[0] else 1)
 
     def find(self, path: Any) -> Content | bool:
         key = key_of(path)
@@ -86,7 +107,7 @@ class Disk:
             self.put(path, content)
             if flags & os.O_TRUNC:
                 content.data = content.synced = b""
-            self.store()
+            self.store(content)
         number = next(self.numbers)
         self.open_files[number] = OpenFile(self, number, content, flags)
         return number
@@ -124,6 +145,7 @@ class Disk:
         if key_of(src) != key_of(dst):
             if self.find(dst) is FOLDER and self.listdir(dst):
                 raise os_error(errno.ENOTEMPTY, os.fspath(dst))
+            self.skip_temporary(key_of(src))
             self.move(key_of(src), key_of(dst))
             self.store()
 
@@ -173,7 +195,7 @@ class OpenFile(io.RawIOBase):
         self.content.data = data
         if self.flags & (getattr(os, "O_SYNC", 0) | getattr(os, "O_DSYNC", 0)):
             self.content.synced = data
-        self.disk.store()
+        self.disk.store(self.content)
 
     def sync(self) -> None:
         self.content.synced = self.content.data
@@ -202,6 +224,21 @@ class OpenFile(io.RawIOBase):
 
     def seekable(self) -> bool:
         return True
+
+
+def encoded(image: dict[str, Any]) -> str:
+    """The first line lists each path with its size or its kind. The contents follow."""
+    index = {path: one if isinstance(one, bool) else len(one) for path, one in image.items()}
+    contents = [one for one in image.values() if isinstance(one, str)]
+    return "".join([json.dumps(index), "\n", *contents])
+
+
+def decoded(state: str) -> dict[str, Any]:
+    end = state.index("\n") + 1
+    return {
+        path: size if isinstance(size, bool) else state[end : (end := end + size)]
+        for path, size in json.loads(state[:end]).items()
+    }
 
 
 def key_of(path: Any) -> str:

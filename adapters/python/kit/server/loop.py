@@ -13,7 +13,7 @@ from typing import Any
 
 from .. import stacks
 from ..errors import described, foreign_frames_of, is_of_adapter
-from ..loop import Loop
+from ..loop import ROUNDING, Loop
 from .main_thread import MainThread
 from .running import SOCKETS, THREADS, ignore, refuse
 
@@ -79,7 +79,18 @@ class ServerLoop(BaseSelectorEventLoop, Loop):
         self.is_in_executor = False
         self.set_task_factory(lambda loop, coro, **named: Task(coro, loop=loop, **named))
 
+    def is_idle_until(self, end: float) -> bool:
+        """Whether no task, socket or timer has work before a time, as in most ticks of a follower."""
+        inner: Any = self
+        selector, timers = inner._selector, inner._scheduled
+        if inner._ready or selector.readable or selector.writers or self.idlers or self.error:
+            return False
+        return not timers or timers[0].when() > end + 2 * ROUNDING
+
     def run(self, seconds: float = 0) -> None:
+        if self.is_idle_until(end := self.end + seconds):
+            self.end, self.now = end, max(self.now, end)
+            return
         try:
             super().run(seconds)
         except (SystemExit, KeyboardInterrupt, asyncio.CancelledError) as ended:
