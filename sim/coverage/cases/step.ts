@@ -36,7 +36,7 @@ export interface Past {
   readonly startTerm: Term;
   /** What the node's last step was, if that was a special one. */
   after: 'start' | 'restore' | 'install' | undefined;
-  /** The highest index of a snapshot that a leader has sent to the node. */
+  /** The highest index of a snapshot that a leader has sent to the node, apart from those that its log made needless. */
   received: LogIndex;
   /** The highest index at which an AppendEntries to the node has ended. */
   offered: LogIndex;

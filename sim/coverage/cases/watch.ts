@@ -151,7 +151,8 @@ function remember(past: Past, node: NodeView, packet: Packet): void {
   if (!('term' in packet) || packet.term < node.currentTerm || packet.kind === 'pre-vote-request')
     return;
   const { kind, from, term } = packet;
-  if (kind === 'snapshot-request') past.received = Math.max(past.received, packet.index);
+  if (kind === 'snapshot-request' && !node.log.holds(packet.index, packet.indexTerm))
+    past.received = Math.max(past.received, packet.index);
   if (kind === 'append-request')
     past.offered = Math.max(past.offered, packet.prevLogIndex + packet.entries.length);
   past.after = undefined;
