@@ -59,6 +59,11 @@ function checkPrevious(node: Node, request: AppendRequest): AppendRefusal {
  * checksum and returns its index. Returns 0 if there is none.
  */
 export function takeEntries(node: Node, entries: readonly Entry[], out: Output): LogIndex {
+  // V8 inlines a function this small, so a heartbeat makes no call.
+  return entries.length === 0 ? 0 : takeEach(node, entries, out);
+}
+
+function takeEach(node: Node, entries: readonly Entry[], out: Output): LogIndex {
   const { log } = node;
   for (let at = 0; at < entries.length; at++) {
     const entry = entries[at];
