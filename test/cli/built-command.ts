@@ -8,6 +8,7 @@ import { archiveOf } from '../../apps/system/page/archive.ts';
 import { buildCommand } from '../../tools/build/index.ts';
 import { playgroundHtml, viewerHtml } from '../../apps/web/build/shell.ts';
 import { TEST_V8_FLAGS } from '../../tools/build/v8-flags.ts';
+import { reaches } from '../setup/sweep.ts';
 import { tier } from '../setup/tier.ts';
 import type { Ended } from './surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
@@ -49,7 +50,8 @@ function build(folder: string): void {
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
   mkdirSync(join(folder, 'path'));
   if (CAN_LINK) symlinkSync('../bin/whitewater.js', join(folder, 'path/whitewater'));
-  // Fills the code cache, which halves the cost of every later start.
+  // Fills the code cache, which halves the cost of every later start. The tier `fast` has too few starts.
+  if (!reaches('slow')) return;
   spawnSync(process.execPath, [...TEST_V8_FLAGS, 'bin/whitewater.js', 'run', 'scenarios/clients'], {
     cwd: folder,
   });

@@ -4,13 +4,15 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build } from 'esbuild';
+import { build, type OutputFile } from 'esbuild';
 import { globSync } from 'tinyglobby';
 import type { Plugin } from 'vitest/config';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const SOURCES = ['index.ts', '{api,apps,core,dsl,fuzz,integrations,sim,test,tools}/**/*.ts'];
 const OTHERS = ['**/node_modules', '**/*.{d,test,long,queue}.ts'];
+/** The time that esbuild takes for each file grows with the number of files in the build. */
+const FILES_PER_BUILD = 100;
 /** Relative imports, as esbuild prints them. */
 const IMPORT = /^((?:import|export|\}) (?:.*from )?"\.[^"]*)\.ts";$/gm;
 const LATE_IMPORT = /(\bimport\("\.[^"]*)\.ts"\)/g;
@@ -18,6 +20,8 @@ const COMPUTED_IMPORT = /\/\* @vite-ignore \*\/(\s*)([\w.]+)/g;
 
 /** Makes tests import the sources from `folder`. Does nothing in watch mode, in which sources change. */
 export function compiledSources(folder: string): Plugin {
+  // esbuild is written in Go, and spends less time on garbage with this.
+  process.env.GOGC ??= '400';
   const files = new Set(
     globSync(SOURCES, { cwd: ROOT, ignore: OTHERS }).map((file) => resolve(ROOT, file)),
   );
@@ -38,15 +42,22 @@ export function compiledSources(folder: string): Plugin {
   };
 }
 
-async function compile(entryPoints: string[], folder: string): Promise<void> {
-  const { outputFiles } = await build({
-    ...{ entryPoints, outbase: ROOT, outdir: folder, write: false },
-    ...{ format: 'esm', target: 'node20', sourcemap: 'linked', sourcesContent: false },
-    // A line for `placeOf`.
-    banner: { js: ';' },
-  });
+async function* outputsOf(files: string[], folder: string): AsyncIterable<OutputFile> {
+  for (let at = 0; at < files.length; at += FILES_PER_BUILD) {
+    const entryPoints = files.slice(at, at + FILES_PER_BUILD);
+    const { outputFiles } = await build({
+      ...{ entryPoints, outbase: ROOT, outdir: folder, write: false },
+      ...{ format: 'esm', target: 'node20', sourcemap: 'linked', sourcesContent: false },
+      // A line for `placeOf`.
+      banner: { js: ';' },
+    });
+    yield* outputFiles;
+  }
+}
+
+async function compile(files: string[], folder: string): Promise<void> {
   const [from, to] = [ROOT, folder].map((path) => JSON.stringify(pathToFileURL(path).href));
-  for (const { path, text } of outputFiles) {
+  for await (const { path, text } of outputsOf(files, folder)) {
     mkdirSync(dirname(path), { recursive: true });
     const source = join(ROOT, relative(folder, path)).replace(/\.js$/, '.ts');
     const code = text

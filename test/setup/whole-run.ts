@@ -18,8 +18,6 @@ export default function setup({ config }: TestProject): () => void {
     setFlagsFromString(flag);
   // Reading certificates triples the cost of starting Node, and no test uses the network.
   delete process.env.NODE_EXTRA_CA_CERTS;
-  // esbuild is written in Go, and spends less time on garbage with this.
-  process.env.GOGC ??= '400';
   if (config.testTimeout === 0) return () => undefined;
   return watchThreads(config.testTimeout + GRACE_MS, (name) => {
     const hint = 'look for an endless loop; to debug it without a limit, add --testTimeout 0';
