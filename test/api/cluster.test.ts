@@ -259,6 +259,7 @@ describe('a cluster', () => {
   });
 
   it('can be written as a scenario with the same hash', () => {
+    tier('slow');
     const verbs: readonly ((cluster: Cluster) => unknown)[] = [
       (cluster) => cluster.tick(7),
       (cluster) => cluster.tick(),

@@ -7,6 +7,7 @@ import * as fuzz from '../../fuzz/index.ts';
 import { type Bug, plantBug, plantInCore } from '../../tools/planting/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
+import { tier } from '../setup/tier.ts';
 import { runText } from './planted.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
@@ -116,6 +117,7 @@ const CASES: Record<string, [string, string, string, string]> = {
 const engine = { ...dsl, ...fuzz };
 
 it.each(sampleOf(Object.entries(CASES), 2))('%s', async (rule, [file, find, replace, lines]) => {
+  tier('slow');
   const text = `${lines.replaceAll('; ', '\n')}\nno convergence`;
   const bug = { id: rule, edits: [{ file: `core/${file}.ts`, find, replace }] } as unknown as Bug;
   expect(runText(engine, text).failure?.message).toBeUndefined();

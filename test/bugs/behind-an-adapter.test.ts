@@ -6,6 +6,7 @@ import * as fuzz from '../../fuzz/index.ts';
 import { plantInCore } from '../../tools/planting/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
+import { tier } from '../setup/tier.ts';
 import { bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
 import { bugs, leftOut } from './protocol-bugs.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
@@ -22,6 +23,7 @@ const engine = { ...dsl, ...fuzz };
 const toPlant = sampleOf(bugs, sweep(Math.ceil(bugs.length / 3), 3), 'full');
 
 test.each(toPlant)('$id', async (bug) => {
+  tier('slow');
   const text = cleanTwin(scenarioOf(bug.id));
   const { seed } = runText(engine, text);
   const clean = runText(engine, text, { raft: coreAdapter(undefined, seed) });

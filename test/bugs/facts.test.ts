@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
+import { tier } from '../setup/tier.ts';
 import { BUGS, cleanTwin, runText, scenarioOf } from './planted.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
@@ -42,6 +43,7 @@ const EARLIER: Record<string, string> = {
 };
 
 it.each(sampleOf(Object.entries(FINDINGS), 2))('%s is found as %s', async (id, expected) => {
+  tier('slow');
   const planted = await plantBug(loadBug(join(BUGS, id)));
   const find = (disabled: string[]) => {
     const { failure } = runText(planted, cleanTwin(scenarioOf(id)), { lenient: true, disabled });

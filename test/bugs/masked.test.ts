@@ -70,6 +70,7 @@ describe('what masks them', () => {
   });
 
   it('prevents stale acknowledgements, which violate a property without it', async () => {
+    tier('slow');
     const planted = await plantBug(loadBug(join(BUGS, 'ack-append-before-fsync')));
     const result = runText(planted, scenarioOf('stale-ack-after-log-reversion'), { lenient: true });
     expect(result.failure?.property?.name).toBe(findProperty('durable-promises')?.name);

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { EXEMPTIONS } from '../../sim/index.ts';
-import { sweep } from '../setup/sweep.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 import { tier } from '../setup/tier.ts';
 import { outcomeOf } from './case.ts';
 import { EXEMPTION_CASES } from './exemptions/index.ts';
@@ -11,6 +11,8 @@ import { type ExemptionCases, runTrial } from './exemptions/trial.ts';
 /** These trials make the final check wait to its end in many copies, or exchange thousands of messages. */
 const DEAR =
   /\/(slow-messages|slow-disk|short-terms|still-busy)$|-read\/leader-changed$|^endless-exchange\//;
+const CHEAP = Object.keys(EXEMPTION_CASES).filter((id) => !DEAR.test(id));
+const SAMPLE = sampleOf(CHEAP, 30, 'slow');
 const AS_PLAN = sweep([false, true], [false], 'slow');
 
 it('each exemption has its cases', () => {
@@ -18,7 +20,7 @@ it('each exemption has its cases', () => {
 });
 
 describe.each(Object.entries<ExemptionCases>(EXEMPTION_CASES))('%s', (id, { legal, bug }) => {
-  if (DEAR.test(id)) tier('slow');
+  if (!SAMPLE.includes(id)) tier('slow');
 
   it('lets a correct Raft pass, and is counted', async () => {
     for (const result of await runTrial(legal, AS_PLAN)) {

@@ -1,6 +1,7 @@
 // Bugs in elections that a transfer, a lease, an old request or a library's design must not hide.
 
 import { expect, it } from 'vitest';
+import { tier } from '../setup/tier.ts';
 import { ELECT, LED, PLAIN } from './bugs.ts';
 import { outcomeOf } from './case.ts';
 import { before, eachTick, TIMER_NEEDS_ACCEPTANCE } from './exemptions/elections/edits.ts';
@@ -66,5 +67,6 @@ const BUGS: readonly FaultyTrial[] = [
 ];
 
 it.each(BUGS)('$failsBy fails a Raft that $mistake', async (bug) => {
+  tier('slow');
   expect((await runTrial(bug)).map(outcomeOf)).toEqual([bug.failsBy, bug.failsBy]);
 });

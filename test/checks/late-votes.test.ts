@@ -30,6 +30,7 @@ describe.each(['separate-vote', 'rpc'])('%s', (design) => {
   });
 
   it('fails a candidate that gives up although its timeout is long enough', async () => {
+    tier('slow');
     expect((await run('9..9')).map(outcomeOf)).toEqual(['no-leader', 'no-leader']);
   });
 

@@ -42,6 +42,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
   });
 
   test('restores a cache of 0.6.0, or else one of 0.5.0', async () => {
+    tier('slow');
     const shell = repository();
     const of5 = { key: 'whitewater-3-1', path: 'whitewater-out' };
     const of6 = { key: `whitewater-${NAME}-4-1`, path: shell.path('whitewater-out') };
@@ -101,6 +102,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     [{ 'scenarios/deep/a.raft': 'cluster of 1\n' }, true],
     [{ 'scenarios/a.raft': 'clutser of 1\n' }, true],
   ])('with %j, runs `scenarios`: %s', async (files, isRun) => {
+    tier('slow');
     const { out, err, status } = await whitewater(folderWith(files), ['check', 'scenarios']);
     const answers = {
       check: `cat said >&2; return ${String(status)}`,
@@ -115,6 +117,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     [{ adapter: '' }, '{ "adapter": "./b" }', 'suite --known known.json --html'],
     [{}, '{ "adapter": "./b", "known": "list.json" }', 'suite --adapter ./a --known known.json'],
   ])('with %j and the project file %s, runs `%s`', async (inputs, project, words) => {
+    tier('slow');
     const files = { 'whitewater.config.json': project, 'known.json': 'whitewater known findings' };
     const { log } = await ran(repository(files, { suite: 'echo "$@"' }), inputs);
     expect(log).toContain(` ${words} `);

@@ -51,6 +51,7 @@ test('a report names the implementation, and groups what was skipped', async () 
 });
 
 test('reports for programs name the implementation and what was skipped', async () => {
+  tier('slow');
   const json = await tested(['run', 'a.raft', 'b.raft', '--json']);
   const [first, , skipped] = json.out.split('\n').map((line) => JSON.parse(line || '{}') as object);
   expect(first).toMatchObject({ type: 'implementation', name: 'still raft', version: '1.2' });
@@ -139,6 +140,7 @@ test('a test whose adapter was ended by Ctrl-C is no finding', async () => {
 });
 
 test('programs can start adapters, too', () => {
+  tier('slow');
   const folder = folderWith(FILES);
   const adapter = [process.execPath, `${folder}/adapter.mjs`, '1.2'];
   expect(runFile(`${folder}/a.raft`, { folder, adapter }).passed).toBe(true);

@@ -163,6 +163,7 @@ test.each([
   ['run a.raft --adapter ./build.mjs', 'build.mjs'],
   ['replay 1.0 --ticks 5 --no-cause', 'src/raft.txt'],
 ])('the JSON of `%s` says that %s has changed meanwhile', async (line, file) => {
+  tier('slow');
   const folder = builtProject({ build: undefined });
   vi.spyOn(ADAPTERS, 'open').mockImplementation(async () => {
     edit(folder, file, 'new');

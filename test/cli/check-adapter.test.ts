@@ -57,6 +57,7 @@ test('in JSON, a failed conversation has all its calls', async () => {
 });
 
 test('an adapter that ends is the last conversation, with its last output', async () => {
+  tier('slow');
   const command = adapterWith(
     `if (call.call === 'propose') { console.error('no such table'); process.exit(3); }`,
   );
@@ -143,6 +144,7 @@ test('a conversation that does not exist', async () => {
 });
 
 test('a contract that is not followed fails, with what to declare', async () => {
+  tier('slow');
   const command = adapterWith(`if (call.call === 'hello') delete answer.contract`);
   const { status, out } = await whitewater('.', ['check-adapter', command, '-g', 'contract.']);
   expect(status).toBe(1);

@@ -5,6 +5,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
+import { tier } from '../setup/tier.ts';
 import { runProcess, start } from './built-command.ts';
 import { type Ended, folderWith, hostIn, until, whitewater } from './surroundings.ts';
 import { readXml } from './xml.ts';
@@ -180,6 +181,7 @@ describe('repeating a run', () => {
   test.each(['12345678901234567890', '007', '-1', '"a $b"', 'Été', 'random', 'randon', '"-w"'])(
     'the command below a failure works for any seed in the file: %s',
     async (seed) => {
+      tier('slow');
       const folder = folderWith({
         'a.raft': `seed ${seed}\n${BAD.split('\n').slice(1).join('\n')}`,
       });

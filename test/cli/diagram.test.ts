@@ -47,6 +47,7 @@ describe('whitewater diagram', () => {
   });
 
   test('suggests a window only if that helps, because nodes always have a column', async () => {
+    tier('slow');
     const asking = Array.from({ length: 8 }, (_, client) => `client ${client} sends a\n`).join('');
     const words = ['a.raft', '--format', 'mermaid'];
     const crowded = await draw({ 'a.raft': `cluster of 38\n${asking}tick 5\n` }, words);
@@ -215,6 +216,7 @@ describe('whitewater diagram', () => {
   });
 
   test('a closed pipe ends the command, and leaves no incomplete file', async () => {
+    tier('slow');
     const stopped = hostIn(folderWith({ 'long.raft': LONG }));
     const ready = (): Promise<void> => {
       stopped.interrupt();

@@ -116,6 +116,7 @@ test('a replay id records both, and means convention without them', () => {
 });
 
 test('what fuzz saves and prints fails again without the option', async () => {
+  tier('slow');
   useOddLibrary('hides-vote', NEW);
   withoutThreads();
   const { ww } = commandsIn({});

@@ -10,6 +10,7 @@ import { serve } from '../../apps/system/page/server.ts';
 import { replayOf } from '../../sim/view/index.ts';
 import { decodeLink } from '../../apps/web/data/index.ts';
 import { runIn } from '../web/carried.ts';
+import { tier } from '../setup/tier.ts';
 import { runProcess, startInAnyTier } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
@@ -53,6 +54,7 @@ test('the `view` command of a strict report shows the same failure', async () =>
 });
 
 test('the page of a planted bug carries the events', async () => {
+  tier('slow');
   const tested = { bug: 'fixtures/bugs/vote-not-persisted' };
   const engine = await loadEngine(tested);
   const text = 'cluster of 3\ntick until one leader\nadd 5\n';

@@ -88,6 +88,7 @@ describe('the Raft that runs', () => {
     'replay 1.0 --ticks 20 --no-cause',
     'explore --nodes 1 --scope "1 lines" --no-cause',
   ])('is the project’s for `%s`, unless --built-in is given', async (line) => {
+    tier('slow');
     useOddLibrary('hides-vote', ODD);
     const folder = project();
     expect(await raftOf(folder, line)).toBe('odd 1');

@@ -55,6 +55,7 @@ test.each([
 });
 
 test('a black box that takes no writes is told what the first stage needs', async () => {
+  tier('slow');
   useYoungRaft({ declares: { reports: [] } });
   const { summaryOf } = projectAt(undefined, { 'a.raft': 'cluster of 1\n' });
   expect((await summaryOf('run')).suggestedStage).toMatchObject({
@@ -88,6 +89,7 @@ test('a wrong test or a bug suggests no stage', async () => {
 });
 
 test('every summary names the stage, and what it leaves out', async () => {
+  tier('slow');
   useYoungRaft();
   const { ww, summaryOf } = projectAt('elections');
   for (const line of ['run', 'run --reporter tap', 'run --reporter markdown', `${FUZZ} --runs 2`]) {

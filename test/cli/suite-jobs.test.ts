@@ -34,6 +34,7 @@ async function withBoth(words: readonly string[]) {
 }
 
 test.each([[[]], [['--seeds', '3..5']], [['--strict']]])('passes with %j', async (options) => {
+  tier('slow');
   const tasks = spyOnWorkers();
   const { status } = await withBoth([...FILES, '--json', ...options]);
   expect([status, tasks.length > 1]).toEqual([0, true]);

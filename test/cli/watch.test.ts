@@ -67,6 +67,7 @@ test('it follows a library outside the folder, and names one that it cannot foll
 });
 
 test('it follows a folder of tests that is deleted and comes back', async () => {
+  tier('slow');
   const folder = folderWith({ 'tests/a.raft': passing('a'), 'other/a.raft': passing('a') });
   const { next } = watching(folder, 'run', 'tests', '--no-cause');
   await next();
@@ -115,6 +116,7 @@ test('it waits after a failed build, also the first', async () => {
 });
 
 test('it follows the project file, and never falls back to the built-in Raft', async () => {
+  tier('slow');
   const folder = builtProject({ build: undefined });
   const { next } = watching(folder, 'run');
   await next();

@@ -256,6 +256,7 @@ describe('a removed leader that forgets its commit index, and is the first to ti
     );
 
   test('is left to lead until the successor knows of the removal', async () => {
+    tier('slow');
     expect((await outcomeIn('0.9')).verdict).toBe('passed');
   });
 

@@ -80,6 +80,7 @@ test.each([
   ['derived-heartbeat', 'contract.heartbeatsPerTimeout', 10, 5],
   ['derived-heartbeat', 'contract.heartbeatsPerTimeout', 2, 5],
 ])('%s cannot declare %s as %i', (design, name, value, truth) => {
+  tier('slow');
   expect(declaring(design, name, value).advice).toContain(`declare \`${name}: ${truth}\``);
 });
 

@@ -43,6 +43,7 @@ test.each([
   ['required-calls', true],
   ['required-calls+no-no-op', false],
 ])('the report says if %s does not reach the state of Figure 8', (design, isMissed) => {
+  tier('slow');
   const [{ verdict, gaps = [] }] = runSuite(() => createDesign(design), [figure8]);
   expect(verdict).toBe('passed');
   expect(gaps.some(({ text }) => text.startsWith('Figure 8 (c) was not reached'))).toBe(isMissed);

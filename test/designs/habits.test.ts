@@ -106,6 +106,7 @@ describe('a stored configuration', () => {
   });
 
   test('may be one that no node was seen to apply, if it is committed', () => {
+    tier('slow');
     const startsWithLast: Habit = (inner) => (call) => {
       const output = inner(call);
       const last = call.call === 'start' && call.entries.findLast(({ kind }) => kind);
@@ -221,6 +222,7 @@ describe('a disk thread', () => {
   test.each(
     Array.from({ length: sweep(sweep(40, 10, 'full'), 2, 'long') }, (_, seed) => `${seed}`),
   )('passes run %s', (seed) => {
+    tier('slow');
     const create = () => libraryWith([repeatsMembers, hasDiskThread]);
     expect(randomRun(create, seed).result.failure?.message).toBeUndefined();
   });
@@ -240,6 +242,7 @@ describe('a leader that lets a new node catch up first', () => {
   });
 
   test('passes the test in which a new node crashes', () => {
+    tier('slow');
     const text = readFileSync('scenarios/reconfiguration/add-two-remove-two.raft', 'utf8');
     expect(endOf(text, [invitesFirst])).toBe('passed');
   });

@@ -28,6 +28,7 @@ describe('a wiped seed node', () => {
   test.each(['first-entry', 'first-entry+sole-voter'])(
     'must not found its first cluster again, with %s',
     async (design) => {
+      tier('slow');
       const lines =
         'cluster of 1; tick 40; add 1; tick 20; add 2; tick 20; wipe 0; tick until one leader; tick 5; ' +
         'cut {1 2} -> 0; add 0; tick 80; client 1 sends a to 0; tick 5';
@@ -37,6 +38,7 @@ describe('a wiped seed node', () => {
 });
 
 test('a removed node must not stop once it is being added again', async () => {
+  tier('slow');
   const removed =
     'no convergence; cluster of 3 with checkQuorum off; elect 0; tick 5; remove 2; tick 10';
   const library = stopping(2, () => atTick(40));

@@ -132,6 +132,7 @@ test.each([
 });
 
 test('with only network faults left, random runs name no others, and end without a write', () => {
+  tier('slow');
   const raft = libraryWith({ excludes: ['disk-faults', 'timing-faults', 'crashes', 'clients'] });
   for (let seed = 0; seed < 4; seed += 1) {
     const spec = { seed: `${seed}`, overrides: { ticks: 25, nodes: 3 }, edition: '0.7' } as const;

@@ -27,12 +27,17 @@ function folderOf(page: string): string {
   const known = folders.get(page);
   if (known !== undefined) return known;
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-page-'));
-  cpSync('scenarios', join(folder, 'scenarios'), { recursive: true });
+  if (blocksOf(page).some(mayReadScenarios))
+    cpSync('scenarios', join(folder, 'scenarios'), { recursive: true });
   for (const block of blocksOf(page)) {
     if (isFile(block)) writeFileSync(join(folder, block.word), block.text);
   }
   folders.set(page, folder);
   return folder;
+}
+
+function mayReadScenarios({ language, text }: Block): boolean {
+  return language === 'console' || text.includes('scenarios');
 }
 
 function isFile(block: Block): boolean {
@@ -118,6 +123,7 @@ for (const page of withExamples) {
       });
     } else if (block.language === 'raft' && !isFailing(block, blocks)) {
       test(`${place} holds`, () => {
+        if (/^explore /m.test(block.text)) tier('slow');
         expect(diagnosticsOf(page, block)).toBe('');
         for (const each of parsed(page, block).tests) {
           const { verdict, failure, golden } = runTest(each, { random: createRandomPort() });

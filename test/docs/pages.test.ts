@@ -9,8 +9,10 @@ import * as glossary from '../../tools/docs/glossary.ts';
 import { codeIn, PAGES, read } from '../../tools/docs/pages.ts';
 import { protocolSchema } from '../../tools/docs/protocol.ts';
 import { drawn, generated, GENERATED, PICTURES } from '../../tools/docs/tables.ts';
+import { tier } from '../setup/tier.ts';
 
 test.each(GENERATED)('%s is up to date; otherwise run `npm run docs`', async (page) => {
+  if (page.startsWith('docs/reference/')) tier('slow');
   expect(read(page)).toBe(await generated(page));
 });
 
@@ -19,6 +21,7 @@ test.each(PICTURES)('$name is up to date; otherwise run `npm run docs`', async (
 });
 
 test('protocol.schema.json is up to date; otherwise run `npm run docs`', async () => {
+  tier('slow');
   expect(readFileSync('docs/protocol.schema.json', 'utf8')).toBe(await protocolSchema());
 });
 

@@ -57,6 +57,7 @@ test.each([
   ['corrupt 1 vote', WRITE, 'crash 1; restart 1'],
   ['disk 1 loses 1 entry', 'tick 9', 'crash 1; restart 1'],
 ])('`%s` gets a note before `%s`, but not before `%s`', (fault, idle, effective) => {
+  tier('slow');
   for (const edition of ['0.8', '0.9']) {
     const result = run(edition, `${fault}; ${idle}`);
     expect(notesOn(fault, result)).toEqual([expect.stringContaining('never took effect')]);
@@ -67,6 +68,7 @@ test.each([
 });
 
 test('an idle fault fails a strict run only from edition 0.9 on', () => {
+  tier('slow');
   const torn = 'crash 1 with torn tail';
   const verdict = (edition: string, lines: string) => run(edition, lines, { strict: true }).verdict;
   expect(notesOn(torn, run('0.8', torn))).toHaveLength(1);

@@ -6,6 +6,7 @@ import { createCluster, runScenario } from '../../index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const SEEDS = Array.from({ length: Number(process.env.ELECT_SEEDS ?? 1) }, (_, at) => `${at + 1}`);
 const testOf = (lines: string) => parseFile('a', lines.replaceAll('; ', '\n')).tests[0];
@@ -24,6 +25,7 @@ const TURNS =
 test.each([...sampleOf(DESIGNS, 4), 'no-timers+always-pre-vote+always-check-quorum'])(
   'each node is elected in turn: %s',
   (design) => {
+    tier('slow');
     for (const seed of SEEDS) {
       const { verdict, failure } = run(`cluster of 3; ${TURNS}`, design, seed);
       expect([verdict, failure?.message], `seed ${seed}`).toEqual(['passed', undefined]);

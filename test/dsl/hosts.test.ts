@@ -220,6 +220,7 @@ describe('settings', () => {
 });
 
 test('a random run goes on after a `configure` that is refused', () => {
+  tier('slow');
   const { raft, calls } = twisted({}, (call, answer) =>
     call.call === 'configure' ? { refused: 'not now' } : answer(call),
   );

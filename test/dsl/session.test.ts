@@ -11,6 +11,7 @@ import {
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
 
 const ELECT = 'cluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader';
 
@@ -70,6 +71,7 @@ describe('a session', () => {
   });
 
   test('has the same hash as a file, however the text is divided', () => {
+    tier('slow');
     const more = 'client foo bar\ntick 7\ncrash leader\nrun random 60 ticks\ntick 30';
     const whole = sessionWith(`${ELECT}\n${more}`);
     const piecewise = sessionWith(ELECT, {});
@@ -175,6 +177,7 @@ describe('undo', () => {
   });
 
   test('can undo statements older than its copies, and those of earlier tests', () => {
+    tier('slow');
     const lines = Array.from({ length: 90 }, (_, at) => (at % 9 === 4 ? 'client foo' : 'tick 3'));
     const session = sessionWith(`${ELECT}\n${lines.join('\n')}`);
     expect(undo(session, 85)).toHaveLength(85);
@@ -335,6 +338,7 @@ test('the end of a test is checked on a copy', () => {
 });
 
 test('whatever is typed, fails or is undone, the saved scenario has the same hash', () => {
+  tier('slow');
   const lines = [
     'tick 7',
     'client 1 writes x = 5',

@@ -28,11 +28,13 @@ function sticky(excludes: ExcludableFault[] = []): Adapter {
 }
 
 test.each(['0.5', '0.9'])('edition %s: it learns the higher term, and never stops', (edition) => {
+  tier('slow');
   const lines = `cluster of 3 with preVote off; never 0.state is down; ${TAKEOVER}`;
   expect(run(edition, lines, sticky(['crashes'])).verdict).toBe('passed');
 });
 
 test.each(['0.5', '0.9'])('edition %s: with pre-vote, it steps down or restarts', (edition) => {
+  tier('slow');
   const lines = `cluster of 3 with preVote on, checkQuorum off; ${TAKEOVER}`;
   expect(run(edition, `${lines}; check event stepped-down on 0`).verdict).toBe('passed');
   expect(run(edition, lines, sticky()).verdict).toBe('passed');

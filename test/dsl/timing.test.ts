@@ -9,6 +9,7 @@ import {
   TestRun,
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
+import { tier } from '../setup/tier.ts';
 import { parse, run } from './helpers.ts';
 
 /** A test with a settled leader n0. Semicolons separate its lines. */
@@ -46,6 +47,7 @@ describe('a timed statement has the effect of its long form', () => {
     ['disk 1 full', 'disk 1 works'],
     ['clock 0 runs 200%', 'clock 0 runs 100%'],
   ])('%s for 20', (fault, undo) => {
+    tier('slow');
     expect(effectsOf(`${fault} for 20`)).toEqual(effectsOf(`${fault}; tick 20; ${undo}`));
   });
 

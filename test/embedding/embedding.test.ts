@@ -99,6 +99,7 @@ describe('its disk', () => {
   });
 
   it('loses only the incomplete write, wherever it ends, and accepts new ones', async () => {
+    tier('slow');
     const { folder, node } = await written('torn', 3);
     const file = join(folder, 'state.log');
     const whole = readFileSync(file);

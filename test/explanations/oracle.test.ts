@@ -5,6 +5,7 @@ import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { stepsTo } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
+import { tier } from '../setup/tier.ts';
 import { failed, failingText, judge, sentencesOf } from './failing-runs.ts';
 import { judgeReason, judgeStep, judgeViolation } from './oracle.ts';
 import { sweep } from '../setup/sweep.ts';
@@ -20,6 +21,7 @@ test.each([
     new Adapter(() => connectionTo(() => createDesign('blocking'))),
   ],
 ])('no sentence is false with %s', (_, runs, raft) => {
+  tier('slow');
   for (let number = 0; number < runs; number++) {
     const judged = judge(failed(failingText(number), raft));
     expect(

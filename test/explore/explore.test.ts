@@ -63,6 +63,7 @@ describe('a search', () => {
   });
 
   it('leaves the test as it was if nothing breaks', () => {
+    tier('slow');
     const around = (line: string) =>
       explored(`cluster of 3; tick 20; client foo; ${line}; tick 9`).result;
     const { hash, notes } = around('explore 1 campaign, 1 crash');

@@ -36,6 +36,7 @@ const SEEDS = Array.from({ length: 30 }, (_, number) => `plan.${number}`);
 
 describe('a random run', () => {
   it.each(RANDOM_PROFILES)('with the profile %s becomes a plan with the same hash', (profile) => {
+    tier('slow');
     for (const seed of SEEDS.slice(0, sweep(3, 1))) {
       const { run, result } = finished(specOf(seed, { profile, overrides: { ticks: 120 } }));
       const again = resultOf(run.planText(['a comment']));

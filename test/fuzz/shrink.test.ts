@@ -197,6 +197,7 @@ describe('a budget', () => {
   it.each([1, 7, 30])(
     'of %i runs is not exceeded, and the result is marked as incomplete',
     (budgetRuns) => {
+      tier('slow');
       const shrinker = new Shrinker(language, text, { budgetRuns });
       while (!shrinker.advance(3)) continue;
       expect(shrinker.progress.runs).toBe(budgetRuns);
@@ -291,6 +292,7 @@ check 2.term is 50
   it.each(['tick until 0.term is 9 within 30', 'eventually 0.term is 9 within 30'])(
     'keeps its words: %s',
     (wait) => {
+      tier('slow');
       const text = `cluster of 3\ntick 40\nclient 1 writes x = 1\n${wait}\n`;
       const { best } = shrunk(language, text, { budgetRuns: sweep(200, 50) });
       expect(statementsOf(best.text)).toContain(wait);

@@ -18,6 +18,7 @@ import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
+import { tier } from '../setup/tier.ts';
 
 // No tool is asked for its version.
 beforeEach(() => void vi.stubEnv('PATH', folderWith({})));
@@ -52,6 +53,7 @@ test.each(
 )(
   'the project file for %s covers the code and no output, with the kit in "%s"',
   async (name, below) => {
+    tier('slow');
     const [manifest, source, output] = PROJECTS[name];
     const own = below === '' ? {} : { [manifest]: '{}', [source]: 'mine', 'README.md': 'mine' };
     const { folder, files } = await init(name, own);

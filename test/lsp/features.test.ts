@@ -5,6 +5,7 @@ import type * as Lsp from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { commands } from '../../dsl/index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
+import { tier } from '../setup/tier.ts';
 import { at, editorFor, marked } from './editor.ts';
 
 const { client, open, save } = editorFor();
@@ -140,6 +141,7 @@ describe('a quick fix', () => {
 
 describe('completion', () => {
   test('proposes every statement with its help', async () => {
+    tier('slow');
     const items = await proposals('cluster of 3; ');
     for (const { forms } of commands) {
       const item = items.find(({ label }) => `${forms[0]} `.startsWith(`${label} `));
@@ -170,6 +172,7 @@ describe('completion', () => {
 
 describe('hovering', () => {
   test('shows the help of every statement in its example', async () => {
+    tier('slow');
     for (const { name, example, help, forms } of commands) {
       const { file, text } = await open(example);
       const first = forms[0].split(' ', 1)[0];
@@ -231,6 +234,7 @@ describe('definitions', () => {
   });
 
   test('in another file count before they are saved, and again as saved once it is closed', async () => {
+    tier('slow');
     const common = (body: string): string => `define rest\n  ${body}\nend\n`;
     save('shared.raft', common('tick 3'));
     const { file, hints } = await open('use "shared.raft"; cluster of 3; rest');

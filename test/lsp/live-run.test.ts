@@ -18,6 +18,7 @@ function finished(run: ReturnType<typeof runLive>): LiveRun {
 }
 
 test('a live run has the result of `run`', () => {
+  tier('slow');
   const files = globSync('scenarios/**/*.raft').sort();
   const random = createRandomPort();
   let compared = 0;

@@ -56,6 +56,7 @@ test('a ticket with any parts and a right checksum is read or refused', () => {
 });
 
 test('a plan repeats its run, and a damaged one gets diagnostics with places', () => {
+  tier('slow');
   let plan = '';
   const property = fc.property(
     fc.nat(),

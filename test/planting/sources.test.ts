@@ -42,6 +42,7 @@ function knows(engine: PlantedEngine, property: string): boolean {
 }
 
 test('the clean engine has the exports of dsl/index.ts and fuzz/index.ts, but its own modules', async () => {
+  tier('slow');
   const engine = await loadCleanEngine();
   expect(Object.keys(engine).sort()).toEqual(Object.keys({ ...dsl, ...fuzz }).sort());
   expect(engine.parseFile).not.toBe(dsl.parseFile);

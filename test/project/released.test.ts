@@ -104,6 +104,7 @@ test('a JUnit report may gain attributes and reword messages, but not lose or ch
 });
 
 test('the action may gain optional inputs, but keeps its defaults, outputs and artifacts', () => {
+  tier('slow');
   const project = mkdtempSync(join(folder, 'action-'));
   const user = new Workspace(mkdtempSync(join(folder, 'corpus-')), project);
   onTestFinished(() => rmSync(user.folder, { recursive: true }));

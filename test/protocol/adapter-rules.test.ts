@@ -163,6 +163,7 @@ test.each([
   ['3.7.0', [expect.stringMatching(/--known \S*adapters\/known\/etcd-3\.7\.0\.json/)]],
   ['3.7.1', undefined],
 ])('a failure of etcd raft %s names only a list of that version', async (version, notes) => {
+  tier('slow');
   const { type } = project({ name: 'etcd raft', version });
   const { out } = await type('run', 'a.raft', '--no-cause', '--json');
   const summary = JSON.parse(out.trim().split('\n').at(-1)!) as { optionNotes?: string[] };

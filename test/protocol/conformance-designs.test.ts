@@ -203,6 +203,7 @@ test('a node that campaigns as soon as it has restarted', () => {
 });
 
 test('the planted fault is noticed if members count only once they are committed', () => {
+  tier('slow');
   const needsCommit = starting(({ term, commit }) =>
     term > 1 && commit === 0 ? { entries: [], joins: true } : {},
   );

@@ -178,6 +178,7 @@ it.each([
   ['elections', {}],
   ['replication', { replicates: true }],
 ] as const)('conformance checks suggest the stage %s, and pass at it', (stage, youth) => {
+  tier('slow');
   const resultsAt = (at?: Stage) => [
     ...checkConformance(
       connectionTo(() => youngAnswerer(youth)),

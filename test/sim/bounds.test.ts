@@ -157,6 +157,7 @@ describe('in edition 0.6', () => {
   });
 
   it('steady traffic that nothing explains is a flood', () => {
+    tier('slow');
     const world = new World({ nodes: 3, seed: '1', edition: '0.6' });
     const { wheel } = world.network;
     world.onArrival = (message) => {

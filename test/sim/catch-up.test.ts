@@ -26,6 +26,7 @@ describe('a stall that one write would end', () => {
   );
 
   it.each<[Report[]]>([[[]], [['status']]])('fails if an adapter reports only %j', (reports) => {
+    tier('slow');
     const given = 'cluster of 3; pause 2; tick 40; resume 2; tick 9; isolate 2; client a; tick 9';
     expect(outcomeOf(runCase({ ...STALL, given, reports }))).toBe('idle-member-behind');
   });

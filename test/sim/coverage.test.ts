@@ -41,6 +41,7 @@ describe('the catalogue', () => {
 
 describe('recording coverage', () => {
   it.each(['storm-1', 'storm-2', 'storm-3', 'storm-4'])('does not change %s', (seed) => {
+    if (seed !== 'storm-1') tier('slow');
     const watched = runStorm(seed, 600, { coverage: true });
     const plain = runStorm(seed, 600);
     expect(watched.hash.toString()).toBe(plain.hash.toString());

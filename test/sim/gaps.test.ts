@@ -120,6 +120,7 @@ describe.each(['paper', 'blocking', 'rpc'])('behind an adapter with the design %
     ['propose', 'client 1 sends a to 0', 'unanswered-command'],
     ['read', 'client 1 reads x from 0', 'unanswered-read'],
   ] as const)('an ignored `%s` is reported', (call, line, rule) => {
+    tier('slow');
     const text = `plan\n${LED}${line}\ntick 150`;
     expect(run(text, { raft: ignoring(call) }).failure?.finding).toMatchObject({ rule });
     expect(run(text, { raft: design(name) }).verdict).toBe('passed');

@@ -14,6 +14,7 @@ import {
   World,
   type WorldSetup,
 } from '../../sim/index.ts';
+import { tier } from '../setup/tier.ts';
 import { breakTimers } from './broken-timers.ts';
 import { memberTick, memberWorld } from './member-storm.ts';
 import { stormTick, stormWorld } from './storm.ts';
@@ -145,6 +146,7 @@ describe('a random majority', () => {
   });
 
   it('recovers in the middle of any random run', () => {
+    tier('slow');
     const ends: string[] = [];
     for (let seed = 0; seed < sweep(60, 6); seed++) {
       const name = `alone-${seed}`;

@@ -101,6 +101,7 @@ describe('a latency with a distribution', () => {
     ticks.filter((each) => each >= low && each <= high).length;
 
   it.each([undefined, 'exponential', 'bimodal'] as const)('%s: covers its range', (shape) => {
+    tier('slow');
     const latency = shape === undefined ? { min: 3, max: 22 } : { min: 3, max: 22, shape };
     const ticks = drawn(latency);
     expect([...new Set(ticks)].every((each) => Number.isInteger(each))).toBe(true);

@@ -66,16 +66,19 @@ it('a leader that has just stepped down may grant a pre-vote', () => {
 });
 
 it('a leader that is elected again while it holds a read may refuse it', () => {
+  tier('slow');
   const text = `plan; seed 81423; cluster of 4 with electionTimeout 10..10, heartbeatTicks 2, batchEntriesMax 1000, preVote off, leaseReads on, noOp off, maxLeaderTicks 8, snapshotChunkSize 1, sessions 2, 2 learners; set client.timeout to 1; set client.retry to 1000; set snapshot.every to 2; settle; client 3 reads k7 from 0; client 1 sends v1 to 0 without redirects; tick to 15; campaign 0 2; tick to 22; pause 5; client 2 sends v2; client 1 sends v3; tick 12; settle; resume 5 in any order; tick 1; isolate 5; tick to 44; clock 2 runs 75%; tick to 140; partition 5 | 0 1 2 3 4; tick to 151; partition 1 5 | 0 2 3 4; tick to 200`;
   expect(run(text.replaceAll('; ', '\n')).verdict).toBe('passed');
 });
 
 it('`settle` sends a snapshot of thousands of chunks', () => {
+  tier('slow');
   const text = `cluster of 3 with snapshotChunk 1; campaign 0; settle; isolate 2; client 1 writes x = ${'a'.repeat(6_000)} to 0; settle; compact 0 to 2; heal; tick 5; settle; check 2.commitIndex is 2`;
   expect(run(text.replaceAll('; ', '\n')).verdict).toBe('passed');
 });
 
 it('`settle` sends a long log in batches of one entry', () => {
+  tier('slow');
   const text = `cluster of 9 with batch 1, logs [${'1 '.repeat(700)}] ${'[] '.repeat(8)}; campaign 0; settle; check all.lastIndex is 701`;
   expect(run(text.replaceAll('; ', '\n')).verdict).toBe('passed');
 });

@@ -24,6 +24,7 @@ const REJECTS_STRANGERS = instead('vote-request', (node, request, out) => {
 
 describe('a race for terms', () => {
   it.each(['1', '2', '3', '4', '5', '6'])('gets the time that it needs with seed %s', (seed) => {
+    tier('slow');
     expect(outcomeOf(runCase(RACE, 'fast', { seed }))).toBe('passed');
   });
 

@@ -29,5 +29,6 @@ test('the final check waits while the queue shrinks, from edition 0.9 on', () =>
 });
 
 test.each([0, CLIENTS - 5, CLIENTS])('a leader that stops after %i commands stalls', (admitted) => {
+  tier('slow');
   expect(outcomeWith(admitted)).toBe('no-write');
 });

@@ -442,6 +442,7 @@ describe('ShiViz', () => {
   ] as const;
 
   test.each(CASES)('%s has clocks without gaps', (path, window, heartbeats) => {
+    tier('slow');
     const log = new ShivizLog({ window, heartbeats });
     const [expression = '', delimiter] = log.head();
     expect(delimiter).toBe('');

@@ -12,6 +12,7 @@ import {
   TraceDiagram,
   traceHeader,
 } from '../../sim/view/index.ts';
+import { tier } from '../setup/tier.ts';
 import { problemsOf, type Schema } from './schema.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { linesWith } from '../excerpts.ts';
@@ -197,6 +198,7 @@ describe('JSON lines', () => {
       2,
     ),
   )('of %s match the schema', (name) => {
+    tier('slow');
     const events = traceOf(readFileSync(`scenarios/${name}.raft`, 'utf8'));
     expect(events.length).toBeGreaterThan(20);
     for (const event of events) {

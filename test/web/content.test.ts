@@ -9,6 +9,7 @@ import { narrate } from '../../apps/web/content/narration.ts';
 import { withNewEnding } from '../../apps/web/content/new-ending.ts';
 import { fork, offersAt } from '../../apps/web/fork/index.ts';
 import { runText } from '../bugs/planted.ts';
+import { tier } from '../setup/tier.ts';
 import { eventsOf, resultOf, scenarioOf } from './forks.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
@@ -90,6 +91,7 @@ describe.each(STORIES)('$title', ({ id, path }) => {
 
   if (sampleOf(STORIES, 2).some((story) => story.id === id))
     it('has a goal that is not met until the reader clicks', () => {
+      tier('slow');
       expect(goal?.metAt).toBeNull();
       const solved = click(text, captions.at(caption)?.to ?? 0, clicks);
       expect(narrate(scenarioOf(solved)).goal?.metAt).toBeGreaterThan(0);
@@ -100,6 +102,7 @@ describe.each(STORIES)('$title', ({ id, path }) => {
 it.each(sampleOf(GALLERY, 1))(
   '$title has captions, and fails with its bug',
   async ({ path, issue }) => {
+    tier('slow');
     const text = readFileSync(path, 'utf8');
     expect(issue).toMatch(/^[\w-]+\/\w+#\d+$/);
     expect(narrate(scenarioOf(text)).captions.length).toBeGreaterThanOrEqual(3);

@@ -153,6 +153,7 @@ test.runIf(existsSync('/bin/sh')).each([
   ['kill -SEGV $$', true],
   ['exit 1', true],
 ])('whether an adapter that does `%s` can be listed: %s', async (end, isListed) => {
+  tier('slow');
   const { AdapterProcess } = await import('../../../apps/system/adapter/process.ts');
   const adapter = new AdapterProcess(['/bin/sh', '-c', `ulimit -c 0; read -r a; ${end}`], 60_000);
   onTestFinished(() => void adapter.end());

@@ -116,6 +116,7 @@ describe('an entry of a list', () => {
   });
 
   test('is fixed if another entry fits by other circumstances, even by fewer', async () => {
+    tier('slow');
     breaks([[OWN, 'one', 'two', 'three']], [[OWN, 'three']]);
     const findings = [
       { reason: 'A', cases: [caseOf(OWN, 'own.raft', { details: ['one', 'two'] })] },

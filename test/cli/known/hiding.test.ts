@@ -57,6 +57,7 @@ function project(version: 1 | 2 | 3, ...findings: KnownEntry[]) {
 
 describe('in the suite', () => {
   test.each([HARM, VOTE])('%s is known only in the tests that name it', async (rule) => {
+    tier('slow');
     bySize({ 1: [rule], 2: [rule] });
     const listed = entry('A', caseOf(rule));
     expect((await project(1, listed).type('suite', ALONE)).status).toBe(0);

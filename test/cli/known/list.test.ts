@@ -7,6 +7,7 @@ import { FORMAT, type KnownFile } from '../../../apps/system/known/format.ts';
 import { useOddLibrary } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { readXml } from '../xml.ts';
+import { tier } from '../../setup/tier.ts';
 
 const FAILING = 'test "early"\ncluster of 3\ncheck one leader\n';
 const CASE = { property: 'statement', rule: 'check one leader', scenario: 'a.raft', test: 'early' };
@@ -92,6 +93,7 @@ test.each([
 });
 
 test('a case that passes is reported, and removed with its reason', async () => {
+  tier('slow');
   const { run, list } = project({ 'a.raft': FAILING.replace('check', 'tick 100\ncheck') });
   const { status, out } = await run();
   expect(status).toBe(0);

@@ -172,6 +172,7 @@ describe.each([1, 2, 3])('a list of version %i', (version) => {
   });
 
   test('follows a random word in its scenario, but not another message', async () => {
+    tier('slow');
     const [random, another]: Panic[] = [
       ['lost entry for heron', 20],
       ['lost vote of otter', 20],

@@ -12,6 +12,7 @@ import {
 import { mergedList } from '../../../apps/system/known/merge.ts';
 import { saveList } from '../../../apps/system/known/save.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
+import { tier } from '../../setup/tier.ts';
 import { inject } from './injected.ts';
 
 const RULE = { property: 'leader-completeness', rule: 'vote-for-shorter-log' };
@@ -61,6 +62,7 @@ test.each([
   ['not JSON', { 'k.json': '{' }],
   ['delete k.json.lock', { 'k.json': JSON.stringify(listOf([A])), 'k.json.lock': '' }],
 ])('refuses and keeps its results: %s', (why, files) => {
+  if ('k.json.lock' in files) tier('slow');
   const folder = folderWith(files);
   const path = join(folder, 'k.json');
   expect(() => saveList(path, 'k.json', listOf([A]), listOf([B]))).toThrow(why);

@@ -83,6 +83,7 @@ async function oneShard(options: Options = CLEAN) {
 }
 
 test('a merge with another implementation than that of the shards is refused', async () => {
+  tier('slow');
   const { folder } = await oneShard();
   expect((await merge(folder, ['s1'], { bug })).err).toMatchInlineSnapshot(`
     "planting quorum-too-small …
@@ -93,6 +94,7 @@ test('a merge with another implementation than that of the shards is refused', a
 });
 
 test('a shard that is cut off or changed is refused, but not one that is only formatted', async () => {
+  tier('slow');
   const { text, mergeWith } = await oneShard();
   const cuts = [0, 1, 40, text.length >> 1, text.length - 2].map((end) => text.slice(0, end));
   for (const other of [...cuts, text.replace('"failed":0', '"failed":1')]) {
