@@ -1,6 +1,6 @@
-// Builds what is missing or older than its sources. `--always` builds the command anyway, and `--page`
-// adds the page. npm runs this on `npm ci`, on `npx` in a clone, before it packs, and twice when it
-// installs from Git.
+// Builds what is missing or older than its sources. `--always` builds the command anyway, `--page` adds
+// the page, and `--no-page` never does. npm runs this on `npm ci`, on `npx` in a clone, before it packs,
+// and twice when it installs from Git.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,0 +1,54 @@
+// `npm start` and `npm test` run this first. In a clone, it installs and builds what is missing.
+// `--current` also replaces a build that is older than its sources. It can use no package.
+'use strict';
+
+const { spawnSync } = require('node:child_process');
+const { existsSync, readFileSync } = require('node:fs');
+
+const INSTALL = 'npm ci --include=dev';
+/** A build writes its stamp last. */
+const BUILT = ['dist/command/main.js', 'dist/build.stamp'];
+
+/** npm writes its own lock file after all packages, so an interrupted install has none. */
+function isInstalled() {
+  const installed = packagesIn('node_modules/.package-lock.json');
+  return Object.entries(packagesIn('package-lock.json')).every(([path, { version, optional }]) =>
+    path in installed
+      ? installed[path].version === version && existsSync(`${path}/package.json`)
+      : path === '' || optional === true,
+  );
+}
+
+/** @param {string} lock */
+function packagesIn(lock) {
+  try {
+    return { ...JSON.parse(readFileSync(lock, 'utf8')).packages };
+  } catch {
+    return {};
+  }
+}
+
+/** @returns {number} the exit status */
+function install() {
+  const stdio = ['ignore', 2, 2];
+  const needed = require('../package.json').engines.node.replace('>=', '');
+  if (process.versions.node.localeCompare(needed, 'en', { numeric: true }) < 0) {
+    process.stderr.write(
+      `whitewater: needs Node ${needed} or newer, but this is ${process.versions.node}\n` +
+        'hint: get it from https://nodejs.org\n',
+    );
+    return 2;
+  }
+  if (!isInstalled()) {
+    process.stderr.write(`installing and building Whitewater, once: ${INSTALL}\n`);
+    // On Windows, npm is a script.
+    if (spawnSync(INSTALL, { stdio, shell: true }).status !== 0) return 2;
+  }
+  if (BUILT.every(existsSync) && !process.argv.includes('--current')) return 0;
+  return spawnSync(process.execPath, ['bin/prepare.js', '--no-page'], { stdio }).status === 0
+    ? 0
+    : 2;
+}
+
+// An installed copy has no sources.
+if (existsSync('tools/build/prepare.ts')) process.exitCode = install();
