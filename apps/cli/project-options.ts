@@ -1,6 +1,7 @@
 // Fills in the options that the project file stands for, before a command runs.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { type EditionName, isNewer } from '../../sim/index.ts';
 import { quoted, type Tested } from '../../sim/view/index.ts';
 import { UsageError } from '../system/exit.ts';
 import { PROJECT_FILE, readProjectFile } from '../system/project-file.ts';
@@ -9,6 +10,9 @@ import { looksLikeReplayId } from './replay-id.ts';
 import { useProjectStage } from './project-stage.ts';
 
 type Typed = Tested & { readonly anyway?: boolean; readonly updateKnown?: boolean };
+
+/** In a project of an older edition, the suite keeps the results that it had in that release. */
+const SUITE_OBEYS_SINCE: EditionName = '1.0';
 
 /** The commands whose argument can be a replay id. */
 const REPLAYING = ['replay', 'view', 'diagram'];
@@ -33,10 +37,15 @@ export function useProjectFile(command: CommandUnknownOpts, folder: string): str
     command.setOptionValue('builtIn', true);
   } else if (!isChosen) useAdapter(command, typed, folder);
   // The project's edition applies whichever Raft is tested, so that a scenario keeps its meaning.
-  // `suite` runs none of the project's scenarios.
-  if (typed.edition === undefined && command.name() !== 'suite')
-    command.setOptionValue('projectEdition', near.edition());
+  if (typed.edition === undefined) useEdition(command, near.edition());
   return undefined;
+}
+
+function useEdition(command: CommandUnknownOpts, edition: EditionName | undefined): void {
+  if (command.name() !== 'suite') command.setOptionValue('projectEdition', edition);
+  // As if it were typed, because the printed `run` and `view` need the flag for a file of the suite.
+  else if (edition !== undefined && !isNewer(SUITE_OBEYS_SINCE, edition))
+    command.setOptionValue('edition', edition);
 }
 
 function useAdapter(command: CommandUnknownOpts, typed: Typed, folder: string): void {

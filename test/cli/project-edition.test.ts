@@ -48,7 +48,18 @@ describe('the edition', () => {
     expect(out.match(/(?<=in edition )0\.\d/g)).toEqual(['0.6', '0.7']);
   });
 
-  test('is not that of the suite, or of a run that an early release recorded', () => {
+  test.each([
+    ['1.0', '', '1.0'],
+    ['1.0', '--edition 0.7', '0.7'],
+    ['0.9', '', '0.5'],
+  ])('%s, with `%s`, runs the suite in %s', async (edition, flag, meant) => {
+    const line = `suite reads/new-leader-commits-first.raft --built-in --trace ${flag}`;
+    const { out, status } = await typed(project(edition), line);
+    // A trace does not name the default edition.
+    expect([status, /in edition (\d\.\d)/.exec(out)?.[1] ?? '0.5']).toEqual([0, meant]);
+  });
+
+  test('is not that of a shipped file in `run`, or of a run that an early release recorded', () => {
     const tested = { projectEdition: '0.9' } as const;
     const recorded = readFileSync('fixtures/released/0.5.0/random.plan.raft', 'utf8');
     expect(editionFor(tested, resolve('scenarios/commit/figure-8.raft'), '')).toBeUndefined();
