@@ -1,6 +1,6 @@
 // Command lines to type next.
 
-import { quoted, withoutImplied } from '../../sim/view/index.ts';
+import { quoted, quotedCommand, withoutImplied } from '../../sim/view/index.ts';
 
 /** A command, such as `whitewater fuzz`, with options, which have the names that the library gives them: `shrinkRuns` is `--shrink-runs`. */
 export function typedLine(command: string, options: object): string {
@@ -9,7 +9,8 @@ export function typedLine(command: string, options: object): string {
       const option = name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
       if (value === undefined) return [];
       if (typeof value === 'boolean') return [value ? `--${option}` : `--no-${option}`];
-      return [value].flat().flatMap((word) => [`--${option}`, quoted(String(word))]);
+      const quote = name === 'adapter' ? quotedCommand : quoted;
+      return [value].flat().flatMap((word) => [`--${option}`, quote(String(word))]);
     },
   );
   return [command, ...words].join(' ');

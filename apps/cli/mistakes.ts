@@ -7,7 +7,7 @@ import type { Host } from '../system/host.ts';
 /** How to report a mistake of ours. */
 const REPORT =
   'this is a mistake of whitewater itself; please report it with the command, the file, and what\n' +
-  'WHITEWATER_DEBUG=1 prints in front of them';
+  'it prints with the environment variable WHITEWATER_DEBUG=1';
 
 /** Whether stacks are wanted. */
 function wantsStacks(): boolean {

@@ -22,7 +22,7 @@ export function refuseOtherVersion(what: string, version: string, ...hints: stri
   throw new UsageError(
     `${what} is from version ${version}, whose random runs ${ours} cannot repeat`,
     version === '0.1.0'
-      ? 'commit 0be6c9f runs it: in a clone, type git checkout 0be6c9f && npm ci'
+      ? 'commit 0be6c9f runs it: in a clone, type git checkout 0be6c9f, then npm ci'
       : `run it with version ${version}`,
     `its recorded run still works: ${commandName()} run FILE.plan.raft${version === '0.1.0' ? ' --edition 0.1' : ''}`,
     ...hints,

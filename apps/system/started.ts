@@ -1,6 +1,6 @@
 // How the command was started, so that the commands in its reports start the same program.
 
-import { realpathSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { quoted, type Shell } from '../../sim/view/index.ts';
 
@@ -15,6 +15,7 @@ export function commandIn(folder: string, script: string, env = process.env): st
     .split(delimiter)
     .filter((place) => !isManaged || !place.includes('node_modules'));
   if (basename(script) === NAME && firstIn(path, NAME) === file) return NAME;
+  if (process.platform === 'win32' && scriptOf(firstIn(path, `${NAME}.cmd`)) === file) return NAME;
   const installed = join('node_modules', NAME, 'bin/whitewater.js');
   if (isManaged && firstIn(foldersAbove(folder), installed) === file) return `npx ${NAME}`;
 
@@ -28,6 +29,17 @@ export function commandIn(folder: string, script: string, env = process.env): st
 /** The kind of shell into which the user types. Git Bash and its like set `SHELL` or `MSYSTEM`. */
 export function shellOf(platform = process.platform, env = process.env): Shell {
   return platform === 'win32' && (env.SHELL ?? env.MSYSTEM) === undefined ? 'windows' : 'sh';
+}
+
+/** On Windows, a package manager writes a batch file instead of a link. It names the script from its own folder. */
+function scriptOf(batchFile: string | undefined): string | undefined {
+  if (batchFile === undefined) return undefined;
+  try {
+    const path = /"%~?dp0%?\\([^"]+\.js)"/.exec(readFileSync(batchFile, 'utf8'))?.[1];
+    return path && realPathOf(join(dirname(batchFile), ...path.split('\\')));
+  } catch {
+    return undefined;
+  }
 }
 
 /** The real path of the file in the first folder that has it. */

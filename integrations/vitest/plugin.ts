@@ -6,13 +6,14 @@ import { fileURLToPath } from 'node:url';
 import type {} from 'vitest/config';
 import type { Vite } from 'vitest/node';
 import { parseFile } from '../../dsl/index.ts';
+import { quoteFor } from '../../sim/view/index.ts';
 import { UsageError } from '../../apps/system/exit.ts';
 import { portFor, shownPath } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
 import { isSealed } from '../../apps/system/files/seal.ts';
 import { hasProjectFile, PROJECT_FILE } from '../../apps/system/project-file.ts';
 import { editionFor } from '../../apps/system/project-search.ts';
-import { commandIn } from '../../apps/system/started.ts';
+import { commandIn, shellOf } from '../../apps/system/started.ts';
 import { packageRoot } from '../../apps/system/version.ts';
 import { RUNTIME, STARTED, type TestModule, testModule, unreadableModule, USED } from './module.ts';
 import { type CheckedOptions, checkOptions, type WhitewaterOptions } from './options.ts';
@@ -98,6 +99,7 @@ function moduleOf(path: string, options: CheckedOptions): Loaded {
     return { module: unreadableModule(path, error.message, error.hint.join('; ')) };
   }
   const { include: _include, ...given } = options;
+  quoteFor(shellOf());
   const command = commandIn(folder, join(packageRoot(), 'bin/whitewater.js'));
   // A saved failure keeps the stage at which it was found.
   const stage = given.stage ?? (isSealed(read.text) ? undefined : use.tested.project?.stage?.value);

@@ -21,10 +21,12 @@ import { withOtherLibraryNote } from '../../apps/system/other-library.ts';
 import type { Finished } from '../../apps/system/page/carry.ts';
 import { pageKeeper } from '../../apps/system/page/keep.ts';
 import { editionFor } from '../../apps/system/project-search.ts';
+import { shellOf } from '../../apps/system/started.ts';
 import { inert } from '../../apps/system/inert.ts';
 import {
   raftName,
   type Replay,
+  quoteFor,
   replayOf,
   ruleNotes,
   type Tested,
@@ -246,6 +248,7 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
   if (verdict === 'passed' || isAccepted) return;
   if (result.skipped !== undefined && skip !== undefined)
     return skip(visible(result.skipped.reason));
+  quoteFor(shellOf());
   const again = replayOf(result, test, tests, testedIn(setup));
   const replay = await withPage(
     { test, result, replay: { ...again, program: setup.command } },

@@ -18,11 +18,17 @@ export {
 } from './text/failure.ts';
 export { withoutStack } from './text/stack.ts';
 export { logsBeside, logText } from './text/library-lines.ts';
-export { commandName, nameCommand, quoteFor, type Shell } from './text/command-name.ts';
+export {
+  commandName,
+  commandShell,
+  nameCommand,
+  quoteFor,
+  type Shell,
+} from './text/command-name.ts';
+export { quoted, quotedCommand } from './text/quoting.ts';
 export {
   checkAdapterLine,
   type Project,
-  quoted,
   raftName,
   type Replay,
   nextCommands,

@@ -168,7 +168,7 @@ describe('a campaign', () => {
     });
     expect((await fuzz(folder)).err).toMatchInlineSnapshot(`
       "whitewater: the fuzz session in campaign.jsonl is from version 0.1.0, whose random runs <version> cannot repeat
-      hint: commit 0be6c9f runs it: in a clone, type git checkout 0be6c9f && npm ci
+      hint: commit 0be6c9f runs it: in a clone, type git checkout 0be6c9f, then npm ci
       its recorded run still works: whitewater run FILE.plan.raft --edition 0.1
       or start the fuzz session again with --fresh, or name another folder with --out
       "

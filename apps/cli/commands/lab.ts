@@ -12,7 +12,7 @@ The guide is docs/lab.md.
 
 Examples:
   whitewater lab
-  whitewater lab ~/6.5840 --part B
+  whitewater lab ../6.5840 --part B
   whitewater lab --runs 2000 --seed 7`;
 
 export function addLab({ program, host, onStatus }: Setting): void {

@@ -18,7 +18,7 @@ $XDG_STATE_HOME/whitewater/history, by default below ~/.local/state.
 Examples:
   whitewater repl
   whitewater repl my-test.raft
-  whitewater repl --seed 7 < typed.txt`;
+  cat typed.txt | whitewater repl --seed 7`;
 
 export function addRepl({ program, host, onStatus }: Setting): void {
   program

@@ -3,7 +3,7 @@
 
 import { closeSync, ftruncateSync, openSync, writeFileSync } from 'node:fs';
 import type { RaftFactory } from '../../../sim/index.ts';
-import { printable, quoted } from '../../../sim/view/index.ts';
+import { printable } from '../../../sim/view/index.ts';
 import type { EngineOptions, RunningTest } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
 import { systemReason, UsageError } from '../exit.ts';
@@ -24,7 +24,7 @@ export function callSaver(
   const path = targetPath(file, { option: '--calls-out', folder: host.folder, ownOnly: false });
   return async (start) => {
     if (host.interrupted.aborted) return;
-    const { openAdapter } = await import('./command.ts');
+    const { openAdapter, withInput } = await import('./command.ts');
     const descriptor = openSync(path, 'a');
     let problem: string | undefined;
     const onCalls = (bytes: Uint8Array, areFirst: boolean): void => {
@@ -45,7 +45,7 @@ export function callSaver(
     if (problem !== undefined) throw new UsageError(`cannot write ${file}: ${problem}`);
     if (host.interrupted.aborted) return;
     host.err.write(
-      `saved the calls of ${printable(`"${test}" with seed ${seed}`)}; to repeat them:\n  ${printable(adapter)} < ${quoted(file)}\n`,
+      `saved the calls of ${printable(`"${test}" with seed ${seed}`)}; to repeat them:\n  ${printable(withInput(adapter, file))}\n`,
     );
   };
 }

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parse } from 'shell-quote';
 import { Adapter, AdapterFailure } from '../../../sim/protocol/index.ts';
-import type { Project } from '../../../sim/view/index.ts';
+import { commandShell, type Project, quoted } from '../../../sim/view/index.ts';
 import { UsageError } from '../exit.ts';
 import { mistakeAt } from '../project-file.ts';
 import { dropStaleBytecodeOf } from './bytecode.ts';
@@ -110,6 +110,21 @@ const HINTS = {
 export function hintFor({ kind, message }: AdapterFailure): string {
   const isJson = kind === 'unclear' && message.includes('the adapter’s answer to');
   return isJson ? 'docs/reference/protocol.md has the fields of each answer' : HINTS[kind];
+}
+
+/** The command of an adapter that is only a program, as `wordsOf` reads it. `path` has slashes. */
+export function commandFor(path: string): string {
+  // A bare name would be looked for on the PATH.
+  const program = path.includes('/') ? path : `./${path}`;
+  if (process.platform !== 'win32') return quoted(program);
+  if (/^[\w./:-]+$/.test(program)) return program;
+  return program.includes("'") ? `"${program.replace(/[$^]/g, '^$&')}"` : `'${program}'`;
+}
+
+/** What to type to start an adapter with a file as its input. PowerShell has no `<`. */
+export function withInput(adapter: string, file: string): string {
+  if (commandShell() === 'sh') return `${adapter} < ${quoted(file)}`;
+  return `Get-Content ${quoted(file)} | & ${wordsOf(adapter).map(quoted).join(' ')}`;
 }
 
 /** The program and its arguments. Errors: a `UsageError` for what only a shell could do. */

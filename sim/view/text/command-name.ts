@@ -5,7 +5,7 @@
 let name = 'whitewater';
 let shell: Shell = 'sh';
 
-/** `windows` stands for both cmd.exe and PowerShell. */
+/** `windows` is Windows PowerShell 5.1, and as far as possible also cmd.exe and PowerShell 7. */
 export type Shell = 'sh' | 'windows';
 
 /** The first words of each command that a text suggests. */

@@ -8,7 +8,8 @@ import {
   type Strictness,
   withStageName,
 } from '../../index.ts';
-import { commandName, commandShell } from './command-name.ts';
+import { commandName } from './command-name.ts';
+import { quoted, quotedCommand } from './quoting.ts';
 import { PLAIN } from './style.ts';
 
 /** The name of standard input in messages. */
@@ -172,7 +173,7 @@ export function withoutImplied(options: Tested): Tested {
 /** The command that checks the adapter. */
 export function checkAdapterLine(tested: Tested): string {
   const { adapter, stage } = withoutImplied(tested);
-  const named = adapter === undefined ? '' : ` ${quoted(adapter)}`;
+  const named = adapter === undefined ? '' : ` ${quotedCommand(adapter)}`;
   return `${commandName()} check-adapter${named}${stage === undefined ? '' : ` --stage ${stage}`}`;
 }
 
@@ -195,7 +196,7 @@ export function testedOptions(tested: Tested = {}): string {
   return [
     ...(builtIn === true ? [' --built-in'] : []),
     ...(bug === undefined ? [] : [` --bug ${quoted(bug)}`]),
-    ...(adapter === undefined ? [] : [` --adapter ${quoted(adapter)}`]),
+    ...(adapter === undefined ? [] : [` --adapter ${quotedCommand(adapter)}`]),
     ...(adapterTimeout === undefined ? [] : [` --adapter-timeout ${adapterTimeout}`]),
     ...(edition === undefined ? [] : [` --edition ${edition}`]),
     ...(typed.stage === undefined ? [] : [` --stage ${typed.stage}`]),
@@ -241,32 +242,4 @@ export function nextCommands(
 function pathOf(file: string): string {
   if (file === STANDARD_INPUT) return '-';
   return file.startsWith('-') ? `./${file}` : file;
-}
-
-/**
- * Quotes a word for the shell if necessary. Double quotes are preferred, because they work in every
- * shell. Only bash and zsh take a word with control characters, which would break the line.
- */
-export function quoted(word: string): string {
-  if (commandShell() === 'windows') return quotedForWindows(word);
-  // In zsh, `=name` is the path of a program.
-  if (/^(?!=)[A-Za-z0-9_./:=@%+,-]+$/.test(word)) return word;
-  if (/\p{Cc}/u.test(word)) return `$'${word.replace(/[\\'\p{Cc}]/gu, escaped)}'`;
-  if (!/["$`\\!]/.test(word)) return `"${word}"`;
-  return `'${word.replaceAll("'", `'\\''`)}'`;
-}
-
-/** Both shells read `""` as a quote. No form keeps both `%NAME%` from cmd.exe and `$NAME` from PowerShell. */
-function quotedForWindows(word: string): string {
-  if (/^[\w./\\:=+-]+$/.test(word)) return word;
-  const visible = word.replace(/\p{Cc}/gu, escaped);
-  // A program halves the backslashes before a quote.
-  return `"${visible.replace(/(?<!\\)\\+(?="|$)/g, '$&$&').replaceAll('"', '""')}"`;
-}
-
-function escaped(character: string): string {
-  const code = character.charCodeAt(0);
-  return code === 0x27 || code === 0x5c
-    ? `\\${character}`
-    : `\\x${code.toString(16).padStart(2, '0')}`;
 }
