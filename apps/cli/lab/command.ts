@@ -1,9 +1,9 @@
 // `whitewater lab`: builds a student's Raft, repeats the saved failures, searches for others, and reports.
 
 import { join, resolve } from 'node:path';
-import { keyOf } from '../../../sim/index.ts';
+import { keyOf, NEWEST_EDITION } from '../../../sim/index.ts';
 import { commandName, printable, quoted } from '../../../sim/view/index.ts';
-import { openAdapter } from '../../system/adapter/command.ts';
+import { commandFor, openAdapter } from '../../system/adapter/command.ts';
 import { loadEngine } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus } from '../../system/exit.ts';
 import type { Recheck } from '../../system/failures/recheck.ts';
@@ -186,8 +186,7 @@ function saveFinding(
   const problem = scenario && results.save(key, story.title, scenario.text, remarks);
   if (problem !== undefined) host.err.write(`warning: ${printable(problem)}\n`);
   const file = problem === undefined ? scenario && results.shown(results.fileOf(key)) : undefined;
-  // The value of --adapter is a command line itself, and a bare name would be looked for on the PATH.
-  const adapter = quoted(results.shown(built.adapter).replace(/^(?=[^/]*$)/, './'));
+  const adapter = commandFor(results.shown(built.adapter));
   const line = (command: string, what: string, more = {}): string =>
     typedLine(`${commandName()} ${command} ${quoted(what)}`, { ...more, adapter });
   const seed = options.seed === '1' ? undefined : options.seed;
@@ -202,7 +201,7 @@ function saveFinding(
           }),
         }
       : inSuite !== undefined && level !== 'warning'
-        ? { run: line('suite', inSuite, { seed }) }
+        ? { run: line('suite', inSuite, { seed, edition: NEWEST_EDITION }) }
         : {};
   return {
     type: 'finding',

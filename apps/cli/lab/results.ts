@@ -7,6 +7,7 @@ import { commandName } from '../../../sim/view/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { FailureFolder, stemOf } from '../../system/failures/folder.ts';
 import { type Remarks, withRemarks } from '../../system/failures/remarks.ts';
+import { withSlashes } from '../../system/files/port.ts';
 
 export class Results {
   readonly path: string;
@@ -31,7 +32,7 @@ export class Results {
   /** A path as reports write it. */
   shown(path: string): string {
     const short = relative(this.current, path) || '.';
-    return short.length < path.length ? short : path;
+    return withSlashes(short.length < path.length ? short : path);
   }
 
   /** Keeps the folder out of the student's commits, unless it was there before, and so may hold their files. */

@@ -21,7 +21,7 @@ import {
   REPORTS,
   TOPIC_CODES,
 } from '../../../sim/index.ts';
-import type { Engine, RunningTest } from '../../system/engine-loader.ts';
+import { type Engine, loadEngine, type RunningTest } from '../../system/engine-loader.ts';
 import { runToEnd } from '../../system/execute.ts';
 import { withMove } from '../../system/failures/places.ts';
 import { type RuleId, whyOff } from '../../system/failures/recheck-run.ts';
@@ -121,7 +121,8 @@ export class Search {
   }
 
   async runSuite(seed: string): Promise<void> {
-    const { engine, host, progress } = this.tools;
+    const { host, progress } = this.tools;
+    const engine = await loadEngine({ edition: NEWEST_EDITION });
     const files = await collectFiles([join(packageRoot(), 'scenarios')], host.folder);
     const tests = files
       .map((file) => loadFile(engine, file, host.folder))
