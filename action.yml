@@ -19,6 +19,9 @@ inputs:
   waive:
     description: Rules that do not apply, separated by spaces
     default: ''
+  suite-edition:
+    description: The edition in which the suite runs, in quotes (default is the one in `whitewater.config.json` from 1.0 on, or else 0.5)
+    default: ''
   minutes:
     description: How many minutes to fuzz at most
     default: '10'
@@ -112,6 +115,7 @@ runs:
         MINUTES: ${{ inputs.minutes }}
         WHITEWATER_FAIL_ON: ${{ inputs.fail-on }}
         WHITEWATER_ONE_MORE_FAULT: ${{ inputs.one-more-fault }}
+        WHITEWATER_SUITE_EDITION: ${{ inputs.suite-edition }}
         WHITEWATER_RUNS: ${{ inputs.runs }}
         WHITEWATER_SEED: ${{ inputs.seed || github.run_id }}
         WHITEWATER_TESTS: ${{ inputs.tests }}

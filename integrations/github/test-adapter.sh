@@ -6,8 +6,8 @@
 #   test-adapter.sh ADAPTER [MINUTES [BUILD-COMMAND [KNOWN-FINDINGS]]]
 #
 # An empty ADAPTER stands for the one in whitewater.config.json.
-# WHITEWATER_TESTS, WHITEWATER_RUNS, WHITEWATER_ONE_MORE_FAULT, WHITEWATER_SEED, WHITEWATER_FAIL_ON
-# and WHITEWATER_WAIVE are the other inputs of action.yml. Without a seed, one is drawn.
+# WHITEWATER_TESTS, WHITEWATER_RUNS, WHITEWATER_ONE_MORE_FAULT, WHITEWATER_SEED, WHITEWATER_FAIL_ON,
+# WHITEWATER_WAIVE and WHITEWATER_SUITE_EDITION are the other inputs of action.yml. Without a seed, one is drawn.
 set -uo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 adapter=${1:-} minutes=${2:-10} build=${3:-true} known=${4:-}
@@ -83,7 +83,7 @@ part() {
   failed=$((ended > failed ? ended : failed))
 }
 
-part 'The suite' suite
+part 'The suite' suite ${WHITEWATER_SUITE_EDITION:+--edition "$WHITEWATER_SUITE_EDITION"}
 if [[ -n ${tests[*]:-} ]]; then
   part 'Your tests' run "${tests[@]}"
 else

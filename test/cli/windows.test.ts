@@ -1,18 +1,20 @@
 // What differs on Windows, as far as another system can show it.
 
-import { chmodSync } from 'node:fs';
+import { chmodSync, readdirSync, realpathSync } from 'node:fs';
 import { join, win32 } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { typedLine } from '../../apps/cli/command-line.ts';
 import { languageOn, LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { projectFiles } from '../../apps/cli/init/project.ts';
 import { checkTool } from '../../apps/cli/init/toolchain.ts';
+import { commandFor, withInput, wordsOf } from '../../apps/system/adapter/command.ts';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { withSlashes } from '../../apps/system/files/port.ts';
-import { shellOf } from '../../apps/system/started.ts';
+import { commandIn, shellOf } from '../../apps/system/started.ts';
 import { parseFile } from '../../dsl/index.ts';
 import { quoted, quoteFor } from '../../sim/view/index.ts';
 import { IS_WINDOWS } from '../platform.ts';
-import { folderWith } from './surroundings.ts';
+import { folderWith, whitewater } from './surroundings.ts';
 
 afterEach(() => {
   quoteFor('sh');
@@ -24,15 +26,72 @@ test.each([
   [String.raw`bin\adapter.exe`, String.raw`bin\adapter.exe`],
   [String.raw`C:\My Tests\a.raft`, String.raw`"C:\My Tests\a.raft"`],
   ['C:\\My Tests\\', String.raw`"C:\My Tests\\"`],
-  ['node "my adapter.js"', '"node ""my adapter.js"""'],
-  [String.raw`a\"b`, String.raw`"a\\""b"`],
+  ['node "my adapter.js"', `'node ""my adapter.js""'`],
+  [String.raw`a\"b`, String.raw`'a\\\"b'`],
+  ["it's $5", "'it''s $5'"],
+  ['a`b', "'a`b'"],
+  ['n0’s “vote”', "'n0’’s “vote”'"],
+  ['@a', '"@a"'],
+  ['-a.b', '"-a.b"'],
   ["it's late!", `"it's late!"`],
   ['a,b', '"a,b"'],
-  ['', '""'],
+  ['', `'""'`],
   ['a\nb', String.raw`"a\x0ab"`],
 ])('%j is typed as %s', (word, typed) => {
   quoteFor('windows');
   expect(quoted(word)).toBe(typed);
+});
+
+function pretendSystem(platform: NodeJS.Platform = 'win32'): void {
+  vi.spyOn(process, 'platform', 'get').mockReturnValue(platform);
+  quoteFor(shellOf(platform, {}));
+}
+
+test('the command of an adapter needs no inner double quote, and no `<`', () => {
+  pretendSystem();
+  const adapter = 'node "my adapter.js"';
+  expect(typedLine('run', { adapter })).toBe(`run --adapter "node 'my adapter.js'"`);
+  expect(withInput(adapter, 'calls')).toBe('Get-Content calls | & node "my adapter.js"');
+});
+
+test.each(['out/a.exe', 'C:/My Lab (2)/a.exe', "C:/O'Neil $a^/a.exe", 'C:/$a^b/a.exe'])(
+  '--adapter can name the program %s',
+  (path) => {
+    pretendSystem();
+    expect(wordsOf(commandFor(path))).toEqual([path]);
+  },
+);
+
+test('the command is `whitewater` if the batch file on the PATH starts this copy', () => {
+  const script = 'node_modules/whitewater/bin/whitewater.js';
+  const batch = `"%_prog%"  "%dp0%\\${win32.normalize(script)}" %*\r\n`;
+  const PATH = realpathSync(folderWith({ 'whitewater.cmd': batch, [script]: '', 'a/b.js': '' }));
+  pretendSystem();
+  expect(commandIn(PATH, join(PATH, script), { PATH })).toBe('whitewater');
+  expect(commandIn(PATH, join(PATH, 'a/b.js'), { PATH })).toMatch(/^node /);
+});
+
+test.each([
+  ['win32', 'c'],
+  ['darwin', 'c++'],
+  ['win32', 'go --server'],
+] as const)('on %s, `init %s` says what it needs, and writes nothing', async (system, words) => {
+  const folder = folderWith({});
+  pretendSystem(system);
+  const { status, err } = await whitewater(folder, ['init', ...words.split(' ')]);
+  expect([status, readdirSync(folder)]).toEqual([2, []]);
+  expect(err).toContain('needs Linux');
+});
+
+test('`init` prints and writes one command a line', async () => {
+  const folder = folderWith({});
+  quoteFor('windows');
+  vi.stubEnv('PATH', folder);
+  const { out } = await whitewater(folder, ['init', 'ts', 'my raft']);
+  expect(out).toContain('\n  cd "my raft"\n  npm install\n  npm run build\n  whitewater ');
+  const layout = { below: 'kit', readme: 'README.md' };
+  const guide = projectFiles(LANGUAGES.typescript, 'win32', false, layout).get('WHITEWATER.md');
+  expect(guide).toContain('$ pushd kit\n$ npm install\n$ popd\n');
 });
 
 test('Git Bash gets the quotes of sh', () => {

@@ -46,10 +46,12 @@ const PROJECTS: Readonly<Record<string, readonly [string, string, string]>> = {
 };
 
 test.each(
-  Object.keys(LANGUAGES).flatMap((name) => [
-    [name, ''],
-    [name, 'whitewater-adapter/'],
-  ]),
+  Object.keys(LANGUAGES)
+    .filter((name) => !LANGUAGES[name].lacks?.(process.platform))
+    .flatMap((name) => [
+      [name, ''],
+      [name, 'whitewater-adapter/'],
+    ]),
 )(
   'the project file for %s covers the code and no output, with the kit in "%s"',
   async (name, below) => {

@@ -4,6 +4,9 @@ import { chmodSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { FIRST_TEST, GUIDE, projectFiles } from '../../apps/cli/init/project.ts';
+import { PUSH_WORKFLOW } from '../../apps/cli/init/workflows.ts';
+import { NEWEST_EDITION } from '../../sim/index.ts';
 import { NIGHTLY_WORKFLOW, PUSH_WORKFLOW } from '../../apps/cli/init/workflows.ts';
 import { REPORTS } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
@@ -24,7 +27,9 @@ function install(programs: Readonly<Record<string, string>>): void {
 
 const GO = { go: 'echo go version go1.26.1 linux/amd64' };
 
-test.each(Object.entries(LANGUAGES))('the project for %s is whole', async (name, language) => {
+const SUPPORTED = Object.entries(LANGUAGES).filter(([, { lacks }]) => !lacks?.(process.platform));
+
+test.each(SUPPORTED)('the project for %s is whole', async (name, language) => {
   install({});
   const { out } = await whitewater(folderWith({}), ['init', name, 'a/b', '--json']);
   const { folder, files } = JSON.parse(out) as { folder: string; files: string[] };
@@ -158,4 +163,10 @@ test.each(['cobol', 'constructor'])('%s has no kit', async (name) => {
   const { status, err } = await whitewater(folderWith({}), ['init', name]);
   expect(status).toBe(2);
   expect(err).toMatchSnapshot();
+});
+
+test('without a project file, the first test and the suite name the newest edition', () => {
+  const files = projectFiles(LANGUAGES.python);
+  for (const file of [FIRST_TEST, GUIDE, PUSH_WORKFLOW])
+    expect(files.get(file), file).toMatch(new RegExp(`edition:? '?${NEWEST_EDITION}`));
 });

@@ -8,7 +8,7 @@ import { PROJECT_FILE } from '../../system/project-file.ts';
 import { ADAPTER_FOLDER } from '../../system/project-search.ts';
 import { commandIn } from '../../system/started.ts';
 import { packageRoot } from '../../system/version.ts';
-import { commandName, printable, quoted } from '../../../sim/view/index.ts';
+import { commandName, commandShell, printable, quoted } from '../../../sim/view/index.ts';
 import { paintFor } from '../paint.ts';
 import {
   type Addition,
@@ -86,6 +86,7 @@ export function initCommand(
   const name = nameOf(typed);
   const path = resolve(host.folder, folder);
   const chosen = server ? serverOf(name) : LANGUAGES[name];
+  checkSystem(chosen, server ? `${name} with --server` : name);
   const layout = layoutIn(path, chosen);
   const { below } = layout;
   const language = languageBelow(below, languageOn(process.platform, chosen));
@@ -105,13 +106,12 @@ export function initCommand(
   const status = problems.length === 0 ? EXIT.ok : EXIT.failed;
   const { programs } = language;
   const isBuilt = files.has(PROJECT_FILE);
-  const next = [
+  const steps = [
     path === host.folder ? [] : `cd ${quoted(folder.startsWith('-') ? `./${folder}` : folder)}`,
     stepsBefore(language, 0, isBuilt, below),
     `${host.script === undefined ? commandName() : commandIn(path, host.script)} ${checksOf(programs[0], isBuilt)[0]}`,
-  ]
-    .flat()
-    .join(' && ');
+  ].flat();
+  const next = steps.join(' && ');
   const pack = `npm pack --silent ${quoted(packageRoot())}`;
   if (json) {
     const project = {
@@ -152,7 +152,7 @@ export function initCommand(
     ...(kept.length === 0 ? [] : [`Left as they were: ${kept.join(', ')}`, '']),
     ...additions.flatMap((one) => addition(one)),
     problems.length === 0 ? 'To try it:' : 'Once the tools below are installed, try it:',
-    `  ${style.strong(next)}`,
+    ...(commandShell() === 'sh' ? [next] : steps).map((step) => `  ${style.strong(step)}`),
     '',
     ...(server
       ? [
@@ -186,6 +186,16 @@ function nameOf(typed: string): string {
     `there is no kit for ${quoted(typed)}`,
     `the languages are: ${Object.keys(LANGUAGES).join(', ')}`,
     'an adapter in any other language reads and writes lines of JSON: see docs/reference/protocol.md',
+  );
+}
+
+function checkSystem({ lacks, folder }: Language, kit: string): void {
+  const needed = lacks?.(process.platform);
+  if (needed === undefined) return;
+  throw new UsageError(
+    `nothing was written: the kit for ${kit} needs ${needed}`,
+    `run Whitewater in ${process.platform === 'win32' ? 'WSL' : 'a Linux container'}`,
+    `to read or copy the kit, see ${join(packageRoot(), 'adapters', folder)}`,
   );
 }
 

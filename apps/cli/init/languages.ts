@@ -33,6 +33,8 @@ export interface Language {
   /** In adapters/. */
   readonly folder: string;
   readonly tools: readonly Tool[];
+  /** What the kit needs, and why, if it does not work on a system. */
+  readonly lacks?: (platform: NodeJS.Platform) => string | undefined;
   /** The first one is a black box. The workflows, the next command and the README's steps use it. */
   readonly programs: readonly [Program, ...Program[]];
   /**
@@ -53,7 +55,7 @@ export interface Language {
   /** The example of `--server`, in `SERVER_FOLDER`. Its fields replace those of the language. */
   readonly server?: Pick<Program, 'edit'> &
     Pick<Language, 'commands'> &
-    Partial<Pick<Language, 'tools'>>;
+    Partial<Pick<Language, 'tools' | 'lacks'>>;
 }
 
 /** In a kit's folder: a server with real sockets, and its adapter. */
@@ -91,6 +93,10 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     setUp: "uses: actions/setup-go@v6\n  with: { go-version: '1.26', cache: false }",
     server: {
       edit: 'server/adapter.go',
+      lacks: (platform) =>
+        platform === 'win32'
+          ? 'Linux or macOS, because it replaces the system calls of Unix'
+          : undefined,
       tools: [{ ...GO, needed: '1.25' }],
       commands: (below) => ({
         build: `go run ${below && `-C ${below} `}./goroutines/simgo build -o bin/adapter ./server`,
@@ -210,6 +216,8 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
   },
   c: {
     folder: 'c',
+    lacks: (platform) =>
+      platform === 'linux' ? undefined : 'Linux, because it replaces functions of glibc',
     tools: [
       { name: 'GCC', command: ['gcc', '-dumpversion'], needed: '10', from: 'the package gcc' },
       { name: 'CMake', command: ['cmake', '--version'], needed: '3.16', from: 'https://cmake.org' },
@@ -255,6 +263,11 @@ function stepsOf({ install, build, adapter }: Commands): Pick<Program, 'build' |
   return { ...(steps.length > 0 && { build: steps.join(' && ') }), adapter };
 }
 
+/** One command a line, because Windows PowerShell has no `&&`. */
+export function linesOf(commands: string): string[] {
+  return commands.split(' && ');
+}
+
 /** Windows starts only programs that end in `.exe`, and its Python has no `python3`. */
 export function languageOn(platform: NodeJS.Platform, language: Language): Language {
   if (platform !== 'win32') return language;
@@ -262,6 +275,13 @@ export function languageOn(platform: NodeJS.Platform, language: Language): Langu
     command.replace(/\bbin\/\w+/, '$&.exe').replace(/^python3\b/, 'python');
   const programOn = <Some extends Commands>(some: Some): Some => ({
     ...some,
+    // There, npm 10 takes `--prefix` for a global install of the current folder.
+    ...(some.install !== undefined && {
+      install: some.install.replace(
+        /^npm --prefix (\S+) install$/,
+        'pushd $1 && npm install && popd',
+      ),
+    }),
     ...(some.build !== undefined && { build: fitted(some.build) }),
     adapter: fitted(some.adapter),
   });

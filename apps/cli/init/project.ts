@@ -11,6 +11,7 @@ import {
   type Language,
   languageBelow,
   languageOn,
+  linesOf,
   type Program,
   SERVER_FOLDER,
 } from './languages.ts';
@@ -50,7 +51,8 @@ export function projectFiles(
 ): Map<string, string> {
   const { below } = layout;
   const here = languageOn(platform, language);
-  const { install, build, adapter } = here.commands(below);
+  const { build, adapter } = here.commands(below);
+  const { install } = language.commands(below);
   const [onLinux] = languageBelow(below, language).programs;
   const config = { adapter, build, sources: language.sources, edition: NEWEST_EDITION };
   const ignored = [
@@ -72,7 +74,10 @@ export function projectFiles(
         build?.endsWith(` ${file}`),
     ),
     ['.gitignore', `${ignored.join('\n')}\n`],
-    ...workflows(language, hasConfig && adapter === onLinux.adapter ? { build: install } : onLinux),
+    ...workflows(language, {
+      ...(hasConfig && adapter === onLinux.adapter ? { build: install } : onLinux),
+      ...(!hasConfig && { suiteEdition: NEWEST_EDITION }),
+    }),
     ...firstFiles(),
     [GUIDE, guide(languageBelow(below, here), hasConfig, layout)],
     ...(hasConfig ? [[PROJECT_FILE, projectFileText(config)] as const] : []),
@@ -157,7 +162,7 @@ export function checksOf({ adapter }: Program, hasConfig = false): string[] {
   return [
     `check-adapter ${quoted(adapter)}`,
     `run scenarios ${option}`,
-    `suite ${option}`,
+    `suite ${option} --edition ${NEWEST_EDITION}`,
     `fuzz ${option} --minutes 5`,
   ];
 }
@@ -174,7 +179,7 @@ export function stepsBefore(
 ): string[] {
   const step =
     hasConfig && at === 0 ? language.commands(below).install : language.programs[at].build;
-  return step === undefined ? [] : [step];
+  return step === undefined ? [] : linesOf(step);
 }
 
 function guide(language: Language, hasConfig: boolean, layout: Layout): string {

@@ -10,6 +10,7 @@ export const NIGHTLY_WORKFLOW = '.github/workflows/whitewater-nightly.yml';
 interface Named {
   readonly build?: string | undefined;
   readonly adapter?: string;
+  readonly suiteEdition?: string;
 }
 
 export function workflows(language: Language, named: Named): [path: string, text: string][] {
@@ -47,13 +48,18 @@ export function packageFile(): string {
 }
 
 /** They use the action in the installed package, so the action and the command have the same version. */
-function steps({ setUp }: Language, { build, adapter }: Named, search: string[]): string {
+function steps(
+  { setUp }: Language,
+  { build, adapter, suiteEdition }: Named,
+  search: string[],
+): string {
   const inputs = [
     '# If the project is a folder of your repository, name it here, and move this file and',
     '# the package to the top.',
     'working-directory: .',
     build === undefined ? [] : `build: ${build}`,
     adapter === undefined ? [] : `adapter: ${adapter}`,
+    suiteEdition === undefined ? [] : `suite-edition: '${suiteEdition}'`,
     search,
   ].flat();
   return [
