@@ -51,12 +51,12 @@ describe('the edition', () => {
   test.each([
     ['1.0', '', '1.0'],
     ['1.0', '--edition 0.7', '0.7'],
-    ['0.9', '', '0.5'],
-  ])('%s, with `%s`, runs the suite in %s', async (edition, flag, meant) => {
-    const line = `suite reads/new-leader-commits-first.raft --built-in --trace ${flag}`;
-    const { out, status } = await typed(project(edition), line);
-    // A trace does not name the default edition.
-    expect([status, /in edition (\d\.\d)/.exec(out)?.[1] ?? '0.5']).toEqual([0, meant]);
+    ['0.9', '', undefined],
+  ])('%s, with `%s`, gives the suite and its commands %s', async (edition, flag, meant) => {
+    const folder = project(edition);
+    useOddLibrary('hides-vote', { name: 'odd', version: '1' });
+    const { out, status } = await typed(folder, `suite commit/figure-8.raft --no-cause ${flag}`);
+    expect([status, /--edition (\S+)/.exec(out)?.[1]], out).toEqual([1, meant]);
   });
 
   test('is not that of a shipped file in `run`, or of a run that an early release recorded', () => {
