@@ -17,7 +17,8 @@ import { type Block, blocksOf, PAGES } from '../../tools/docs/pages.ts';
 import { tier } from '../setup/tier.ts';
 import { assertShown, commandsOf } from './transcripts.ts';
 
-const WITHIN = 'cluster of 5\nset 0.leaderTimeout to 0\ntick until all.commitIndex is 1\n';
+const WITHIN =
+  'edition 1.0\ncluster of 5\nset 0.leaderTimeout to 0\ntick until all.commitIndex is 1\n';
 
 /** A folder per page, with its files and the scenarios that ship. */
 const folders = new Map<string, string>();

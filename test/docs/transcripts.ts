@@ -9,16 +9,14 @@ export interface Typed {
   readonly status: number;
 }
 
-/** The commands of a `console` block; `echo $?` behind one states its exit status. */
+/** The commands of a `console` block. One that shows a line beginning with `✗` must exit with 1. */
 export function commandsOf(text: string): readonly Typed[] {
-  const typed: Typed[] = [];
-  for (const part of text.split(/^\$ /m).slice(1)) {
+  const [, ...parts] = text.split(/^\$ /m);
+  return parts.map((part) => {
     const [command = '', ...rest] = part.split('\n');
-    const last = typed.at(-1);
-    if (command !== 'echo $?') typed.push({ command, shown: rest.join('\n'), status: 0 });
-    else if (last !== undefined) typed[typed.length - 1] = { ...last, status: Number(rest[0]) };
-  }
-  return typed;
+    const shown = rest.join('\n');
+    return { command, shown, status: /^✗/m.test(shown) ? 1 : 0 };
+  });
 }
 
 /** That the shown lines are the actual ones, in order and without a gap that no `…` admits. */

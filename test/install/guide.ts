@@ -8,7 +8,8 @@ import { patched } from '../../tools/kits/steps.ts';
 
 const PAGE = 'docs/testing-your-library.md';
 
-export async function checkGuide(empty: Shell, packed: string): Promise<void> {
+/** `empty` has `whitewater` on its PATH. */
+export async function checkGuide(empty: Shell): Promise<void> {
   let shell = empty;
   const textOf = (file: string): string => readFileSync(shell.path(file), 'utf8');
   for (const { language, word, text } of blocksOf(PAGE)) {
@@ -24,13 +25,7 @@ export async function checkGuide(empty: Shell, packed: string): Promise<void> {
       for (const part of text.split(/^\$ /m).slice(1)) {
         const [command, ...shown] = part.trimEnd().split('\n');
         if (command.startsWith('cd ')) shell = shell.in(command.slice('cd '.length));
-        else if (command.startsWith('export '))
-          shell = shell.with({ PATH: await shell.run(`${command}; printf %s "$PATH"`) });
-        else
-          assertShown(
-            shown.join('\n') || '…',
-            await shell.run(command.replace(/PATH\/TO\S+/, `'${packed}'`)),
-          );
+        else assertShown(shown.join('\n') || '…', await shell.run(command));
       }
     }
   }

@@ -66,8 +66,8 @@ const PACKAGE: Parts = {
 
 const ADAPTERS: Parts = {
   action: async () => checkAction(await withCommand('action')),
-  guide: () => checkGuide(home.in('guide'), packed.file),
-  writing: () => checkWritingARaft(home.in('writing'), packed.file),
+  guide: async () => checkGuide(await withCommand('guide')),
+  writing: async () => checkWritingARaft(await withCommand('writing'), packed.file),
   lab: async () => checkLab(await withCommand('lab'), packed.paths),
   recipe: async () => checkRecipe(await withCommand('recipe'), packed.file),
   ...Object.fromEntries(

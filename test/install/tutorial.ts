@@ -12,12 +12,16 @@ import { patched } from '../../tools/kits/steps.ts';
 
 /** `empty` is a folder without a project, and `packed` is the file that `npm pack` made. */
 export async function checkTutorial(empty: Shell, packed: string): Promise<void> {
-  const shell = await follow('docs/tutorial.md', empty, packed);
+  const user = empty
+    .with({ npm_config_prefix: empty.path('global') })
+    .withPath(empty.path('global/bin'));
+  const shell = await follow('docs/tutorial.md', user, packed);
   const pages = shell.path('whitewater-out/pages');
   const [viewed] = readdirSync(pages);
   assert.equal((await runIn(pages, viewed)).recorded?.result.verdict, 'violated');
 }
 
+/** `empty` has `whitewater` on its PATH. */
 export async function checkWritingARaft(empty: Shell, packed: string): Promise<void> {
   await follow('docs/writing-a-raft.md', empty, packed);
 }
@@ -48,8 +52,6 @@ async function typeIn(start: Shell, block: string): Promise<Shell> {
   for (const { command, shown, status } of commandsOf(block)) {
     if (command.startsWith('cd ')) {
       shell = shell.in(command.slice('cd '.length));
-    } else if (command.startsWith('export PATH=')) {
-      shell = shell.with({ PATH: await shell.run(`${command}; printf %s "$PATH"`) });
     } else {
       assertShown(shown.trim() === '' ? '…' : shown, await shell.run(command, status));
     }

@@ -2,7 +2,7 @@
 
 import { basename, dirname } from 'node:path';
 import { byAdapter, type Finding, findingsOf, type Kind } from './findings.ts';
-import { type Listed, optionsOf } from './known.ts';
+import type { Listed } from './known.ts';
 import { EXEMPTIONS, FIRST_REPORTS, IMPACTS } from './labels/index.ts';
 import { commands, distinct, table } from './markdown.ts';
 import type { Program } from './programs.ts';
@@ -36,13 +36,12 @@ An AI model traced the causes, all judgements are model-labelled, and we have re
     table(['library', 'version', ...DEFECTS, 'not counted'], programs.map(counts)),
     CLASSES,
     '## Reproduce a finding',
-    `In a clone of this repository, run \`npm ci\` and then \`npm run adapters\`, which builds the adapters and needs Go, Rust, Java, Python and C.
+    `In a clone of this repository, run \`npm ci\` and then \`npm run adapters\`, which builds the adapters and needs bash, Go, Rust, Java, Python and C.
 Type \`node bin/whitewater.js\` for \`whitewater\`. This command shows the ${worst.kind} in ${worst.entries[0].program.library}:`,
     commands(['run', worst.shown.target, ...worst.shown.options]),
     `With \`--fail-on outcome\`, a run continues past invariant violations, which become warnings, and ends at the failure that a user would see.
-Type \`view\` instead of \`run\` to step through the run in [the viewer](debugging.md#the-viewer). Every scenario passes on the built-in Raft, so drop \`--adapter\` to see the correct behaviour.`,
-    'To search for new bugs, give the library its list of [known bugs](ci.md#known-bugs). The lists are probably incomplete, so a long fuzz session may find more:',
-    commands(['suite', ...optionsOf(programs[0])], ['fuzz', ...optionsOf(programs[0])]),
+Type \`view\` instead of \`run\` to step through the run in [the viewer](debugging.md#the-viewer). Drop \`--adapter\` to see the correct behaviour on the built-in Raft, which skips the scenarios that call a library's own operations.`,
+    "To search for new bugs, give the library its list of [known bugs](ci.md#known-bugs). The lists are probably incomplete, so a long fuzz session may find more. Each library's page has the commands.",
     '`adapters/reports.sh` runs the tests of the reports. `npm run implementations -- --check etcd-3.7.0` checks that the command of every user-visible finding of that library still ends at its failure.',
   ].join('\n\n');
 }
@@ -82,7 +81,7 @@ function tallies(findings: readonly Finding[]): string {
   const [byDesign, outOfReach, elsewhere] = EXEMPTIONS.map((kind) => count(findings, [kind]));
   return `- **Not counted** are ${byDesign} findings that are by design, ${outOfReach} that are out of such a host's reach, and ${elsewhere} whose cause is counted elsewhere.
 - **Whitewater found ${found('suite', 'fuzz', 'suite or fuzz')} of the defects,** with its suite or random runs. An AI model found ${found('reading')} by reading the source or a public report.
-  For the other ${found('not recorded')}, we have no record of which came first.
+  The other ${found('not recorded')} count for neither, because their origin is unknown.
 - **Others know of ${upstream('fixed') + upstream('reported')}:** ${upstream('fixed')} are fixed in a later version or a fork, and ${upstream('reported')} more have a public report. We searched stored copies of GitHub's
   issues, pull requests and commits, which are incomplete. We did not search Kafka's commits, or the Jira of Kafka and Ratis.`;
 }
