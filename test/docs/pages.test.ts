@@ -6,8 +6,9 @@ import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import * as glossary from '../../tools/docs/glossary.ts';
-import { codeIn, PAGES, read } from '../../tools/docs/pages.ts';
+import { codeIn, numberedGuides, PAGES, read } from '../../tools/docs/pages.ts';
 import { protocolSchema } from '../../tools/docs/protocol.ts';
+import { isInManual, sizeOf, unpadded } from '../../tools/docs/size.ts';
 import { drawn, generated, GENERATED, PICTURES } from '../../tools/docs/tables.ts';
 import { tier } from '../setup/tier.ts';
 
@@ -25,7 +26,7 @@ test('protocol.schema.json is up to date; otherwise run `npm run docs`', async (
   expect(readFileSync('docs/protocol.schema.json', 'utf8')).toBe(await protocolSchema());
 });
 
-const GUIDES = [...read('README.md').matchAll(/^\d\. \[.+?\]\((.+?)\)/gm)].map(([, page]) => page);
+const GUIDES = numberedGuides();
 const MANUAL = PAGES.filter((page) => page.startsWith('docs/'));
 
 test('the README lists nine guides, and each leads to the next', () => {
@@ -53,10 +54,13 @@ test('the README has the count of defects that the table has', () => {
 });
 
 test('the manual is short', () => {
-  const unpadded = (page: string) => read(page).replace(/ {2,}/g, ' ').replace(/-{3,}/g, '--');
-  const bytesOf = (pages: string[]) => Buffer.byteLength(pages.map(unpadded).join(''));
-  expect(bytesOf(GUIDES)).toBeLessThanOrEqual(84_000);
-  expect(bytesOf(globSync('docs/**/*.md'))).toBeLessThanOrEqual(334_000);
+  const written = sizeOf(PAGES.filter(isInManual).map(read));
+  expect(written.bytes).toBeLessThanOrEqual(213_776);
+  expect(written.words).toBeLessThanOrEqual(32_380);
+  const bytesOf = (pages: readonly string[]) =>
+    Buffer.byteLength(unpadded(pages.map(read).join('')));
+  expect(bytesOf(GUIDES)).toBeLessThanOrEqual(70_000);
+  expect(bytesOf(globSync('docs/**/*.md'))).toBeLessThanOrEqual(323_000);
   for (const { folder, server } of Object.values(LANGUAGES)) {
     const adapter = server === undefined ? [] : [`adapters/${folder}/${server.edit}`];
     expect(bytesOf(['docs/connecting.md', ...adapter]), folder).toBeLessThanOrEqual(12_000);

@@ -22,6 +22,11 @@ export const PAGES: readonly string[] = [
   ...markdownIn('docs/internals'),
 ];
 
+/** The guides that the README numbers, in its order. */
+export function numberedGuides(): readonly string[] {
+  return [...read('README.md').matchAll(/^\d\. \[.+?\]\((.+?)\)/gm)].map((match) => match[1] ?? '');
+}
+
 function markdownIn(folder: string): readonly string[] {
   const names = readdirSync(folder).filter((name) => name.endsWith('.md'));
   return names.sort().map((name) => `${folder}/${name}`);
