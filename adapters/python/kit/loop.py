@@ -24,6 +24,8 @@ class Loop(asyncio.BaseEventLoop):
         # asyncio keeps no task alive, so one that waits for nothing would end at a random moment.
         self.tasks: dict[asyncio.Task[Any], None] = {}
         self._selector = self
+        # asyncio runs timers early by the resolution of the real clock, which is 16 ms on Windows.
+        self._clock_resolution = 1e-9
 
     def run(self, seconds: float = 0) -> None:
         """Lets time pass, and runs all tasks until they wait. Raises what they have not handled."""

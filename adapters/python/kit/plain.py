@@ -6,7 +6,7 @@ import json
 import os
 import sys
 from collections.abc import Callable, Collection
-from typing import Any, Protocol
+from typing import Any, NoReturn, Protocol
 
 from . import stacks, surroundings
 from .errors import Misuse, Refusal, StorageError, answer_to, file_that_defines
@@ -47,10 +47,8 @@ def serve(
     module whose exceptions are not the library's. The default is the module that defines `start`.
     """
     if "PYTHONHASHSEED" not in os.environ:
-        # Otherwise the order of a set of strings would differ from process to process.
-        words = getattr(sys, "orig_argv", [sys.executable, *sys.argv])[1:]
-        os.execve(sys.executable, [sys.executable, *words], {**os.environ, "PYTHONHASHSEED": "0"})
-    answers = os.fdopen(os.dup(1), "w")
+        restart_with_fixed_hashes()
+    answers = os.fdopen(os.dup(1), "w", newline="\n")
     os.dup2(2, 1)
     printer.install()
     adapter = Adapter(about, start, tick_seconds, adapter_files)
@@ -66,6 +64,18 @@ def serve(
         print(json.dumps(adapter.answer(json.loads(rest))), file=answers, flush=True)
     for node in list(adapter.nodes):
         adapter.answer({"call": "stop", "node": node})
+
+
+def restart_with_fixed_hashes() -> NoReturn:
+    """Gives a set of strings the same order as under Whitewater, which sets the variable itself."""
+    words = [sys.executable, *getattr(sys, "orig_argv", [sys.executable, *sys.argv])[1:]]
+    variables = {**os.environ, "PYTHONHASHSEED": "0"}
+    if sys.platform == "win32":
+        # There, `execve` splits words at their spaces, and does not wait for the new process.
+        import subprocess
+
+        sys.exit(subprocess.call(words, env=variables, stdin=0, stdout=1, stderr=2))
+    os.execve(sys.executable, words, variables)
 
 
 class Adapter:

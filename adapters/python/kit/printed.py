@@ -6,6 +6,7 @@ into the node's `log`.
 
 from __future__ import annotations
 
+import io
 import os
 import sys
 from typing import Any, TextIO
@@ -38,6 +39,9 @@ class Printer:
 
     def install(self) -> None:
         """Keeps standard output free for answers. A log handler keeps the stream that it found."""
+        if isinstance(self.stream, io.TextIOWrapper):
+            # On Windows, a pipe would get the local code page.
+            self.stream.reconfigure(encoding="utf-8", errors="backslashreplace", newline="\n")
         if logging := sys.modules.get("logging"):
             for logger in [logging.root, *logging.root.manager.loggerDict.values()]:
                 for handler in getattr(logger, "handlers", []):

@@ -190,7 +190,7 @@ class Server(Case):
         """
         self.start(in_main(body))
         self.start(in_main(body))
-        self.assertRegex(self.printed[0], "^2030-01-01")
+        self.assertRegex(self.printed[0], "^2030-01-01 00:00")
         self.assertEqual(self.printed[0], self.printed[1])
 
     def test_files_survive_a_crash_and_never_reach_the_real_disk(self) -> None:
@@ -201,7 +201,7 @@ class Server(Case):
             with tempfile.NamedTemporaryFile(dir="data", delete=False) as file:
                 pickle.dump(Entry(), file)
             os.replace(file.name, "data/old/a")
-            shutil.copy("data/old/a", "data/a")
+            shutil.copy2("data/old/a", "data/a")
             shutil.rmtree("data/old")
             with shelve.open("shelf") as shelf:
                 shelf["term"] = 3
@@ -221,6 +221,10 @@ class Server(Case):
         self.start("print(os.path.exists('data'))", 1)
         self.assertEqual(self.printed, ["True 3", "flushed", "False"])
         self.assertEqual((self.folder / "adapter.py").read_text(), ADAPTER)
+
+    def test_a_line_ends_alike_on_every_system(self) -> None:
+        self.start("with open('a', 'w') as file: print('x', file=file)")
+        self.assertEqual(self.states[-1], '{"a": 2}\nx\n')
 
     def test_a_crash_can_come_between_emptying_a_file_and_writing_it(self) -> None:
         self.start("with open('a', 'w') as file: file.write('new')", state='{"a": 3}\nold')
@@ -314,6 +318,16 @@ class Server(Case):
 
 class PowerCuts(Case):
     arguments = ("cuts",)
+
+    @unittest.skipIf(sys.platform == "win32", "Windows has no fcntl")
+    def test_the_full_sync_of_macos_is_a_sync(self) -> None:
+        self.start("""
+            import fcntl
+            file = open("a", "wb", 0)
+            file.write(b"1")
+            fcntl.fcntl(file, vars(fcntl).setdefault("F_FULLFSYNC", 51))
+        """)
+        self.assertEqual(self.states[-1], '{"a": 1}\n1')
 
     def test_only_synced_content_survives(self) -> None:
         self.start("file = open('a', 'wb', 0); file.write(b'1'); os.fsync(file); file.write(b'2')")

@@ -65,6 +65,8 @@ def open_file(
     buffered = buffer(raw, buffering if buffering > 1 else 8192)
     if "b" in mode:
         return buffered
+    if sys.platform == "win32" and newline is None and raw.writable():
+        newline = "\n"  # A node stores the same bytes on every system.
     text = io.TextIOWrapper(buffered, encoding or "utf-8", errors, newline, buffering == 1)
     vars(text)["mode"] = mode
     return text
@@ -147,7 +149,7 @@ BY_PATH: dict[str, Callable[..., Any]] = {
     "rmdir": Disk.rmdir,
     "rename replace": Disk.rename,
     "truncate": truncate,
-    "chmod utime": ignore,
+    "chmod chflags utime": ignore,
     "listxattr": lambda *values, **named: [],
 }
 BY_DESCRIPTOR: dict[str, Callable[..., Any]] = {
@@ -194,11 +196,32 @@ def install() -> None:
         for simulated in (getattr(os, name, None), io.open):
             if callable(simulated) and inspect.unwrap(simulated) is getattr(kept, name):
                 setattr(kept, name, simulated)
+    install_for_system()
+
+
+def install_for_system() -> None:
+    """Replaces the native functions that bypass `os`."""
     if sys.platform == "win32":
+        import _winapi
+        import msvcrt
+
         for name in ("exists", "isfile", "isdir"):
             replace(os.path, name, getattr(genericpath, name))
+        replace(os.path, "lexists", genericpath.exists)
+        replace(msvcrt, "locking", by_descriptor(ignore))
+        vars(_winapi).pop("CopyFile2", None)
     else:
         import fcntl
 
         for name in ("flock", "lockf"):
             replace(fcntl, name, by_descriptor(ignore))
+
+        # macOS has its own ways to sync and to copy.
+        def control(file: OpenFile, command: int, *values: Any) -> Any:
+            if command != getattr(fcntl, "F_FULLFSYNC", None):
+                return NotImplemented
+            file.sync()
+            return 0
+
+        replace(fcntl, "fcntl", by_descriptor(control))
+        vars(shutil)["_HAS_FCOPYFILE"] = False

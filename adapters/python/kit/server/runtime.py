@@ -102,8 +102,12 @@ def install_loop() -> None:
 
 def install_calendar() -> None:
     gmtime, strftime = time.gmtime, time.strftime
-    if hasattr(time, "tzset"):
-        os.environ["TZ"] = "UTC"
+    os.environ["TZ"] = "UTC0"
+    if sys.platform == "win32":
+        import ctypes
+
+        ctypes.CDLL("ucrtbase")._tzset()
+    elif hasattr(time, "tzset"):
         time.tzset()
     for name in ("gmtime", "localtime"):
         replace(time, name, lambda at=None: gmtime(time.time() if at is None else at))
