@@ -4,6 +4,7 @@ package goroutines
 
 import (
 	"fmt"
+	"io"
 	"os"
 	"regexp"
 	"runtime"
@@ -52,8 +53,11 @@ func watch() {
 		"a Raft that polls in a busy loop cannot be simulated.\n",
 		CallTimeMax, callBytesMax>>20)
 	// Whitewater would shrink an exit, and wait as long for each candidate. It gives up on silence.
-	// So this frees the memory and the processor, but stays until the input ends.
-	exit(syscall.Exec("/bin/sh", []string{"sh", "-c", "while read -r _; do :; done; exit 1"}, nil).Error())
+	// So the process stays until its input ends. If it can become a shell, that frees its memory.
+	_ = syscall.Exec("/bin/sh", []string{"sh", "-c", "while read -r _; do :; done; exit 1"}, nil)
+	// It cannot on Windows. The runtime has stopped all nodes, so they use no processor.
+	_, _ = io.Copy(io.Discard, os.Stdin)
+	os.Exit(1)
 }
 
 // leakSentence names the function that has started most goroutines.

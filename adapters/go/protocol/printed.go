@@ -18,11 +18,19 @@ const printedBytesMax = 1 << 16
 var printed struct {
 	isDiverted bool
 	lines      []string
+	// The file once more, because Windows cannot truncate through a handle that appends.
+	eraser *os.File
 }
 
 // printedFile returns the file that captures printed text, or nil if none is available.
 var printedFile = sync.OnceValue(func() *os.File {
-	file, _ := os.OpenFile(os.Getenv("WHITEWATER_PRINTED"), os.O_RDWR|os.O_CREATE|os.O_EXCL|os.O_APPEND, 0o600)
+	file, err := os.OpenFile(os.Getenv("WHITEWATER_PRINTED"), os.O_RDWR|os.O_CREATE|os.O_EXCL|os.O_APPEND, 0o600)
+	if err == nil {
+		printed.eraser, err = os.OpenFile(file.Name(), os.O_WRONLY, 0)
+	}
+	if err != nil {
+		return nil
+	}
 	return file
 })
 
@@ -65,7 +73,9 @@ func collectPrinted() {
 	// An error here loses some text, which must not fail the node.
 	text, _ := io.ReadAll(io.NewSectionReader(file, 0, size))
 	_, _ = standardError().Write(text)
-	_ = file.Truncate(0)
+	if err := printed.eraser.Truncate(0); err != nil {
+		printed.lines = append(printed.lines, "(the next lines may appear again: "+err.Error()+")")
+	}
 	if len(text) > printedBytesMax {
 		printed.lines = append(printed.lines, "(the start of a long output is left out)")
 		text = text[len(text)-printedBytesMax:]

@@ -15,7 +15,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"syscall"
 )
 
 func processVariables() []any {
@@ -37,7 +36,7 @@ func processVariables() []any {
 		}
 	})
 	// The package gob numbers types as it first meets them, and sends those numbers.
-	return slices.Concat(pointers, gob.SimTypes(), syscall.SimEnvironment())
+	return slices.Concat(pointers, gob.SimTypes(), environment())
 }
 
 // renewProcess replaces what those variables point to.
