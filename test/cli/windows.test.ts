@@ -142,6 +142,17 @@ describe.skipIf(IS_WINDOWS)('with a script in the place of cmd.exe', () => {
     expect(tools.map((tool) => checkTool(tool).found)).toEqual(['10.9.0', null]);
   });
 
+  test.each([
+    ['Ctrl-C, which also ends the adapter, is no crash', 'kill -INT $PPID', /stopped/],
+    ['the same exit without Ctrl-C is a crash', 'true', /status 2/],
+  ])('%s', (_name, line, message) => {
+    const folder = pretend(`read -r line; ${line}; exit 2`);
+    vi.stubEnv('NODE_OPTIONS', `--require ${JSON.stringify(join(folder, 'windows.cjs'))}`);
+    const adapter = new AdapterProcess(['npm'], 1e9);
+    expect(() => adapter.call({ call: 'written', node: 1 })).toThrow(message);
+    adapter.end();
+  });
+
   test('an adapter can be a script, whose words stay words', () => {
     const folder = pretend(`printf '%s ' "$@" >&2; while read -r line; do echo '{}'; done`);
     vi.stubEnv('NODE_OPTIONS', `--require ${JSON.stringify(join(folder, 'windows.cjs'))}`);

@@ -1,7 +1,7 @@
 // `--calls-out`: the calls of one run, as the adapter reads them. A command makes many runs in one
 // process, so the run is made once more in a new one, which the file can then stand in for.
 
-import { closeSync, ftruncateSync, openSync, writeFileSync } from 'node:fs';
+import { closeSync, openSync, truncateSync, writeFileSync } from 'node:fs';
 import type { RaftFactory } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
 import type { EngineOptions, RunningTest } from '../engine-loader.ts';
@@ -29,8 +29,9 @@ export function callSaver(
     let problem: string | undefined;
     const onCalls = (bytes: Uint8Array, areFirst: boolean): void => {
       try {
-        // A process that replaces a silent one gets all calls again.
-        if (areFirst) ftruncateSync(descriptor);
+        // A process that replaces a silent one gets all calls again. Windows cannot truncate through
+        // a descriptor that appends.
+        if (areFirst) truncateSync(path);
         writeFileSync(descriptor, bytes);
       } catch (error) {
         // Thrown here, it would count as a failure of the run.

@@ -14,6 +14,8 @@ import { linux, SameCore } from './same-core.js';
 
 /** Milliseconds after Ctrl-C in which the simulator can end its runs in order. */
 const NOTICE_MS = 200;
+/** Milliseconds by which Ctrl-C may reach the adapter before it reaches this process. */
+const CTRL_C_LAG_MS = 50;
 /** Milliseconds between two looks at the cores. */
 const LOOK_MS = 250;
 const FIRST_LOOKS_MS = [10, 50];
@@ -45,11 +47,14 @@ let isLogging = log !== '';
 let warning;
 /** A signal that has not been passed on yet. @type {string | undefined} */
 let interruption;
+/** Its signal, from the moment of Ctrl-C. @type {string | undefined} */
+let ctrlC;
 let isBusy = false;
 
 // A simulator that waits for an answer hears no signal. It is told, and ends the adapter's input.
 for (const signal of ['SIGINT', 'SIGHUP', 'SIGTERM'])
   process.on(signal, () => setTimeout(() => (interruption = signal), NOTICE_MS));
+process.on('SIGINT', (signal) => (ctrlC = signal));
 // The two forms of `Pipes.kill`.
 if (!isWindows) process.on('SIGUSR2', endAll);
 process.stdin.on('data', endAll);
@@ -60,14 +65,18 @@ process.stdin.on('close', () => setTimeout(endAll, Number(grace)));
 const { WHITEWATER_ADAPTER_CERTS: certificates, ...env } = process.env;
 if (certificates !== undefined) env.NODE_EXTRA_CA_CERTS = certificates;
 env.WHITEWATER_PRINTED = printed;
-// Otherwise the kit for Python would start its program again, behind the debugger's back.
-if (isDebugged) env.PYTHONHASHSEED ??= '0';
+// Otherwise the kit for Python would start its program again, which a debugger would not follow.
+env.PYTHONHASHSEED ??= '0';
 // Windows has no groups of processes.
 const adapter = spawn(program, parameters, { stdio: [3, 1, 'pipe'], detached: !isWindows, env });
 adapter.stderr.setEncoding('utf8').on('data', keep);
 adapter.once('error', ({ code, message }) => report({ error: code ?? message }));
 adapter.once('exit', endAll);
-adapter.once('close', (code, signal) => report({ code, signal }));
+adapter.once('close', (code, signal) => {
+  if (!isWindows || code === 0) return report({ code, signal });
+  // On Windows, Ctrl-C also ends the adapter, which must not count as a crash.
+  setTimeout(() => report({ code, signal, interruption: ctrlC }), CTRL_C_LAG_MS);
+});
 
 const sameCore = new SameCore(linux(process.ppid, thread, adapter));
 if (thread !== '') {

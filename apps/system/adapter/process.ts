@@ -284,6 +284,7 @@ export class AdapterProcess implements Connection {
   /** How the adapter has ended, which it has or is about to. */
   private failure(): AdapterFailure {
     const ending = this.waitForEnd();
+    if (this.interruption === 'SIGINT') return stopped();
     const how = howItEnded(this.program, ending);
     const failure = new AdapterFailure('exited', how, crashWordsIn(ending.said));
     failure.isKilled = !this.isGivenUp && wasKilled(ending);
