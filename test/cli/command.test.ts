@@ -10,6 +10,7 @@ import { runProcess, start } from './built-command.ts';
 import { type Ended, folderWith, hostIn, until, whitewater } from './surroundings.ts';
 import { readXml } from './xml.ts';
 import { lastLines, linesWith } from '../excerpts.ts';
+import { needsUnix } from '../setup/unix.ts';
 
 const GOOD =
   'test "one leader"\ncluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader\n';
@@ -242,6 +243,7 @@ describe('reports for programs', () => {
 
 describe('signals and pipes', () => {
   test('Ctrl-C ends a long test at once with 130, and prints the results so far', async () => {
+    needsUnix('signals');
     const folder = folderWith({ 'a.raft': GOOD, 'b.raft': LONG, 'c.raft': GOOD });
     const { child, ended, says } = start(folder, ['run']);
     await says(/one leader/);
@@ -343,6 +345,7 @@ async function completed(folder: string, words: readonly string[]): Promise<stri
 
 describe('watching and completing', () => {
   test('--watch runs again when a file or one that it uses changes, and Ctrl-C ends it', async () => {
+    needsUnix('signals');
     const folder = folderWith({
       'a.raft': 'use "lib/x.raft"\ncluster of 1\ngo\n',
       'lib/x.raft': 'define go\n  tick 1\nend\n',

@@ -8,6 +8,7 @@ import { asNobody } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
 import { lastLines } from '../excerpts.ts';
+import { needsUnix } from '../setup/unix.ts';
 
 const GOOD =
   'test "one leader"\ncluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader\n';
@@ -28,6 +29,7 @@ describe('unreadable or misleading files', () => {
   });
 
   test('a file without read permission is refused', async () => {
+    needsUnix('permissions');
     const folder = folderWith({ 'secret.raft': GOOD });
     chmodSync(folder, 0o755);
     chmodSync(join(folder, 'secret.raft'), 0);
@@ -75,6 +77,7 @@ describe('unreadable or misleading files', () => {
     ['in a search', ['.']],
     ['in a glob', ['**/*.raft']],
   ])('a folder without read permission is named: %s', async (_how, paths) => {
+    needsUnix('permissions');
     const folder = folderWith({ 'a.raft': GOOD, 'closed/b.raft': GOOD });
     chmodSync(folder, 0o755);
     chmodSync(join(folder, 'closed'), 0);

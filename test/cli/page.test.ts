@@ -13,6 +13,7 @@ import { runIn } from '../web/carried.ts';
 import { tier } from '../setup/tier.ts';
 import { runProcess, startInAnyTier } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
+import { needsUnix } from '../setup/unix.ts';
 
 const FILES = {
   'lib.raft': 'define fail\n  check 0.term is 99\nend\n',
@@ -87,6 +88,7 @@ test.each([
 });
 
 test('`play` prints a link to the test, and ends on Ctrl-C', async () => {
+  needsUnix('signals');
   const { child, says, ended } = startInAnyTier(folderWith(FILES), [
     'play',
     'my.raft:3',

@@ -13,6 +13,7 @@ import { start } from './built-command.ts';
 import { type CapturedHost, folderWith, hostIn, until, whitewater } from './surroundings.ts';
 import { sweep } from '../setup/sweep.ts';
 import { tier } from '../setup/tier.ts';
+import { needsUnix } from '../setup/unix.ts';
 
 async function run(
   host: CapturedHost,
@@ -263,6 +264,7 @@ describe('a traced run', () => {
 });
 
 test('a traced run ends at once with 130 on Ctrl-C', async () => {
+  needsUnix('signals');
   const folder = folderWith({ 'a.raft': LONG.replace('2000', '400000') });
   const { child, ended, says } = start(folder, ['run', '--trace']);
   await says(/term 1/);

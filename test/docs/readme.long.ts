@@ -17,7 +17,7 @@ const adapters = readdirSync('adapters/known')
 
 async function typeIn(line: string): Promise<{ status: number; out: string; err: string }> {
   const folder = folderWith({ [first.word]: first.text });
-  symlinkSync(resolve('adapters'), join(folder, 'adapters'));
+  symlinkSync(resolve('adapters'), join(folder, 'adapters'), 'junction');
   withoutThreads();
   const host = hostIn(folder, { columns: 100 });
   const status = await runCommandLine(line.split(' '), host);

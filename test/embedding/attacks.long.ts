@@ -17,7 +17,9 @@ import {
   stopAll,
 } from './attacks.ts';
 import { home, useExample } from './built-example.ts';
+import { needsUnix } from '../setup/unix.ts';
 
+needsUnix('sockets');
 useExample();
 afterAll(stopAll);
 

@@ -22,11 +22,13 @@ import {
   stopAll,
 } from './attacks.ts';
 import { home, useExample } from './built-example.ts';
+import { IS_WINDOWS } from '../platform.ts';
 
 useExample();
 afterAll(stopAll);
 
-describe('a server', () => {
+// Its lock is a Unix socket.
+describe.skipIf(IS_WINDOWS)('a server', () => {
   // Longer than the path of a socket may be.
   const folder = join(home, 'long'.repeat(30));
   const untouched = [{ id: 0, term: 0 }];

@@ -6,10 +6,12 @@ import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { home, useExample } from './built-example.ts';
+import { needsUnix } from '../setup/unix.ts';
 
 useExample();
 
 describe('three processes over TCP and files', () => {
+  needsUnix('sockets');
   it('elect, replicate, are killed with SIGKILL, restart, and lose nothing that was acknowledged', () => {
     const temporary = join(home, 'temporary');
     mkdirSync(temporary);

@@ -8,6 +8,7 @@ import * as core from '../../core/index.ts';
 import { blocksOf } from '../../tools/docs/pages.ts';
 import { tier } from '../setup/tier.ts';
 import { home, useExample } from './built-example.ts';
+import { needsUnix } from '../setup/unix.ts';
 
 useExample();
 
@@ -88,6 +89,7 @@ async function written(name: string, count: number): Promise<{ folder: string; n
 }
 
 describe('its disk', () => {
+  needsUnix('sockets');
   it('returns what was durable', async () => {
     tier('slow');
     const { folder, node } = await written('plain', 3);

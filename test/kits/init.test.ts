@@ -12,11 +12,13 @@ import { workflowIn } from '../install/runner.ts';
 import { afterStep } from '../../tools/kits/steps.ts';
 import { lastLines } from '../excerpts.ts';
 import { tier } from '../setup/tier.ts';
+import { needsUnix } from '../setup/unix.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
 /** Leaves only these programs on the PATH. Each runs a line of shell. */
 function install(programs: Readonly<Record<string, string>>): void {
+  if (Object.keys(programs).length > 0) needsUnix('scripts');
   const scripts = Object.entries(programs).map(([name, line]) => [name, `#!/bin/sh\n${line}\n`]);
   const folder = folderWith(Object.fromEntries(scripts) as Record<string, string>);
   for (const [name] of scripts) chmodSync(join(folder, name), 0o755);

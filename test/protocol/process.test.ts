@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import type { AdapterFailure } from '../../sim/protocol/index.ts';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { tier } from '../setup/tier.ts';
+import { needsUnix } from '../setup/unix.ts';
 
 tier('slow');
 
@@ -51,6 +52,7 @@ test('a program that has answered may take a second to write its files', () => {
 });
 
 test('a program that is killed', () => {
+  needsUnix('signals');
   expect(failureOf('process.kill(process.pid, "SIGSEGV")').message).toMatchInlineSnapshot(
     `"the adapter was ended by SIGSEGV"`,
   );
