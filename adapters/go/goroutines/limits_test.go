@@ -4,6 +4,8 @@ package goroutines
 
 import (
 	"fmt"
+	"os"
+	"os/exec"
 	"runtime"
 	"strings"
 	"sync"
@@ -133,4 +135,12 @@ func TestALoopThatNeverBlocksEndsTheProgramWithItsPlace(t *testing.T) {
 		expectIn(t, output, "limits_test.go")
 		expectIn(t, output, "Make each loop sleep")
 	}
+}
+
+func TestAStuckProgramStaysUntilItsInputEnds(t *testing.T) {
+	input := strings.NewReader(strings.Repeat("more than a pipe holds\n", 10_000))
+	command := exec.Command(os.Args[0])
+	command.Env, command.Stdin = []string{"PROGRAM=spins", "CALL_TIME_MAX=200ms"}, input
+	expect(t, fmt.Sprint(command.Run()), "exit status 1")
+	expect(t, input.Len(), 0)
 }
