@@ -39,10 +39,6 @@ func compile(c *course, adapter string) (notes []any, err error) {
 	if message, err = compileWith(neededEdits, c, adapter); message == "" {
 		return []any{"Your code does not compile with Whitewater's checks of locks and loops, so a deadlock or an endless loop has no line, no goroutine is paused, and DPrintf is as you set it."}, err
 	}
-	if strings.HasPrefix(message, "simgo: this kit") || strings.Contains(message, "where go allows no overlay") {
-		first, _, _ := strings.Cut(strings.TrimPrefix(message, "simgo: "), "\n")
-		return nil, refuse("go", "%s", first)
-	}
 	return nil, refuse("compile", "%s", message)
 }
 
@@ -151,7 +147,7 @@ func (c *copier) newPath(folder string) string {
 }
 
 var (
-	noise      = regexp.MustCompile(`(?m)^(# .*|go: (downloading|finding) .*|(simgo: )?exit status \d+|package adapter|\timports course.*)\n`)
+	noise      = regexp.MustCompile(`(?m)^(# .*|go: (downloading|finding) .*|simgo: (note:|testing) .*|(simgo: )?exit status \d+|package adapter|\timports course.*)\n`)
 	copiedFile = regexp.MustCompile(`(?m)^(\s*)(?:\./)?(course(?:@v0\.0\.0)?[^\s:]*)[/\\]([^/\\:]+\.go):`)
 )
 

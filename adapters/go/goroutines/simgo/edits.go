@@ -1,3 +1,5 @@
+//go:build go1.21
+
 package main
 
 import (
@@ -6,19 +8,22 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 )
 
 // versions are those with which the tests of the kit have passed. It is not enough that the edits
-// apply, because a new runtime can have a new source of chance.
-var versions = []version{{"1.25", before127}, {"1.26", before127}, {"1.27", since127}}
+// apply, because a new runtime can have a new source of chance. So a newer Go must pass a self-test.
+var versions = []version{{25, before127}, {26, before127}, {27, since127}}
 
 // A version has edits of its own, besides those that all have.
 type version struct {
-	name  string
+	minor int // 25 for Go 1.25
 	edits []edit
+}
+
+func (v version) allEdits() []edit {
+	return append(append(slices.Clone(edits), socketEdits...), v.edits...)
 }
 
 // additions are new files for the packages that their folders name.
@@ -98,39 +103,25 @@ func fixedHashKeys(file string) []edit {
 	}
 }
 
-// toolchain is what `go env` says.
-type toolchain struct{ GOVERSION, GOROOT, GOMODCACHE string }
-
 // editedFiles returns the new texts by path.
-func (t toolchain) editedFiles() (map[string]string, error) {
-	advice := fmt.Sprintf("install a Go from %s to %s (https://go.dev/dl), and put it first in PATH",
-		versions[0].name, versions[len(versions)-1].name)
-	name := regexp.MustCompile(`\d+\.\d+`).FindString(t.GOVERSION)
-	known := slices.IndexFunc(versions, func(v version) bool { return v.name == name })
-	if known < 0 {
-		return nil, fmt.Errorf("this kit does not know the runtime of %s: %s", t.GOVERSION, advice)
-	}
-	if strings.HasPrefix(t.GOROOT, t.GOMODCACHE+string(filepath.Separator)) {
-		return nil, fmt.Errorf("%s is in the module cache, where go allows no overlay: %s", t.GOVERSION, advice)
-	}
+func (t toolchain) editedFiles(v version) (map[string]string, error) {
 	files := map[string]string{}
 	added, _ := fs.Glob(additions, "*/*.go")
 	for _, name := range added {
 		text, _ := additions.ReadFile(name)
 		files[filepath.Join(t.GOROOT, "src", strings.TrimPrefix(name, "_"))] = string(text)
 	}
-	for _, e := range slices.Concat(edits, socketEdits, versions[known].edits) {
+	for _, e := range v.allEdits() {
 		path := filepath.Join(t.GOROOT, "src", e.file)
 		if files[path] == "" {
 			text, err := os.ReadFile(path)
 			if err != nil {
-				return nil, fmt.Errorf("%w: %s", err, advice)
+				return nil, err
 			}
 			files[path] = string(text)
 		}
 		if count := strings.Count(files[path], e.old); count != 1 {
-			return nil, fmt.Errorf("this kit does not know the runtime of %s, where %s has `%s` %d times instead of once: %s",
-				t.GOVERSION, e.file, e.old, count, advice)
+			return nil, fmt.Errorf("%s has %#q %d times instead of once", e.file, e.old, count)
 		}
 		files[path] = strings.Replace(files[path], e.old, strings.ReplaceAll(e.new, "$", e.old), 1)
 	}

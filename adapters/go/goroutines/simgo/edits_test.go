@@ -25,37 +25,16 @@ func TestEveryVersionFixesTheHashKeysInItsOwnFile(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		files, err := toolchain{version, root, "/cache"}.editedFiles()
+		chosen, err := prepare(toolchain{GOVERSION: version, GOROOT: root})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if text := files[filepath.Join(root, "src", file)]; text == "" || strings.Contains(text, "bootstrapRand") {
+		if text := chosen.files[filepath.Join(root, "src", file)]; text == "" || strings.Contains(text, "bootstrapRand") {
 			t.Errorf("%s: %s is %q", version, file, text)
 		}
 		// Go 1.27 has no such setting.
-		if strings.Contains(files[filepath.Join(root, "src/runtime/sim.go")], "asynctimerchan") != (version < "go1.27") {
+		if strings.Contains(chosen.files[filepath.Join(root, "src/runtime/sim.go")], "asynctimerchan") != (version < "go1.27") {
 			t.Errorf("%s: wrong timers", version)
-		}
-	}
-}
-
-func TestAnUnknownRuntimeIsRefusedWithAdvice(t *testing.T) {
-	changed := t.TempDir()
-	if err := os.MkdirAll(filepath.Join(changed, "src/runtime"), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(filepath.Join(changed, "src", edits[0].file), []byte("package runtime"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	for want, installed := range map[string]toolchain{
-		"does not know the runtime of go1.24.9:": {"go1.24.9", changed, "/cache"},
-		"does not know the runtime of go1.28rc1": {"go1.28rc1", changed, "/cache"},
-		"0 times instead of once":                {"go1.26.1", changed, "/cache"},
-		"is in the module cache":                 {"go1.26.1", "/cache/toolchain", "/cache"},
-	} {
-		_, err := installed.editedFiles()
-		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "install a Go from 1.25 to 1.27") {
-			t.Errorf("want %q and advice, got %v", want, err)
 		}
 	}
 }

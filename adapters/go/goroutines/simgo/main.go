@@ -1,9 +1,14 @@
+//go:build go1.21
+
 // Command simgo is the go command with a runtime in which goroutines are deterministic:
 //
 //	go run whitewater/goroutines/simgo build -o my-adapter
 //
 // It edits copies of a few files, and passes them with -overlay. The installed Go stays as it is.
 // For a tool that ignores overlays, `simgo edits FOLDER` writes those copies at their paths below GOROOT.
+// `simgo toolchain` prints that GOROOT, and with -download gets a supported Go if it needs one.
+//
+// Go 1.21 must be able to compile this command. Each file says so, and `go vet` checks it.
 package main
 
 import (
@@ -11,7 +16,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 )
@@ -27,31 +31,30 @@ func run(arguments []string) error {
 	if len(arguments) == 0 || strings.HasPrefix(arguments[0], "-") {
 		return errors.New("name a command of go, as in `simgo build -o my-adapter` or `simgo test`")
 	}
-	var installed toolchain
-	answer, err := exec.Command("go", "env", "-json").Output()
-	if err == nil {
-		err = json.Unmarshal(answer, &installed)
-	}
+	installed, err := installedGo()
 	if err != nil {
-		return fmt.Errorf("`go env` failed: %w", err)
+		return err
 	}
-	files, err := installed.editedFiles()
+	if arguments[0] == "toolchain" {
+		return printToolchain(installed, arguments[1:])
+	}
+	chosen, err := chooseAloud(installed, askInTerminal)
 	if err != nil {
 		return err
 	}
 	if arguments[0] == "edits" && len(arguments) == 2 {
-		return writeTree(arguments[1], installed.GOROOT, files)
+		return writeTree(arguments[1], chosen.GOROOT, chosen.files)
 	}
 	folder, err := os.MkdirTemp("", "simgo")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(folder)
-	overlay, err := writeOverlay(folder, files)
+	overlay, err := writeOverlay(folder, chosen.files)
 	if err != nil {
 		return err
 	}
-	command := exec.Command("go", arguments[0], "-overlay", overlay, "-tags", "simgo")
+	command := chosen.command(arguments[0], "-overlay", overlay, "-tags", "simgo")
 	command.Args = append(command.Args, arguments[1:]...)
 	command.Stdin, command.Stdout, command.Stderr = os.Stdin, os.Stdout, os.Stderr
 	return command.Run()

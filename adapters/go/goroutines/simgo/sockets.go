@@ -1,3 +1,5 @@
+//go:build go1.21
+
 package main
 
 // socketEdits are the hooks of the package whitewater/sockets. Each does nothing until that package sets it.
