@@ -29,8 +29,22 @@ export function createProcessHost(options: ProcessHostOptions): Host {
     err: outputOf(process.stderr, options.colours, interruption.signal),
     interrupted: interruption.signal,
     now: () => performance.now(),
+    confirm: (question) => confirm(question, interruption.signal),
     readInput,
   };
+}
+
+async function confirm(question: string, signal: AbortSignal): Promise<boolean> {
+  if (!process.stdin.isTTY || !process.stderr.isTTY) return false;
+  const { createInterface } = await import('node:readline');
+  process.stderr.write(`${question} [y/N] `);
+  // The terminal edits the line, so that Ctrl-C stays a signal.
+  const lines = createInterface({ input: process.stdin, terminal: false, signal });
+  const answer = await new Promise<string>((resolve) => {
+    lines.once('line', resolve).once('close', () => resolve(''));
+  });
+  lines.close();
+  return /^y(es)?$/i.test(answer.trim());
 }
 
 function summaryBytes(): number {

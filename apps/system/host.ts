@@ -57,6 +57,8 @@ export interface Host {
   readonly interrupted: AbortSignal;
   /** Milliseconds since some moment, for what is said about speed and progress. Never decides what a run does. */
   now(): number;
+  /** Asks a question, and resolves to whether the answer is yes. Without a terminal, it is no. */
+  readonly confirm?: (question: string) => Promise<boolean>;
   /** Reads all of standard input, which may have at most so many bytes. */
   readInput(bytesMax: number, decode?: Decode): Promise<FileText>;
 }

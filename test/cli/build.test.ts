@@ -91,6 +91,13 @@ describe('a command builds', () => {
     expect(ended.err).toBe('building: node build.mjs\n');
   });
 
+  test('and passes on simgo’s note about the version of Go', async () => {
+    tier('slow');
+    const folder = builtProject();
+    edit(folder, 'src/raft.txt', 'noted');
+    expect((await run(folder)).err).toBe('building: node build.mjs\nsimgo: note: another Go\n');
+  });
+
   test('not for another Raft, or a recorded trace', async () => {
     const folder = builtProject();
     await whitewater(folder, [...RUN, '--built-in', '--trace-out', 'a.jsonl']);

@@ -22,6 +22,7 @@ if (source === 'wrong') {
   console.log('src/raft.txt:1:\\t\\x1b[31merror\\x1b[0m');
   process.exitCode = 1;
 }
+if (source === 'noted') console.error('simgo: note: another Go');
 if (source === 'endless') setInterval(() => {}, 1000);
 if (source === 'generated' || (source === 'stashed' && fs.statSync('builds.log').size === 1))
   fs.writeFileSync('src/raft.txt', source);

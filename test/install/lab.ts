@@ -305,11 +305,11 @@ async function checkBadInput(home: Shell): Promise<void> {
     layOut(home.path(change), '2021', [change]);
     await refuses(home.in(change), sentence);
   }
-  home.write('old/go', '#!/bin/sh\necho go version go1.22.3 linux/amd64\n');
+  home.write('old/go', '#!/bin/sh\necho go version go1.20.3 linux/amd64\n');
   chmodSync(home.path('old/go'), 0o755);
   await refuses(
     home.withPath(dirname(home.path('old/go'))),
-    /needs Go 1\.25 to .* says go1\.22\.3\n.*go\.dev/,
+    /needs Go 1\.21 or newer, .* says go1\.20\.3\n.*go\.dev/,
   );
   await home.run('mkdir none && ln -s "$(command -v node)" "$(command -v whitewater)" none');
   assert.match(await home.run('PATH=$PWD/none whitewater lab', 2), /no `go` on the PATH/);

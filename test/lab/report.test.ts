@@ -60,7 +60,7 @@ test('the built-in Raft passes each drill', () => {
 test('the versions of Go are those of the kit', () => {
   const [line = ''] =
     /^var versions = .*/m.exec(readFileSync('adapters/go/goroutines/simgo/edits.go', 'utf8')) ?? [];
-  expect(line.match(/1\.\d+/g)).toEqual(GO_VERSIONS);
+  expect(line.match(/(?<=\{)\d+/g)?.map((minor) => `1.${minor}`)).toEqual(GO_VERSIONS);
 });
 
 test('results are beside src, from wherever the command is typed', () => {

@@ -2,11 +2,11 @@
 
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { nonEmpty, type Setting, wholeNumber } from '../commander.ts';
-import { GO_RANGE, type Part, PARTS, RUNS } from '../lab/options.ts';
+import { GO_MINOR_MIN, type Part, PARTS, RUNS } from '../lab/options.ts';
 import { RUNS_MAX } from '../shared-options.ts';
 
 const LAB_HELP = `
-It needs Go ${GO_RANGE} (https://go.dev/dl), whatever your go.mod says.
+It needs Go 1.${GO_MINOR_MIN} or newer (https://go.dev/dl), whatever your go.mod says.
 It changes none of your files. Check your course's rules on outside tools first.
 The guide is docs/lab.md.
 
@@ -41,6 +41,7 @@ export function addLab({ program, host, onStatus }: Setting): void {
       'where to save results (default: whitewater-out/lab in the repository)',
       nonEmpty,
     )
+    .option('--download-go', 'if your Go does not work, download a supported one without asking')
     .option('--verbose', 'also show what was inferred about your code, and more of each failure')
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', LAB_HELP)

@@ -10,6 +10,8 @@ export interface Tool {
   /** The oldest version that works. */
   readonly needed: string;
   readonly from: string;
+  /** Another way, for a version that is too old but can download a newer one. */
+  readonly download?: { readonly since: string; readonly advice: string };
 }
 
 /** An adapter in a project. Its commands run in the project's folder. */
@@ -55,7 +57,7 @@ export interface Language {
   /** The example of `--server`, in `SERVER_FOLDER`. Its fields replace those of the language. */
   readonly server?: Pick<Program, 'edit'> &
     Pick<Language, 'commands'> &
-    Partial<Pick<Language, 'tools' | 'lacks'>>;
+    Partial<Pick<Language, 'lacks'>>;
 }
 
 /** In a kit's folder: a server with real sockets, and its adapter. */
@@ -68,6 +70,11 @@ const GO: Tool = {
   command: ['go', 'version'],
   needed: '1.22',
   from: 'https://go.dev/dl',
+  download: {
+    since: '1.21',
+    advice:
+      'or let Go download it: add the line `toolchain go1.26.8` to go.mod, and to go.work if you have one. If you build without that line, Go may download 1.22 by itself',
+  },
 };
 
 export const LANGUAGES: Readonly<Record<string, Language>> = {
@@ -77,7 +84,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     programs: [
       { for: TICKED, edit: 'main.go', build: 'go build -o bin/adapter', adapter: 'bin/adapter' },
       {
-        for: 'a Raft with goroutines, such as a course’s (Go 1.25 to 1.27)',
+        for: 'a Raft with goroutines, such as a course’s',
         edit: 'lab/raft',
         build: 'go run ./goroutines/simgo build -o bin/lab ./lab',
         adapter: 'bin/lab',
@@ -97,7 +104,6 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
         platform === 'win32'
           ? 'Linux or macOS, because it replaces the system calls of Unix'
           : undefined,
-      tools: [{ ...GO, needed: '1.25' }],
       commands: (below) => ({
         build: `go run ${below && `-C ${below} `}./goroutines/simgo build -o bin/adapter ./server`,
         adapter: posix.join(below, 'bin/adapter'),

@@ -13,7 +13,7 @@ export interface ToolResult {
   readonly problem?: string;
 }
 
-export function checkTool({ name, command, needed, from }: Tool): ToolResult {
+export function checkTool({ name, command, needed, from, download }: Tool): ToolResult {
   const [program, ...words] = command;
   // Not in the user's folder, where a project's files can make a tool download another version.
   const { stdout, stderr, status, error } = runner()(program, words, {
@@ -25,12 +25,15 @@ export function checkTool({ name, command, needed, from }: Tool): ToolResult {
   const found = status === 0 ? (versions?.[0] ?? null) : null;
   const result = { tool: program, needed, found };
   // Numbers compare as numbers, so 1.9 is older than 1.22.
-  if (found !== null && found.localeCompare(needed, 'en', { numeric: true }) >= 0) return result;
+  const isAtLeast = (version: string): boolean =>
+    found !== null && found.localeCompare(version, 'en', { numeric: true }) >= 0;
+  if (isAtLeast(needed)) return result;
   const isMissing = (error as NodeJS.ErrnoException | undefined)?.code === 'ENOENT';
   const but = isMissing
     ? `there is no \`${program}\` on the PATH`
     : `\`${command.join(' ')}\` ${found === null ? 'does not tell its version' : `says ${found}`}`;
-  const problem = `the project needs ${name} ${needed} or newer, but ${but}; get it from ${from}`;
+  const otherwise = download && isAtLeast(download.since) ? `, ${download.advice}` : '';
+  const problem = `the project needs ${name} ${needed} or newer, but ${but}; get it from ${from}${otherwise}`;
   return { ...result, problem };
 }
 

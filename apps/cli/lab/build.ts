@@ -1,12 +1,9 @@
 // From a course repository to an adapter. The work is done by adapters/go/course/build.
 
-import { execFile } from 'node:child_process';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { Report } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import { packageRoot } from '../../system/version.ts';
-import { GO_RANGE, GO_VERSIONS, type LabOptions, type Part } from './options.ts';
+import { type Go, runGo } from './go.ts';
+import type { LabOptions, Part } from './options.ts';
 
 /** The adapter, and what was inferred about the student's code. */
 export interface Built {
@@ -46,6 +43,7 @@ export class CompileError extends Error {}
 
 /** Errors: a `UsageError` or a `CompileError` for code that cannot be tested. */
 export async function buildAdapter(
+  go: Go,
   folder: string,
   out: string,
   { part, hint = [] }: LabOptions,
@@ -57,7 +55,7 @@ export async function buildAdapter(
     ...(part === undefined ? [] : ['-part', part]),
     ...hint.flatMap((one) => ['-hint', one]),
   ];
-  const { stdout, problem } = await go(words, join(packageRoot(), 'adapters', 'go'), signal);
+  const { stdout, problem } = await runGo(go, words, signal);
   if (problem !== undefined) throw errorOf({ kind: 'builder', message: problem });
   const answer = JSON.parse(stdout) as Built | { refusal: Refusal };
   if ('refusal' in answer) throw errorOf(answer.refusal);
@@ -95,39 +93,4 @@ export function errorOf({ kind, message }: Refusal): UsageError | CompileError {
   if (kind === 'compile' && /(\.go|go\.mod):\d+/.test(message)) return new CompileError(message);
   if (kind !== 'compile' && kind !== 'builder') return new UsageError(message);
   return new UsageError(`cannot build the adapter: ${lines[0]}`, ...lines.slice(1, 11));
-}
-
-/** Errors: a `UsageError` unless a supported Go is on the PATH. An old one cannot even compile the builder. */
-export async function checkGo(signal: AbortSignal): Promise<void> {
-  const { stdout, problem } = await go(['version'], tmpdir(), signal);
-  const version = /\bgo(\d+\.\d+)\S*/.exec(stdout);
-  if (version !== null && GO_VERSIONS.includes(version[1])) return;
-  const but =
-    problem === NO_GO ? problem : `\`go version\` says ${version?.[0] ?? 'no version number'}`;
-  throw new UsageError(
-    `lab needs Go ${GO_RANGE}, but ${but}`,
-    'get one from https://go.dev/dl, and put its bin folder first on your PATH; your go.mod can stay as it is',
-  );
-}
-
-const NO_GO = 'there is no `go` on the PATH';
-
-/** The user's settings for other projects must not reach this build. */
-const GO_SETTINGS = { GOTOOLCHAIN: 'local', GOWORK: 'off', GOFLAGS: '', GO111MODULE: 'on' };
-
-function go(
-  words: readonly string[],
-  cwd: string,
-  signal: AbortSignal,
-): Promise<{ readonly stdout: string; readonly problem?: string }> {
-  const settings = { cwd, signal, env: { ...process.env, ...GO_SETTINGS }, maxBuffer: 64 << 20 };
-  return new Promise((resolve) => {
-    execFile('go', words, settings, (error, stdout, stderr) => {
-      if (error === null) return resolve({ stdout });
-      resolve({
-        stdout,
-        problem: error.code === 'ENOENT' ? NO_GO : stderr.trim() || error.message,
-      });
-    });
-  });
 }

@@ -13,7 +13,7 @@ import { createProgress } from '../../system/progress.ts';
 import { typedLine } from '../command-line.ts';
 import { loadFile } from '../run/load.ts';
 import { Budget } from './budget.ts';
-import { buildAdapter, type Built, checkGo, CompileError } from './build.ts';
+import { buildAdapter, type Built, CompileError } from './build.ts';
 import { type Finding, findingOf, isShrinkable } from './finding.ts';
 import { notCheckedIn } from './not-checked.ts';
 import type { LabOptions } from './options.ts';
@@ -22,6 +22,7 @@ import { Results } from './results.ts';
 import { Search, searchText, type Tools } from './search.ts';
 import { topicIn } from './sightings.ts';
 import { storyOf, titleOf } from './story.ts';
+import { chooseGo } from './toolchain.ts';
 import { trialFindings } from './trials.ts';
 
 /** How many milestones a timeline has, and how many of the student's own log lines. */
@@ -77,8 +78,8 @@ async function build(
     8_000,
   );
   try {
-    await checkGo(host.interrupted);
-    return await buildAdapter(folder, results.path, options, host.interrupted);
+    const go = await chooseGo(options.downloadGo === true, host, () => clearTimeout(slow));
+    return await buildAdapter(go, folder, results.path, options, host.interrupted);
   } catch (error) {
     if (host.interrupted.aborted) return EXIT.interrupted;
     if (!(error instanceof CompileError)) throw error;

@@ -6,6 +6,8 @@ export type Part = (typeof PARTS)[number];
 /** Those of adapters/go/goroutines/simgo/edits.go. */
 export const GO_VERSIONS = ['1.25', '1.26', '1.27'];
 export const GO_RANGE = `${GO_VERSIONS[0]} to ${GO_VERSIONS[GO_VERSIONS.length - 1]}`;
+/** Go 1.21 is the first that can download another Go. */
+export const GO_MINOR_MIN = 21;
 
 /** Random runs by default. */
 export const RUNS = 400;
@@ -16,6 +18,7 @@ export interface LabOptions {
   readonly runs: number;
   readonly seed: string;
   readonly out?: string | undefined;
+  readonly downloadGo?: boolean | undefined;
   readonly verbose?: boolean | undefined;
   readonly json?: boolean | undefined;
 }

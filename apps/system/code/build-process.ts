@@ -31,7 +31,7 @@ export interface BuildOrder {
   readonly shown: string;
   /** As in a footprint. */
   readonly listFlags: readonly string[];
-  /** Whether a source is known to have changed. Otherwise a build that succeeds prints nothing. */
+  /** Whether a source is known to have changed. Otherwise a build that succeeds prints only notes. */
   readonly hasWork: boolean;
   /** The path of the lock that this command holds. */
   readonly lock: string;
@@ -96,7 +96,10 @@ export async function runBuild(
   for (const stream of [child.stdout, child.stderr]) stream.destroy();
   output.add('\n');
   const listed = listing.split(/\r?\n/).filter((line) => isAbsolute(line));
-  if (error === undefined && child.exitCode === 0) return { listed };
+  if (error === undefined && child.exitCode === 0) {
+    output.showNotes();
+    return { listed };
+  }
   const how = howItEnded(program, child, error);
   const failure = { how, hasStarted: error === undefined, showOutput: () => output.release() };
   return { failure, listed };
@@ -158,6 +161,12 @@ class HeldOutput {
   add(text: string): void {
     this.text += text;
     if (this.isReleased || this.text.length > HELD_MAX) this.release();
+  }
+
+  /** The Go kit says so if it builds with an untested Go, or with another one than the user's. */
+  showNotes(): void {
+    for (const note of this.text.match(/^simgo: note: .*/gm) ?? [])
+      this.err.write(`${printable(note)}\n`);
   }
 
   release(): void {
