@@ -58,6 +58,7 @@ it.each([
   ['Committed entry removed', ''],
   ['Lost write', 'isolate 2; '],
 ])('a follower that drops a committed write is reported as "%s"', async (headline, fault) => {
+  tier('slow');
   const drops = onTick(
     'if (node.id === 1 && node.now > 25 && node.log.last.index === 2) { node.log.truncateFrom(2); node.store({ truncate: 2 }); }',
   );

@@ -12,7 +12,7 @@ import { type ExemptionCases, runTrial } from './exemptions/trial.ts';
 const DEAR =
   /\/(slow-messages|slow-disk|short-terms|still-busy)$|-read\/leader-changed$|^endless-exchange\//;
 const CHEAP = Object.keys(EXEMPTION_CASES).filter((id) => !DEAR.test(id));
-const SAMPLE = sampleOf(CHEAP, 30, 'slow');
+const SAMPLE = sampleOf(CHEAP, 12, 'slow');
 const AS_PLAN = sweep([false, true], [false], 'slow');
 
 it('each exemption has its cases', () => {

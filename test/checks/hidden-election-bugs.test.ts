@@ -7,6 +7,8 @@ import { outcomeOf } from './case.ts';
 import { before, eachTick, TIMER_NEEDS_ACCEPTANCE } from './exemptions/elections/edits.ts';
 import { type FaultyTrial, runTrial } from './exemptions/trial.ts';
 
+tier('slow');
+
 const BUGS: readonly FaultyTrial[] = [
   {
     mistake: 'has leases, and resets no timer for a request that it rejects',
@@ -67,6 +69,5 @@ const BUGS: readonly FaultyTrial[] = [
 ];
 
 it.each(BUGS)('$failsBy fails a Raft that $mistake', async (bug) => {
-  tier('slow');
   expect((await runTrial(bug)).map(outcomeOf)).toEqual([bug.failsBy, bug.failsBy]);
 });

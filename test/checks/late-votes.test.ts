@@ -23,6 +23,7 @@ describe.each(['separate-vote', 'rpc'])('%s', (design) => {
     });
 
   it('waives a stall if a vote takes as long as the longest election timeout', async () => {
+    tier('slow');
     for (const result of await run('8..8')) {
       expect(result.failure).toBeUndefined();
       expect(result.waived).toContain('no-leader/slow-messages');

@@ -36,6 +36,7 @@ test.each([
     'other-entry-applied',
   ],
 ])('a node applies %s in the answer that installs a snapshot', async (_, entry, outcome) => {
+  tier('slow');
   const trial = paper(
     `${LED}; client 1 sends apple to 0; tick until 2.lastIndex is 2; isolate 2; client 2 sends b to 0; tick 9; compact 0`,
     before(

@@ -134,6 +134,7 @@ test('a run that fails without the planted fault is reported', async () => {
 });
 
 test('a conversation that does not exist', async () => {
+  tier('slow');
   const { status, err } = await whitewater('.', ['check-adapter', adapterWith(''), '-g', 'xyz']);
   expect(status).toBe(2);
   expect(err).toMatchInlineSnapshot(`

@@ -224,6 +224,7 @@ describe('repeating a run', () => {
 
 describe('reports for programs', () => {
   test.each(['json', 'junit', 'tap'])('%s is well-formed for every kind of file', async (name) => {
+    tier('slow');
     const folder = folderWith({ 'a.raft': GOOD, 'b.raft': BAD, 'c.raft': 'clutser of 3\n' });
     const { status, out } = await whitewater(folder, ['run', '--reporter', name]);
     expect(status).toBe(2);

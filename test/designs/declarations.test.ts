@@ -58,6 +58,7 @@ test('every field that can be declared is tested', () => {
 
 describe.each(Object.entries(TRUTHS))('%s', (name, truths) => {
   test.each(sampleOf(Object.entries(truths), 1))('of %s is %s', (design, truth) => {
+    tier('slow');
     const advice =
       truth === undefined
         ? `leave out \`${name}\``

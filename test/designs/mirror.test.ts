@@ -18,6 +18,7 @@ describe('a wiped seed node', () => {
   const edits = [bootstraps(0)];
 
   test('must join the old cluster', async () => {
+    tier('slow');
     const lines =
       'cluster of 3; elect 1; client 1 writes x = 1; tick until client 1 is answered; wipe 0; restart 0; add 0; tick 60; ' +
       'client 2 reads x from 0 expecting 1';

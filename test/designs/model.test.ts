@@ -82,6 +82,7 @@ test('the suite does not skip a test for messages that only the final recovery r
 });
 
 test('a test is not shrunk out of the model', () => {
+  tier('slow');
   const sizeAfter = (model: FaultModel) => {
     const text = 'cluster of 3\ncheck 0.term is 9\n';
     const shrinker = new Shrinker(language, text, { raft: libraryWith(model), budgetRuns: 15 });

@@ -7,6 +7,8 @@ import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/inde
 import { edited } from '../designs/planted.ts';
 import { tier } from '../setup/tier.ts';
 
+tier('slow');
+
 const TAKEOVER = 'elect 0; tick 5; crash 2; elect 1';
 /** It has stickiness without check-quorum, so silence does not end a leader's term. */
 const create = await edited('never-check-quorum+no-timers', [
@@ -28,13 +30,11 @@ function sticky(excludes: ExcludableFault[] = []): Adapter {
 }
 
 test.each(['0.5', '0.9'])('edition %s: it learns the higher term, and never stops', (edition) => {
-  tier('slow');
   const lines = `cluster of 3 with preVote off; never 0.state is down; ${TAKEOVER}`;
   expect(run(edition, lines, sticky(['crashes'])).verdict).toBe('passed');
 });
 
 test.each(['0.5', '0.9'])('edition %s: with pre-vote, it steps down or restarts', (edition) => {
-  tier('slow');
   const lines = `cluster of 3 with preVote on, checkQuorum off; ${TAKEOVER}`;
   expect(run(edition, `${lines}; check event stepped-down on 0`).verdict).toBe('passed');
   expect(run(edition, lines, sticky()).verdict).toBe('passed');
@@ -44,14 +44,12 @@ test.each([
   ['model', '', ['crashes']],
   ['stage', 'stage elections; ', []],
 ] as const)('a Raft whose %s has no restarts is not restarted', (_, stage, excludes) => {
-  tier('slow');
   const lines = `${stage}cluster of 3 with preVote on; ${TAKEOVER}`;
   const { failure } = run('0.9', lines, sticky([...excludes]));
   expect(failure?.why).toContainEqual(expect.stringContaining('nor restart it'));
 });
 
 test('only edition 0.9 deposes it within a bound, or in a recorded run', () => {
-  tier('slow');
   const lines = `cluster of 3 with preVote off; ${TAKEOVER}`;
   const verdicts = (text: string) => ['0.8', '0.9'].map((one) => run(one, text, sticky()).verdict);
   expect(verdicts(`${lines} within 5 timeouts`)).toEqual(['failed', 'passed']);

@@ -74,6 +74,7 @@ describe('a timed statement has the effect of its long form', () => {
     ],
     ['every 10 ticks: pause 1 for 4; tick 16; calm', 'tick 10; pause 1 for 4'],
   ])('%s', (timed, long) => {
+    tier('slow');
     expect(effectsOf(timed)).toEqual(effectsOf(long));
   });
 });

@@ -57,6 +57,7 @@ describe('a refused operation', () => {
       5,
     ),
   )('fails with %s, but not in a plan or with the line of its hint: %s', (refusal, text) => {
+    tier('slow');
     const [statement, lines] = marked(text);
     const { failure } = run(lines);
     expect(failure).toMatchObject({ statement, refusal });
@@ -113,6 +114,7 @@ describe('a doubt', () => {
       5,
     ),
   )('of kind %s is a note, and fails a strict run: %s', (kind, text) => {
+    tier('slow');
     const [statement, lines] = marked(text);
     const result = run(lines);
     expect(result).toMatchObject({ verdict: 'passed', doubts: [{ kind, statement }] });

@@ -34,6 +34,7 @@ test('the edits of a scenario all differ, are the same each time, and include ea
 });
 
 test('no edit needs what the implementation lacks', () => {
+  tier('slow');
   const can = new Set([...CORE.about.can].filter((one) => one !== 'learners'));
   expect(first(60, editedScenarios, { ...CORE.about, can }).join()).not.toMatch(
     /demote|as learner/,

@@ -14,6 +14,7 @@ import {
   jsonLines,
   WORKLOADS,
 } from '../../tools/bench/history-generator.ts';
+import { tier } from '../setup/tier.ts';
 import { hasOrder } from './twin.ts';
 import { sweep } from '../setup/sweep.ts';
 
@@ -33,6 +34,7 @@ describe('an atomic register is linearizable', () => {
     ['with values that do not repeat', { values: 'unique', operations: 600, processes: 12 }],
     ['with two values', { values: 2, operations: 600 }],
   ] satisfies [string, Partial<HistoryShape>][])('%s', (_, over) => {
+    tier('slow');
     for (const seed of SEEDS) {
       const all = historyOf(seed, over);
       expect(checkHistory(all), `seed ${seed}`).toMatchObject({ verdict: 'linearizable' });
@@ -61,6 +63,7 @@ describe.each(Object.entries(WORKLOADS).slice(1))('a store with %s', (_, workloa
     { operations: sweep(2000, 400), unknownPercent: 2 },
     { processes: 12, unknownPercent: 0 },
   ])('is accepted in few steps: %j', (over) => {
+    tier('slow');
     const all = historyOf('store', { ...workload, ...over });
     expect(checkHistory(all, 200 * all.length).verdict).toBe('linearizable');
   });

@@ -115,6 +115,7 @@ test.each([
   ['bin/adapter', ['build', 'sources', 'edition']],
   ['./another', ['edition']],
 ])('a project file for %s gains nothing by itself', async (adapter, keys) => {
+  tier('slow');
   const { additions } = await init('go', { [PROJECT_FILE]: JSON.stringify({ adapter }) });
   expect(additions.map(({ file }) => file)).toEqual([PROJECT_FILE]);
   expect(additions[0].lines.map((line) => line.split('"')[1])).toEqual(keys);

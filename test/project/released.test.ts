@@ -7,7 +7,6 @@ import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { observeAction } from '../../tools/released/action.ts';
 import { accept, outcomesOf } from '../../tools/released/corpus.ts';
 import { contentsOf } from '../../tools/released/junit.ts';
-import { compareSignatures } from '../../tools/released/signatures.ts';
 import { type Observed, Workspace } from '../../tools/released/workspace.ts';
 import { tier } from '../setup/tier.ts';
 
@@ -44,8 +43,10 @@ function packageOf(column: number): string {
   return root;
 }
 
-test('signatures that no longer fit are breaks, and additions are not', () => {
+test('signatures that no longer fit are breaks, and additions are not', async () => {
   tier('slow');
+  // This module loads the TypeScript compiler, which takes a second.
+  const { compareSignatures } = await import('../../tools/released/signatures.ts');
   const breaks = [...compareSignatures(packageOf(0), packageOf(1))].filter(
     ([, is]) => is !== 'kept',
   );

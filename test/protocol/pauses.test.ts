@@ -117,6 +117,7 @@ test('random runs pause goroutines only from edition 0.8 on, and only with place
 });
 
 test('pause scenarios are valid, and give each place a turn in each round', () => {
+  tier('slow');
   const places = Array.from({ length: 23 }, (_, at) => ({ name: `f/${at + 1}`, where: 'f.go:1' }));
   const { about } = adapterWith({ places }).raft;
   const texts = Array.from({ length: 40 }, (_, index) => pauseScenario('1', index, about));

@@ -36,6 +36,7 @@ test('a library that saves on every heartbeat repeats nothing', () => {
 });
 
 test.each([30, 70])('nor much, if it writes more than ever after each %i messages', (period) => {
+  tier('slow');
   const surprising = () => withExtraWrites((n) => (n % period === 0 ? n / period : 0));
   const { calls, repeats } = countCalls(() => connectionTo(surprising), IDLE);
   expect(repeats / calls).toBeLessThanOrEqual(0.2);

@@ -4,10 +4,10 @@
 import { describe, expect, it } from 'vitest';
 import { isInSuite } from '../../apps/cli/suite/score.ts';
 import { failureOf, scenarios } from './scenarios.ts';
-import { sampleOf } from '../setup/sweep.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 
 // `npm start` runs all of them.
-const toRun = sampleOf(scenarios, 40).map(({ name }) => name);
+const toRun = sampleOf(scenarios, sweep(40, 10, 'slow')).map(({ name }) => name);
 
 describe.each(scenarios)('$name', ({ name, text, tests, problems }) => {
   it('starts with a claim, and explains each paragraph', () => {

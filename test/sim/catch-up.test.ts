@@ -81,6 +81,7 @@ describe('a follower that blocks on one write after another', () => {
     });
 
   it('gets the time for a write for each entry', () => {
+    tier('slow');
     expect(outcomeOf(storing(1))).toBe('passed');
   });
 

@@ -127,6 +127,7 @@ describe.each(['paper', 'blocking', 'rpc'])('behind an adapter with the design %
   });
 
   test('a leader whose entries are lost while its heartbeats arrive is not blamed', () => {
+    tier('slow');
     const text = `plan\n${LED}drop all append-request with entries\nclient a\ntick 150`;
     expect(run(text, { raft: design(name) }).verdict).toBe('passed');
   });
@@ -158,6 +159,7 @@ describe('a stricter check', () => {
   ])(
     'is made if an adapter lists %s, and counted if not',
     (capability, change, lines, rule, gap) => {
+      tier('slow');
       const runWith = (...can: HelloAnswer['can']) =>
         runText(() => {
           const answer = createDesign('paper');

@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { run as runText } from '../dsl/helpers.ts';
+import { tier } from '../setup/tier.ts';
 import { breakTimers } from './broken-timers.ts';
 import {
   commandAsk,
@@ -498,6 +499,7 @@ it.each([
     'cluster of 2; tick 18; remove 0; tick 7; add 2; settle; remove 1; settle; wipe 1; attach 1 to 0; wipe 2',
   ],
 ])('a cluster that cannot recover passes with a note: %s', (_note, text) => {
+  tier('slow');
   const { verdict, notes } = runText(text.replaceAll('; ', '\n'));
   expect(verdict).toBe('passed');
   expect(notes.join()).toMatchSnapshot();

@@ -50,6 +50,7 @@ describe('a rival with a shorter timeout than the only possible winner', () => {
   });
 
   it('is a stall if it would not vote for that node in a later term either', () => {
+    tier('slow');
     expect(outcomeOf(runCase({ ...outrun('5..7'), bug: REJECTS_STRANGERS }))).toBe('no-leader');
   });
 

@@ -5,6 +5,8 @@ import * as core from '../../core/index.ts';
 import { outcomeOf, runCase } from '../checks/case.ts';
 import { tier } from '../setup/tier.ts';
 
+tier('slow');
+
 const CLIENTS = 70;
 
 /** The outcome with a leader that admits so many commands in all. */
@@ -23,12 +25,10 @@ function outcomeWith(admitted: number, edition: '0.8' | '0.9' = '0.9'): string {
 }
 
 test('the final check waits while the queue shrinks, from edition 0.9 on', () => {
-  tier('slow');
   expect(outcomeWith(Infinity)).toBe('passed');
   expect(outcomeWith(Infinity, '0.8')).toBe('no-write');
 });
 
 test.each([0, CLIENTS - 5, CLIENTS])('a leader that stops after %i commands stalls', (admitted) => {
-  tier('slow');
   expect(outcomeWith(admitted)).toBe('no-write');
 });

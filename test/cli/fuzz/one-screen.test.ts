@@ -11,6 +11,7 @@ import { parseFile } from '../../../dsl/index.ts';
 import { PLAIN } from '../../../sim/view/index.ts';
 import { useOddLibrary } from '../odd-library.ts';
 import { failureOf, folderWith, hostIn, whitewater } from '../surroundings.ts';
+import { tier } from '../../setup/tier.ts';
 import { campaign, localSetup, objectsIn, withoutThreads } from './local-workers.ts';
 
 const linesOf = (text: string): string[] => text.trimEnd().split('\n');
@@ -59,6 +60,7 @@ describe('a fuzz session that passes', () => {
   const waivers = [{ rule: 'vote-cleared', reason: 'it stores that it leads' }];
 
   test.each(['', ' --seed random', ' --shard 1/1'])('with%s has three lines', async (options) => {
+    tier('slow');
     useOddLibrary('hides-vote', { protocol: 3, waivers });
     withoutThreads();
     const words = `fuzz --runs 1 ${SMALL}${options}`.split(' ');

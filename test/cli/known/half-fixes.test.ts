@@ -61,6 +61,7 @@ describe('an entry of a list', () => {
   });
 
   test('is not fixed if one more fault shows it, and an update keeps that run as its scenario', async () => {
+    tier('slow');
     breaks([OWN]);
     const { run, summary } = project();
     expect((await run()).out.split('\n').slice(2, 6)).toMatchInlineSnapshot(`

@@ -87,6 +87,7 @@ test.each([
     { 'a.raft': FAILING.replace('check', 'tick 100\ncheck one leader\ncrash all\ncheck') },
   ],
 ])('a failure in %s is new', async (_, files) => {
+  tier('slow');
   const { status, out } = await project(files).run();
   expect(status).toBe(1);
   expect(out).toContain('--known known.json --trace');

@@ -28,6 +28,7 @@ test.each([
 });
 
 test('missing shards are named, with the command that makes the first', async () => {
+  tier('slow');
   const folder = folderWith({ 'empty/x': '' });
   await shards(folder, 4, CLEAN);
   const { status, out, err } = await merge(folder, ['s1', 's3', 'gone']);

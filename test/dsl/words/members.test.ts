@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { run } from '../helpers.ts';
+import { tier } from '../../setup/tier.ts';
 
 describe.each(['0.1', '0.9', '1.0'])('in edition %s', (edition) => {
   const failureOf = (nodes: number, lines: string) =>
@@ -19,6 +20,7 @@ describe.each(['0.1', '0.9', '1.0'])('in edition %s', (edition) => {
     ['demote 2', '2 in learners'],
     ['remove 2', '2 is removed'],
   ])('after `%s`, `%s` needs a majority', (change, condition) => {
+    tier('slow');
     const lines = `${change}; eventually ${condition} within 30`;
     expect(failureOf(3, lines)).toBeUndefined();
     expect(failureOf(3, `crash 1 2; ${lines}`)?.statement).toBe(
