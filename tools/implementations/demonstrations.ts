@@ -14,15 +14,15 @@ interface Line {
   readonly failure?: { readonly message: string; readonly finding?: Seen };
 }
 
-/** Takes the programs of one adapter. Commands with the same options share a process. Runs so many commands for each kind of failure. */
+/** Takes the programs of one adapter. Commands with the same options share a process. Runs at most `commandsMax`, the worst failures first. */
 export async function demonstrationProblems(
   programs: readonly Program[],
-  perImpactMax: number,
+  commandsMax: number,
 ): Promise<string[]> {
   const all = findingsOf(programs);
   const visible = IMPACTS.flatMap((impact) =>
-    all.filter(({ shown }) => shown.impact === impact).slice(0, perImpactMax),
-  );
+    all.filter(({ shown }) => shown.impact === impact),
+  ).slice(0, commandsMax);
   const problems: string[] = [];
   for (const options of distinct(visible.map(({ shown }) => shown.options.join(' ')))) {
     const batch = visible.filter(({ shown }) => shown.options.join(' ') === options);

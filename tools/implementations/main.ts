@@ -3,13 +3,15 @@
 //
 //   -- ID …              first measures these libraries again; `--only suite` or `--only fuzz`
 //   -- ID --from FILE    takes the output of an earlier `suite --json` or `fuzz --json` instead
-//   -- --check [ID …]    fails if a page or a list is out of date. It runs the scenarios of every list, three
-//                        files of the suite, and for each adapter one documented command for each kind
-//                        of failure. With IDs, it runs their whole suites and all their commands.
+//   -- --check [ID …]    fails if a page or a list is out of date. It runs a scenario of every listed bug, three
+//                        files of the suite, and for each adapter one documented command.
+//                        With IDs, it runs their whole lists and suites, and all their commands.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
+import { setFlagsFromString } from 'node:v8';
+import { FLAGS_BY_WORKLOAD } from '../../apps/system/workers/v8-flags.ts';
 import { demonstrationProblems } from './demonstrations.ts';
 import { byAdapter } from './findings.ts';
 import { unlabelled } from './known.ts';
@@ -24,10 +26,7 @@ import {
 } from './measure.ts';
 import { formatted, pages } from './pages.ts';
 import { type Program, PROGRAMS } from './programs.ts';
-
-const SAMPLE = ['committed-survives-its-leader', 'figure-8', 'no-quorum-no-commit'].map(
-  (name) => `commit/${name}.raft`,
-);
+import { sampleProblems } from './sample.ts';
 
 const { values, positionals: ids } = parseArgs({
   allowPositionals: true,
@@ -81,17 +80,27 @@ async function check(): Promise<void> {
     if (readFileSync(path, 'utf8') !== text)
       problems.push(`${path} is out of date; type npm run implementations`);
   }
+  if (ids.length === 0) await checkSamples();
   const adapters = byAdapter(ids.length > 0 ? chosen : PROGRAMS).values();
-  const queue = (ids.length > 0 ? chosen : PROGRAMS).values();
-  // The programs run side by side, so threads would only start more adapters.
-  const words = ids.length > 0 ? ['suite'] : ['suite', ...SAMPLE, '--jobs', '1'];
-  const perImpactMax = ids.length > 0 ? Infinity : 1;
+  const queue = chosen.values();
+  const commandsMax = ids.length > 0 ? Infinity : 1;
   const work = async (): Promise<void> => {
-    for (const program of queue) cleanSummary(program, await whitewater(program, words));
+    for (const program of queue) cleanSummary(program, await whitewater(program, ['suite']));
     for (const programs of adapters)
-      problems.push(...(await demonstrationProblems(programs, perImpactMax)));
+      problems.push(...(await demonstrationProblems(programs, commandsMax)));
   };
   await Promise.all(Array.from({ length: Number(values.jobs) }, work));
+}
+
+/** All libraries share this process, so that V8 compiles the simulator once. */
+async function checkSamples(): Promise<void> {
+  for (const flag of FLAGS_BY_WORKLOAD.varied) setFlagsFromString(flag);
+  for (const program of PROGRAMS) {
+    const found = await sampleProblems(program);
+    problems.push(...found);
+    const failed = `FAILED; for a report, type npm run implementations -- --check ${program.id}`;
+    console.log(`${program.id}: ${found.length === 0 ? 'a sample agrees with its list' : failed}`);
+  }
 }
 
 /** The summary in a file. Notes its problems instead, if it has any. */

@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import type { Account } from '../../apps/cli/report/account.ts';
 import type { SuiteSummary } from '../../apps/cli/report/reporter.ts';
+import type { KnownSummary } from '../../apps/system/known/summary.ts';
 import { editionOf, listOf, optionsOf } from './known.ts';
 import type { Program } from './programs.ts';
 
@@ -96,11 +97,14 @@ export function problemsOf(
   if (unknown.length === 0 && status !== 0) unknown.push('how one of its own scenarios ends');
   return [
     ...unknown.map((what) => `${list} does not explain ${what}; the report is in ${file}`),
-    ...knownFindings.stale.map(
-      ({ scenario, finding, problem }) =>
-        `${list}: ${scenario} no longer shows ${finding}: ${problem}`,
-    ),
+    ...staleLines(list, knownFindings),
   ];
+}
+
+export function staleLines(list: string, { stale }: KnownSummary): string[] {
+  return stale.map(
+    ({ scenario, finding, problem }) => `${list}: ${scenario} no longer shows ${finding}: ${problem}`,
+  );
 }
 
 export function figuresOf({

@@ -158,7 +158,7 @@ export class KnownFindings {
   }
 
   /** Verifies the cases whose scenario a test may be. Comes before the test, because its lines count only then. */
-  verifyTest({ file, name }: TestCase, signal: AbortSignal): Promise<void> {
+  verifyTest({ file, name }: Pick<TestCase, 'file' | 'name'>, signal: AbortSignal): Promise<void> {
     const path = resolve(this.folder, file);
     const isOwn = shippedNameOf(path) === undefined;
     return this.verifier.verify(
