@@ -103,7 +103,8 @@ export function problemsOf(
 
 export function staleLines(list: string, { stale }: KnownSummary): string[] {
   return stale.map(
-    ({ scenario, finding, problem }) => `${list}: ${scenario} no longer shows ${finding}: ${problem}`,
+    ({ scenario, finding, problem }) =>
+      `${list}: ${scenario} no longer shows ${finding}: ${problem}`,
   );
 }
 

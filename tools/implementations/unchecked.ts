@@ -1,5 +1,5 @@
 // `npx tsx tools/implementations/unchecked.ts ID`: prints the files in an adapter's `findings/` that its list
-// does not name. `npm run implementations -- --check` runs the others.
+// does not name. `npm run implementations -- --check ID` runs the others.
 
 import { globSync } from 'tinyglobby';
 import { entriesOf, scenarioOf } from './known.ts';
