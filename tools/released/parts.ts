@@ -30,6 +30,9 @@ const ETCD_LIST = 'adapters/known/etcd-3.7.0.json';
 /** So many tickets go through `replay`. The others save the start of a process. */
 const REPLAYED_TICKETS = 7;
 
+/** Where a sample ends the session of an older release. No stored session has got this far. */
+const SAMPLED_CAMPAIGN_RUNS = 40;
+
 export const PARTS: Record<string, Part> = {
   async exports(user) {
     for (const entry of entriesOf(user.project).keys()) {
@@ -50,6 +53,9 @@ export const PARTS: Record<string, Part> = {
   programs(user) {
     // Only the status counts, because they print sentences that may be reworded.
     for (const name of user.list('programs')) {
+      const text = user.read(`programs/${name}`);
+      if (programTexts.has(text) && user.leavesToNewest(`program ${name}`)) continue;
+      programTexts.add(text);
       const { status, stderr } = user.node(`programs/${name}`);
       const error = /^\w*(Error|Failure).*/m.exec(stderr)?.[0] ?? 'fails';
       user.gives(`program ${name}`, status === 0 ? 'runs' : error);
@@ -107,8 +113,16 @@ export const PARTS: Record<string, Part> = {
     }
   },
   campaign(user) {
+    const resumed = 'campaign: runs that are not repeated';
+    if (user.leavesToNewest(CAMPAIGN, 'campaign: hash', FUZZ_FIELD)) {
+      const words = [...CAMPAIGN.split(' '), '-n', `${SAMPLED_CAMPAIGN_RUNS}`, '--json'];
+      const { status, stdout, stderr } = user.node(user.command, ...words);
+      if (status !== 0) throw new Error(`the session fails: ${firstLine(stderr)}`);
+      user.gives(resumed, (JSON.parse(firstLine(stdout)) as Line).resumed);
+      return;
+    }
     const { of } = user.whitewater(CAMPAIGN);
-    user.gives('campaign: runs that are not repeated', of('campaign')[0]?.resumed);
+    user.gives(resumed, of('campaign')[0]?.resumed);
     user.gives('campaign: hash', of('summary')[0]?.hash);
   },
   traces(user) {
@@ -194,7 +208,9 @@ export const PARTS: Record<string, Part> = {
     // Lists began with 0.6.0.
     if (existsSync(user.path(ETCD_LIST))) {
       adapter.push('--known', ETCD_LIST);
-      runs(user, 'etcd', 'run adapters/etcd/findings --no-cause', ...adapter);
+      // The session below also runs the scenarios of the list, and counts the stale ones.
+      if (!user.leavesToNewest('adapters/etcd/findings', 'JSON field of run'))
+        runs(user, 'etcd', 'run adapters/etcd/findings --no-cause', ...adapter);
     }
     session(user, 'etcd with all faults', `${line} --out etcd-all`, ...adapter);
   },
@@ -218,6 +234,9 @@ function helpOf(user: Workspace, ...words: string[]): string {
   helps.set(line.join(), help);
   return help;
 }
+
+/** The programs of the releases that were checked so far. */
+const programTexts = new Set<string>();
 
 /** The scenarios of the releases that were checked so far, without their comments. */
 const scenarioTexts = new Set<string>();
