@@ -10,7 +10,7 @@ import { RANDOM_PROFILES } from '../dsl/index.ts';
 import { sweep } from './setup/sweep.ts';
 
 /** The prefixes of the seeds in the tests' campaigns, by profile. Most use `everything`. */
-const SEEDS_OF_EVERYTHING = ['1', 'other', 'kinds', 'plan'];
+const SEEDS_OF_EVERYTHING = sweep(['1', 'other', 'kinds', 'plan'], ['1'], 'full');
 const SEEDS = ['1'];
 
 const RUNS_OF_EVERYTHING = sweep(600, 10, 'full');

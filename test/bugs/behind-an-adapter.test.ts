@@ -20,7 +20,7 @@ const MISSED = {
 
 const engine = { ...dsl, ...fuzz };
 
-const toPlant = sampleOf(bugs, sweep(Math.ceil(bugs.length / 3), 3), 'full');
+const toPlant = sampleOf(bugs, sweep(Math.ceil(bugs.length / 6), 3), 'full');
 
 test.each(toPlant)('$id', async (bug) => {
   tier('slow');
@@ -41,7 +41,7 @@ test('at least 95% are found', () => {
 
 test('the clean core holds in random runs', () => {
   const raft = coreAdapter();
-  for (let index = 0; index < sweep(30, 2); index++) {
+  for (let index = 0; index < sweep(30, sweep(6, 2), 'full'); index++) {
     const run = new fuzz.RandomRun(
       { seed: `1.${index}`, profile: 'everything', overrides: {} },
       { raft },

@@ -47,7 +47,7 @@ describe('a search', () => {
   });
 
   it('counts the same in both ways if partitions cover the node that joins', () => {
-    tier('long');
+    tier('full');
     const [core, worlds] = bothWays(
       'edition 0.9; cluster of 2; campaign 0; settle; isolate 1; explore 1 change, 2 partitions',
     );

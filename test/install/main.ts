@@ -103,6 +103,8 @@ const DEAREST = [
   ...['action', 'recipe', 'guide'],
   // These templates take longest to build. The step `kits` tests their kits.
   ...['rust', 'java'],
+  // `writing` starts from the template for Python, and the step `long` builds the kit for C.
+  ...['python', 'c'],
 ];
 
 const named = process.argv

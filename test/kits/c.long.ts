@@ -7,6 +7,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { AdapterOutput } from '../../sim/protocol/messages.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 const CAN_BUILD =
   existsSync('/usr/include/jansson.h') && spawnSync('cmake', ['--version']).status === 0;
@@ -167,7 +168,7 @@ describe.runIf(CAN_BUILD)('the kit for C', () => {
     );
   });
 
-  test.each(['segfault', 'exit', 'use-after-free'])(
+  test.each(sampleOf(['segfault', 'exit', 'use-after-free'], 1, 'full'))(
     'a run that ends in %s shrinks',
     async (deed) => {
       const folder = folderWith({});

@@ -10,6 +10,7 @@ import { RandomRun } from '../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import { Adapter, checkConformance } from '../../sim/protocol/index.ts';
 import { folderWith } from '../cli/surroundings.ts';
+import { sweep } from '../setup/sweep.ts';
 import { tier } from '../setup/tier.ts';
 
 tier('slow');
@@ -83,7 +84,7 @@ describe('a correct Raft', () => {
   test('passes random runs', () => {
     tier('long');
     const raft = queued();
-    for (let at = 1; at <= 20; at++) {
+    for (let at = 1; at <= sweep(20, 4, 'full'); at++) {
       const spec = { seed: `1.${at}`, overrides: {}, edition: NEWEST_EDITION };
       const random = new RandomRun({ ...spec, profile: 'everything' }, { raft });
       while (!random.advance(10_000)) continue;

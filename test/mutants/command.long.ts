@@ -8,6 +8,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { tier } from '../setup/tier.ts';
 
+tier('full');
+
 const GOOD = readFileSync('fixtures/mutants/first/etcd-vote-not-loaded.json', 'utf8');
 
 function mutants(
@@ -24,7 +26,6 @@ function mutants(
 const hasGo = spawnSync('go', ['version']).status === 0;
 
 test.runIf(hasGo)('a broken bug is never found', () => {
-  tier('full');
   const { status, stdout } = mutants({
     good: GOOD,
     misplaced: GOOD.replace('GetVote', 'GetBallot'),

@@ -240,7 +240,7 @@ test('looking ahead changes nothing', () => {
     return run.result().hash;
   };
   const adapter = new Adapter(() => connectionTo(createAdapter));
-  const seeds = Array.from({ length: sweep(20, 2) }, (_, index) => `ahead ${index}`);
+  const seeds = Array.from({ length: sweep(20, 4, 'full') }, (_, index) => `ahead ${index}`);
   const expected = seeds.map((seed) => hashOf(seed, withoutLookAhead(adapter)));
   expect(seeds.map((seed) => hashOf(seed, adapter))).toEqual(expected);
 });

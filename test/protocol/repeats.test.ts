@@ -7,7 +7,7 @@ import { type AdapterOutput, connectionTo } from '../../sim/protocol/index.ts';
 import { countCalls, randomScenario } from '../../tools/bench/count-calls.ts';
 import { shippedAdapters } from '../../tools/bench/shipped.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
-import { sweep } from '../setup/sweep.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 import { tier } from '../setup/tier.ts';
 import type { Answer } from './mistakes.ts';
 
@@ -52,7 +52,7 @@ const SHIPPED = shippedAdapters('.').flatMap((name) =>
   sweep([200, 2000], [200], 'full').map((ticks) => ({ name, ticks })),
 );
 
-test.each(SHIPPED)('$name in $ticks ticks', ({ name, ticks }) => {
+test.each(sampleOf(SHIPPED, 4, 'full'))('$name in $ticks ticks', ({ name, ticks }) => {
   tier('long');
   const open = () => new AdapterProcess([`adapters/bin/${name}`], 60_000);
   const { calls, repeats } = countCalls(open, randomScenario(ticks));

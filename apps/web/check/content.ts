@@ -69,7 +69,7 @@ check(
 );
 
 check('every exhibit fails with its bug, and passes without', async (page) => {
-  for (const { bug, title, url } of GALLERY) {
+  for (const { bug, title, url } of sampleOf(GALLERY, 4, 'full')) {
     await visit(page, `#bug=${bug}`);
     await sees(page, '.exhibit', title);
     await sees(page, '.versions', /✓ without the bug.*✕ with the bug/);
@@ -81,7 +81,7 @@ check(
   'shipped scenarios open from their links, with the hash that Node computes',
   async (page) => {
     const all = globSync('scenarios/**/*.raft', { cwd: ROOT }).sort();
-    const files = sampleOf(all, 20, 'full');
+    const files = sampleOf(all, 8, 'full');
     assert.ok(files.length > 0);
     for (const file of files) {
       await visit(page, await linkTo(read(file), { file }));

@@ -37,7 +37,7 @@ test('a merge reports and saves what one machine does, with every reporter', asy
   const options = { ...FINDS, coverage: true };
   const parts = folderWith({});
   const names = (await shards(parts, 3, options)).reverse();
-  for (const reporter of sampleOf(['json', 'markdown', 'text'] as const, 1)) {
+  for (const reporter of sampleOf(['json', 'markdown', 'text'] as const, 1, 'full')) {
     const [one, out] = [folderWith({}), reporter];
     const alone = await campaign(hostIn(one), { ...options, reporter, out });
     const tasks = new Set<string>();

@@ -43,7 +43,7 @@ test('a claim is carried out as it stands, and one that is not understood is fal
 test('on the built-in Raft', async () => {
   const waits = 'cluster of 1\ntick 2\ncheck one leader';
   const kinds = await kindsAfter(async (user) =>
-    user.run([waits, ...(await failingScenarios(user, sweep(20, 0), {}))]),
+    user.run([waits, ...(await failingScenarios(user, sweep(20, sweep(5, 0), 'full'), {}))]),
   );
   expect(kinds).toContain('passes with a wait');
 });
