@@ -26,7 +26,9 @@ function filesOf(tier: Tier): string[] {
 
 // The mode is a tier, or `queue` for the tests that need Redis.
 export default defineConfig(({ mode }) => {
-  const tier = TIERS.find((name) => name === mode) ?? 'slow';
+  // Plain `.ci/run` raises the tier of `npm test`, because a second command would repeat the fast tests.
+  const wanted = mode === 'fast' ? (process.env.WHITEWATER_TESTS ?? mode) : mode;
+  const tier = TIERS.find((name) => name === wanted) ?? 'slow';
   const hasSweeps = reaches('long', tier);
   const cores = availableParallelism();
   // Only a hang takes this long, even on a slow and busy machine. Tests themselves count ticks and steps.
