@@ -4,8 +4,10 @@ package goroutines
 
 import (
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"runtime"
 	"strings"
 	"sync"
@@ -138,9 +140,15 @@ func TestALoopThatNeverBlocksEndsTheProgramWithItsPlace(t *testing.T) {
 }
 
 func TestAStuckProgramStaysUntilItsInputEnds(t *testing.T) {
-	input := strings.NewReader(strings.Repeat("more than a pipe holds\n", 10_000))
+	// A pipe would need a goroutine to fill it, and none runs while this runtime waits for a process.
+	path := filepath.Join(t.TempDir(), "input")
+	expect(t, os.WriteFile(path, []byte("a call\n"), 0o600), nil)
+	input, err := os.Open(path)
+	expect(t, err, nil)
+	defer input.Close()
 	command := exec.Command(os.Args[0])
 	command.Env, command.Stdin = []string{"PROGRAM=spins", "CALL_TIME_MAX=200ms"}, input
 	expect(t, fmt.Sprint(command.Run()), "exit status 1")
-	expect(t, input.Len(), 0)
+	unread, _ := io.ReadAll(input)
+	expect(t, string(unread), "")
 }
