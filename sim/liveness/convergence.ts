@@ -25,6 +25,7 @@ import { phasesOf, type Ticks } from './phases.ts';
 import { usualTicks } from './recovery-time.ts';
 import { Recovery } from './recovery.ts';
 import { slowDiskExcuse } from './slow-disk.ts';
+import { fasterRival, fasterRivalText } from './faster-rival.ts';
 import { stallDetails, stallFacts } from './stall-facts.ts';
 import { type StallExcuse, unrecoverable } from './unrecoverable.ts';
 
@@ -290,6 +291,8 @@ export class Convergence {
   reasons(): readonly (Reason | string)[] {
     if (this.retimed !== undefined) return [RETIMED, ...this.retimed.reasons()];
     const why = whyStalled(this.world);
+    const faster = fasterRival(this.world, this.recovery.deadline.traffic);
+    if (faster !== undefined) return [...why, fasterRivalText(faster)];
     if (this.recovery.idle?.isCuredByWrite === true) {
       const { raft, nodes } = this.world;
       // Only the log shows whether a leader has appended a no-op.

@@ -9,6 +9,7 @@ import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { liveServers } from './electable.ts';
 import { electionFacts } from './election-facts.ts';
+import { fasterRival } from './faster-rival.ts';
 import { longestTimeout } from './recovery-time.ts';
 import { isRefusal, type Traffic } from './traffic.ts';
 import { reportsLess } from '../common/declared/model.ts';
@@ -27,7 +28,7 @@ export function stallFacts(world: World, target: LogIndex, traffic: Traffic): re
 
 /**
  * What else may have caused a stall: a snapshot that overlaps its receiver's log, or all entries that the leader sends.
- * Or a member that keeps refusing while the leader's requests begin before that member's snapshot.
+ * Or a member that keeps refusing while the leader's requests begin before that member's snapshot, or a faster rival.
  */
 export function stallDetails(world: World, traffic: Traffic): readonly string[] {
   const leader = world.currentLeader();
@@ -45,6 +46,7 @@ export function stallDetails(world: World, traffic: Traffic): readonly string[] 
   });
   return sorted([
     world.checker.causes.hasSnapshotOverEntries && 'snapshot-overlaps-entries',
+    fasterRival(world, traffic) !== undefined && 'rival-has-shorter-timeout',
     ...details,
   ]);
 }

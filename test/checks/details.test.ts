@@ -268,6 +268,7 @@ test.each([
   ['up-to-date-uses-wrong-term', 'earlier-last-term'],
   ['joint-commit-single-config', 'quorum-of-another-configuration'],
   ['snapshot-discards-matching-suffix', 'node-got-a-snapshot'],
+  ['higher-term-restarts-timer', 'rival-has-shorter-timeout'],
 ])('the bug %s has the detail %s', async (id, detail) => {
   tier('long');
   const engine = await plantBug(loadBug(`fixtures/bugs/${id}`));
