@@ -67,6 +67,11 @@ export const ETCD: Labels = {
       'A design in which a configuration takes effect when it is applied needs the old voters until the commit is known.',
     ],
   },
+  'A rejected candidate keeps a node with a longer timeout from campaigning': {
+    found: 'fuzz',
+    status: 'reported',
+    exempt: ['by design', "etcd's tuning guide asks for the same election timeout on all members."],
+  },
   'A removed leader skips the ReadIndex quorum if one voter is left': {
     found: 'fuzz',
     status: 'unreported',
