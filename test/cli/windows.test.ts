@@ -75,12 +75,13 @@ test.each([
   ['win32', 'c'],
   ['darwin', 'c++'],
   ['win32', 'go --server'],
-] as const)('on %s, `init %s` says what it needs, and writes nothing', async (system, words) => {
+] as const)('on %s, `init %s` first says what it needs', async (system, words) => {
   const folder = folderWith({});
   pretendSystem(system);
-  const { status, err } = await whitewater(folder, ['init', ...words.split(' ')]);
-  expect([status, readdirSync(folder)]).toEqual([2, []]);
-  expect(err).toContain('needs Linux');
+  vi.stubEnv('PATH', folder);
+  const { err } = await whitewater(folder, ['init', ...words.split(' ')]);
+  expect(err).toMatch(/^warning: .* needs Linux/);
+  expect(readdirSync(join(folder, 'whitewater-adapter'))).toContain('WHITEWATER.md');
 });
 
 test('`init` prints and writes one command a line', async () => {

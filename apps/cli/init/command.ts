@@ -86,7 +86,7 @@ export function initCommand(
   const name = nameOf(typed);
   const path = resolve(host.folder, folder);
   const chosen = server ? serverOf(name) : LANGUAGES[name];
-  checkSystem(chosen, server ? `${name} with --server` : name);
+  warnOfSystem(chosen, server ? `${name} with --server` : name, host);
   const layout = layoutIn(path, chosen);
   const { below } = layout;
   const language = languageBelow(below, languageOn(process.platform, chosen));
@@ -189,14 +189,12 @@ function nameOf(typed: string): string {
   );
 }
 
-function checkSystem({ lacks, folder }: Language, kit: string): void {
+/** The project is written all the same, because it may be meant for a container or for CI. */
+function warnOfSystem({ lacks }: Language, kit: string, host: Host): void {
   const needed = lacks?.(process.platform);
   if (needed === undefined) return;
-  throw new UsageError(
-    `nothing was written: the kit for ${kit} needs ${needed}`,
-    `run Whitewater in ${process.platform === 'win32' ? 'WSL' : 'a Linux container'}`,
-    `to read or copy the kit, see ${join(packageRoot(), 'adapters', folder)}`,
-  );
+  const place = process.platform === 'win32' ? 'WSL' : 'a Linux container';
+  host.err.write(`warning: the kit for ${kit} needs ${needed}; build and run it in ${place}\n`);
 }
 
 function serverOf(name: string): Language {
