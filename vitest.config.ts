@@ -26,7 +26,7 @@ function filesOf(tier: Tier): string[] {
 
 // The mode is a tier, or `queue` for the tests that need Redis.
 export default defineConfig(({ mode }) => {
-  // Plain `.ci/run` raises the tier of `npm test`, because a second command would repeat the fast tests.
+  // `.ci/run` raises the tier of `npm test`, because a second command would repeat the fast tests.
   const wanted = mode === 'fast' ? (process.env.WHITEWATER_TESTS ?? mode) : mode;
   const tier = TIERS.find((name) => name === wanted) ?? 'slow';
   const hasSweeps = reaches('long', tier);

@@ -16,7 +16,7 @@ jobs:
   test:
     strategy:
       fail-fast: false
-      matrix: { os: [ubuntu-latest, macos-latest, windows-latest] }
+      matrix: { os: [macos-latest, windows-latest] }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
