@@ -29,7 +29,16 @@ func TestMain(m *testing.M) {
 func outputOf(program string, variables ...string) (string, error) {
 	command := exec.Command(os.Args[0])
 	command.Env = append(variables, "PROGRAM="+program)
-	output, err := command.CombinedOutput()
+	// No goroutine would empty a pipe while this runtime waits, and on Windows one holds only 4 kB.
+	file, err := os.CreateTemp("", "output")
+	if err != nil {
+		return "", err
+	}
+	defer os.Remove(file.Name())
+	defer file.Close()
+	command.Stdout, command.Stderr = file, file
+	err = command.Run()
+	output, _ := os.ReadFile(file.Name())
 	return string(output), err
 }
 

@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"runtime"
 	"strings"
 	"sync"
@@ -141,11 +140,11 @@ func TestALoopThatNeverBlocksEndsTheProgramWithItsPlace(t *testing.T) {
 
 func TestAStuckProgramStaysUntilItsInputEnds(t *testing.T) {
 	// A pipe would need a goroutine to fill it, and none runs while this runtime waits for a process.
-	path := filepath.Join(t.TempDir(), "input")
-	expect(t, os.WriteFile(path, []byte("a call\n"), 0o600), nil)
-	input, err := os.Open(path)
+	input, err := os.CreateTemp("", "input")
 	expect(t, err, nil)
+	defer os.Remove(input.Name())
 	defer input.Close()
+	expect(t, os.WriteFile(input.Name(), []byte("a call\n"), 0o600), nil)
 	command := exec.Command(os.Args[0])
 	command.Env, command.Stdin = []string{"PROGRAM=spins", "CALL_TIME_MAX=200ms"}, input
 	expect(t, fmt.Sprint(command.Run()), "exit status 1")
