@@ -1,5 +1,5 @@
 // `npm run check:install`: Whitewater as others get it, in empty projects. Name parts, or the
-// groups `package`, `adapters` and `steps`, to run only those. It needs git,
+// groups `package`, `adapters`, `steps` and `systems`, to run only those. It needs git,
 // micromamba, prove, redis-server, and the tools of each kit.
 
 import assert from 'node:assert/strict';
@@ -13,6 +13,7 @@ import { checkLab } from './lab.ts';
 import { checkClone, checkLinks, checkSize, gitUrl, pack } from './package.ts';
 import { checkTap } from './reports.ts';
 import { HOME, programsOf, projectWith, Shell } from './shell.ts';
+import { partsForSystems } from './systems/parts.ts';
 import { checkTutorial, checkWritingARaft } from './tutorial.ts';
 import { checkVitest } from './vitest.ts';
 
@@ -86,11 +87,14 @@ const STEPS: Parts = Object.fromEntries(
   ]),
 );
 
-const PARTS = { ...PACKAGE, ...ADAPTERS, ...STEPS };
+const SYSTEMS = partsForSystems(packed.file, home);
+
+const PARTS = { ...PACKAGE, ...ADAPTERS, ...STEPS, ...SYSTEMS };
 const GROUPS: Partial<Record<string, Parts>> = {
   package: PACKAGE,
   adapters: ADAPTERS,
   steps: STEPS,
+  systems: SYSTEMS,
 };
 
 /** Below the tier `full`, a group leaves these parts out. */
@@ -105,6 +109,8 @@ const DEAREST = [
   ...['rust', 'java'],
   // `writing` starts from the template for Python, and the step `long` builds the kit for C.
   ...['python', 'c'],
+  // These compile Go under Wine, or emulate a processor.
+  ...['windows-lab', 'arm64'],
 ];
 
 const named = process.argv
