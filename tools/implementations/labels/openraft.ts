@@ -36,6 +36,10 @@ export const OPENRAFT: Labels = {
     found: 'fuzz',
     status: 'fixed',
   },
+  'A node ignores the term of a candidate that it rejects, and stays behind it': {
+    found: 'fuzz',
+    status: 'reported',
+  },
   'The purge policy undoes a requested purge, and fails an assertion': {
     found: 'suite or fuzz',
     status: 'unreported',
