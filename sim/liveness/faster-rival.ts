@@ -13,19 +13,25 @@ export interface FasterRival {
   readonly rival: Server;
 }
 
-/** A node that cannot win, but has a shorter timeout than each that can, and asks each for its vote. */
+/** A node that cannot win, but has a shorter timeout than each that can, and asks each for its vote. If some of them campaign, only those count. */
 export function fasterRival(world: World, traffic: Traffic): FasterRival | undefined {
   if (world.currentLeader() !== undefined) return undefined;
   const live = liveServers(world);
   const able = live.filter((server) => couldLead(server, live));
-  const rival = live.find(({ id, options }) =>
-    able.every(
-      (one) =>
-        options.electionTimeoutTicksMin < one.options.electionTimeoutTicksMin &&
-        traffic.count(id, one.id, 'vote-request') > 0,
-    ),
+  const asking = able.filter(({ id }) =>
+    traffic.from(id).some(({ kind }) => kind === 'vote-request'),
   );
-  const slower = able.at(0);
+  const hopeful = asking.length > 0 ? asking : able;
+  const rival = live
+    .filter((server) => !able.includes(server))
+    .find(({ id, options }) =>
+      hopeful.every(
+        (one) =>
+          options.electionTimeoutTicksMin < one.options.electionTimeoutTicksMin &&
+          traffic.count(id, one.id, 'vote-request') > 0,
+      ),
+    );
+  const slower = hopeful.at(0);
   return slower && rival && { slower, rival };
 }
 
