@@ -29,17 +29,21 @@ export function stallFacts(world: World, target: LogIndex, traffic: Traffic): re
 /**
  * What else may have caused a stall: a snapshot that overlaps its receiver's log, or all entries that the leader sends.
  * Or a member that keeps refusing while the leader's requests begin before that member's snapshot, or a faster rival.
+ * Or a member without PreVote and CheckQuorum in a later term, whose vote requests a leader with CheckQuorum ignores.
  */
 export function stallDetails(world: World, traffic: Traffic): readonly string[] {
   const leader = world.currentLeader();
-  const details = liveServers(world).flatMap(({ id, core }): Facts => {
+  const details = liveServers(world).flatMap(({ id, core, options }): Facts => {
     if (leader === undefined) return [];
     const requests = traffic.from(leader.id, id).filter((one) => one.kind === 'append-request');
     const offers = requests.filter(({ entries }) => entries.length > 0);
     const isCovered = (one: AppendRequest): boolean =>
       one.prevLogIndex < (core?.snapshot?.index ?? 0);
     const refuses = traffic.from(id, leader.id).some(isRefusal);
+    const isAhead = (core?.currentTerm ?? 0) > leader.core.currentTerm;
+    const isUnlike = leader.options.checkQuorum && !options.checkQuorum && !options.preVote;
     return [
+      isAhead && isUnlike && 'member-without-check-quorum',
       offers.length > 0 && offers.every(isCovered) && 'snapshot-overlaps-entries',
       refuses && requests.some(isCovered) && 'refusals-before-snapshot',
     ];

@@ -234,6 +234,20 @@ test('a stall has a detail if a snapshot has met a conflicting entry', () => {
   expect(stallDetails(world, new Traffic())).toEqual(['snapshot-overlaps-entries']);
 });
 
+test.each([
+  ['on', 'off', 60, ['member-without-check-quorum']],
+  ['on', 'off', 1, []],
+  ['on', 'on', 60, []],
+  ['off', 'off', 60, []],
+])(
+  'with CheckQuorum %s, and %s on a node that is alone for %i ticks, a stall has the details %j',
+  (ofOthers, own, ticks, details) => {
+    const world = worldAtEnd(`cluster of 3 with preVote off, checkQuorum ${ofOthers}
+      set 2.checkQuorum to ${own}\nelect 0\nisolate 2\ntick ${ticks}\n`);
+    expect(stallDetails(world, new Traffic())).toEqual(details);
+  },
+);
+
 const EARLY_ELECTION = `cluster of 3 with leaseReads on, preVote off, electionTimeout 40..80
 elect 0
 client 1 writes x = 5
