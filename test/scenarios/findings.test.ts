@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
+import { readKnownFile } from '../../apps/system/known/format.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { levelOf, NO_OPERATIONS, PROPERTIES } from '../../sim/index.ts';
@@ -43,6 +44,11 @@ test.each(toRun)('%s passes on the built-in Raft', (file) => {
 
 test('every list belongs to a program', () => {
   expect(globSync('adapters/known/*.json').sort()).toEqual(PROGRAMS.map(listOf).sort());
+});
+
+test.each(PROGRAMS.map(listOf))('%s has the rates of default sessions', (list) => {
+  const { rates = [] } = readKnownFile(list, list);
+  expect(rates.map(({ edition }) => edition)).toEqual(['0.8', '0.9', '1.0']);
 });
 
 test('every label belongs to an entry', () => {
