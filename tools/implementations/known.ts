@@ -43,7 +43,7 @@ export function listOf({ id }: Program): string {
   return `adapters/known/${id}.json`;
 }
 
-/** The edition of the list's newest rates, and so that of the random runs in `measured/`. */
+/** The edition of the list's newest rates, and so that of the figures in `measured/`. */
 export function editionOf(program: Program): string {
   const file = listOf(program);
   return readKnownFile(file, file).rates?.at(-1)?.edition ?? LISTS_EDITION;

@@ -5,13 +5,15 @@
 //   -- ID --from FILE    takes the output of an earlier `suite --json` or `fuzz --json` instead
 //   -- --check [ID …]    fails if a page or a list is out of date. It runs a scenario of every listed bug, three
 //                        files of the suite, and for each adapter one documented command.
-//                        With IDs, it runs their whole lists and suites, and all their commands.
+//                        With IDs, it runs their whole lists and all their commands, and the suite in the
+//                        default edition and the newest.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { FLAGS_BY_WORKLOAD } from '../../apps/system/workers/v8-flags.ts';
+import { DEFAULT_EDITION, NEWEST_EDITION } from '../../sim/index.ts';
 import { demonstrationProblems } from './demonstrations.ts';
 import { byAdapter } from './findings.ts';
 import { unlabelled } from './known.ts';
@@ -85,7 +87,10 @@ async function check(): Promise<void> {
   const queue = chosen.values();
   const commandsMax = ids.length > 0 ? Infinity : 1;
   const work = async (): Promise<void> => {
-    for (const program of queue) cleanSummary(program, await whitewater(program, ['suite']));
+    for (const program of queue) {
+      for (const edition of [DEFAULT_EDITION, NEWEST_EDITION])
+        cleanSummary(program, await whitewater(program, ['suite'], edition));
+    }
     for (const programs of adapters)
       problems.push(...(await demonstrationProblems(programs, commandsMax)));
   };
