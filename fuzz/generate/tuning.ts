@@ -161,6 +161,7 @@ export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.8': TUNING_0_8,
   '0.9': TUNING_0_9,
   '1.0': TUNING_1_0,
+  '1.1': TUNING_1_0,
 };
 
 export function tuningOf({ edition }: World): Tuning {

@@ -3,7 +3,7 @@
 // change to any of these is a new switch here, with one meaning. What only the generator reads goes
 // into fuzz/generate/tuning.ts.
 
-export type EditionName = '0.1' | '0.5' | '0.6' | '0.7' | '0.8' | '0.9' | '1.0';
+export type EditionName = '0.1' | '0.5' | '0.6' | '0.7' | '0.8' | '0.9' | '1.0' | '1.1';
 
 /** The switches of an edition. Programs can pass one in a `Boot`, so a new switch is optional, and none is removed. */
 export interface Edition {
@@ -237,6 +237,11 @@ const EDITION_1_0: Edition = {
   narrowsExcuses: true,
 };
 
+const EDITION_1_1: Edition = {
+  ...EDITION_1_0,
+  name: '1.1',
+};
+
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
   '0.1': EDITION_0_1,
   '0.5': EDITION_0_5,
@@ -245,6 +250,7 @@ export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
   '0.8': EDITION_0_8,
   '0.9': EDITION_0_9,
   '1.0': EDITION_1_0,
+  '1.1': EDITION_1_1,
 };
 
 /** Oldest first. */
@@ -254,7 +260,7 @@ export const EDITION_NAMES = Object.keys(EDITIONS) as readonly EditionName[];
 export const DEFAULT_EDITION: EditionName = '0.5';
 
 /** The edition of new fuzz sessions. */
-export const NEWEST_EDITION: EditionName = '1.0';
+export const NEWEST_EDITION: EditionName = '1.1';
 
 export function isEdition(name: unknown): name is EditionName {
   return EDITION_NAMES.includes(name as EditionName);
