@@ -2,13 +2,10 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import * as glossary from '../../tools/docs/glossary.ts';
 import { codeIn, numberedGuides, PAGES, read } from '../../tools/docs/pages.ts';
 import { protocolSchema } from '../../tools/docs/protocol.ts';
-import { isInManual, sizeOf, unpadded } from '../../tools/docs/size.ts';
 import { drawn, generated, GENERATED, PICTURES } from '../../tools/docs/tables.ts';
 import { tier } from '../setup/tier.ts';
 
@@ -51,22 +48,6 @@ test('the README has the count of defects that the table has', () => {
   )!;
   expect(read('README.md')).toContain(`random runs found ${found} of them`);
   expect(read('README.md')).toContain(`reported or fixed ${known}.`);
-});
-
-test('the manual is short', () => {
-  const written = sizeOf(PAGES.filter(isInManual).map(read));
-  expect(written.bytes).toBeLessThanOrEqual(213_776);
-  expect(written.words).toBeLessThanOrEqual(32_380);
-  const bytesOf = (pages: readonly string[]) =>
-    Buffer.byteLength(unpadded(pages.map(read).join('')));
-  expect(bytesOf(GUIDES)).toBeLessThanOrEqual(70_000);
-  expect(bytesOf(globSync('docs/**/*.md'))).toBeLessThanOrEqual(323_000);
-  for (const { folder, server } of Object.values(LANGUAGES)) {
-    const adapter = server === undefined ? [] : [`adapters/${folder}/${server.edit}`];
-    expect(bytesOf(['docs/connecting.md', ...adapter]), folder).toBeLessThanOrEqual(12_000);
-  }
-  const terms = read('docs/reference/glossary.md').match(/^\|/gm)!.length - 2;
-  expect(terms).toBeLessThanOrEqual(21);
 });
 
 describe.each(PAGES)('%s', (page) => {

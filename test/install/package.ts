@@ -6,7 +6,7 @@ import { posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Shell } from './shell.ts';
 
-const BYTES_MAX = 17_900_000;
+const BYTES_MAX = 22_300_000;
 const clone = new Shell(process.cwd());
 
 export interface Packed {

@@ -11,7 +11,7 @@ export function isInManual(path: string): boolean {
 }
 
 /** A text without the spaces and dashes that align its tables. */
-export function unpadded(text: string): string {
+function unpadded(text: string): string {
   return text.replace(/ {2,}/g, ' ').replace(/-{3,}/g, '--');
 }
 
