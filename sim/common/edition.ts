@@ -114,6 +114,8 @@ export interface Edition {
   readonly awaitsUncommittedBacklog?: boolean;
   /** The final check waits for a queue of commands that shrinks. */
   readonly awaitsShrinkingQueue?: boolean;
+  /** The final check waits for each log repair that advances. Otherwise it does so only if that saves the run from failing. */
+  readonly awaitsRepairs?: boolean;
   /** A torn write that is atomic and changes the adapter's `state` leaves no intact entry. */
   readonly keepsEntriesWithState?: boolean;
   /** A `stale` read with `from` asks only that node. Otherwise it moves on if the node is silent. */
@@ -240,6 +242,7 @@ const EDITION_1_0: Edition = {
 const EDITION_1_1: Edition = {
   ...EDITION_1_0,
   name: '1.1',
+  awaitsRepairs: true,
 };
 
 export const EDITIONS: Readonly<Record<EditionName, Edition>> = {
