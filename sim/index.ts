@@ -179,7 +179,7 @@ export { matchesCase, type ProtocolCase } from './coverage/cases/table.ts';
 export { situationsOn } from './coverage/needs.ts';
 export { grouped } from './common/text/grouped.ts';
 export { followsInvalidRequest } from './common/findings/invalid-requests.ts';
-export { hasMajority, mayVote } from './common/majority.ts';
+export { hasMajority, isMember, mayVote } from './common/majority.ts';
 export { foldNumber, foldText, RollingHash } from './common/determinism/hash.ts';
 export { type LogShape, logsProblem } from './server/initial-logs.ts';
 export { type Events, type Listener, type WorldView } from './listener.ts';
@@ -272,6 +272,7 @@ export {
   DEFAULT_EDITION,
   EDITIONS,
   EDITION_NAMES,
+  type Edition,
   type EditionName,
   editionOfVersion,
   editionMeant,

@@ -126,6 +126,20 @@ export interface Edition {
   readonly showsKeptOutNodes?: boolean;
   /** Deadlines of requests and transfers also run next to a fault that cannot explain the wait. */
   readonly narrowsExcuses?: boolean;
+  /** `leader`, `followers` and `candidates` leave out nodes that are not members, and `a follower` prefers a voter. */
+  readonly rolesPickMembers?: boolean;
+  /** A quorum of `voters` or `all` is a majority of each half of a joint configuration. Otherwise it is one of all those nodes. */
+  readonly countsJointQuorums?: boolean;
+  /** An unknown value satisfies no comparison. Otherwise it differs from every known value. */
+  readonly keepsUnknowns?: boolean;
+  /** Two properties of one group are compared node by node. Otherwise each node is compared with all. */
+  readonly comparesNodeByNode?: boolean;
+  /** `has` and comparisons of logs count what a snapshot covers. */
+  readonly looksIntoSnapshots?: boolean;
+  /** The operator of a written test keeps the order of its lines. Otherwise it sends each request at once. */
+  readonly hasCarefulOperator?: boolean;
+  /** A wording that gains a second meaning from a membership change or a queued write is an error instead of a warning. */
+  readonly rejectsUnclearGroups?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -242,6 +256,13 @@ const EDITION_1_0: Edition = {
 const EDITION_1_1: Edition = {
   ...EDITION_1_0,
   name: '1.1',
+  rolesPickMembers: true,
+  countsJointQuorums: true,
+  keepsUnknowns: true,
+  comparesNodeByNode: true,
+  looksIntoSnapshots: true,
+  hasCarefulOperator: true,
+  rejectsUnclearGroups: true,
   awaitsRepairs: true,
 };
 
