@@ -14,7 +14,7 @@ import { described, mustBeObject, withDefaults } from './arguments.ts';
 import type { ClusterInvariant } from './views.ts';
 
 /** Options of the Raft implementation. `DEFAULT_OPTIONS` of `whitewater/core` has the defaults. */
-export type RaftOptions = Partial<Omit<Options, 'memberAfterIndex'>>;
+export type RaftOptions = Partial<Omit<Options, 'memberAfterIndex' | 'memberAfterTerm'>>;
 
 /** How a cluster begins. */
 export interface ClusterOptions {

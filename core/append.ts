@@ -8,6 +8,7 @@ import { checksumAfter, type Entry } from './entry.ts';
 import type { AppendRefusal, AppendRequest } from './messages.ts';
 import type { Node } from './node.ts';
 import type { Output } from './output.ts';
+import { noteReport } from './staleness.ts';
 import { becomeFollower } from './transitions.ts';
 import type { LogIndex } from './types.ts';
 
@@ -19,16 +20,17 @@ export function handleAppendRequest(node: Node, request: AppendRequest, out: Out
   if (node.role.kind === 'leader') return;
   // A candidate learns that another node won its term. It keeps its vote (5.2).
   becomeFollower(node, request.term, request.from, out);
-  node.unheardTicks = 0;
   node.electionElapsed = 0;
 
   const refusal = checkPrevious(node, request);
   if (refusal !== 'none') {
+    noteReport(node, request.leaderCommit, 0);
     refuseAppend(node, request, refusal, request.prevLogIndex, out);
     return;
   }
   const corruptIndex = takeEntries(node, request.entries, out);
   if (corruptIndex !== 0) {
+    noteReport(node, request.leaderCommit, 0);
     out.events.push({ kind: 'checksum-mismatch', leader: request.from, index: corruptIndex });
     refuseAppend(node, request, 'checksum-mismatch', corruptIndex, out);
     return;
@@ -36,6 +38,7 @@ export function handleAppendRequest(node: Node, request: AppendRequest, out: Out
   // After the last entry of this request, our log may differ from the leader's.
   const matched = request.prevLogIndex + request.entries.length;
   commitTo(node, Math.min(request.leaderCommit, matched), out);
+  noteReport(node, request.leaderCommit, 0);
   acknowledge(node, request, matched, out);
 }
 

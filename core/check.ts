@@ -31,7 +31,8 @@ function assertEach(node: Node): void {
   assert(log.lastTerm <= currentTerm, 'no entry has a term above the node’s', log.lastTerm);
   assert(commitIndex <= log.lastIndex, 'committed entries are in the log', commitIndex);
   assert(commitIndex >= log.baseIndex, 'a snapshot covers only committed entries', commitIndex);
-  assert(handedOutIndex <= commitIndex, 'only committed entries are handed out', handedOutIndex);
+  const committed = Math.max(commitIndex, node.appliedAtStart ?? 0);
+  assert(handedOutIndex <= committed, 'only committed entries are handed out', handedOutIndex);
   assert(lastApplied <= handedOutIndex, 'only entries handed out are applied', lastApplied);
   assert(stableIndex <= log.lastIndex, 'durable entries are in the log', stableIndex);
   assert(stableTerm <= currentTerm, 'the durable term is not above the node’s', stableTerm);

@@ -35,6 +35,11 @@ export function copyNode(node: Node): Node {
     withheldFor: node.withheldFor ?? NOBODY,
     unheardTicks: node.unheardTicks,
     role: copyRole(node.role),
+    appliedAtStart: node.appliedAtStart ?? 0,
+    owesInstall: node.owesInstall ?? false,
+    formerSource: node.formerSource,
+    loans: node.loans,
+    awaitedReport: node.awaitedReport,
   };
 }
 

@@ -1,7 +1,7 @@
 // Elections (paper 5.2, 5.4.1; thesis 4.2.3, 9.6): campaigns, pre-votes and votes.
 
 import { assert } from './assert.ts';
-import { checkNode } from './check.ts';
+import { endCall } from './end-call.ts';
 import { openTerm } from './leadership.ts';
 import { mayCampaign } from './membership.ts';
 import type { PreVoteRequest, PreVoteResponse, VoteRequest, VoteResponse } from './messages.ts';
@@ -47,7 +47,7 @@ export function campaign(node: Node, manner: CampaignManner, out: Output): void 
   node.withheldFor = NOBODY;
   if (manner.preVote) startPreVote(node, out);
   else startElection(node, manner, out);
-  checkNode(node);
+  endCall(node, out);
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import type { Configuration } from './configuration.ts';
 import { mix, mixText } from './mix.ts';
-import type { LogIndex, RequestId, Term } from './types.ts';
+import { copyOfRequest, type LogIndex, type RequestId, type Term } from './types.ts';
 
 /**
  * What an entry is for. `no-op` begins a leader's term (paper section 8), `command` goes to the
@@ -53,7 +53,8 @@ export function makeEntry(
   term: Term,
   content: EntryContent,
 ): Entry {
-  const { kind, command, configuration, request } = content;
+  const { kind, command, configuration } = content;
+  const request = copyOfRequest(content.request);
   const checksum = checksumOf(previous, index, term, content);
   return { index, term, kind, command, configuration, request, checksum };
 }
@@ -83,7 +84,8 @@ export function entrySize(entry: Entry): number {
   return entry.command.length + 1;
 }
 
-function mixConfiguration(sum: number, configuration: Configuration): number {
+/** Folds the members into a running checksum. */
+export function mixConfiguration(sum: number, configuration: Configuration): number {
   let mixed = sum;
   const { voters, outgoing, learners, staged } = configuration;
   for (const members of [voters, outgoing, learners, staged]) {

@@ -2,15 +2,15 @@
 // clients and operators are in the files of their subjects; index.ts lists them.
 
 import { assert } from './assert.ts';
-import { checkNode } from './check.ts';
+import { endCall } from './end-call.ts';
 import { advanceCommitIndex } from './commit.ts';
 import { countOwnVote, tickElectionTimer } from './election.ts';
 import { hasLostQuorum, isStalledByDisk, stopLeading, tickHeartbeats } from './leadership.ts';
-import { mustSettle, settleConfiguration, tickLearners } from './membership.ts';
+import { isForPredecessor, mustSettle, settleConfiguration, tickLearners } from './membership.ts';
 import type { Message } from './messages.ts';
 import { type Leader, type Node, UNDRAWN } from './node.ts';
 import type { Output, WritePosition } from './output.ts';
-import { tickReadOnly } from './read-only.ts';
+import { tickFormerPeer, tickLoans, tickReadOnly } from './read-only.ts';
 import { awaitsRounds, beginLeaseRound, confirmReads } from './reads.ts';
 import { receive } from './receive.ts';
 import { maybeOrderCampaign, tickTransfer } from './transfer.ts';
@@ -22,9 +22,10 @@ import type { LogIndex } from './types.ts';
 export function step(node: Node, message: Message, out: Output): void {
   const { to } = message;
   assert(to === node.id, 'a node handles only messages addressed to it', to);
+  if (node.options.memberAfterIndex > 0 && isForPredecessor(node, message)) return;
   receive(node, message, out);
   if (node.role.kind === 'leader') followUp(node, node.role, out);
-  checkNode(node);
+  endCall(node, out);
 }
 
 /**
@@ -48,6 +49,8 @@ export function tick(node: Node, electionTimeout: number, out: Output): void {
     node.withheldTicks -= 1;
     countOwnVote(node, out);
   }
+  if (node.loans !== undefined) tickLoans(node, node.loans);
+  if (node.formerSource !== undefined) tickFormerPeer(node, node.formerSource, out);
   if (node.role.kind !== 'leader') node.unheardTicks += 1;
   if (node.role.kind === 'leader') {
     tickLeader(node, node.role, out);
@@ -57,7 +60,7 @@ export function tick(node: Node, electionTimeout: number, out: Output): void {
     if (node.electionTimeout === UNDRAWN) node.electionTimeout = electionTimeout;
     tickElectionTimer(node, out);
   }
-  checkNode(node);
+  endCall(node, out);
 }
 
 /** One tick of a leader. Heartbeats come last, so that they carry the newest lease round. */
@@ -79,7 +82,10 @@ function tickLeader(node: Node, leader: Leader, out: Output): void {
 }
 
 /**
- * Reports that a write and all earlier ones are durable. If the term has risen since, or the log
+ * Reports that a write and all earlier ones are durable. `position` is `out.position` of the call
+ * that asked for the write, and never the node's present state.
+ *
+ * If the term has risen since, or the log
  * was replaced at that position, this shows only that the write's term is durable. The write that
  * overtook it will be reported itself. Source: thesis section 10.2.1; the race fixed in
  * etcd-io/raft@897e1cf.
@@ -101,7 +107,7 @@ export function acknowledgeWrite(node: Node, position: WritePosition, out: Outpu
     advanceCommitIndex(node, node.role, out);
     followUp(node, node.role, out);
   }
-  checkNode(node);
+  endCall(node, out);
 }
 
 /** Describes a write that this node cannot have made, and the node's own state. */

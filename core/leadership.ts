@@ -2,7 +2,7 @@
 // it loses its quorum. Source: paper 5.2, 5.3, section 8; thesis 6.2.
 
 import { assert } from './assert.ts';
-import { checkNode } from './check.ts';
+import { endCall } from './end-call.ts';
 import { adoptConfiguration } from './configuration-history.ts';
 import { type EntryContent, makeEntry } from './entry.ts';
 import type { Leader, Node } from './node.ts';
@@ -75,7 +75,7 @@ export function propose(
   }
   const content = { kind: 'command', command, configuration: null, request } as const;
   const index = appendOwn(node, leader, content, out);
-  checkNode(node);
+  endCall(node, out);
   return { ok: true, index, term: node.currentTerm };
 }
 
@@ -100,7 +100,7 @@ export function broadcastHeartbeat(node: Node, leader: Leader, out: Output): voi
 export function stepDown(node: Node, out: Output): boolean {
   if (node.role.kind !== 'leader') return false;
   stopLeading(node, 'requested', out);
-  checkNode(node);
+  endCall(node, out);
   return true;
 }
 

@@ -194,9 +194,18 @@ export class Log {
     return this.lastBatch;
   }
 
-  /** The entries from `from` to the end, as a new list. */
+  /**
+   * The entries that the log has from `from` on, as a new list.
+   *
+   * Errors: throws `AssertionFailure` for 0, unless the log never had an entry.
+   */
   entriesFrom(from: LogIndex): Entry[] {
-    return this.entries.slice(from - this.baseIndex - 1);
+    assert(
+      from > 0 || this.lastIndex === 0,
+      'indexes begin at 1; if write.fromIndex is 0, the stored log stays as it is',
+      from,
+    );
+    return this.entries.slice(Math.max(0, from - this.baseIndex - 1));
   }
 
   /**

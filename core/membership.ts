@@ -3,7 +3,7 @@
 // new leader that finds an unfinished change continues it. Only one change happens at a time.
 // An operator can also keep the joint configuration, and end it by a second request.
 
-import { checkNode } from './check.ts';
+import { endCall } from './end-call.ts';
 import { hasCommittedInTerm } from './commit.ts';
 import {
   type Configuration,
@@ -18,6 +18,7 @@ import {
 } from './configuration.ts';
 import { configurationContent } from './entry.ts';
 import { appendOwn, broadcastHeartbeat, stopLeading } from './leadership.ts';
+import type { Message } from './messages.ts';
 import type { Leader, Node } from './node.ts';
 import type { Output } from './output.ts';
 import { dropRemovedPeers } from './peers.ts';
@@ -42,7 +43,15 @@ export type ChangeRefusal =
       readonly matchIndex: LogIndex;
       readonly lastIndex: LogIndex;
     }
-  | { readonly ok: false; readonly reason: 'no-voters' | 'no-change' }
+  | {
+      readonly ok: false;
+      readonly reason: 'no-voters' | 'no-change';
+      /**
+       * With `no-change`: the leader's committed configuration. A deposed leader's is out of date, so
+       * confirm it with `readIndex` before a client gets it.
+       */
+      readonly configuration?: Configuration;
+    }
   /** Without joint consensus: the change affects `count` voters, and only one is allowed. */
   | { readonly ok: false; readonly reason: 'more-than-one'; readonly count: number }
   /** Without joint consensus: the leader has not committed an entry of its own term yet. */
@@ -72,7 +81,7 @@ export function changeConfiguration(
   const configuration = isDirect && !stays ? target : jointOf(from, members);
   const content = configurationContent(configuration, request);
   const index = appendOwn(node, leader, content, out);
-  checkNode(node);
+  endCall(node, out);
   return { ok: true, index, term: node.currentTerm };
 }
 
@@ -84,9 +93,9 @@ function leaveJoint(node: Node, leader: Leader, request: RequestId, out: Output)
   // An earlier C-new may be in the log of another node, but it is the same as this one.
   if (commitIndex < configurationIndex)
     return { ok: false, reason: 'change-in-progress', index: configurationIndex };
-  if (joint.staysJoint !== true) return { ok: false, reason: 'no-change' };
+  if (joint.staysJoint !== true) return { ok: false, reason: 'no-change', configuration: joint };
   const index = appendOwn(node, leader, configurationContent(settledOf(joint), request), out);
-  checkNode(node);
+  endCall(node, out);
   return { ok: true, index, term: node.currentTerm };
 }
 
@@ -99,7 +108,8 @@ function checkChange(node: Node, leader: Leader, target: Configuration): ChangeR
     return { ok: false, reason: 'change-in-progress', index: configurationIndex };
   }
   if (target.voters.length === 0) return { ok: false, reason: 'no-voters' };
-  if (sameConfiguration(configuration, target)) return { ok: false, reason: 'no-change' };
+  if (sameConfiguration(configuration, target))
+    return { ok: false, reason: 'no-change', configuration };
   return checkLearners(node, leader, target);
 }
 
@@ -219,4 +229,23 @@ export function mayCampaign(node: Node): boolean {
  */
 export function awaitsAddition({ options, configurationIndex }: Node): boolean {
   return options.memberAfterIndex > 0 && configurationIndex <= options.memberAfterIndex;
+}
+
+/**
+ * Whether a request to a node with a reused id means the earlier server, whose votes and entries the
+ * sender counts on. The removal was committed in `memberAfterTerm`. So every leader since then has it,
+ * and so has every log that goes beyond `memberAfterIndex` in that term or a later one (5.4.3).
+ */
+export function isForPredecessor({ options }: Node, message: Message): boolean {
+  const { memberAfterIndex, memberAfterTerm = 0 } = options;
+  switch (message.kind) {
+    case 'pre-vote-request':
+    case 'vote-request':
+      return message.lastLogIndex <= memberAfterIndex || message.lastLogTerm < memberAfterTerm;
+    case 'append-request':
+    case 'snapshot-request':
+      return message.term < memberAfterTerm;
+    default:
+      return false;
+  }
 }

@@ -31,6 +31,7 @@ export function readMessage(text: string): ReadMessage {
   if (!isKind(kind)) return refused(`there is no kind of message ${described(kind)}`);
   const fields: Record<string, unknown> = { kind };
   for (const [field, read] of Object.entries<Reader>({ ...ENVELOPE, ...SHAPES[kind] })) {
+    if (isLeftOut(given, field)) continue;
     fields[field] = read(given[field]);
     if (fields[field] === undefined)
       return refused(`${field} of ${kind} is ${described(given[field])}`);
@@ -87,14 +88,18 @@ function listOf<Item>(read: Reader<Item>, isValid: (items: Item[]) => boolean): 
 function recordOf<Fields>(shape: Shape<Fields>): Reader<Fields> {
   return (value) => {
     if (!isRecord(value)) return undefined;
-    const fields = Object.entries<Reader>(shape).map(([field, read]) => [
-      field,
-      read(value[field]),
-    ]);
+    const fields = Object.entries<Reader>(shape)
+      .filter(([field]) => !isLeftOut(value, field))
+      .map(([field, read]) => [field, read(value[field])]);
     return fields.every(([, read]) => read !== undefined)
       ? (Object.fromEntries(fields) as Fields)
       : undefined;
   };
+}
+
+/** Whether a field is missing that releases before 1.1 do not send. */
+function isLeftOut(given: Readonly<Record<string, unknown>>, field: string): boolean {
+  return field === 'headerChecksum' && given[field] === undefined;
 }
 
 const whole = between(0);
@@ -141,6 +146,7 @@ const PIECE: Shape<SnapshotPiece> = {
   size: whole,
   offset: whole,
   piece: text,
+  headerChecksum: integer,
 };
 
 const SHAPES: { readonly [Kind in MessageKind]: Shape<Body<Kind>> } = {

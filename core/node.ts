@@ -4,7 +4,7 @@ import { assert } from './assert.ts';
 import type { Configuration } from './configuration.ts';
 import type { Entry } from './entry.ts';
 import { Log, LOG_START, type LogBase } from './log.ts';
-import type { Options } from './options.ts';
+import { LEASE_NEEDS_CHECK_QUORUM, type Options } from './options.ts';
 import type { Ballot } from './quorum.ts';
 import type { PartialSnapshot, Snapshot } from './snapshot.ts';
 import { type LogIndex, NOBODY, type NodeId, type RequestId, type Term } from './types.ts';
@@ -243,10 +243,10 @@ export interface Node {
   readonly log: Log;
 
   /**
-   * The highest index known to be committed. Starts at `lastApplied`, never decreases.
+   * The highest index of the log that is known to be committed. Never decreases.
    */
   commitIndex: LogIndex;
-  /** The highest index handed out in `Output.committed`. At most `commitIndex`. */
+  /** The highest index handed out in `Output.committed`. At most `commitIndex`, unless a durable state machine was further at the start. */
   handedOutIndex: LogIndex;
   /** The highest index that the server has applied. At most `handedOutIndex`. Source: Figure 2. */
   lastApplied: LogIndex;
@@ -295,11 +295,29 @@ export interface Node {
   /** That leader, if a response took this node out of its term. Otherwise `NOBODY`. */
   withheldFor?: NodeId;
   /**
-   * Ticks since a leader last confirmed this node's data, or since the node started. Stale reads
-   * report it. Campaigns and votes restart the election timer but not this count. 0 for a leader.
+   * Ticks since a leader reported a commitIndex that this node has reached, or since it started.
+   * Stale reads report it. 0 for a leader.
    */
   unheardTicks: number;
   role: Role;
+  /** @internal `lastApplied` when the node started. */
+  appliedAtStart?: LogIndex;
+  /** @internal Whether a durable state machine is behind the snapshot, and has not been told. */
+  owesInstall?: boolean;
+  /** @internal The source of a read-only peer that follows a leader, until it is a member. */
+  formerSource?: NodeId | undefined;
+  /** @internal Never empty. Replaced, never changed. */
+  loans?: readonly Loan[] | undefined;
+  /** @internal Once the node has committed so much, `unheardTicks` falls by `gain`. */
+  awaitedReport?: { readonly commitIndex: LogIndex; readonly gain: number } | undefined;
+}
+
+/** A snapshot that a read-only peer is fetching. The source keeps it even if it takes a newer one. */
+export interface Loan {
+  readonly to: NodeId;
+  readonly snapshot: Snapshot;
+  /** Ticks since the peer last asked for a piece. */
+  readonly idleTicks: number;
 }
 
 /** A new node: term 0, an empty log, the given members. */
@@ -322,8 +340,13 @@ export interface DurableState {
   readonly base: LogBase;
   /** The entries after the base. Shared, never changed. */
   readonly entries: readonly Entry[];
-  /** The last entry that a durable state machine has applied, if that is after the snapshot. */
+  /**
+   * The last entry that a durable state machine has applied. If that is before the end of the
+   * snapshot, the node's first output has an `install`.
+   */
   readonly applied?: LogIndex;
+  /** The term of that entry. Required if the state machine can be ahead of the end of the log. */
+  readonly appliedTerm?: Term;
 }
 
 /**
@@ -331,6 +354,8 @@ export interface DurableState {
  * committed, it knows only what is applied already. `configuration` is the cluster's initial
  * configuration, or `NO_CONFIGURATION` for a node that joins later. The server must check the disk
  * with `inspectDisk` first, and must not run a node whose disk is corrupt.
+ *
+ * Errors: throws `AssertionFailure` for options that make leases unsafe, or an impossible `applied`.
  */
 export function restoreNode(
   id: NodeId,
@@ -351,7 +376,9 @@ export function restoreNode(
     'a snapshot covers all entries that the log no longer has',
     covered,
   );
+  assertSafeLeases(options);
   const applied = Math.max(covered, durable.applied ?? 0);
+  const commitIndex = committedAtStart(durable, log, covered);
   const configurations = configurationsOf(durable, configuration);
   const newest = configurations[configurations.length - 1];
   return {
@@ -360,7 +387,7 @@ export function restoreNode(
     currentTerm: durable.term,
     votedFor: durable.votedFor,
     log,
-    commitIndex: applied,
+    commitIndex,
     handedOutIndex: applied,
     lastApplied: applied,
     stableIndex: log.lastIndex,
@@ -379,7 +406,38 @@ export function restoreNode(
     withheldFor: NOBODY,
     unheardTicks: 0,
     role: { kind: 'follower' },
+    appliedAtStart: applied,
+    owesInstall: durable.applied !== undefined && durable.applied < covered,
+    formerSource: undefined,
+    loans: undefined,
+    awaitedReport: undefined,
   };
+}
+
+function assertSafeLeases({ leaseReads, checkQuorum, leaseDriftPercent }: Options): void {
+  if (!leaseReads) return;
+  assert(checkQuorum, LEASE_NEEDS_CHECK_QUORUM);
+  assert(leaseDriftPercent >= 0, 'leaseDriftPercent must be at least 0', leaseDriftPercent);
+}
+
+/**
+ * How much of a restored log is known to be committed. What was applied is committed, but it need
+ * not be what the log has:
+ *   1. A node stores 3@1, which is never committed.
+ *   2. The next leader replaces that by 3@2, which is committed, so the node applies it at once.
+ *   3. The node crashes before the write is durable, and restarts with 3@1 and `applied` 3.
+ */
+function committedAtStart(durable: DurableState, log: Log, covered: LogIndex): LogIndex {
+  const { applied = 0, appliedTerm } = durable;
+  assert(Number.isSafeInteger(applied), '`applied` is a whole number', applied);
+  if (applied <= covered) return covered;
+  if (appliedTerm !== undefined) return log.holds(applied, appliedTerm) ? applied : covered;
+  assert(
+    applied <= log.lastIndex,
+    '`applied` is in the log; for a state machine that is ahead of it, also pass `appliedTerm`',
+    applied,
+  );
+  return covered;
 }
 
 function configurationsOf(durable: DurableState, initial: Configuration): ConfigurationAt[] {

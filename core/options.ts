@@ -49,11 +49,14 @@ export interface Options {
   /** A leader tries to transfer its leadership every time this many ticks pass. 0 for never. */
   maxLeaderTicks: number;
   /**
-   * Set this for a node that takes over the number of an earlier server. Configurations up to this
-   * index mean that server, so they do not entitle the node to campaign. 0 for a new number.
+   * Set this for a node that takes over the number of an earlier server: the leader's
+   * commitIndex once that server's removal is committed. 0 for a new number, which is safer: a
+   * reused one also needs `memberAfterTerm`, and no message of the earlier server may still arrive.
    * Source: paper section 6, which assumes that every new server has a number of its own.
    */
   memberAfterIndex: number;
+  /** The term of the entry at `memberAfterIndex`, which must be that leader's own term. */
+  memberAfterTerm?: number;
   /** The most unanswered requests with entries per peer. At least 1. Source: thesis 10.2.1. */
   inflightMax: number;
 }
@@ -99,8 +102,12 @@ export function completeOptions(given: Partial<Options>): Options {
     leaseDriftPercent: given.leaseDriftPercent ?? rest.leaseDriftPercent,
     maxLeaderTicks: given.maxLeaderTicks ?? rest.maxLeaderTicks,
     memberAfterIndex: given.memberAfterIndex ?? rest.memberAfterIndex,
+    ...(given.memberAfterTerm !== undefined && { memberAfterTerm: given.memberAfterTerm }),
   };
 }
+
+export const LEASE_NEEDS_CHECK_QUORUM =
+  'leaseReads needs checkQuorum, because without it another leader can be elected during a lease';
 
 /** What is wrong with the options: one sentence per broken rule, with the allowed range. */
 export function optionProblems(options: Options): readonly string[] {
@@ -121,13 +128,12 @@ export function optionProblems(options: Options): readonly string[] {
   whole('leaseDriftPercent', 0);
   whole('maxLeaderTicks', 0);
   whole('memberAfterIndex', 0);
+  if (options.memberAfterTerm !== undefined) whole('memberAfterTerm', 0);
   if (options.leaseDriftPercent > 99) {
     problems.push(`leaseDriftPercent must be at most 99 (got ${options.leaseDriftPercent})`);
   }
   if (options.leaseReads && !options.checkQuorum) {
-    problems.push(
-      'leaseReads needs checkQuorum, because without it another leader can be elected during a lease',
-    );
+    problems.push(LEASE_NEEDS_CHECK_QUORUM);
   }
   const { electionTimeoutTicksMin, electionTimeoutTicksMax, heartbeatTicks } = options;
   if (electionTimeoutTicksMax < electionTimeoutTicksMin) {

@@ -2,9 +2,10 @@
 // in this order:
 //   1. Start the `write` if one is needed. It stores term, vote and log. A crash may leave the
 //      term and the vote with only the first entries, unless there is a snapshot or the base moves.
+//      Keep `position` with the write.
 //   2. Send `messages`, which need not wait for the write (thesis section 10.2.1).
-//   3. Once this write and all earlier ones are durable, call `acknowledgeWrite` and send
-//      `messagesAfterWrite`.
+//   3. Once this write and all earlier ones are durable, call `acknowledgeWrite` with that position
+//      and send `messagesAfterWrite`.
 //   4. If there is an `install`, replace the state machine by it. Then apply `committed` in order,
 //      and call `acknowledgeApply` after each entry.
 //   5. Answer `reads`. A granted read waits until the state machine has applied its index.
@@ -13,6 +14,7 @@
 // A node, or all nodes of a cluster in one thread, can use the same output for ever, so calls
 // allocate none.
 
+import { assert } from './assert.ts';
 import type { Configuration } from './configuration.ts';
 import type { Entry } from './entry.ts';
 import type { AppendRefusal, Message } from './messages.ts';
@@ -182,6 +184,9 @@ export class Output {
   readonly events: Bag<CoreEvent>;
   /** Replaces the state machine before anything else is applied. Null if it stays. */
   install: Snapshot | null = null;
+  private term: Term = 0;
+  private lastIndex: LogIndex = 0;
+  private lastTerm: Term = 0;
 
   constructor(onGrowth?: OnGrowth) {
     this.messages = new Bag(onGrowth);
@@ -189,6 +194,24 @@ export class Output {
     this.committed = new Bag(onGrowth);
     this.reads = new Bag(onGrowth);
     this.events = new Bag(onGrowth);
+  }
+
+  /**
+   * What `write` makes durable, for `acknowledgeWrite`. Take it when the write starts: by its end,
+   * the node may have further entries, which are not durable.
+   *
+   * Errors: throws `AssertionFailure` if no write is needed, as after `clear`.
+   */
+  get position(): WritePosition {
+    assert(this.write.needed, 'out.position is taken when the write starts, before out.clear()');
+    return { term: this.term, lastIndex: this.lastIndex, lastTerm: this.lastTerm };
+  }
+
+  /** @internal */
+  notePosition(term: Term, lastIndex: LogIndex, lastTerm: Term): void {
+    this.term = term;
+    this.lastIndex = lastIndex;
+    this.lastTerm = lastTerm;
   }
 
   /** Notes that term or vote changed. */

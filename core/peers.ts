@@ -34,6 +34,8 @@ export function dropRemovedPeers(node: Node, leader: Leader): void {
 function addPeer(node: Node, leader: Leader, id: NodeId): void {
   leader.nextIndex[id] = node.log.lastIndex + 1;
   leader.matchIndex[id] = 0;
+  // A peer that joins between two quorum checks may have no time to answer before the next one.
+  if (leader.quorumCheckTicks > 0) leader.contacted[id] = true;
   const catchUp = catchUpOf(node, id, null);
   leader.peers[id] = { flow: 'probe', silentTicks: 0, catchUp, paused: false };
 }

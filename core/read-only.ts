@@ -1,17 +1,20 @@
 // Read-only peers: nodes outside the configuration that copy committed entries from any other node,
-// their source. They send requests, and the source keeps no state about them. Their log is always a
-// prefix of the committed entries, at most as recent as their source's.
+// their source. They send requests, and the source keeps only a snapshot that they are fetching. Their
+// log is always a prefix of the committed entries, at most as recent as their source's.
 
 import { takeEntries } from './append.ts';
-import { checkNode } from './check.ts';
+import { endCall } from './end-call.ts';
 import { commitTo } from './commit.ts';
 import { isMember, membersOf } from './configuration.ts';
 import { configurationAt } from './configuration-history.ts';
+import { awaitsAddition } from './membership.ts';
 import type { FetchRequest, FetchResponse } from './messages.ts';
-import type { Node, ReadOnly } from './node.ts';
+import type { Loan, Node, ReadOnly } from './node.ts';
 import type { Output } from './output.ts';
+import type { Snapshot } from './snapshot.ts';
 import { takePiece } from './snapshot-receiving.ts';
 import { pieceOf } from './snapshot-sending.ts';
+import { noteReport } from './staleness.ts';
 import { adoptTerm, becomeDetached, becomeReadOnly } from './transitions.ts';
 import type { NodeId } from './types.ts';
 
@@ -27,7 +30,7 @@ export function attach(node: Node, source: NodeId, out: Output): AttachOutcome {
   if (source === node.id) return { ok: false, reason: 'itself' };
   if (mayBeMember(node)) return { ok: false, reason: 'is-a-member' };
   follow(node, source, membersOf(node.configuration), out);
-  checkNode(node);
+  endCall(node, out);
   return { ok: true };
 }
 
@@ -56,6 +59,18 @@ export function tickReadOnly(node: Node, role: ReadOnly, out: Output): void {
     follow(node, nextSource(node, role), role.members, out);
   } else if (role.askedTicks >= heartbeatTicks) {
     ask(node, role, out);
+  }
+}
+
+/**
+ * One tick of a peer that follows a leader. That leader may be adding it, or its message was a late
+ * one from before a removal. So the peer returns to its source if the leader falls silent.
+ */
+export function tickFormerPeer(node: Node, source: NodeId, out: Output): void {
+  if (!awaitsAddition(node) && mayBeMember(node)) {
+    if (node.configurationIndex <= node.commitIndex) node.formerSource = undefined;
+  } else if (node.electionElapsed >= node.options.electionTimeoutTicksMax) {
+    follow(node, source, membersOf(node.configuration), out);
   }
 }
 
@@ -104,14 +119,37 @@ function committedAfter(node: Node, index: number): FetchResponse['entries'] {
 }
 
 function pieceFor(node: Node, request: FetchRequest): FetchResponse['snapshot'] {
-  const { snapshot, log } = node;
-  if (snapshot === null || request.commitIndex >= log.baseIndex) return null;
-  const offset = request.snapshotIndex === snapshot.index ? request.snapshotOffset : 0;
-  return pieceOf(snapshot, offset, node.options.snapshotChunkSize);
+  if (node.snapshot === null || request.commitIndex >= node.log.baseIndex) return null;
+  const snapshot = lend(node, node.snapshot, request);
+  const { snapshotIndex, snapshotOffset } = request;
+  const resumes = snapshotIndex === snapshot.index && snapshotOffset < snapshot.data.length;
+  return pieceOf(snapshot, resumes ? snapshotOffset : 0, node.options.snapshotChunkSize);
 }
 
 /**
- * Ticks since a leader last confirmed this node's data, which stale reads report. 0 for a leader.
+ * The snapshot for a peer, which stays the same until the peer has it. Otherwise, a transfer that
+ * takes longer than the time between two snapshots would never end.
+ */
+function lend(node: Node, newest: Snapshot, { from, commitIndex }: FetchRequest): Snapshot {
+  const { loans = [] } = node;
+  const lent = loans.find(({ to }) => to === from)?.snapshot;
+  const snapshot = lent !== undefined && lent.index > commitIndex ? lent : newest;
+  if (snapshot.data.length > node.options.snapshotChunkSize)
+    node.loans = [...loans.filter(({ to }) => to !== from), { to: from, snapshot, idleTicks: 0 }];
+  return snapshot;
+}
+
+/** One tick of a source. A peer that has not asked for so long is done, or has another source. */
+export function tickLoans(node: Node, loans: readonly Loan[]): void {
+  const kept = loans
+    .filter(({ idleTicks }) => idleTicks < node.options.electionTimeoutTicksMax)
+    .map(({ to, snapshot, idleTicks }) => ({ to, snapshot, idleTicks: idleTicks + 1 }));
+  node.loans = kept.length === 0 ? undefined : kept;
+}
+
+/**
+ * Ticks since a leader reported a commitIndex that this node has reached, or since the node started.
+ * Stale reads report it. It leaves out the time that messages travel. 0 for a leader.
  */
 export function staleTicks(node: Node): number {
   return node.role.kind === 'leader' ? 0 : node.unheardTicks;
@@ -128,17 +166,21 @@ export function handleFetchResponse(node: Node, response: FetchResponse, out: Ou
     return;
   }
   role.silentTicks = 0;
-  node.unheardTicks = response.staleTicks;
   role.upstream = response.upstream;
   role.members = response.members;
   const { commitIndex: before, receiving } = node;
   const piecesBefore = receiving?.received.length ?? 0;
   if (response.snapshot !== null) {
+    const { index, dataChecksum } = response.snapshot;
+    // The former source encoded the same state differently, so this one cannot continue its pieces.
+    if (receiving?.index === index && receiving.dataChecksum !== dataChecksum)
+      node.receiving = null;
     adoptTerm(node, response.snapshot.indexTerm, out);
     takePiece(node, response.snapshot, response.from, out);
   }
   takeCommitted(node, response, out);
   const isMore = node.commitIndex < response.commitIndex;
+  noteReport(node, response.commitIndex, response.staleTicks);
   // Do not respond to a duplicate with a new request, or each copy would cause two more messages.
   const isNew =
     node.commitIndex > before ||

@@ -9,7 +9,7 @@ import type { ReadRequest, ReadResponse } from './messages.ts';
 import { type Leader, type Node, type PendingRead, UNKNOWN_INDEX } from './node.ts';
 import type { Output } from './output.ts';
 import { quorumIndex } from './quorum.ts';
-import { type LogIndex, NOBODY, type NodeId, type RequestId } from './types.ts';
+import { copyOfRequest, type LogIndex, NOBODY, type NodeId, type RequestId } from './types.ts';
 
 /** `index`: after a round of messages. `lease`: without one while a lease holds. */
 export type ReadManner = 'index' | 'lease';
@@ -26,11 +26,12 @@ export type ReadStart =
  */
 export function readIndex(
   node: Node,
-  request: RequestId,
+  requestId: RequestId,
   manner: ReadManner,
   out: Output,
 ): ReadStart {
   const { role } = node;
+  const request = copyOfRequest(requestId);
   if (role.kind === 'leader') {
     if (manner === 'lease' && holdsLease(node, role)) {
       out.reads.push({ request, ok: true, readIndex: node.commitIndex });
@@ -139,6 +140,8 @@ function leaseTicks({ options }: Node): number {
 export function holdsLease(node: Node, leader: Leader): boolean {
   return (
     node.options.leaseReads &&
+    // The options may have been replaced since `restoreNode` checked them.
+    node.options.checkQuorum &&
     leader.ticks < leader.leaseUntil &&
     !leader.hasOrderedCampaign &&
     hasCommittedInTerm(node)

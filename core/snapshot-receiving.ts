@@ -8,6 +8,7 @@ import type { SnapshotPiece, SnapshotRequest, SnapshotResponse } from './message
 import type { Node } from './node.ts';
 import type { Output } from './output.ts';
 import { isIntact, type Snapshot } from './snapshot.ts';
+import { noteProgress } from './staleness.ts';
 import { becomeFollower } from './transitions.ts';
 import { assert } from './assert.ts';
 import type { LogIndex } from './types.ts';
@@ -20,9 +21,9 @@ export function handleSnapshotRequest(node: Node, request: SnapshotRequest, out:
   if (node.role.kind === 'leader') return;
   becomeFollower(node, request.term, request.from, out);
   node.electionElapsed = 0;
-  node.unheardTicks = 0;
 
   const offset = takePiece(node, request, request.from, out);
+  noteProgress(node);
   const hasAll = node.commitIndex >= request.index;
   // An answer that claims the whole snapshot counts towards a quorum, so it must wait until our log
   // is durable up to the snapshot's end.
@@ -108,6 +109,7 @@ function snapshotOf(piece: SnapshotPiece, data: string): Snapshot {
     configurationIndex,
     data,
     dataChecksum,
+    ...(piece.headerChecksum !== undefined && { headerChecksum: piece.headerChecksum }),
   };
 }
 
@@ -120,10 +122,13 @@ function install(node: Node, snapshot: Snapshot, out: Output): void {
   node.log.resetTo(snapshot);
   node.snapshot = snapshot;
   node.commitIndex = index;
-  node.handedOutIndex = index;
-  node.lastApplied = index;
+  // A durable state machine may be further already.
+  if (index > node.lastApplied) {
+    node.handedOutIndex = index;
+    node.lastApplied = index;
+    out.install = snapshot;
+  }
   resetConfigurations(node, { index: configurationIndex, configuration }, out);
-  out.install = snapshot;
   out.snapshotChanged(snapshot);
   out.baseMoved();
   out.events.push({ kind: 'snapshot-installed', index });

@@ -74,5 +74,6 @@ export function pieceOf(snapshot: Snapshot, offset: number, sizeMax: number): Sn
     size: data.length,
     offset,
     piece: data.slice(offset, offset + sizeMax),
+    ...(snapshot.headerChecksum !== undefined && { headerChecksum: snapshot.headerChecksum }),
   };
 }

@@ -3,28 +3,30 @@
 // 5.1.
 
 import { assert } from './assert.ts';
-import { checkNode } from './check.ts';
+import { endCall } from './end-call.ts';
 import { configurationAt, forgetConfigurations } from './configuration-history.ts';
 import type { Node } from './node.ts';
 import type { Output } from './output.ts';
-import { dataChecksumOf, type Snapshot } from './snapshot.ts';
+import { dataChecksumOf, sealed, type Snapshot } from './snapshot.ts';
 import type { LogIndex } from './types.ts';
 
 /**
  * Stores `data`, the state machine's state up to `lastApplied`, as the node's snapshot. The log
  * stays the same. Returns null if the current snapshot covers as much, or if the node does not know
- * any configuration.
+ * any configuration, or not yet that `lastApplied` is committed.
  */
 export function takeSnapshot(node: Node, data: string, out: Output): Snapshot | null {
   const index = node.lastApplied;
   if (index <= (node.snapshot?.index ?? 0)) return null;
+  // The log may have other entries than those that a durable state machine has applied.
+  if (index > node.commitIndex) return null;
   const term = node.log.termAt(index);
   const checksum = node.log.checksumAt(index);
   assert(term !== undefined && checksum !== undefined, 'applied entries are in the log', index);
   const { configuration, index: configurationIndex } = configurationAt(node, index);
   // Without a configuration, another node could not learn the members from the snapshot.
   if (configuration.voters.length === 0) return null;
-  const snapshot: Snapshot = {
+  const snapshot = sealed({
     index,
     term: term ?? 0,
     checksum: checksum ?? 0,
@@ -32,11 +34,12 @@ export function takeSnapshot(node: Node, data: string, out: Output): Snapshot | 
     configurationIndex,
     data,
     dataChecksum: dataChecksumOf(data),
-  };
+  });
   node.snapshot = snapshot;
   forgetConfigurations(node, index);
   out.snapshotChanged(snapshot);
   out.events.push({ kind: 'snapshot-taken', index });
+  endCall(node, out);
   return snapshot;
 }
 
@@ -48,5 +51,5 @@ export function compactLog(node: Node, upTo: LogIndex, out: Output): void {
   log.compactTo(index);
   out.baseMoved();
   out.events.push({ kind: 'log-compacted', index });
-  checkNode(node);
+  endCall(node, out);
 }

@@ -2,6 +2,7 @@
 // core, the state in it is opaque text. It includes the client sessions.
 
 import type { Configuration } from './configuration.ts';
+import { mixConfiguration } from './entry.ts';
 import { mixText } from './mix.ts';
 import type { LogIndex, Term } from './types.ts';
 
@@ -20,6 +21,8 @@ export interface Snapshot {
   readonly data: string;
   /** Checksum of `data`, so that damage is found before the snapshot is installed. */
   readonly dataChecksum: number;
+  /** Checksum of all fields but `data`. Snapshots of releases before 1.1 have none. */
+  readonly headerChecksum?: number;
 }
 
 /** A snapshot that is arriving in pieces, in order. */
@@ -37,7 +40,32 @@ export function dataChecksumOf(data: string): number {
   return mixText(0, data);
 }
 
-/** Whether a snapshot's data matches its checksum. Zeros would, but no snapshot ends at index 0. */
+/** The snapshot with its `headerChecksum`. */
+export function sealed(snapshot: Snapshot): Snapshot {
+  const { index, term, checksum, configuration, configurationIndex, data, dataChecksum } = snapshot;
+  const headerChecksum = headerChecksumOf(snapshot);
+  return {
+    index,
+    term,
+    checksum,
+    configuration,
+    configurationIndex,
+    data,
+    dataChecksum,
+    headerChecksum,
+  };
+}
+
+function headerChecksumOf(snapshot: Snapshot): number {
+  const { index, term, checksum, configuration, configurationIndex, dataChecksum } = snapshot;
+  // As text, because `mix` takes only the low 32 bits of a number.
+  const numbers = `${index} ${term} ${checksum} ${configurationIndex} ${dataChecksum}`;
+  return mixConfiguration(mixText(1, numbers), configuration);
+}
+
+/** Whether a snapshot matches its checksums. Zeros would, but no snapshot ends at index 0. */
 export function isIntact(snapshot: Snapshot): boolean {
+  const { headerChecksum } = snapshot;
+  if (headerChecksum !== undefined && headerChecksum !== headerChecksumOf(snapshot)) return false;
   return snapshot.index > 0 && dataChecksumOf(snapshot.data) === snapshot.dataChecksum;
 }

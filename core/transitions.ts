@@ -27,6 +27,7 @@ export function becomeFollower(node: Node, term: Term, leader: NodeId, out: Outp
   if (node.role.kind === 'read-only' && leader === NOBODY) return;
   if (node.role.kind !== 'follower') {
     if (node.role.kind === 'leader') failReads(node, node.role, out);
+    if (node.role.kind === 'read-only') node.formerSource = node.role.source;
     node.role = FOLLOWER;
     restartElectionTimer(node);
   }
@@ -85,6 +86,7 @@ export function becomeLeader(node: Node): Leader {
   node.leaderId = node.id;
   node.electionElapsed = 0;
   node.unheardTicks = 0;
+  node.awaitedReport = undefined;
   return role;
 }
 
@@ -98,6 +100,7 @@ export function becomeReadOnly(node: Node, source: NodeId, members: readonly Nod
     upstream: [],
     members,
   };
+  node.formerSource = undefined;
   node.role = role;
   node.leaderId = NOBODY;
   restartElectionTimer(node);

@@ -36,3 +36,8 @@ export function isRequestId(id: Record<keyof RequestId, unknown>): id is Request
 
 /** The request id of entries that no client asked for. */
 export const NO_REQUEST: RequestId = { client: -1, sequence: 0 };
+
+/** A request id to keep. The caller may go on counting in its own object. */
+export function copyOfRequest(request: RequestId): RequestId {
+  return request === NO_REQUEST ? request : { client: request.client, sequence: request.sequence };
+}

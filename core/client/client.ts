@@ -3,7 +3,8 @@
 // pushes requests and outcomes into an outbox, and its caller supplies the time. So the same code
 // serves simulations and real sockets. Source: paper section 8, thesis chapter 6.
 
-import { NOBODY, type NodeId, type RequestId } from '../index.ts';
+import { type Configuration, NOBODY, type NodeId, type RequestId } from '../index.ts';
+import { isDone } from './member-change.ts';
 import type { Answer, Ask, Refusal, Request } from './protocol.ts';
 
 /** One operation for a client to carry out. */
@@ -96,6 +97,11 @@ export interface Patience {
    * ten, but none by which a node names itself.
    */
   readonly redirects?: number;
+  /**
+   * Whether an attempt may have changed the members although it was refused.
+   * @internal
+   */
+  readonly doubtsRefusals?: boolean;
 }
 
 const REDIRECTS_MAX = 10;
@@ -111,6 +117,8 @@ export class Client {
   private lastSequence = 0;
   /** Redirects that it has followed since it last chose a node by itself. */
   private redirects = 0;
+  /** For a membership change: the node of each attempt that was not refused. Replaced, never changed. */
+  private unrefused: readonly NodeId[] = [];
 
   /** `number` identifies the client's session. No other client of the cluster may ever use it. */
   constructor(number: number) {
@@ -197,7 +205,11 @@ export class Client {
       return;
     }
     if (!answer.ok) outstanding.refused = { by: from, answer };
-    const outcome = outcomeOf(answer, outstanding);
+    if (!answer.ok) this.noteRefusal(from);
+    const mayHaveActed =
+      outstanding.accepted ||
+      (patience.doubtsRefusals === true ? outstanding.attempts > 1 : this.unrefused.length > 0);
+    const outcome = outcomeOf(answer, outstanding, mayHaveActed);
     if (outcome === null) {
       if (!answer.ok) this.follow(outstanding, answer, from, now, patience, out);
       return;
@@ -215,7 +227,13 @@ export class Client {
     copy.likelyLeader = this.likelyLeader;
     copy.lastSequence = this.lastSequence;
     copy.redirects = this.redirects;
+    copy.unrefused = this.unrefused;
     return copy;
+  }
+
+  private noteRefusal(from: NodeId): void {
+    const at = this.unrefused.indexOf(from);
+    if (at >= 0) this.unrefused = this.unrefused.toSpliced(at, 1);
   }
 
   private startNext(now: number, nodes: readonly NodeId[], patience: Patience, out: Outbox): void {
@@ -237,6 +255,7 @@ export class Client {
       accepted: false,
     };
     this.outstanding = outstanding;
+    if (this.unrefused.length > 0) this.unrefused = [];
     this.redirects = 0;
     this.send(outstanding, now, patience, out);
   }
@@ -245,6 +264,7 @@ export class Client {
     outstanding.attempts += 1;
     outstanding.retryAt = now + patience.retry;
     const { target: to, request, operation } = outstanding;
+    if (operation.ask.kind === 'change') this.unrefused = [...this.unrefused, to];
     out.requests.push({ to, request, ask: operation.ask });
   }
 
@@ -320,17 +340,44 @@ function leaderAfter(refusal: Refusal, from: NodeId): NodeId {
 }
 
 /** The outcome that a response gives a request. Null if the client should keep trying. */
-function outcomeOf(answer: Answer, outstanding: Outstanding): Outcome | null {
+function outcomeOf(
+  answer: Answer,
+  outstanding: Outstanding,
+  mayHaveActed: boolean,
+): Outcome | null {
   if (answer.ok) return outcomeOfSuccess(answer);
   const { operation, attempts, accepted } = outstanding;
   const { reason } = answer;
   if (reason === 'session-expired') return { status: 'unknown', reason, value: '' };
-  // An earlier attempt may have started the change, or completed it.
+  if (answer.reason === 'refused' && answer.isFinal === true)
+    return { status: 'error', reason, value: answer.why };
+  if (answer.reason === 'no-change' && mayHaveActed)
+    return outcomeOfRepeat(outstanding, answer.configuration);
+  // An earlier attempt may have started the change.
   const mayBeOurs = accepted || attempts > 1;
-  if (reason === 'no-change' && mayBeOurs) return { status: 'ok', value: '', staleTicks: -1 };
   const isTemporary = TEMPORARY.has(reason) || (reason === 'change-in-progress' && mayBeOurs);
   if (isTemporary && operation.redirects) return null;
   return { status: 'error', reason, value: '' };
+}
+
+/**
+ * A repeated change has nothing to do: either an earlier attempt made it, or it is impossible, like
+ * the promotion of a node that is no learner. The leader's configuration shows which. If the server
+ * does not send that, and has not accepted an attempt either, such a request times out as unknown.
+ */
+function outcomeOfRepeat(
+  { operation: { ask }, accepted }: Outstanding,
+  configuration: Configuration | undefined,
+): Outcome | null {
+  const done: Outcome = { status: 'ok', value: '', staleTicks: -1 };
+  if (ask.kind !== 'change') return null;
+  const { kind } = ask.change;
+  if (configuration === undefined)
+    return accepted || !['promote', 'demote', 'replace'].includes(kind) ? done : null;
+  if (isDone(configuration, ask.change)) return done;
+  // The node is a learner that the leader has yet to promote.
+  if (kind === 'add-then-promote') return null;
+  return { status: 'error', reason: 'no-change', value: '' };
 }
 
 /** Refusals after which another node, or the same one a little later, may accept the request. */

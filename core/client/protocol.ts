@@ -49,8 +49,13 @@ export interface Applied {
 export type Refusal =
   | ChangeRefusal
   | Extract<TransferOutcome, { readonly ok: false }>
-  /** The implementation refused for a reason of its own. Try again soon. */
-  | { readonly ok: false; readonly reason: 'refused'; readonly why: string }
+  /** The implementation refused for a reason of its own. Try again soon, unless it `isFinal`. */
+  | {
+      readonly ok: false;
+      readonly reason: 'refused';
+      readonly why: string;
+      readonly isFinal?: true;
+    }
   /** Committed entries have replaced the proposal, so this attempt will not take effect. */
   | { readonly ok: false; readonly reason: 'superseded' }
   /** The session was forgotten, so it is no longer known whether earlier attempts took effect. */

@@ -269,7 +269,7 @@ function committedConfigurationOf({ core }: Server): Configuration | undefined {
 /** Options by their names in programs: other names, what they take, and what they mean. */
 const OPTIONS: Readonly<
   Record<
-    Exclude<keyof Options, 'memberAfterIndex'>,
+    Exclude<keyof Options, 'memberAfterIndex' | 'memberAfterTerm'>,
     readonly [aliases: readonly string[], sets: SetKind, help: string]
   >
 > = {

@@ -80,12 +80,10 @@ function advance(world: World, client: Client): void {
 export function deliverToClient(world: World, { from, to, request, answer }: ClientResponse): void {
   const client = clientOf(world, clientNumber(to));
   const out: Outbox = { requests: [], ended: [] };
-  const usual = patienceOf(world, client);
-  const isRedirect = !answer.ok && answer.reason === 'not-leader';
-  const patience =
-    isRedirect && !world.edition.distrustsHints
-      ? { ...usual, redirects: redirectsFrom(world.nodes[from], answer.leader) }
-      : usual;
+  let patience = patienceOf(world, client);
+  if (!answer.ok && answer.reason === 'not-leader' && !world.edition.distrustsHints)
+    patience = { ...patience, redirects: redirectsFrom(world.nodes[from], answer.leader) };
+  if (!answer.ok && answer.reason === 'no-change') patience = { ...patience, doubtsRefusals: true };
   client.receive(from, request, answer, world.now, nodesOf(world, client), patience, out);
   emptyOutbox(world, client, out);
 }

@@ -17,14 +17,14 @@ import type { NodeView } from './moves.ts';
 const FIELDS = {
   /** One node, or a list of them. */
   nodes:
-    'votedFor leaderId withheldFor target source from to node voters outgoing learners staged targets upstream members',
+    'votedFor leaderId withheldFor target source formerSource from to node voters outgoing learners staged targets upstream members',
   /** A list with an item for each node. */
   byNode: 'ballots nextIndex matchIndex peers contacted answeredRound',
   /** Follows from the rest, or only tells requests apart, and may depend on the numbers of nodes. */
-  derived: 'id checksum baseChecksum lastChecksum prevLogChecksum request',
+  derived: 'id checksum baseChecksum lastChecksum prevLogChecksum headerChecksum request',
   /** Matters only for timers that a search leaves alone or refuses, or cannot be read. */
   ignored:
-    'ticks progress progressTick unheardTicks electionTimeout lastBatch remote mirror incarnation body',
+    'ticks progress progressTick unheardTicks awaitedReport appliedAtStart electionTimeout lastBatch remote mirror incarnation body',
 };
 
 const fields = new Map<string, { readonly code: number; readonly kind: string }>();

@@ -1,12 +1,13 @@
 // A state machine that survives a crash. It is never ahead of the log on its disk, so the disk only
 // notes how far it has come, and the state follows from the entries.
 
-import type { ConfigurationAt, DurableState, LogIndex, Node } from '../../core/index.ts';
+import type { ConfigurationAt, DurableState, LogIndex, Node, Term } from '../../core/index.ts';
 import type { Server } from './server.ts';
 
 /** The last entry that a durable state machine has applied, and the members as of then. */
 export interface AppliedEnd {
   readonly index: LogIndex;
+  readonly term: Term;
   readonly checksum: number;
   readonly members: ConfigurationAt;
   readonly generation: number;
@@ -23,7 +24,8 @@ export function keepApplied({ disk, machine, generation }: Server, core: Node): 
     if (checksum === undefined) return;
     if (disk.writtenAt(index)?.checksum !== checksum) continue;
     const members = core.configurations.findLast((known) => known.index <= index);
-    if (members !== undefined) disk.applied = { index, checksum, members, generation };
+    const term = core.log.termAt(index) ?? 0;
+    if (members !== undefined) disk.applied = { index, term, checksum, members, generation };
     return;
   }
 }

@@ -140,9 +140,10 @@ function serveChange(
     expectEntry(server, index, { packet, term: outcome.term });
     if (members.joint === 'leave' && index !== UNPLACED)
       world.checks.rules.leaveAppended(server, core, index);
-  } else if (outcome.reason !== 'no-change' || !isUnderWay(core.configuration, change)) {
-    answer(world, server, packet, outcome);
-    return;
+  } else if (outcome.reason !== 'no-change') {
+    return answer(world, server, packet, outcome);
+  } else if (!isUnderWay(core.configuration, change)) {
+    return answer(world, server, packet, { ...outcome, configuration: core.configuration });
   }
   server.changes.push({ packet, change, from });
   const term = core.log.termAt(index) ?? 0;

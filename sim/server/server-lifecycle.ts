@@ -78,7 +78,9 @@ function run(world: World, server: Server, durable: DurableState): void {
     server.id,
     completeOptions(server.options),
     server.initialConfiguration,
-    applied === undefined ? durable : { ...durable, applied: applied.index },
+    applied === undefined
+      ? durable
+      : { ...durable, applied: applied.index, appliedTerm: applied.term },
     { ...bootOf(world, server), appliedMembers: applied?.members, failing },
   );
   server.core = core;

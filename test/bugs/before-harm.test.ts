@@ -82,8 +82,8 @@ const CASES: Record<string, [string, string, string, string]> = {
   ],
   'candidate-stays': [
     'append',
-    '  becomeFollower(node, request.term, request.from, out);\n  node.unheardTicks',
-    "  if (node.role.kind !== 'candidate') becomeFollower(node, request.term, request.from, out);\n  node.unheardTicks",
+    '  becomeFollower(node, request.term, request.from, out);\n  node.electionElapsed',
+    "  if (node.role.kind !== 'candidate') becomeFollower(node, request.term, request.from, out);\n  node.electionElapsed",
     'cluster of 3 with preVote off; drop all vote-response to 1; nominate 0 1; settle',
   ],
   'claims-better-log': [

@@ -115,13 +115,14 @@ class CoreNode {
       entries.push(entryFrom((entries.at(-1) ?? this.base).checksum, entry, true));
     const members = call.joins === true ? core.NO_CONFIGURATION : configurationFrom(call.members);
     const snapshot = call.snapshot === undefined ? null : snapshotFrom(call.snapshot);
+    const last = entries.find(({ index }) => index === call.applied?.index);
     const durable = {
       term: call.term,
       votedFor: call.vote,
       snapshot,
       base: this.base,
       entries,
-      applied: call.applied?.index ?? 0,
+      ...(last && { applied: last.index, appliedTerm: last.term }),
     };
     this.node = core.restoreNode(call.id, core.completeOptions(call.options), members, durable);
   }

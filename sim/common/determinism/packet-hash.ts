@@ -102,5 +102,8 @@ function hashAnswer(hash: RollingHash, answer: Answer): void {
     hash.add(0);
     hash.addText(answer.reason);
     hash.add(answer.leader);
+  } else if (!answer.ok && answer.reason === 'no-change') {
+    // Its configuration is in the hash already, by the entry that made it.
+    hash.addData({ ok: false, reason: answer.reason });
   } else hash.addData(answer);
 }
