@@ -253,6 +253,7 @@ export { insideOf, type NodeView } from './common/node-view.ts';
 export type { Library, LogWrite, Notice, Stored } from './common/library.ts';
 export { STORAGE_ACCESSES, type StorageAccess } from './common/library.ts';
 export type { OtherMessage } from './common/packet.ts';
+export { byHost, namedByHost, originOfRefusal, type StandIns } from './common/stand-ins.ts';
 export { withWrittenMembers } from './common/written-members.ts';
 export { isInFormerName, wouldElectItself } from './server/host-duties.ts';
 export { ADAPTER_RULE, adapterRuleCode } from './checks/adapter-rules.ts';

@@ -420,6 +420,7 @@ export class TestRun {
       if (typeof answer === 'number') outcome.noteRequest(answer, place);
       else if (answer === undefined) watch?.();
       if (typeof answer !== 'object') watchSubstitutes?.();
+      if (typeof answer !== 'number') outcome.warnings.standIns.acted(place, action, answer);
       return answer;
     } catch (error) {
       if (!(error instanceof Unsupported) || error instanceof CannotContinue) throw error;
@@ -433,6 +434,7 @@ export class TestRun {
     while (this.waiting !== null && !world.halted && !this.hasEnded) {
       const { wait, place } = this.waiting;
       const answer = wait(world);
+      this.outcome.warnings.standIns.waited(place, answer);
       if (answer !== 'waiting') {
         this.waiting = null;
         if (answer === 'over') return;

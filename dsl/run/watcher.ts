@@ -168,6 +168,8 @@ export class Watcher {
     }
     for (const watch of this.watches) {
       if (this.outcome.failure !== null) return;
+      if (watch.kind === 'always' || watch.kind === 'never')
+        this.outcome.warnings.standIns.watched(watch.place);
       if (watch.isSpent === true) watch.isSpent = watch.holds();
       else if (watch.holds() !== (watch.kind === 'always')) this.react(watch);
     }
@@ -237,6 +239,7 @@ export class Watcher {
   private react(watch: Watch): void {
     const { kind, condition, place, marks } = watch;
     const { action } = place.statement;
+    this.outcome.warnings.standIns.watched(place);
     if (action.kind === 'when') {
       this.watches = this.watches.filter((each) => each !== watch);
       this.attach();

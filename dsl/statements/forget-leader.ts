@@ -21,8 +21,9 @@ export const forgetLeader = statement({
       if (faults.forget(run.world, id)) return true;
       const { core, isLive } = run.world.node(id);
       if (!isLive || core?.role.kind !== 'follower' || core.leaderId < 0) return false;
+      const why = run.world.raft.library === undefined ? KEPT : 'the library rejects that';
       if (isOnlyNoted(run)) run.world.note(`n${id} keeps its leader`, KEPT);
-      else refused ??= refusal(id, 'to forget its leader', KEPT);
+      else refused ??= refusal(id, 'to forget its leader', why);
       return true;
     };
     return instruct(nodes, run, 'follows a leader', forget, () => 'no-change') ?? refused;

@@ -15,6 +15,7 @@ import { FaultWatch, type Noted } from './effects/fault-watch.ts';
 import type { Effect } from './effects/probe.ts';
 import { cannotFail, type Warning, warningAt, isKept, noEffect, type Remark } from './warning.ts';
 import { oneOfSeveral } from './substitutes/of-variables.ts';
+import { StandInNotes } from './substitutes/stand-in-notes.ts';
 import { awaitsWrite, targetOf } from './targets.ts';
 import { byCommands } from './unsent.ts';
 
@@ -32,6 +33,7 @@ const WARNINGS_MAX = 100;
 
 /** Collects the warnings of one run. Plans and generated statements have none. */
 export class Warnings {
+  standIns: StandInNotes;
   private readonly state: RunState;
   /** A chain, so that copies cost nothing. */
   private last: Execution | null = null;
@@ -56,10 +58,12 @@ export class Warnings {
 
   constructor(state: RunState) {
     this.state = state;
+    this.standIns = new StandInNotes(state);
   }
 
   copyFor(state: RunState): Warnings {
     const copy = new Warnings(state);
+    copy.standIns = this.standIns.copyFor(state);
     copy.last = this.last;
     copy.counts = new Map(this.counts);
     copy.certain = new Map(this.certain);
@@ -164,6 +168,7 @@ export class Warnings {
     if (faults !== null && verdict !== 'skipped')
       notes.push(...faults.caveats().filter(({ place }) => !isKept(place, test)));
     if (verdict === 'passed') notes.push(...this.substituted());
+    if (verdict !== 'skipped') notes.push(...this.standIns.list());
     const caveats = notes
       .slice(0, WARNINGS_MAX)
       .map(({ place, remark }) => warningAt(place, remark, test))

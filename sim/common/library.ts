@@ -14,6 +14,7 @@ import type {
   Write,
 } from '../../core/index.ts';
 import type { OtherMessage } from './packet.ts';
+import type { StandIns } from './stand-ins.ts';
 import type { PausedGoroutine } from './declared/places.ts';
 import type { Stack } from './findings/stack.ts';
 import type { Violation } from './findings/violation.ts';
@@ -163,6 +164,8 @@ export interface Library {
     /** Empty if the node has none. */
     valueOf(node: Node, name: string): string;
   };
+  /** What the node's data shows although the library has not reported it. */
+  standIns?(node: Node): StandIns;
   /** The notices since this was asked last. */
   takeNotices(node: Node): readonly Notice[];
   /** Whether the node has asked for a snapshot, and one can be taken now. */

@@ -23,12 +23,14 @@ import {
 } from '../../core/index.ts';
 import {
   type Ahead,
+  byHost,
   designOf,
   harmless,
   type Implementation,
   isReported,
   isSameRequest,
   type Library,
+  namedByHost,
   type Raft,
   unfollowed,
   UNPLACED,
@@ -42,6 +44,7 @@ import { handOut } from './mirror/answers.ts';
 import { Extent } from './mirror/extent.ts';
 import { finishCall, handOutAfterOldRequest } from './mirror/first-call.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
+import { standInsOf } from './mirror/stand-ins.ts';
 import { countInput, countWriteInRow } from './mirror/writes-in-row.ts';
 import { compactTo } from './mirror/writes.ts';
 import { type NodeCall, type Past, WRITTEN } from './past.ts';
@@ -49,6 +52,8 @@ import { changeRefusalOf, impossibleTransfer, isChanging, refusalOf } from './re
 import { askTick, askTicks } from './round-trip.ts';
 import { settingsOf, startNode } from './start.ts';
 import { membersOf, requestText, snapshotTo } from './translate.ts';
+
+const NOT_IN_VERSION_1 = 'version 1 of the protocol passes on no impossible request';
 
 /** The nodes of one cluster that an adapter runs. */
 export class AdapterRaft implements Raft {
@@ -97,7 +102,7 @@ export class AdapterRaft implements Raft {
   }
 
   tick(node: Node, _electionTimeout: number, out: Output): void {
-    if (standsStill(node)) return;
+    if (holdBack(node)) return;
     const { remote, mirror } = mirrored(node);
     countInput(mirror);
     mirror.unheardTicks += 1;
@@ -149,7 +154,7 @@ export class AdapterRaft implements Raft {
     const refused = act(node, proposalOf(command, request), out, request);
     if (refused !== undefined && !isReported(this.about, 'status'))
       return { ok: false, reason: 'refused', why: refused } as const;
-    if (refused !== undefined) return refusalOf(node, refused);
+    if (refused !== undefined) return namedByHost(refusalOf(node, refused), refused);
     const index = placeOf(node, lastIndex, (entry) => isSameRequest(entry.request, request));
     return { ok: true, index, term: node.currentTerm } as const;
   }
@@ -160,10 +165,13 @@ export class AdapterRaft implements Raft {
     this.extent.addNodes(target);
     if (node.role.kind === 'leader' && !isChanging(node) && joint !== 'leave') {
       if (this.isFirstVersion && voters.length === 0)
-        return { ok: false, reason: 'no-voters' } as const;
+        return byHost({ ok: false, reason: 'no-voters' }, NOT_IN_VERSION_1);
       // An operator that asks again for what is done already has nothing to tell the library.
       if (sameConfiguration(node.configuration, target)) {
-        return { ok: false, reason: 'no-change' } as const;
+        return byHost(
+          { ok: false, reason: 'no-change' },
+          'the configuration would stay the same, so the library was not asked',
+        );
       }
     }
     const { lastIndex } = node.log;
@@ -174,16 +182,17 @@ export class AdapterRaft implements Raft {
         { call: 'change', members: membersOf(target), ...name, ...(joint && { joint }) },
         out,
       ) ?? takeFailure(node, by);
-    if (refused !== undefined) return changeRefusalOf(node, members, refused);
+    if (refused !== undefined) return namedByHost(changeRefusalOf(node, members, refused), refused);
     const index = placeOf(node, lastIndex, ({ kind }) => kind === 'configuration');
     return { ok: true, index, term: node.currentTerm } as const;
   }
 
   transferLeadership(node: Node, to: NodeId, out: Output) {
     const impossible = impossibleTransfer(node, to);
-    if (impossible !== undefined && this.isFirstVersion) return impossible;
+    if (impossible !== undefined && this.isFirstVersion)
+      return byHost(impossible, NOT_IN_VERSION_1);
     const refused = act(node, { call: 'transfer', to }, out);
-    if (refused !== undefined) return impossible ?? refusalOf(node, refused);
+    if (refused !== undefined) return namedByHost(impossible ?? refusalOf(node, refused), refused);
     mirrored(node).mirror.transferTarget = to;
     // Until when is not reported. It explains what the node refuses meanwhile.
     if (node.role.kind === 'leader') node.role.transfer = { target: to, isOrdered: true, ticks: 0 };
@@ -201,8 +210,13 @@ export class AdapterRaft implements Raft {
     // During a write, the status may be held back, so the node may have stepped down unseen.
     const isWriting = mirror.writesAsked > mirror.writesDurable;
     const follows = node.role.kind !== 'leader' && isReported(this.about, 'status');
-    if (follows || (isWriting && mirror.guessesRedirects))
-      return { ok: false, reason: 'not-leader', leader: node.leaderId };
+    const redirect = { ok: false, reason: 'not-leader', leader: node.leaderId } as const;
+    if (follows) return redirect;
+    if (isWriting && mirror.guessesRedirects)
+      return byHost(
+        redirect,
+        `the library said “${harmless(why)}” during a write, when its role is unknown`,
+      );
     // A leader may refuse reads for a while, such as before its first commit.
     mirror.notify({ kind: 'failed', request: id, why });
     return { ok: true };
@@ -210,7 +224,7 @@ export class AdapterRaft implements Raft {
 
   campaign(node: Node, { force }: CampaignManner, out: Output): void {
     const manner = force && this.about.can.has('forced-campaigns') ? { force } : {};
-    if (!standsStill(node)) act(node, { call: 'campaign', ...manner }, out);
+    if (!holdBack(node)) act(node, { call: 'campaign', ...manner }, out);
   }
 
   setElectionTimeout(node: Node, ticks: number): void {
@@ -284,10 +298,11 @@ export class AdapterRaft implements Raft {
   stepDown(node: Node, out: Output): boolean {
     if (!this.about.can.has('step-down')) throw Unsupported.of('step-down');
     const { currentTerm: term } = node;
-    const isAccepted = act(node, { call: 'stepDown' }, out) === undefined;
+    const refused = act(node, { call: 'stepDown' }, out);
+    mirrored(node).mirror.refusedStepDown = refused;
     const offset = [...out.events].findIndex(({ kind }) => kind === 'stepped-down');
     if (offset >= 0) out.events.items[offset] = { kind: 'stepped-down', reason: 'requested', term };
-    return isAccepted;
+    return refused === undefined;
   }
 }
 
@@ -319,6 +334,7 @@ function libraryOf(adapter: Adapter, { ownNames }: Extent): Library {
     delaysWrite: (node) => mirrored(node).mirror.delaysWrite,
     unheardTicks: (node) => mirrored(node).mirror.unheardTicks,
     own: { names: ownNames, valueOf: (node, name) => mirrored(node).mirror.own.get(name) ?? '' },
+    standIns: (node) => standInsOf(mirrored(node)),
     takeNotices(node) {
       finishCall(mirrored(node));
       const { mirror } = mirrored(node);
@@ -334,6 +350,13 @@ function libraryOf(adapter: Adapter, { ownNames }: Extent): Library {
 /** The world hands back only nodes that it got from here. */
 function mirrored(node: Node): MirroredNode {
   return node as MirroredNode;
+}
+
+/** Whether the host withholds a tick or an order to campaign. */
+function holdBack(node: Node): boolean {
+  if (!standsStill(node)) return false;
+  mirrored(node).mirror.wasHeldBack = true;
+  return true;
 }
 
 /** Makes a call, unless the node has answered it ahead of its `turn`. Returns why it was refused. */

@@ -99,12 +99,14 @@ export function startNode(
   node.mirror.appliedAtStart = applied;
   node.mirror.mayStop = failing.length > 0;
   node.mirror.written = written;
+  if (!isWhole) node.mirror.logStart = { cause: 'restart', agreesAt: covered };
+  if (incarnation > 1 && node.configurationIndex > 0) node.mirror.assumedMembers = 'disk';
   if (isFirstVersion && boot.edition !== undefined) {
     node.mirror.guessesRejections = boot.edition.guessesRejections;
     node.mirror.guessesRedirects = boot.edition.guessesRedirects ?? boot.edition.guessesRejections;
   }
   if (appliedMembers !== undefined && appliedMembers.index > node.configurationIndex)
-    adoptMembers(node, appliedMembers.index, appliedMembers.configuration);
+    adoptMembers(node, appliedMembers.index, appliedMembers.configuration, 'disk');
   // Entries are handed out later, but their members count from the start.
   for (const { index, members: changed } of committed) {
     if (changed !== undefined && index > node.configurationIndex)

@@ -23,6 +23,7 @@ import { leasesAllReads } from '../common/declared/implementation.ts';
 import { isReported, readsThroughLog } from '../common/declared/model.ts';
 import { type ClientRequest, isSameRequest } from '../common/packet.ts';
 import { UNPLACED } from '../common/raft.ts';
+import { byHost } from '../common/stand-ins.ts';
 import { send } from '../send.ts';
 import { hasLeft } from './active-configurations.ts';
 import { introduce } from './new-identity.ts';
@@ -113,7 +114,13 @@ function serveChange(
     core.role.kind === 'leader' &&
     [...members.voters, ...(members.learners ?? [])].some(hasReturned);
   if (reusesId) {
-    answer(world, server, packet, { ok: false, reason: 'refused', why: 'ids are never reused' });
+    const why = 'ids are never reused';
+    answer(
+      world,
+      server,
+      packet,
+      byHost({ ok: false, reason: 'refused', why }, `the adapter declares that ${why}`),
+    );
     return;
   }
   // A leader that tells nodes of their removal may still be talking to an old identity.
@@ -130,7 +137,7 @@ function serveChange(
     isDone(core.configuration, change);
   const from = server.applier.isSlow ? core.commitIndex + 1 : 0;
   const outcome = isThere
-    ? ({ ok: false, reason: 'no-change' } as const)
+    ? byHost({ ok: false, reason: 'no-change' }, 'that joint configuration is in force')
     : world.raft.changeConfiguration(core, members, packet.request, world.out);
   let { configurationIndex: index } = core;
   if (outcome.ok) {
@@ -171,7 +178,10 @@ export function takeReadOutcome(world: World, server: Server, outcome: ReadOutco
   }
   server.reads.splice(offset, 1);
   const leader = server.core?.leaderId ?? -1;
-  answer(world, server, read.packet, { ok: false, reason: outcome.reason, leader });
+  // A library's own rejections go through `refuseLate`.
+  const because = 'the host ends the pending reads of a node whose leader changes';
+  const refusal = { ok: false, reason: outcome.reason, leader } as const;
+  answer(world, server, read.packet, world.raft.library ? byHost(refusal, because) : refusal);
 }
 
 /** A library refuses a request that it had accepted. */

@@ -70,6 +70,7 @@ export class Operations {
         this.noteRefusal(client, place, ask, { by: ended.answeredBy, answer: ended.refusal });
       if (error === undefined && ask.kind === 'transfer')
         this.transfers = [...this.transfers, { target: ask.target, place }];
+      if (error !== undefined) this.warnings.standIns.rejected(place, error, ended);
       if (error === undefined || this.allows(place, client, error)) return;
       if (ended.outcome.status === 'unknown') this.warn(place, error, whyUnknown(ended, error));
       else if (world.edition.failsOnRefusal) {

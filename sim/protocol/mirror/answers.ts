@@ -131,7 +131,8 @@ function send(
   for (const each of messages) {
     // The core's output has no kind `other`, but the world sends all of it as packets, which do.
     const message = messageFrom(node, each) as Message;
-    if (!isInFormerName(node, message)) out.push(message);
+    if (isInFormerName(node, message)) node.mirror.wasHeldBack = true;
+    else out.push(message);
   }
 }
 

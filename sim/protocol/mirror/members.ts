@@ -1,11 +1,20 @@
 // The members that a mirrored node goes by.
 
 import type { Configuration, LogIndex, Node, Output } from '../../../core/index.ts';
+import type { StandIns } from '../../index.ts';
 import type { AdapterOutput } from '../messages.ts';
 import { configurationFrom } from '../translate.ts';
 import type { MirroredNode } from './mirror.ts';
 
-export function adoptMembers(node: Node, index: LogIndex, configuration: Configuration): void {
+/** `assumedFrom` is absent if the library has reported these members with their entry. */
+export function adoptMembers(
+  node: MirroredNode,
+  index: LogIndex,
+  configuration: Configuration,
+  assumedFrom?: StandIns['members'],
+): void {
+  if (assumedFrom === undefined || index !== node.configurationIndex)
+    node.mirror.assumedMembers = assumedFrom;
   node.configuration = configuration;
   node.configurationIndex = index;
   // After a restart, an entry is handed out again.
@@ -34,10 +43,10 @@ export function rememberMembers(node: Node, index: LogIndex, configuration: Conf
 }
 
 /** Returns to the members before `from`, because the log was truncated there. */
-export function rollBackMembers(node: Node, from: LogIndex, out: Output): void {
+export function rollBackMembers(node: MirroredNode, from: LogIndex, out: Output): void {
   if (node.configurationIndex < from) return;
   node.configurations = node.configurations.filter(({ index }, at) => at === 0 || index < from);
   const newest = node.configurations[node.configurations.length - 1];
-  adoptMembers(node, newest.index, newest.configuration);
+  adoptMembers(node, newest.index, newest.configuration, 'truncation');
   out.events.push({ kind: 'configuration-rolled-back', ...newest });
 }

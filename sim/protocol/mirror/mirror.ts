@@ -9,7 +9,7 @@ import {
   type Node,
   type Output,
 } from '../../../core/index.ts';
-import { isReported, type Notice, type Stored } from '../../index.ts';
+import { isReported, type Notice, type StandIns, type Stored } from '../../index.ts';
 import type { Adapter } from '../adapter.ts';
 import type { AdapterEntry, AdapterOutput } from '../messages.ts';
 import type { RemoteNode } from '../remote-node.ts';
@@ -76,6 +76,13 @@ export class Mirror {
   inventedMembers: Configuration | null = null;
   /** The commit index in its last status. */
   reportedCommit: LogIndex = 0;
+  hasReportedCommit = false;
+  /** These five are only for `StandIns`. The logs agree again once the mirror's is compacted up to `agreesAt`. */
+  logStart: { readonly cause: StandIns['logStart']; readonly agreesAt: LogIndex } | null = null;
+  assumedMembers: StandIns['members'] = undefined;
+  wasHeldBack = false;
+  hasGuessedRejection = false;
+  refusedStepDown: string | undefined = undefined;
   /** Only within a call: a request whose answer is handed out at the end. See first-call.ts. */
   postponed: { readonly out: Output; readonly request: Message } | null = null;
   notices: readonly Notice[] = [];

@@ -30,8 +30,9 @@ export function noteResponses(node: MirroredNode, out: Output, taken?: Message):
   const { mirror } = node;
   if (open === undefined) return;
   mirror.unanswered = [...mirror.unanswered.slice(1 - UNANSWERED_MAX), open];
-  if (mirror.guessesRejections && mirror.writesAsked === mirror.writesDurable)
-    noteRefusal(node, open, undefined, out);
+  if (!mirror.guessesRejections || mirror.writesAsked !== mirror.writesDurable) return;
+  mirror.hasGuessedRejection ||= open.kind.endsWith('vote-request');
+  noteRefusal(node, open, undefined, out);
 }
 
 /** Returns the request `taken` if it still has no response. */

@@ -34,6 +34,7 @@ export function takeCommitIndex(node: MirroredNode, commit: LogIndex): void {
   else if (commit < mirror.reportedCommit && within >= node.commitIndex)
     mirror.notify({ kind: 'commit-fell-outside-log' });
   mirror.reportedCommit = commit;
+  mirror.hasReportedCommit = true;
   node.commitIndex = within;
 }
 

@@ -66,7 +66,7 @@ function install(node: MirroredNode, snapshot: Snapshot, keepsLog: boolean, out:
     node.commitIndex = Math.max(node.commitIndex, index);
     if (index > coveredIndex(node)) store(node, snapshot, out);
     if (node.configurationIndex <= index) {
-      adoptMembers(node, snapshot.configurationIndex, snapshot.configuration);
+      adoptMembers(node, snapshot.configurationIndex, snapshot.configuration, 'snapshot');
     }
     return;
   }
@@ -90,7 +90,7 @@ function replaceLog(node: MirroredNode, snapshot: Snapshot, out: Output): void {
     if (isNews)
       out.events.push({ kind: 'configuration-adopted', configuration, index: configurationIndex });
   }
-  adoptMembers(node, configurationIndex, configuration);
+  adoptMembers(node, configurationIndex, configuration, 'snapshot');
 }
 
 function keepTaken(node: MirroredNode, snapshot: Snapshot, out: Output): void {
@@ -109,7 +109,10 @@ function store(node: MirroredNode, snapshot: Snapshot, out: Output): void {
 function truncateFrom(node: MirroredNode, asked: LogIndex, out: Output): void {
   const covered = coveredIndex(node);
   // The log then continues after the snapshot, and what is left before that gap is of no use.
-  if (asked <= covered) compactTo(node, covered, out);
+  if (asked <= covered) {
+    if (asked > node.log.baseIndex + 1) noteCoveredWrite(node);
+    compactTo(node, covered, out);
+  }
   const index = Math.max(asked, covered + 1);
   if (index > node.log.lastIndex) return;
   node.log.truncateFrom(index);
@@ -136,6 +139,7 @@ function takeEntries(node: MirroredNode, entries: readonly AdapterEntry[], out: 
       throw new AdapterFailure('unclear', message, fact);
     }
     previous = index;
+    if (index <= log.baseIndex) noteCoveredWrite(node);
     if (index <= covered)
       tell(node, { kind: 'covered', entry, coveredTerm: log.termAt(index) ?? term });
     else {
@@ -187,11 +191,17 @@ function append(node: MirroredNode, written: AdapterEntry, out: Output): void {
 export function compactTo(node: MirroredNode, upTo: LogIndex, out: Output): void {
   const covered = coveredIndex(node);
   tell(node, { kind: 'compaction', upTo, lastIndex: node.log.lastIndex, covered });
+  const agreesAt = Math.min(upTo, node.log.lastIndex);
+  if (agreesAt > covered) node.mirror.logStart = { cause: 'compaction', agreesAt };
   const index = Math.min(upTo, covered);
   if (index <= node.log.baseIndex) return;
   node.log.compactTo(index);
   out.baseMoved();
   out.events.push({ kind: 'log-compacted', index });
+}
+
+function noteCoveredWrite(node: MirroredNode): void {
+  node.mirror.logStart = { cause: 'covered-write', agreesAt: coveredIndex(node) + 1 };
 }
 
 function tell({ mirror }: MirroredNode, write: LogWrite): void {

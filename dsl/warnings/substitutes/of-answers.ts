@@ -1,0 +1,69 @@
+// Requests and orders whose outcome comes from the host, and not from the library under test.
+
+import type { Refusal } from '../../../core/client/index.ts';
+import { NOBODY } from '../../../core/index.ts';
+import { harmless, originOfRefusal } from '../../../sim/index.ts';
+import { namedNodes } from '../../run/actions/members.ts';
+import type { Scope } from '../../run/scope.ts';
+import type { Action } from '../../syntax/ast.ts';
+import { type Remark, substitute } from '../warning.ts';
+
+/** These errors repeat the library's status or its words. */
+const OF_LIBRARY: readonly string[] = ['not-leader', 'refused'];
+
+/** A request has ended with `error`, and `refusal` is the last that it got. */
+export function ofRefusal(error: string, refusal: Refusal): Remark | undefined {
+  const { reason } = refusal;
+  const origin = originOfRefusal(refusal);
+  // After `refused`, a client tries again until it times out.
+  if (origin === undefined || (reason !== error && reason !== 'refused')) return undefined;
+  if ('because' in origin) return rejectedByHost(reason, origin.because);
+  if (OF_LIBRARY.includes(reason) || origin.words === reason) return undefined;
+  return substitute(
+    `was rejected by the library with “${harmless(origin.words)}”, and Whitewater inferred \`${reason}\` from the node’s state`,
+    'check that both mean the same',
+  );
+}
+
+/** By statement: the error with which the host rejects an order that it does not pass on, and why. */
+const NOT_PASSED_ON: Partial<Record<Action['kind'], readonly [error: string, because: string]>> = {
+  campaign: ['leads-already', 'the host tells no leader to campaign'],
+  stepDown: ['not-leader', 'the host tells only a leader to step down'],
+  forgetLeader: ['no-change', 'the host asks only a follower that names a leader'],
+  snapshot: ['no-change', 'the host has no new state to offer'],
+  compact: ['refused', 'the host compacts only what a running node has applied'],
+};
+
+export function ofRejectedOrder({ kind }: Action, error: string): Remark | undefined {
+  const rejection = NOT_PASSED_ON[kind];
+  return rejection?.[0] === error ? rejectedByHost(...rejection) : undefined;
+}
+
+/** An order has just counted as carried out. */
+export function ofAcceptedOrder(action: Action, scope: Scope): Remark | undefined {
+  if (action.kind !== 'stepDown' && action.kind !== 'forgetLeader') return undefined;
+  const { world } = scope;
+  for (const id of action.nodes.flatMap((nodes) => namedNodes(nodes, scope))) {
+    const { name, core } = world.node(id);
+    if (core === null) continue;
+    const words = world.raft.library?.standIns?.(core).refusedStepDown;
+    if (action.kind === 'stepDown' && words !== undefined)
+      return substitute(
+        `counts as done, but the library rejected it on ${name} with “${harmless(words)}”`,
+        `require its effect with \`eventually ${id}.state is not leader\``,
+      );
+    if (action.kind === 'forgetLeader' && core.leaderId !== NOBODY)
+      return substitute(
+        `counts as done, because the library did not reject it, but ${name} still names a leader`,
+        `require its effect with \`check ${id}.leader is nobody\``,
+      );
+  }
+  return undefined;
+}
+
+function rejectedByHost(error: string, because: string): Remark {
+  return substitute(
+    `got \`${error}\` from the simulated host, not from the library: ${because}`,
+    'test that rejection in the library’s own tests',
+  );
+}

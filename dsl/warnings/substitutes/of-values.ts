@@ -1,0 +1,186 @@
+// Properties and events that the host or the mirror supplies, where the library under test has reported
+// something else or nothing.
+
+import type { Options } from '../../../core/index.ts';
+import { designOf, type Server, type StandIns, type World } from '../../../sim/index.ts';
+import { OPTION_NAMES } from '../../conditions/properties.ts';
+import { type Remark, substitute } from '../warning.ts';
+
+/** Says how a node's value is not the library's own. Undefined if it is. */
+export type ValueStandIn = (server: Server, world: World) => Remark | undefined;
+
+const OWN_VALUE = 'let the adapter report the library’s value in `own`';
+
+function standInsAt({ core }: Server, { raft }: World): StandIns | undefined {
+  return core === null ? undefined : raft.library?.standIns?.(core);
+}
+
+export const correctedCommit: ValueStandIn = (server, world) => {
+  const own = standInsAt(server, world)?.commitIndex;
+  const { core, name } = server;
+  if (own === undefined || core === null) return undefined;
+  const because =
+    own < core.commitIndex
+      ? 'its snapshot or its applied entries reach that far'
+      : own > core.log.lastIndex
+        ? 'its log ends there'
+        : 'the report takes effect only with a later call';
+  return substitute(
+    `depends on a corrected commit index: in tick ${world.now}, the library reports ${own} on ${name}, and Whitewater counts ${core.commitIndex}, because ${because}`,
+    OWN_VALUE,
+  );
+};
+
+/** The remark about the first node whose own commit index, with those before it, gives `ask` another answer. */
+export function decisiveCommit(world: World, ask: () => boolean): Remark | undefined {
+  const corrected = world.nodes.flatMap((server) => {
+    const own = standInsAt(server, world)?.commitIndex;
+    const { core } = server;
+    return own === undefined || core === null
+      ? []
+      : { core, own, counted: core.commitIndex, remark: correctedCommit(server, world) };
+  });
+  if (corrected.length === 0) return undefined;
+  const answer = ask();
+  let first: Remark | undefined;
+  try {
+    for (const { core, own, remark } of corrected) {
+      core.commitIndex = own;
+      first = ask() === answer ? undefined : (first ?? remark);
+    }
+  } finally {
+    for (const { core, counted } of corrected) core.commitIndex = counted;
+  }
+  return first;
+}
+
+const MEMBERS_FROM = {
+  disk: 'read it from the disk at the restart',
+  snapshot: 'read it from the installed snapshot',
+  truncation: 'rolled it back when the log was truncated',
+};
+
+const BY_BEHAVIOUR = 'also check which nodes it needs to win an election or to commit';
+
+const assumedMembers: ValueStandIn = (server, world) => {
+  const from = standInsAt(server, world)?.members;
+  if (from === undefined) return undefined;
+  return substitute(
+    `depends on the configuration of ${server.name}, which the library does not report: Whitewater ${MEMBERS_FROM[from]}`,
+    BY_BEHAVIOUR,
+  );
+};
+
+const LOG_START_AFTER = {
+  restart: 'was restarted without the entries that its snapshot covers',
+  compaction: 'has dropped entries that no snapshot covers',
+  'covered-write': 'has rewritten entries that its snapshot covers',
+};
+
+const otherLogStart: ValueStandIn = (server, world) => {
+  const cause = standInsAt(server, world)?.logStart;
+  if (cause === undefined) return undefined;
+  return substitute(
+    `depends on Whitewater’s copy of the log of ${server.name}, which begins at another entry: the library ${LOG_START_AFTER[cause]}`,
+    OWN_VALUE,
+  );
+};
+
+const lastReportedTerm: ValueStandIn = ({ id, name, condition, hasOpaqueDisk }) => {
+  if (condition !== 'down' || !hasOpaqueDisk) return undefined;
+  return substitute(
+    `depends on the last term that ${name} reported, because Whitewater cannot read its disk`,
+    `write \`restart ${id}\` first to get the stored term`,
+  );
+};
+
+const heldBack: ValueStandIn = (server, world) => {
+  if (standInsAt(server, world)?.isHeldBack !== true) return undefined;
+  return substitute(
+    `depends on the simulated host, which keeps the wiped ${server.name} from campaigning until it knows that it was added again`,
+    'add the node under a new number',
+  );
+};
+
+const stoppedByHost: ValueStandIn = ({ name, core, removalStops }) => {
+  const removal = removalStops.at(-1);
+  if (removal === undefined || (core?.configurationIndex ?? 0) > removal) return undefined;
+  return substitute(
+    `depends on the simulated host, which stopped ${name}, because the library kept leading after its removal`,
+    'write `no host help` above the removal',
+  );
+};
+
+function assumedOption(option: keyof Options): ValueStandIn {
+  return (_, { raft: { about } }) => {
+    const isDerived = option === 'heartbeatTicks' && designOf(about).heartbeatsPerTimeout > 0;
+    if (about.options?.has(option) !== false || option in about.fixed || isDerived)
+      return undefined;
+    return substitute(
+      `depends on Whitewater’s value of \`${option}\`, which the library neither takes nor declares`,
+      OWN_VALUE,
+    );
+  };
+}
+
+/** How often an event has happened on a node. */
+function countOf({ eventCounts }: Server, event: string): number {
+  const counts: ReadonlyMap<string, number> = eventCounts;
+  return counts.get(event) ?? 0;
+}
+
+const assumedRollback: ValueStandIn = (server) => {
+  if (countOf(server, 'configuration-rolled-back') === 0) return undefined;
+  return substitute(
+    `depends on an event that the library does not report: Whitewater inferred it when ${server.name} truncated a configuration entry`,
+    BY_BEHAVIOUR,
+  );
+};
+
+const assumedTransfer: ValueStandIn = (server) => {
+  const proven = countOf(server, 'timeout-now-sent') + countOf(server, 'transfer-aborted');
+  if (countOf(server, 'transfer-started') <= proven) return undefined;
+  return substitute(
+    `depends on an event that the library does not report: ${server.name} did not reject the transfer, but may have ignored it`,
+    'wait for `event timeout-now-sent`',
+  );
+};
+
+const guessedRejection: ValueStandIn = (server, world) => {
+  if (standInsAt(server, world)?.hasGuessedRejection !== true) return undefined;
+  return substitute(
+    `may depend on a guess: in edition ${world.edition.name}, a vote request that ${server.name} ignored counts as rejected`,
+    'change the test to `edition 0.6`',
+  );
+};
+
+/** By the name of a property or an event. `decisiveCommit` covers all that follows from the commit index. */
+export const VALUE_STAND_INS: Readonly<Partial<Record<string, readonly ValueStandIn[]>>> = {
+  state: [stoppedByHost, heldBack],
+  term: [lastReportedTerm, heldBack],
+  config: [assumedMembers],
+  oldConfig: [assumedMembers],
+  learners: [assumedMembers],
+  committedConfig: [assumedMembers],
+  settledConfig: [assumedMembers],
+  firstIndex: [otherLogStart],
+  logLength: [otherLogStart],
+  log: [otherLogStart],
+  electionTimeout: [assumedOption('electionTimeoutTicksMax')],
+  ...Object.fromEntries(OPTION_NAMES.map((option) => [option, [assumedOption(option)]])),
+  'campaign-started': [heldBack],
+  'vote-requested': [heldBack],
+  'vote-refused': [guessedRejection],
+  'stepped-down': [stoppedByHost],
+  'configuration-rolled-back': [assumedRollback],
+  'transfer-started': [assumedTransfer],
+};
+
+/** Without a log, "has not committed" only says "has not applied". */
+export const unseenCommit: ValueStandIn = ({ hasOpaqueDisk }) => {
+  if (!hasOpaqueDisk) return undefined;
+  return substitute(
+    'counts a command as committed only once it is applied, because the adapter does not report its log',
+    'let the adapter report `writes`',
+  );
+};

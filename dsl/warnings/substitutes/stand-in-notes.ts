@@ -1,0 +1,120 @@
+// The lines of a run that depend on an answer which Whitewater gave in the place of a library. Their notes
+// fail no strict run, because the same line may test what it says on the next library.
+
+import type { Ended } from '../../../core/client/index.ts';
+import { holds } from '../../conditions/evaluate.ts';
+import { namedNodes } from '../../run/actions/members.ts';
+import type { Place } from '../../run/frames.ts';
+import type { Problem } from '../../run/results/result.ts';
+import type { RunState } from '../../run/run.ts';
+import type { Scope } from '../../run/scope.ts';
+import type { Action, Operand, Statement } from '../../syntax/ast.ts';
+import { traitsOf } from '../../syntax/traits.ts';
+import type { Noted } from '../effects/fault-watch.ts';
+import { isKept, type Remark } from '../warning.ts';
+import { type LineRead, readsOf } from './line-reads.ts';
+import { ofAcceptedOrder, ofRefusal, ofRejectedOrder } from './of-answers.ts';
+import { decisiveCommit } from './of-values.ts';
+
+export class StandInNotes {
+  private readonly state: RunState;
+  private noted = new Map<Statement, Noted>();
+  private readonly reads = new Map<Action, readonly LineRead[]>();
+  /** The first remark during the present wait, which counts only if the wait fails. */
+  private duringWait: Remark | undefined;
+
+  constructor(state: RunState) {
+    this.state = state;
+  }
+
+  copyFor(state: RunState): StandInNotes {
+    const copy = new StandInNotes(state);
+    copy.noted = new Map(this.noted);
+    copy.duringWait = this.duringWait;
+    return copy;
+  }
+
+  list(): readonly Noted[] {
+    return [...this.noted.values()].filter(({ place }) => !isKept(place, this.state.test));
+  }
+
+  /** Call it after a statement. `action` may be the one after the colon of the statement at `place`. */
+  acted(place: Place, action: Action, problem: Problem | undefined): void {
+    if (!this.isOpen(place) || ('isForCore' in action && action.isForCore === true)) return;
+    if (problem !== undefined) {
+      // Otherwise the line fails, and says what it needs.
+      if (place.allowed !== undefined)
+        this.add(place, ofRejectedOrder(action, problem.refusal ?? ''));
+    } else if (action.kind === 'check' || !('condition' in action))
+      this.add(place, ofAcceptedOrder(action, this.scopeOf(place)) ?? this.ofValues(place, action));
+  }
+
+  /** Call it whenever a wait has looked at the cluster. */
+  waited(place: Place, answer: 'waiting' | 'over' | Problem): void {
+    const { action } = place.statement;
+    if (!('condition' in action) || !this.isOpen(place)) return;
+    if (answer === 'waiting') {
+      this.duringWait ??= this.ofCommit(place, action);
+      return;
+    }
+    const earlier = answer === 'over' ? undefined : this.duringWait;
+    this.duringWait = undefined;
+    this.add(place, this.ofValues(place, action) ?? earlier);
+  }
+
+  /** Call it whenever `always` or `never` looks at the cluster, and when a `when` or `whenever` fires. */
+  watched(place: Place): void {
+    if (this.isOpen(place)) this.add(place, this.ofValues(place, place.statement.action));
+  }
+
+  /** Call it when the request of a line has ended with an error. */
+  rejected(place: Place, error: string, { refusal }: Ended): void {
+    if (refusal !== null && this.isOpen(place)) this.add(place, ofRefusal(error, refusal));
+  }
+
+  /** Whether a line can still get a note. */
+  private isOpen({ statement, isGenerated }: Place): boolean {
+    const { world, isPlan } = this.state;
+    if (world.raft.library === undefined || isPlan || isGenerated === true) return false;
+    return !this.noted.has(statement);
+  }
+
+  private add(place: Place, remark: Remark | undefined): void {
+    if (remark !== undefined) this.noted.set(place.statement, { place, remark });
+  }
+
+  private scopeOf({ variables }: Place): Scope {
+    return { world: this.state.world, variables };
+  }
+
+  private ofValues(place: Place, action: Action): Remark | undefined {
+    const { world, test } = this.state;
+    const reads = this.reads.get(action) ?? readsOf(action, test);
+    this.reads.set(action, reads);
+    for (const { nodes, standIn } of reads) {
+      for (const server of world.nodes) {
+        const remark = standIn(server, world);
+        if (remark === undefined) continue;
+        if (nodes === null || namedNodes(nodes, this.scopeOf(place)).includes(server.id))
+          return remark;
+      }
+    }
+    return this.ofCommit(place, action);
+  }
+
+  private ofCommit(place: Place, action: Action): Remark | undefined {
+    if (!('condition' in action)) return undefined;
+    const { kind, condition } = action;
+    const scope = this.scopeOf(place);
+    const asker = kind === 'check' || kind === 'always' || kind === 'never' ? kind : 'eventually';
+    // To read a node that has yet to join makes room for it, and a note must not change the run.
+    const exists = (nodes: Operand): boolean =>
+      namedNodes(nodes, scope).every((id) => id < scope.world.nodes.length);
+    return decisiveCommit(
+      scope.world,
+      () =>
+        ([...traitsOf({ kind: 'always', condition }).nodes] as Operand[]).every(exists) &&
+        holds(condition, scope, asker),
+    );
+  }
+}
