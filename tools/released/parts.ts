@@ -9,6 +9,7 @@ import type { KnownSummary } from '../../apps/system/known/summary.ts';
 import { observeAction } from './action.ts';
 import { entriesOf } from './declarations.ts';
 import { contentsOf } from './junit.ts';
+import { observeServerProjects, observeServerSuites } from './server-projects.ts';
 import { compareSignatures } from './signatures.ts';
 import { fieldsOf, type Line, type Printed, type Workspace } from './workspace.ts';
 
@@ -214,6 +215,8 @@ export const PARTS: Record<string, Part> = {
     }
     session(user, 'etcd with all faults', `${line} --out etcd-all`, ...adapter);
   },
+  'server-projects': observeServerProjects,
+  'server-suites': observeServerSuites,
   lab(user) {
     const { of, stderr } = user.whitewater(LAB);
     const saved = of('saved').at(0);

@@ -21,6 +21,7 @@ import { CORPORA, observe, releases } from './corpus.ts';
 import { programOf } from './declarations.ts';
 import { CAMPAIGN, FAILURES, FORGETFUL, FORGETFUL_RUNS, LAB, PARTS } from './parts.ts';
 import { interruptSession, writeAdapterSessions, writeShards } from './record-sessions.ts';
+import { writeServerProjects } from './server-projects.ts';
 import { type Observed, Workspace } from './workspace.ts';
 
 const TICKETS = 210;
@@ -59,6 +60,7 @@ export async function record(project: string, corpora: string): Promise<string> 
   writeKnown(user);
   writeShards(user);
   writeLab(user);
+  writeServerProjects(user);
   await interruptSession(user, 'campaign', CAMPAIGN.split(' '));
   await writeAdapterSessions(user);
   remove('node_modules', 'types', 'adapters', 'known-out', 'course');
@@ -159,6 +161,7 @@ async function writeStored(user: Workspace): Promise<void> {
     const file = user.path(`server-data/${name}`);
     if (
       !name.endsWith('.log') &&
+      !name.startsWith('synced') &&
       statSync(file, { throwIfNoEntry: false })?.isDirectory() === false
     )
       rmSync(file, { force: true });

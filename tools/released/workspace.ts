@@ -82,7 +82,12 @@ export class Workspace {
 
   /** Whether a sample leaves some work to the newest release. `names` occur in the names of its outcomes. */
   leavesToNewest(...names: string[]): boolean {
-    if (this.sample === undefined || this.sample.age === 0) return false;
+    return this.sample?.age !== 0 && this.leavesToWhole(...names);
+  }
+
+  /** Like `leavesToNewest`, for work that a sample does in no release. */
+  leavesToWhole(...names: string[]): boolean {
+    if (this.sample === undefined) return false;
     (this.observed.leftOut ??= []).push(...names);
     return true;
   }
@@ -103,10 +108,14 @@ export class Workspace {
   }
 
   node(...words: string[]): SpawnSyncReturns<string> {
+    return this.nodeIn('.', words);
+  }
+
+  private nodeIn(folder: string, words: readonly string[]): SpawnSyncReturns<string> {
     const limits = { timeout: 600_000, maxBuffer: 1e8 };
     const flags = this.sample === undefined ? [] : TEST_V8_FLAGS;
     return spawnSync(process.execPath, [...flags, ...words], {
-      cwd: this.folder,
+      cwd: this.path(folder),
       encoding: 'utf8',
       ...limits,
     });
@@ -127,9 +136,21 @@ export class Workspace {
     const { stdout, stderr, status } = this.node(this.command, ...words, ...more, '--json');
     this.has(`JSON field of ${words[0]}`, fieldsOf(stdout));
     this.gives(`exit status of ${[line, ...more].join(' ')}`, status);
-    const lines = linesOf(stdout);
-    return { lines, stderr, of: (type) => lines.filter((each) => each.type === type) };
+    return printedOf(stdout, stderr);
   }
+
+  /** Runs a command with `--json` in a subfolder that has a project file, and notes its status. */
+  whitewaterIn(folder: string, line: string): Printed {
+    const words = [this.command, ...line.split(' '), '--json'];
+    const { stdout, stderr, status } = this.nodeIn(folder, words);
+    this.gives(`${folder}: exit status of ${line}`, status);
+    return printedOf(stdout, stderr);
+  }
+}
+
+function printedOf(stdout: string, stderr: string): Printed {
+  const lines = linesOf(stdout);
+  return { lines, stderr, of: (type) => lines.filter((each) => each.type === type) };
 }
 
 /** The paths of all fields in JSON lines, such as `test.failure.message`. */
