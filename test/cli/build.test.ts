@@ -13,18 +13,26 @@ import { hostIn, until, whitewater } from './surroundings.ts';
 const RUN = ['run', 'a.raft'];
 const run = (folder: string) => whitewater(folder, RUN);
 
+/** A first build runs the tool twice. This counts only the runs after that. */
+async function builtBefore(): Promise<string> {
+  const folder = builtProject();
+  await run(folder);
+  rmSync(join(folder, 'builds.log'));
+  return folder;
+}
+
 beforeEach(() => useOddLibrary('no-entry'));
 
 describe('a command builds', () => {
-  test('once, and says so only if a source has changed', async () => {
+  test('once after the first time, and says so only if a source has changed', async () => {
     tier('slow');
     const folder = builtProject({ sources: ['src', '!src/*.md'] });
     await run(folder);
     for (const file of ['notes.md', 'node_modules/a.txt', '.raft.txt.swp'])
       edit(folder, `src/${file}`, '');
-    expect([(await run(folder)).err, buildsIn(folder)]).toEqual(['', 2]);
+    expect([(await run(folder)).err, buildsIn(folder)]).toEqual(['', 3]);
     edit(folder, 'src/raft.txt', 'new');
-    expect([(await run(folder)).err, buildsIn(folder)]).toEqual(['building: node build.mjs\n', 3]);
+    expect([(await run(folder)).err, buildsIn(folder)]).toEqual(['building: node build.mjs\n', 4]);
   });
 
   test('after it has touched the sources whose dates could hide a change', async () => {
@@ -65,7 +73,7 @@ describe('a command builds', () => {
     'twice, and then once, if a source is %s meanwhile',
     async (text) => {
       tier('slow');
-      const folder = builtProject();
+      const folder = await builtBefore();
       edit(folder, 'src/raft.txt', text);
       const { status, err } = await run(folder);
       expect([status, buildsIn(folder), err.includes('warning')]).toEqual([
@@ -112,7 +120,7 @@ describe('a command builds', () => {
     const folder = builtProject();
     const startedMs = Date.now() - 1;
     const start = () => runCommandLine(RUN, { ...hostIn(folder), startedMs });
-    expect([...(await Promise.all([start(), start()])), buildsIn(folder)]).toEqual([0, 0, 1]);
+    expect([...(await Promise.all([start(), start()])), buildsIn(folder)]).toEqual([0, 0, 2]);
     edit(folder, 'src/raft.txt', 'wrong');
     expect(await start()).toBe(2);
   });
@@ -126,7 +134,7 @@ describe('a command builds', () => {
 
   test('again after an edit during the build, which make would take for older', async () => {
     tier('slow');
-    const folder = builtProject();
+    const folder = await builtBefore();
     edit(folder, 'src/raft.txt', 'edited meanwhile');
     expect((await run(folder)).status).toBe(0);
     expect([buildsIn(folder), readFileSync(join(folder, 'out/main.js'), 'utf8')]).toEqual([
@@ -138,18 +146,17 @@ describe('a command builds', () => {
 
   test('again after an interruption, even for the sources of the last good build', async () => {
     tier('slow');
-    const folder = builtProject();
-    await run(folder);
+    const folder = await builtBefore();
     edit(folder, 'src/raft.txt', 'endless');
     const host = hostIn(folder);
     const status = runCommandLine(RUN, host);
-    await until(() => buildsIn(folder) === 2);
+    await until(() => buildsIn(folder) === 1);
     host.interrupt();
     expect([await status, host.out.text()]).toEqual([130, '']);
     expect(existsSync(join(folder, 'whitewater-out/.build/lock'))).toBe(false);
     edit(folder, 'src/raft.txt', 'good');
     await run(folder);
-    expect(buildsIn(folder)).toBe(3);
+    expect(buildsIn(folder)).toBe(2);
   });
 });
 

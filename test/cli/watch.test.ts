@@ -52,7 +52,8 @@ test('it builds and starts the adapter again for an edited, a new and a deleted 
   expect(await next()).toContain('src/more/log.txt changed');
   edit(folder, 'a.raft', passing('a'));
   expect(await next()).toContain('a.raft changed');
-  expect([buildsIn(folder), adapters().length]).toEqual([5, 5]);
+  // The first build and the one after the deletion each run the tool twice.
+  expect([buildsIn(folder), adapters().length]).toEqual([7, 5]);
 });
 
 test('it follows a library outside the folder, and names one that it cannot follow', async () => {

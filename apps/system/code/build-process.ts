@@ -33,6 +33,10 @@ export interface BuildOrder {
   readonly listFlags: readonly string[];
   /** Whether a source is known to have changed. Otherwise a build that succeeds prints only notes. */
   readonly hasWork: boolean;
+  /** Whether a preliminary run has already printed `building: …`. */
+  readonly isAnnounced: boolean;
+  /** Whether another run follows, which prints the same notes. */
+  readonly isPreliminary?: boolean;
   /** The path of the lock that this command holds. */
   readonly lock: string;
 }
@@ -97,7 +101,7 @@ export async function runBuild(
   output.add('\n');
   const listed = listing.split(/\r?\n/).filter((line) => isAbsolute(line));
   if (error === undefined && child.exitCode === 0) {
-    output.showNotes();
+    if (order.isPreliminary !== true) output.showNotes();
     return { listed };
   }
   const how = howItEnded(program, child, error);
@@ -145,12 +149,13 @@ class HeldOutput {
   private readonly order: BuildOrder;
   private readonly err: BuildHost['err'];
   private text = '';
-  private isAnnounced = false;
+  private isAnnounced: boolean;
   private isReleased = false;
 
   constructor(order: BuildOrder, err: BuildHost['err']) {
     this.order = order;
     this.err = err;
+    this.isAnnounced = order.isAnnounced;
   }
 
   announce(): void {

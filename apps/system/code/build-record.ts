@@ -20,7 +20,7 @@ const LOCK_MS = { look: 50, renew: 1_000, abandoned: 10_000 };
 export interface LastBuild extends Built {
   readonly beganMs: number;
   /** A checksum of its command. Absent unless it succeeded, with sources that stayed the same. */
-  readonly succeeded?: string;
+  readonly succeeded?: string | undefined;
   /** Sources that the build itself writes again, with the same content. */
   readonly generated: readonly string[];
   /** Sources that are gone, while what was built from them may not be. */

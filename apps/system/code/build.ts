@@ -19,15 +19,18 @@ import {
   statsOf,
 } from './checksums.ts';
 import { sourcePathsOf } from './code.ts';
-import { misdated, touch } from './dates.ts';
+import { dateByArrival, hasArrivedSince, misdated, touch, whileTouched } from './dates.ts';
 import { type Footprint, stateOfInputs, stateOfOutputs } from './footprint.ts';
 import { leftoversOf } from './leftovers.ts';
 import { mavenFootprint } from './maven-footprint.ts';
 import { checkSources, sourceFiles } from './sources.ts';
 import { tscFootprint } from './tsc-footprint.ts';
+import { unbuiltPackages } from './unbuilt-packages.ts';
 
 /** Builds in a row during which the sources may change. */
 const BUILDS_MAX = 3;
+/** These tools never compare the date of a generated source with that of its input. */
+const SAFE_TO_TOUCH = ['go', 'cargo', 'tsc'];
 const SCRIPT_HINT = 'put the commands into a script or a Makefile, and name that';
 
 /**
@@ -41,6 +44,7 @@ export async function buildProject(project: Project, host: BuildHost): Promise<C
   if (sources !== undefined) checkSources(sources, folder);
   const built = await (build && new Builder(project, build, host).update());
   const files = built ?? sourcesOf(project, folder);
+  for (const text of unbuiltPackages(folder)) warn(host, text);
   const modules = Object.keys(files).filter((file) => file.endsWith('.py'));
   for (const one of new Set(modules.map(dirname))) dropStaleBytecode(resolve(folder, one));
   return files;
@@ -95,7 +99,8 @@ class Builder {
     const files = this.ifBuilt() ?? (await this.record.locked(work, interrupted, onWait));
     for (const { source, product } of this.record.read()?.leftovers ?? []) {
       if (statsOf(resolve(folder, product)) !== undefined)
-        this.warn(
+        warn(
+          this.host,
           `${source} was removed, but ${product} is still there; delete it if it was built from that source`,
         );
     }
@@ -125,7 +130,7 @@ class Builder {
     // A source that was changed and changed back looks like one that the build generates, but only once.
     let generated = this.record.read()?.generated ?? [];
     for (let count = 1; ; count += 1) {
-      const attempt = await this.buildOnce();
+      const attempt = await this.buildOnce(count === 1);
       const { changes, rewritten, failure } = attempt;
       const saved = rewritten.filter((file) => !generated.includes(file));
       const change = [...changes, ...saved.map((file) => ({ file, how: 'was written' }))].at(0);
@@ -138,18 +143,19 @@ class Builder {
       if (failure !== undefined) throw this.explain(failure);
       if (change === undefined) this.keep(attempt);
       else
-        this.warn(
+        warn(
+          this.host,
           `${change.file} ${change.how} during the last of ${BUILDS_MAX} builds, so the adapter may have older code`,
         );
       return attempt.after.files;
     }
   }
 
-  private async buildOnce(): Promise<Attempt> {
+  private async buildOnce(isFirst: boolean): Promise<Attempt> {
     const { host } = this;
     this.refuseInterrupted();
     const [last, footprint] = [this.record.read(), this.footprint()];
-    const edits = this.revealEdits(last, footprint);
+    const { edits, isAnnounced } = await this.revealEdits(last, footprint, isFirst);
     const before = this.sources();
     const gone = edits.flatMap(({ file, how }) => (how === 'was removed' ? file : []));
     const begun = {
@@ -164,6 +170,7 @@ class Builder {
         ...{ words: this.words, shown: this.build.value, lock: this.record.lock },
         listFlags: footprint?.listFlags ?? [],
         hasWork: last === undefined || edits.length > 0,
+        isAnnounced,
       },
       host,
     );
@@ -190,26 +197,80 @@ class Builder {
   }
 
   /** Makes sure that the build tool can see each change since the last build, and returns those of the sources. */
-  private revealEdits(last: LastBuild | undefined, footprint: Footprint | undefined): Change[] {
+  private async revealEdits(
+    last: LastBuild | undefined,
+    footprint: Footprint | undefined,
+    isFirst: boolean,
+  ): Promise<{ edits: Change[]; isAnnounced: boolean }> {
     const { folder } = this.host;
-    const stamps = stampsOf(sourcePathsOf(this.project, folder), folder);
+    const stamps = this.stamps();
     const edits = changesBetween(last?.stamps ?? stamps, stamps);
     if (last?.outputs !== stateOfOutputs(footprint)) footprint?.distrustOutputs?.();
     // Go compares contents.
-    if (this.words[0] === 'go' && this.words[1] === 'build') return edits;
-    const refused = touch(misdated(stamps, last, folder), folder);
+    if (this.words[0] === 'go' && this.words[1] === 'build') return { edits, isAnnounced: false };
+    const files = misdated(stamps, last, folder);
+    const haveArrived =
+      edits.every(({ how }) => how !== 'was removed') &&
+      files.every((file) => hasArrivedSince(last, resolve(folder, file)));
+    const mayGenerate = footprint === undefined && !SAFE_TO_TOUCH.includes(this.words[0]);
+    const generatesFirst = isFirst && mayGenerate && !haveArrived;
+    if (generatesFirst) await this.generateSources(files, last);
+    // A source may have been saved during that build.
+    const written = generatesFirst ? changesBetween(stamps, this.stamps()) : [];
+    const refused = haveArrived
+      ? dateByArrival(files, folder)
+      : touch([...new Set([...files, ...written.map(({ file }) => file)])], folder);
     const hidden = edits.find(({ file }) => refused.includes(file));
     if (hidden !== undefined)
-      this.warn(
+      warn(
+        this.host,
         `${hidden.file} has changed, but its old date cannot be corrected; if the build goes by dates, delete its output`,
       );
-    return edits;
+    return { edits, isAnnounced: generatesFirst };
+  }
+
+  /**
+   * Builds with the true dates, before `files` are touched. Say that make generates raft.c from raft.y,
+   * which `sources` does not list, and that raft.y was edited. Once raft.c is touched, make ignores that edit for good.
+   */
+  private async generateSources(
+    files: readonly string[],
+    last: LastBuild | undefined,
+  ): Promise<void> {
+    // The old stamps stay, so that the next command touches the same files if this one ends early.
+    if (last !== undefined)
+      this.record.write({ ...last, succeeded: undefined, endedMs: undefined });
+    const build = async (isAnnounced: boolean): Promise<BuildFailure | undefined> => {
+      const order = {
+        words: this.words,
+        shown: this.build.value,
+        lock: this.record.lock,
+        listFlags: [],
+        hasWork: true,
+        isAnnounced,
+        isPreliminary: true,
+      };
+      const { failure } = await runBuild(order, this.host);
+      this.refuseInterrupted();
+      return failure;
+    };
+    if ((await build(false)) === undefined) return;
+    // The cause may be an outdated product, which only touching replaces.
+    const failure =
+      (await whileTouched(files, this.host.folder, () => build(true))) ?? (await build(true));
+    if (failure !== undefined) throw this.explain(failure);
+  }
+
+  private stamps(): Checksums {
+    const { folder } = this.host;
+    return stampsOf(sourcePathsOf(this.project, folder), folder);
   }
 
   private keep({ record, after, inputs, rewritten }: Attempt): void {
     const fresh = rewritten.find((file) => !record.generated.includes(file));
     if (fresh !== undefined)
-      this.warn(
+      warn(
+        this.host,
         `${fresh} was written during two builds in a row, so it counts as generated; if you edited it, save it again`,
       );
     this.record.write({
@@ -231,11 +292,6 @@ class Builder {
   private footprint(): Footprint | undefined {
     const { words, host } = this;
     return tscFootprint(words, host.folder) ?? mavenFootprint(words, host.folder);
-  }
-
-  private warn(text: string): void {
-    const { err, onWarning = (line) => err.write(`${line}\n`) } = this.host;
-    onWarning(`warning: ${printable(text)}`);
   }
 
   private refuseInterrupted(): void {
@@ -263,6 +319,11 @@ class Builder {
       `if the build writes ${file}, add ${JSON.stringify(`!${file}`)} to "sources"; otherwise try again`,
     );
   }
+}
+
+function warn(host: BuildHost, text: string): void {
+  const { err, onWarning = (line) => err.write(`${line}\n`) } = host;
+  onWarning(`warning: ${printable(text)}`);
 }
 
 function atLine<Result>(line: number, read: () => Result, hint?: string): Result {

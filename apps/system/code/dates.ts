@@ -29,22 +29,62 @@ export function misdated(stamps: Checksums, last: Built | undefined, folder: str
     });
 }
 
+/** Whether a file was written, moved or copied here after the last build. */
+export function hasArrivedSince(last: Built | undefined, path: string): boolean {
+  return (statsOf(path)?.ctimeMs ?? 0) > (last?.endedMs ?? Infinity);
+}
+
+/** As `touch`, with the time at which each file arrived, which cannot hide a later edit of that file's own input. */
+export function dateByArrival(files: readonly string[], folder: string): string[] {
+  return inWrittenOrder(files, folder).filter((file) => {
+    const path = resolve(folder, file);
+    return !setDate(path, (statsOf(path)?.ctimeMs ?? 0) / 1000 + STEP_SECONDS);
+  });
+}
+
+/** Touches files only for as long as some work takes. Those that are written meanwhile keep their new date. */
+export async function whileTouched<Result>(
+  files: readonly string[],
+  folder: string,
+  work: () => Promise<Result>,
+): Promise<Result> {
+  const dateOf = (path: string): number => statsOf(path)?.mtimeMs ?? 0;
+  const paths = inWrittenOrder(files, folder).map((file) => resolve(folder, file));
+  const before = paths.map(dateOf);
+  touch(paths);
+  const touched = paths.map(dateOf);
+  try {
+    return await work();
+  } finally {
+    for (const [at, path] of paths.entries())
+      if (dateOf(path) === touched[at]) setDate(path, before[at] / 1000);
+  }
+}
+
 /**
  * Gives files the current time. They stay in the order in which they were written, so that one that is
  * generated from another does not seem up to date. Returns those that may not be touched.
  */
 export function touch(files: readonly string[], folder = ''): string[] {
-  const ordered = files
+  const nowSeconds = Date.now() / 1000;
+  return inWrittenOrder(files, folder).filter(
+    (file, at) => !setDate(resolve(folder, file), nowSeconds + at * STEP_SECONDS),
+  );
+}
+
+function inWrittenOrder(files: readonly string[], folder: string): string[] {
+  return files
     .map((file) => ({ file, ctimeMs: 0, mtimeMs: 0, ...statsOf(resolve(folder, file)) }))
     .sort((one, other) => one.ctimeMs - other.ctimeMs || one.mtimeMs - other.mtimeMs)
     .map(({ file }) => file);
-  const nowSeconds = Date.now() / 1000;
-  return ordered.filter((file, at) => {
-    try {
-      utimesSync(resolve(folder, file), nowSeconds, nowSeconds + at * STEP_SECONDS);
-      return false;
-    } catch (error) {
-      return (error as NodeJS.ErrnoException).code !== 'ENOENT';
-    }
-  });
+}
+
+/** Returns false if the file is there, and keeps its date. */
+function setDate(path: string, seconds: number): boolean {
+  try {
+    utimesSync(path, seconds, seconds);
+    return true;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'ENOENT';
+  }
 }
