@@ -19,6 +19,8 @@ export interface AssemblyOptions {
   readonly keyed: boolean;
   /** The value of every key at the start. */
   readonly initial: Form | undefined;
+  /** Whether keys can have any value at the start. */
+  readonly anyInitial: boolean;
 }
 
 /** The process that writes the initial value, before all other operations. */
@@ -27,12 +29,14 @@ export const START = 'the start';
 /** Pairs calls with returns, in the order of the calls. The result means nothing if `remarks` has a problem afterwards. */
 export function assemble(
   events: readonly Event[],
-  { keyed, initial }: AssemblyOptions,
+  { keyed, initial, anyInitial }: AssemblyOptions,
   remarks: Remarks,
 ): readonly HistoryOperation[] {
   const hasLists = events.some(({ f }) => f === 'append' || f === 'txn');
   unpackValues(events, keyed, hasLists, remarks);
-  const assembly = new Assembly(hasLists, remarks);
+  // A read can return a list that was there from the start. A written list is still taken for a misplaced pair.
+  const readsLists = anyInitial || initial?.kind === 'list';
+  const assembly = new Assembly(hasLists || (readsLists && !events.some(sendsList)), remarks);
   for (const event of events) {
     if (remarks.problem !== undefined) break;
     if (event.type === 'invoke') assembly.invoke(event);
@@ -40,6 +44,16 @@ export function assemble(
   }
   if (initial !== undefined) assembly.beginWith(initial);
   return assembly.end().toSorted((a, b) => a.invokedAt - b.invokedAt);
+}
+
+function sendsList({ type, f, value }: Event): boolean {
+  return (
+    type === 'invoke' &&
+    f !== 'cas' &&
+    f !== 'scan' &&
+    value?.kind === 'list' &&
+    value.items.length > 0
+  );
 }
 
 const MIXED = 'a key with appends must hold only lists, or only texts';

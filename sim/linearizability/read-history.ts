@@ -51,6 +51,8 @@ export interface HistoryReadOptions {
   readonly keyed: boolean;
   /** The value of every key at the start, in JSON or EDN. It becomes a write by the process `the start`. */
   readonly initial?: string | undefined;
+  /** @internal Whether each key can have any value at the start. */
+  readonly anyInitial?: boolean | undefined;
   /** Whether a read of nil says nothing about its key, as in the models of Knossos. It counts as stale then. */
   readonly ignoreNilReads?: boolean | undefined;
 }
@@ -69,7 +71,7 @@ export function readHistory(
 /** Reads one history from several files. That needs times in all of them, so `clientsIn` must know their clients. */
 export function readHistoryFiles(
   files: readonly HistoryFile[],
-  { keyed, initial, ignoreNilReads = false }: HistoryReadOptions,
+  { keyed, initial, anyInitial = false, ignoreNilReads = false }: HistoryReadOptions,
 ): HistoryRead {
   const source = new Source(files);
   const { forms, problem } = source.read();
@@ -77,7 +79,7 @@ export function readHistoryFiles(
   const remarks = new Remarks();
   const { events, unit } = eventsOf(forms, source, remarks);
   const start = initial === undefined ? undefined : initialForm(initial);
-  const all = assemble(events, { keyed, initial: start }, remarks);
+  const all = assemble(events, { keyed, initial: start, anyInitial }, remarks);
   if (remarks.problem !== undefined) return refusal(source, remarks.problem);
   const listed = (occurrences: Occurrences): Unchecked[] =>
     [...occurrences]

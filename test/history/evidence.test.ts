@@ -87,6 +87,24 @@ describe('--any-initial', () => {
     expect((await check('EDN', operations, '--any-initial')).verdict).toBe('violated');
   });
 
+  test.each([
+    [['read | nil | ok | [1 2 3]', 'read | nil | ok | [1 2 3]'], 0],
+    [['read | nil | ok | [1 2]', 'read | nil | ok | [1 2]'], 0],
+    [['read | [1 nil] | ok | [1 [7 8]]', 'read | [2 nil] | ok | [2 [9]]'], 0],
+    [['read | nil | ok | [1 2]', 'write | 5', 'read | nil | ok | 5'], 0],
+    [['read | nil | ok | [1 2]', 'read | nil | ok | [1 2 3]'], 1],
+    [['write | 5', 'read | nil | ok | [1 2 3]'], 1],
+    [['write | 5', 'write | 6', 'write | [1 2]'], 2],
+  ])('without appends, gives %j the status %i', async (operations, status) => {
+    expect((await check('EDN', operations, '--any-initial')).status).toBe(status);
+  });
+
+  test('is not needed for a list that --initial gives', async () => {
+    const reads = ['read | nil | ok | [1 2 3]'];
+    expect((await check('EDN', reads, '--initial', '[1 2 3]')).status).toBe(0);
+    expect((await check('EDN', reads, '--initial', '[1 2]')).status).toBe(1);
+  });
+
   test('contradicts --initial', async () => {
     expect((await check('EDN', earlier, '--any-initial', '--initial', '1')).status).toBe(2);
   });

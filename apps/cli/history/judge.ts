@@ -18,11 +18,6 @@ import { GZIP, SHORTEN, textOfFile } from './text.ts';
 /** The characters to which the compressed files of one history may expand together. */
 const EXPANDED_MAX = 100_000_000;
 
-interface Assumptions extends HistoryReadOptions {
-  /** Whether each key can have any value at the start. */
-  readonly anyInitial?: boolean | undefined;
-}
-
 /** The result for a history. */
 export interface Checked {
   readonly kind: 'checked';
@@ -42,7 +37,7 @@ export interface Checked {
 export type Outcome =
   Checked | { readonly kind: 'unreadable'; readonly message: string; readonly place: object };
 
-export function judge(history: FoundHistory, options: Assumptions, budget: number): Outcome {
+export function judge(history: FoundHistory, options: HistoryReadOptions, budget: number): Outcome {
   const files: HistoryFile[] = [];
   let expanded = 0;
   for (const file of history.files) {
@@ -55,7 +50,7 @@ export function judge(history: FoundHistory, options: Assumptions, budget: numbe
     }
     files.push({ name: file.shown, text: read.text });
   }
-  const attempt = (tried: Assumptions): Outcome => checkFiles(files, tried, budget);
+  const attempt = (tried: HistoryReadOptions): Outcome => checkFiles(files, tried, budget);
   const first = attempt(options);
   if (first.kind === 'unreadable') return first;
   const outcome = { ...first, ignored: [...first.ignored, ...watchesOf(history)] };
@@ -73,7 +68,11 @@ function watchesOf({ watches = [] }: FoundHistory): readonly Unchecked[] {
   return [{ what: 'files with watches', count: watches.length, line: 1, file: watches[0].shown }];
 }
 
-function checkFiles(files: readonly HistoryFile[], options: Assumptions, budget: number): Outcome {
+function checkFiles(
+  files: readonly HistoryFile[],
+  options: HistoryReadOptions,
+  budget: number,
+): Outcome {
   const read = readHistoryFiles(files, options);
   if (!read.ok) {
     const { file = files[0].name, line, column } = read;
@@ -102,8 +101,8 @@ function checkFiles(files: readonly HistoryFile[], options: Assumptions, budget:
 /** A window that has no order from any value cannot be explained by the first one. */
 function openHint(
   { start }: ViolationWindow,
-  options: Assumptions,
-  attempt: (options: Assumptions) => Outcome,
+  options: HistoryReadOptions,
+  attempt: (options: HistoryReadOptions) => Outcome,
 ): string | undefined {
   if (start === 'any' || options.initial !== undefined) return undefined;
   const outcome = attempt({ ...options, anyInitial: true });
@@ -114,15 +113,15 @@ function openHint(
 /** Names options only if the history is linearizable with them. */
 function hintFor(
   { culprit, start }: ViolationWindow,
-  options: Assumptions,
-  attempt: (options: Assumptions) => Outcome,
+  options: HistoryReadOptions,
+  attempt: (options: HistoryReadOptions) => Outcome,
   reasons: readonly string[] = [],
   words: readonly string[] = [],
 ): string | undefined {
   const found = valueFound(culprit);
   // A response with a version says for certain whether its key is missing.
   if (found === undefined || culprit.versions !== undefined) return undefined;
-  let tried: Assumptions;
+  let tried: HistoryReadOptions;
   if (found === null && culprit.call.kind === 'read' && options.ignoreNilReads !== true) {
     tried = { ...options, ignoreNilReads: true };
     reasons = [...reasons, 'a read of nil says nothing, as in Knossos'];
