@@ -68,6 +68,8 @@ export interface TestCase extends Omit<TestTemplate, 'number' | 'loops'> {
   readonly ambiguities?: readonly Diagnostic[] | undefined;
   /** @internal Whether it is a saved failure, whose `stage` line is missing only if it was found without a stage. */
   readonly isSaved?: true;
+  /** @internal The line of an earlier test of this file that has the same name. */
+  readonly namesakeLine?: number;
   /** Present if it runs as a test of the suite. `knownLines` are its failed lines in a list of known findings. */
   readonly suite?: { readonly knownLines: readonly FindingPattern[] } | undefined;
 }
@@ -287,6 +289,7 @@ export function expandTests(
   accept: Accept,
 ): TestCase[] {
   const tests: TestCase[] = [];
+  const firstLines = new Map<string, number>();
   for (const template of grouper.templates) {
     const { number, loops, ...shared } = template;
     const combinations = loops.reduce((product, loop) => product * loop.values.length, 1);
@@ -304,7 +307,10 @@ export function expandTests(
       const values = [...variables].map(([key, value]) => `${key}=${operandText(value)}`);
       const name = values.length === 0 ? base : `${base} [${values.join(', ')}]`;
       const [file, index] = [source.path, tests.length];
-      tests.push({ ...shared, file, name, index, variables, define, sources, limits });
+      const firstLine = firstLines.get(name.normalize()) ?? shared.line;
+      firstLines.set(name.normalize(), firstLine);
+      const namesake = firstLine !== shared.line && { namesakeLine: firstLine };
+      tests.push({ ...shared, ...namesake, file, name, index, variables, define, sources, limits });
     }
   }
   return tests;

@@ -2,10 +2,18 @@
 
 import { type Static, Type } from '@sinclair/typebox';
 import { Errors, type ValueError, ValueErrorType } from '@sinclair/typebox/errors';
-import { EDITION_NAMES, editionMeant, PROPERTIES, REPORTS } from '../../../sim/index.ts';
+import {
+  EDITION_NAMES,
+  editionMeant,
+  isNewer,
+  NEWEST_EDITION,
+  PROPERTIES,
+  REPORTS,
+} from '../../../sim/index.ts';
 import { UsageError } from '../exit.ts';
 import { parseJson } from '../files/json.ts';
 import { readText } from '../files/read.ts';
+import { packageVersion } from '../version.ts';
 
 export const FORMAT = { format: 'whitewater known findings', version: 3 } as const;
 
@@ -127,11 +135,34 @@ export function readKnownFile(path: string, shown: string): KnownFile {
       'install a newer Whitewater',
     );
   }
+  refuseNewerEdition(data, shown);
   const error = Errors(File, data).First();
   const file = data as KnownFile;
   const problem = error ? problemOf(error) : (newerFieldIn(file) ?? impossibleRateIn(file));
   if (problem === undefined) return file;
   throw new UsageError(`${shown} is damaged: ${problem}`, REPAIR);
+}
+
+/** Comes before the schema, because a later release may also have written properties that this one lacks. */
+function refuseNewerEdition(data: unknown, shown: string): void {
+  const edition = editionsIn(data).reduce(
+    (newest, one) => (isNewer(one, newest) ? one : newest),
+    NEWEST_EDITION,
+  );
+  if (edition === NEWEST_EDITION) return;
+  throw new UsageError(
+    `${shown} uses edition ${edition}, which needs Whitewater ${edition}.0 or newer, and this is ${packageVersion()}`,
+    'upgrade Whitewater',
+  );
+}
+
+function editionsIn(data: unknown): string[] {
+  if (typeof data !== 'object' || data === null) return [];
+  return Object.entries(data).flatMap(([field, value]) =>
+    field === 'edition' && typeof value === 'string' && /^\d+\.\d+$/.test(value)
+      ? value
+      : editionsIn(value),
+  );
 }
 
 /** The version that brought each later field. */

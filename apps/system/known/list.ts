@@ -174,7 +174,8 @@ export class KnownFindings {
   }
 
   /** Whether a test is the scenario of a case. */
-  isScenario({ file, name }: TestCase): boolean {
+  isScenario({ file, name, namesakeLine }: TestCase): boolean {
+    if (namesakeLine !== undefined) return false;
     const path = resolve(this.folder, file);
     return casesOf(this.file).some(
       ({ one }) => (one.test ?? name) === name && this.scenarios.pathOf(one) === path,
@@ -182,7 +183,10 @@ export class KnownFindings {
   }
 
   /** Repeats a run until the result has relied only on cases that count. */
-  async settled(run: () => Promise<TestResult>, signal: AbortSignal): Promise<TestResult> {
+  async settled<Result extends TestResult>(
+    run: () => Promise<Result>,
+    signal: AbortSignal,
+  ): Promise<Result> {
     for (;;) {
       const { revision } = this;
       const result = await run();
@@ -232,11 +236,14 @@ export class KnownFindings {
     const place = placeOfTest(test, this.folder);
     if (place.needs === undefined) return result;
     const list = { patterns, shown, titles: file.findings.map(titleOf) };
-    const notes = signatureNotes(list, result, place);
+    const notes = signatureNotes(list, result, place, test.namesakeLine);
     const isOpen = result.verdict === 'failed' && !matchOf(patterns, result, place).isAccepted;
     if (isOpen && patterns.length > 0 && this.tested.debugger !== true) {
       const run = () => runFinalCheck(scenarios.modules, test, result.seed, patterns, signal);
-      notes.push(...finalCheckNotes(list, await this.settled(run, signal)));
+      const ended = await this.settled(run, signal);
+      const { stranded } = ended;
+      if (stranded) await this.verifyFindings([...stranded.tolerated, stranded.finding], signal);
+      notes.push(...finalCheckNotes(list, ended));
     }
     return { ...result, notes: [...result.notes, ...notes] };
   }
@@ -259,7 +266,7 @@ export class KnownFindings {
     const { finding } = result.failure ?? {};
     const staying = text === undefined ? test : undefined;
     if (finding === undefined || this.match(result, staying).isAccepted) return false;
-    if (this.whyUnchanged !== undefined) return false;
+    if (this.whyUnchanged !== undefined || staying?.namesakeLine !== undefined) return false;
     if (text === undefined ? !/\.raft$/i.test(test.file) : !isSpecific(finding)) return false;
     const reference =
       text === undefined

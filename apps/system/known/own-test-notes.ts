@@ -2,6 +2,7 @@
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import {
+  endpointNames,
   type KnownPattern,
   matchOf,
   namesTest,
@@ -12,6 +13,7 @@ import {
 import { quoted } from '../../../sim/view/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
+import { type Stranded, strandedIn } from './stranded.ts';
 
 interface List {
   readonly patterns: readonly KnownPattern[];
@@ -22,7 +24,12 @@ interface List {
 }
 
 /** A note for each entry that has the signature of a finding, but does not name the test. */
-export function signatureNotes(list: List, result: TestResult, place: TestPlace): string[] {
+export function signatureNotes(
+  list: List,
+  result: TestResult,
+  place: TestPlace,
+  namesakeLine?: number,
+): string[] {
   const { patterns, shown, titles } = list;
   const { entries, isAccepted } = matchOf(patterns, result, place);
   const stricter =
@@ -33,6 +40,11 @@ export function signatureNotes(list: List, result: TestResult, place: TestPlace)
       (entry) =>
         `only the signature matched “${titles[entry]}”, so this can be another bug${stricter}`,
     );
+  if (namesakeLine !== undefined && !isAccepted && result.failure?.finding !== undefined)
+    return [
+      ...notes,
+      `${quoted(shown)} cannot name this test, because the test in line ${namesakeLine} has the same name; to list this failure, rename this test, and \`run\` it with --update-known`,
+    ];
   const alike = isAccepted ? undefined : titleBySignature(list, result);
   if (alike === undefined) return notes;
   const next = 'if this is that bug, `run` the test with --update-known';
@@ -42,6 +54,10 @@ export function signatureNotes(list: List, result: TestResult, place: TestPlace)
   ];
 }
 
+interface FinalCheck extends TestResult {
+  readonly stranded?: Stranded | undefined;
+}
+
 /** Repeats a test up to its failed line, and then makes the final check, which that failure had left out. */
 export async function runFinalCheck(
   { TestRun, createRandomPort, raft }: Modules,
@@ -49,25 +65,38 @@ export async function runFinalCheck(
   seed: string,
   patterns: readonly KnownPattern[],
   signal: AbortSignal,
-): Promise<TestResult> {
+): Promise<FinalCheck> {
   const known = rulesAmong(patternsIn(patterns));
   const run = new TestRun(test, { seed, raft, known, random: createRandomPort(), open: true });
   const failed = await runToEnd(run, signal, {});
   if (failed.verdict !== 'failed' || !run.reopen()) return failed;
+  const stranded = strandedIn(run.scope.world);
   run.close();
-  return runToEnd(run, signal, {});
+  return { ...(await runToEnd(run, signal, {})), stranded };
 }
 
 /** Names the listed bug with which `runFinalCheck` has ended, if there is one. */
-export function finalCheckNotes(list: List, result: TestResult): string[] {
+export function finalCheckNotes(list: List, result: FinalCheck): string[] {
   const title = titleBySignature(list, result);
-  if (title === undefined) return [];
+  if (title === undefined) return result.stranded ? strandedNotes(list, result.stranded) : [];
   return [
     `after this line, the final check fails too, with the signature of the listed bug “${title}”`,
   ];
 }
 
-function titleBySignature({ patterns, titles }: List, result: TestResult): string | undefined {
+function strandedNotes(list: List, { nodes, tolerated, finding }: Stranded): string[] {
+  const stall = { verdict: 'stalled', tolerated, failure: { message: '', finding } };
+  const title = titleBySignature(list, stall);
+  if (title === undefined) return [];
+  return [
+    `after this line, ${endpointNames(nodes)} cannot recover without the other nodes, and that stall has the signature of the listed bug “${title}”`,
+  ];
+}
+
+function titleBySignature(
+  { patterns, titles }: List,
+  result: Parameters<typeof matchOf>[1],
+): string | undefined {
   const { entries, isAccepted } = matchOf(patterns, result);
   return isAccepted ? titles[entries[entries.length - 1]] : undefined;
 }

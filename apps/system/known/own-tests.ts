@@ -13,7 +13,9 @@ const OWN_NAME = /^(\.\.?\/.+?\.raft): (.+)$/is;
 
 /** `folder` is the current folder. A variant, a recorded run and a saved failure are matched as random runs are. */
 export function placeOfTest(test: TestCase, folder: string): TestPlace {
-  const { file, name, sources, edition = DEFAULT_EDITION } = test;
+  const { file, sources, edition = DEFAULT_EDITION } = test;
+  // In a list, a name means the first test that has it. No name has a line break.
+  const name = test.namesakeLine === undefined ? test.name : `${test.name}\n${test.line}`;
   const place = testAt(resolve(folder, file), name);
   if (place.suiteName !== undefined) return place;
   const text = sources.get(file) ?? '';

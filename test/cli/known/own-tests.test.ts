@@ -92,3 +92,27 @@ test('a failed wait names the listed bug that the final check meets, and no othe
   injectIn(2);
   expect(await run()).toEqual({ status: 1, notes: [] });
 });
+
+test.each([HARM, VOTE])('%s is not known in a second test of the listed name', async (rule) => {
+  inject(() => [rule]);
+  const text = `${mine('1.0')}\ntest "mine"\ncluster of 5\nelect 0\ntick 3\n`;
+  const alsoIn = ['./tests/my.raft: mine'];
+  for (const listed of [{ alsoIn }, { scenario: 'tests/my.raft', test: 'mine' }]) {
+    const { type, run, names } = project(rule, text, listed);
+    const { status, out } = await type('run', '--no-cause');
+    expect(status).toBe(1);
+    expect(out.match(/the test in line 2 has the same name/g)).toHaveLength(1);
+    const before = names();
+    expect((await run('--update-known')).status).toBe(1);
+    expect(names()).toEqual(before);
+  }
+});
+
+test.each([
+  [{ edition: '9.1', property: 'a-later-property' }, undefined],
+  [{ edition: '8.0' }, [{ edition: '9.1', options: '--profile all', runs: 1, signatures: {} }]],
+])('a list of a newer edition names the release that it needs', async (more, rates) => {
+  const { status, err } = await project(VOTE, mine('1.0'), more, rates).type('run');
+  expect(status).toBe(2);
+  expect(err).toContain('needs Whitewater 9.1.0 or newer');
+});
