@@ -73,6 +73,12 @@ test('it names what would unlock skipped tests, and a state that was not reached
   expect(status).toBe(0);
 });
 
+test('the headline in Markdown counts missed aims', async () => {
+  tier('slow');
+  const { out } = await library('required-calls').suite('commit', '--reporter', 'markdown');
+  expect(out.split('\n')[0]).toMatch(/passed \(\d+ with a missed aim\)/);
+});
+
 test.each([
   ['reconfiguration/removed-leader-counts-without-itself.raft', 'change', 'remove itself'],
   ['transfer/target-lags.raft', 'transfer', 'a follower that is behind'],

@@ -19,6 +19,7 @@ import {
 import { code, escaped, fenced } from './markdown-text.ts';
 import { isFailure, type Reporter, type RunSummary, type TestOutcome } from './reporter.ts';
 import { suiteLines } from './suite.ts';
+import { missedAimsText } from './summary-line.ts';
 import { summaryPage } from './summary-page.ts';
 
 /** Markdown on an output, written at the end. */
@@ -62,9 +63,10 @@ function suiteSection({ suite }: RunSummary): string[] {
 function titleOf(summary: RunSummary, failed: number): string {
   const { verdicts, accepted, inconclusive = 0, badFiles, interrupted, status } = summary;
   const { passed, skipped } = verdicts;
+  const aims = missedAimsText(summary);
   const parts = [
-    failed === 0 ? `${counted(passed, 'test')} passed` : `${counted(failed, 'test')} failed`,
-    ...(failed > 0 ? [`${grouped(passed)} passed`] : []),
+    failed === 0 ? `${counted(passed, 'test')} passed${aims}` : `${counted(failed, 'test')} failed`,
+    ...(failed > 0 ? [`${grouped(passed)} passed${aims}`] : []),
     ...(accepted > 0 ? [`${grouped(accepted)} known to fail`] : []),
     ...(inconclusive > 0 ? [`${grouped(inconclusive)} inconclusive`] : []),
     ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),

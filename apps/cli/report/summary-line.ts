@@ -37,10 +37,15 @@ export function summaryLines(
   return [...lines, ...hanging(on, width), ...tails];
 }
 
+/** What follows the number of passed tests. */
+export function missedAimsText({ suite }: RunSummary): string {
+  const missed = suite?.missedAims.length ?? 0;
+  return missed === 0 ? '' : ` (${grouped(missed)} with a missed aim)`;
+}
+
 function partsOf(summary: RunSummary, style: Style): Part[] {
   const { verdicts, badFiles, different, notRun, filesNotReached } = summary;
-  const missed = summary.suite?.missedAims.length ?? 0;
-  const aims = missed === 0 ? '' : ` (${grouped(missed)} with a missed aim)`;
+  const aims = missedAimsText(summary);
   const parts: Part[] = [{ text: `${grouped(verdicts.passed)} passed${aims}`, mark: style.good }];
   const add = (count: number, text: string, mark: Part['mark']): void => {
     if (count > 0) parts.push({ text, mark });
