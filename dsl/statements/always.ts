@@ -10,7 +10,6 @@ export const always = statement({
     '[CHECK] always [that] CONDITION | invariant [:] CONDITION': 'always CONDITION',
     '[CHECK] always CONDITION for/within/during TIME | for/during TIME [,/:] always CONDITION':
       unclear('`always` lasts until the end of the test', {
-        'repeat TIME times\ntick\ncheck CONDITION\nend': '',
         'always CONDITION\ntick TIME': 'at the end of a test',
       }),
   },

@@ -10,7 +10,6 @@ export const never = statement({
     '[CHECK] never [that] CONDITION': 'never CONDITION',
     '[CHECK] never CONDITION for/within/during TIME | for/during TIME [,/:] never CONDITION':
       unclear('`never` lasts until the end of the test', {
-        'repeat TIME times\ntick\ncheck not (CONDITION)\nend': '',
         'never CONDITION\ntick TIME': 'at the end of a test',
       }),
   },

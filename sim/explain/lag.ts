@@ -76,15 +76,15 @@ function silenceOf(world: World, leader: Seen, id: NodeId): Clause | undefined {
   return isSilent ? clause('no-response', [id, leader.id], { tick }) : undefined;
 }
 
-/** That a member has not installed a snapshot because it needs none. Empty if it does, or may. */
+/** That a member has not installed a snapshot because it needs none. Empty if it is still behind, which matters more. */
 export function whyNoSnapshot(world: World, id: NodeId): readonly Reason[] {
   const leader = world.leader();
   const server = world.node(id);
   if (leader === undefined || !isRunning(server) || server.hasOpaqueDisk) return [];
   if (leader === server)
     return separately(clause('leads', [id], { term: leader.core.currentTerm }));
-  if (isBeforeLog(server.core, leader.core)) return [];
-  const { log, snapshot } = leader.core;
+  const { log, snapshot, commitIndex } = leader.core;
+  if (isBeforeLog(server.core, leader.core) || server.core.commitIndex < commitIndex) return [];
   const { baseIndex: base } = log;
   const isInexact = leader.toldToDrop > base && !world.raft.about.can.has('exact-snapshots');
   const isFromLog =
@@ -97,7 +97,7 @@ export function whyNoSnapshot(world: World, id: NodeId): readonly Reason[] {
         ? clause('caught-up-by-log', [id], { index: server.core.log.lastIndex })
         : clause('needs-no-snapshot', [id]),
       isInexact
-        ? clause('compacts-inexactly', [leader.id], { base, index: leader.toldToDrop })
+        ? clause('compacts-inexactly', [leader.id, id], { base, index: leader.toldToDrop })
         : clause('keeps-log', [leader.id, id], { base, covered: snapshot?.index ?? 0 }),
     ],
   ];

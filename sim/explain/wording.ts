@@ -220,6 +220,8 @@ const REPLICATION = {
     `no AppendEntries or snapshot response from ${node} has reached ${leader} since tick ${tick}`,
   'caught-up-by-log': ([node]: Names, { index }: Numbers<'index'>) =>
     `${node} got the entries up to ${index} from the log, so it needed no snapshot`,
+  'counted-elsewhere': (_: Names, { event, role }: { event: string; role: string }) =>
+    `the event \`${event}\` happens on the ${role}`,
   'needs-no-snapshot': ([node]: Names) => `${node} needs no snapshot now`,
   'keeps-log': ([leader, node]: Names, { base, covered }: Numbers<'base' | 'covered'>) => {
     const kept = keptText(base);
@@ -229,8 +231,8 @@ const REPLICATION = {
         : `keeps ${kept}: a follower needs a snapshot only for dropped entries`;
     return `the leader ${leader} ${fact}, so write \`compact ${leader.slice(1)}\` while ${node} is behind`;
   },
-  'compacts-inexactly': ([leader]: Names, { base, index }: Numbers<'base' | 'index'>) =>
-    `the leader ${leader} was told to drop its log up to entry ${index}, but keeps ${keptText(base)}: this library does not compact exactly as told, so add \`needs exact-snapshots\` to skip the test on it`,
+  'compacts-inexactly': ([leader, node]: Names, { base, index }: Numbers<'base' | 'index'>) =>
+    `the leader ${leader} was told to drop its log up to entry ${index}, but keeps ${keptText(base)}: this library does not compact exactly as told, so send more commands before and after \`compact\` while ${node} is behind`,
   'lost-entries': ([node, leader]: Names, { index }: Numbers<'index'>) =>
     `${node} has lost entries, after it acknowledged those up to ${index} to ${leader}`,
   'not-sent-again': (_: Names, { next }: Numbers<'next'>) =>
@@ -264,7 +266,7 @@ const REPLICATION = {
   ) =>
     `${leader}, the leader, uses the configuration ${configurationText(members)}${index === 0 ? ', as at the start' : ` of entry ${index}, which is ${isCommitted ? '' : 'not '}committed`}`,
   'change-not-applied': ([node]: Names, { index, term }: Place) =>
-    `${node} has the configuration entry ${positionName(index, term)}, but has not applied it: this library uses a configuration only once it is applied, so add \`needs members-on-append\` if the test relies on an earlier effect`,
+    `${node} has the configuration entry ${positionName(index, term)}, but has not applied it: this library uses a configuration only once it is applied`,
   learner: ([node]: Names, { count, last }: Numbers<'count' | 'last'>) =>
     `learner ${node} is known to have ${count} of ${last} entries`,
   'catch-up': (

@@ -120,7 +120,6 @@ const ROWS: readonly (readonly [wrong: string | readonly string[], ...meanings: 
   [
     ['always one leader within 5', 'never 0.state is down within 5'],
     holds('tick', 'at tick 3: crash 0 for 1'),
-    holds('tick', 'at tick 3: crash 0 for 1'),
   ],
   [
     'check one leader for 20',

@@ -25,7 +25,7 @@ import {
 } from '../../../sim/index.ts';
 import { nodeProperty } from '../../conditions/properties.ts';
 import { kinds, leavesOf } from '../../statements/kinds.ts';
-import type { Action, Predicate } from '../../syntax/ast.ts';
+import type { Action, Predicate, Statement } from '../../syntax/ast.ts';
 import type { Span } from '../../syntax/diagnostics.ts';
 import { reachable } from '../../syntax/each-statement.ts';
 import { operandText } from '../../syntax/operands.ts';
@@ -80,7 +80,7 @@ export function* lacksFor(
     yield* at(span, [
       stageLackOfAction(action, about, mayBeDown),
       ...missing(needs).map((lack) => withAdvice(lack, action)),
-      lackOfTerms(action, about),
+      withPortableWait(lackOfTerms(action, about), statements, offset),
       lackOfOperations(action, about),
       ...missing(assumptions[offset]),
     ]);
@@ -113,6 +113,19 @@ function adviceFor({ code }: Lack, action: Action): string | undefined {
   const named = operandText(action.target.selector);
   const node = nodeIndex(named) === undefined ? 'NODE' : named;
   return `\`elect ${node}\` chooses the leader with any implementation`;
+}
+
+/** No adapter reports that a learner has caught up, but its log shows that. `offset` is that of the line with the lack. */
+function withPortableWait(
+  lack: Lack | undefined,
+  statements: readonly Statement[],
+  offset: number,
+): Lack | undefined {
+  if (lack?.code !== 'event-learner-caught-up') return lack;
+  const added = statements.slice(0, offset).findLast(({ action }) => action.kind === 'add')?.action;
+  const nodes = added?.kind === 'add' ? operandText(added.node) : 'learners';
+  const advice = `\`${nodes} follow leader\` works with any implementation`;
+  return { ...lack, reason: `${lack.reason}; ${advice}`, general: lack.reason };
 }
 
 function isOutcome(property: string): boolean {

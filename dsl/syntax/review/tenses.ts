@@ -182,21 +182,19 @@ export const TENSES: readonly Suspicion[] = [
     /\b(?:installs?|installed|receives?|received) (?:a )?snapshot$/,
     (suspect) => {
       const [, nodes = ''] = / on (.*)/.exec(suspect.usual) ?? [];
-      const others = {
-        [suspect.instead(`${nodes}.snapshotIndex > 0`)]: 'to ask whether each has one',
-      };
+      const each = nodes.match(/\d+/g)?.map((id) => `event snapshot-installed on ${id}`);
       if (/^(?:\{|all|running|crashed)|s$/.test(nodes) && suspect.asker !== 'never')
         return {
           because: 'an event counts if it happens on any of these nodes',
-          read: 'for any',
-          others,
+          read: each ? 'for any' : 'for any, and otherwise name each node in a term of its own',
+          others: each ? { [suspect.instead(`(${each.join(' and ')})`)]: 'for each' } : {},
         };
       return (
         suspect.asker === 'wait' &&
         / (?:installed|received) /.test(suspect.words) && {
           because: 'a wait counts only events that come after it has begun',
           read: 'for the next one',
-          others,
+          others: { [suspect.insteadOfStep(`check ${suspect.condition}`)]: 'for an earlier one' },
         }
       );
     },

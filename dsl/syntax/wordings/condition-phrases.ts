@@ -129,13 +129,16 @@ export const CONDITION_PHRASES: PhraseBook = {
     KEYPATH: 'KEYPATH',
     'SUBJECT [OF] PROPERTY | PROPERTY on/at/of SUBJECT': 'SUBJECT.PROPERTY',
     'SUBJECT . PROPERTY . NAME': 'SUBJECT.PROPERTY.NAME',
-    PROPERTY: ({ PROPERTY }) =>
-      ['leader', 'state', 'learners'].includes(PROPERTY)
-        ? undefined
-        : unclear('a property belongs to a node, such as `leader` or `0`', {
-            [`leader.${PROPERTY}`]: 'to ask the leader',
-            [`all.${PROPERTY}`]: 'to ask every node',
-          }),
+    PROPERTY: ({ PROPERTY }, { words }) => {
+      if (['leader', 'state', 'learners'].includes(PROPERTY)) return undefined;
+      // `config` already has the voters of a change that may never be committed.
+      const property = PROPERTY === 'config' ? 'settledConfig' : PROPERTY;
+      return unclear('a property belongs to a node, such as `leader` or `0`', {
+        [`leader.${property}`]: 'to ask the leader',
+        [`all.${property}`]: 'to ask every node',
+        ...(words.startsWith('config') && { 'leader.config': 'if an uncommitted change counts' }),
+      });
+    },
   },
   NOTHING: {
     'nothing/nil/null/none/undefined/unset/missing/absent/empty/deleted | not found': '',

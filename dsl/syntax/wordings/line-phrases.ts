@@ -4,6 +4,7 @@ import { predicateKinds } from '../../conditions/condition.ts';
 import { kinds } from '../../statements/kinds.ts';
 import { type Line, type PhraseBook, type Reading, rulesOf } from './matcher.ts';
 import { patternOfForm } from './pattern.ts';
+import { EXPECTED_ERRORS } from './expected-errors.ts';
 import { unclear, cannot, type Meaning } from './wording.ts';
 
 /** Words before which a term or a statement can end. */
@@ -93,6 +94,7 @@ export const LINE_PHRASES: PhraseBook = {
           REQUEST.test(STATEMENT) && !/\n| expecting /.test(STATEMENT)
             ? `${STATEMENT}\neventually ${STATEMENT.split(' ', 2).join(' ')} ${OUTCOME}`
             : undefined,
+        ...EXPECTED_ERRORS,
         'STATEMENT at [tick/time] NUMBER': 'at tick NUMBER: STATEMENT',
         'STATEMENT after/in TIME': 'after TIME ticks: STATEMENT',
         'STATEMENT every TIME': 'every TIME ticks: STATEMENT',

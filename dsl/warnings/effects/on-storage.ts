@@ -102,7 +102,7 @@ function notObeyed(instead: string): Remark {
   return {
     kind: 'no-effect',
     message: `was not obeyed: ${instead}`,
-    hint: 'write `needs exact-snapshots` above the test if it depends on that, or add `# keep: REASON`',
+    hint: 'check the effect that the test needs, such as `event snapshot-installed`, and add `# keep: REASON`',
   };
 }
 

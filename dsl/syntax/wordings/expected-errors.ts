@@ -1,0 +1,50 @@
+// `transfer leadership to 3 expecting error`. Such a line is an error, and its hint keeps the expectation.
+
+import { REQUEST_ERRORS } from '../vocabulary.ts';
+import { type Meaning, unclear, type Wordings } from './wording.ts';
+
+/** The likeliest errors of an operation, each with the words that follow it in the hint. */
+const LIKELY: readonly (readonly [RegExp, Readonly<Record<string, string>>])[] = [
+  [/ through | without redirects|^step down /, { 'not-leader': 'if that node does not lead' }],
+  [
+    /^(?:transfer|campaign) /,
+    { 'not-a-voter': 'if that node is no voter', 'leads-already': 'if it leads' },
+  ],
+  [/^promote /, { 'not-caught-up': 'if the learner is behind' }],
+  [
+    /^(?:add|remove|promote|demote|replace|reconfigure) /,
+    { 'change-in-progress': 'during another change' },
+  ],
+  [/^(?:remove|demote) /, { 'no-voters': 'for the last voter' }],
+  [
+    /^(?:add|remove|promote|demote|replace|reconfigure|leave|snapshot|forget) /,
+    { 'no-change': 'if it would change nothing' },
+  ],
+  [/^(?:compact|attach|recover) /, { refused: '' }],
+  [/^client \d+ cas /, { 'cas-mismatch': 'for another value' }],
+  [/^client \d+ /, { 'timed-out': 'if no majority answers' }],
+];
+
+const withExpectation: Meaning = ({ STATEMENT, WORD }) => {
+  const named = (WORD || '').toLowerCase().replace(/^timeout$/, 'timed-out');
+  const likely = LIKELY.flatMap(([form, errors]) =>
+    form.test(STATEMENT) ? Object.entries(errors) : [],
+  );
+  if (likely.length === 0 || STATEMENT.includes('\n')) return undefined;
+  if (named !== '' && !REQUEST_ERRORS.includes(named)) return undefined;
+  const errors = named === '' ? likely : [[named, '']];
+  return unclear(
+    'to expect a rejection, begin the line with `expect error KIND:`',
+    Object.fromEntries(
+      errors.map(([error, remark]) => [`expect error ${error}: ${STATEMENT}`, remark]),
+    ),
+  );
+};
+
+const AN_ERROR = '[a/an] error/failure/rejection/refusal';
+const FAILS = '[should/must/to] (fail~ | [is/be/gets] rejected/refused | unsuccessfully)';
+
+export const EXPECTED_ERRORS: Wordings = {
+  [`STATEMENT [,/and] expect~/expecting (${AN_ERROR} [WORD] | WORD) | expect ${AN_ERROR} [:] STATEMENT | [CHECK] STATEMENT ${FAILS} [with [error] WORD]`]:
+    withExpectation,
+};

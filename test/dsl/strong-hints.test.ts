@@ -1,0 +1,79 @@
+// A hint keeps what its line asks for, and never calls a stuck cluster a reason to skip the test.
+
+import { describe, expect, test } from 'vitest';
+import { CORE } from '../../sim/index.ts';
+import { runCase } from '../checks/case.ts';
+import { coreAdapter } from '../protocol/core-adapter.ts';
+import { parse, run } from './helpers.ts';
+import { fixed } from './wordings.ts';
+
+const LED = 'cluster of 3; elect 0; tick until all follow 0';
+const textOf = (lines: string): string => `edition 1.1; ${LED}; ${lines}`.replaceAll('; ', '\n');
+
+/** The verdict of some lines after their first hint was followed. */
+function followed(lines: string): string {
+  const text = textOf(lines);
+  return run(fixed(text, [parse(text).diagnostics[0].fixes![0]])).verdict;
+}
+
+const LEARNER = 'add 3 as learner; tick 20';
+const WRITTEN = 'client a b; tick until 0 has applied b';
+const INSTALLED = `isolate 2; ${WRITTEN}; compact 0; heal; eventually 2 has applied b`;
+
+test.each([
+  ['eventually voters are {0 1 2 3} within 30', 'add 3', 'crash 1 2; add 3'],
+  ['eventually configuration is {0 1 2 3} within 30', 'add 3', 'crash 1 2; add 3'],
+  ['transfer leadership to 3 expecting error', LEARNER, 'add 3; tick 20'],
+  ['remove 1 should be rejected', 'add 3', 'tick'],
+  ['expect error: remove 1', 'add 3', 'tick'],
+  ['add 3 fails with no-change', 'add 3; tick 20', LEARNER],
+  ['never followers.lastIndex > 1 for 9 ticks', 'tick', 'isolate 2; client a'],
+  ['check event snapshot-received on 2', INSTALLED, `${WRITTEN}; snapshot 2`],
+])('the hint for `%s` tells right from wrong', (line, right, wrong) => {
+  expect(followed(`${right}; ${line}`)).toBe('passed');
+  expect(followed(`${wrong}; ${line}`)).toBe('failed');
+});
+
+test.each([
+  'eventually event transfer-completed',
+  'eventually event learner-promoted',
+  'eventually event configuration-committed',
+])('`%s` is not corrected to a line that asks for less', (line) => {
+  const [{ code, fixes = [] }] = parse(textOf(line)).diagnostics;
+  expect(code).toBe('unclear');
+  expect(fixes).toEqual([]);
+});
+
+test('the skip for `learner-caught-up` names a condition that runs', () => {
+  const waitingFor = (condition: string) =>
+    run(textOf(`add 3 as learner; eventually ${condition}; promote 3`), { raft: coreAdapter() });
+  expect(waitingFor('event learner-caught-up').skipped?.reason).toContain('`3 follow leader`');
+  expect(waitingFor('3 follow leader').verdict).toBe('passed');
+});
+
+describe('an event that does not come', () => {
+  test('is explained by the follower that is stuck, and not by the log that its leader keeps', () => {
+    const can = new Set([...CORE.about.can].filter((name) => name !== 'exact-snapshots'));
+    const { failure, notes } = runCase(
+      {
+        given: `${LED}; cut 0 -> 2; ${WRITTEN}`,
+        lines: 'compact 0; eventually event snapshot-installed on 2 within 30',
+        bug: { compactLog: () => undefined },
+        declares: { can },
+      },
+      'fast',
+      { plan: false },
+    );
+    expect(failure?.reasons?.[0][0]).toMatchObject({ code: 'behind', nodes: [2, 0] });
+    expect([...failure!.why, ...notes].join()).not.toContain('`needs');
+  });
+
+  test.each([
+    `${LEARNER}; check event learner-caught-up on 3`,
+    `${INSTALLED}; check event snapshot-sent on 2`,
+  ])('may have happened on another node: %s', (lines) => {
+    const { failure } = run(textOf(lines));
+    expect(failure?.observed).toContain('only at n0');
+    expect(failure?.reasons?.[0][0].code).toBe('counted-elsewhere');
+  });
+});
