@@ -1,7 +1,8 @@
 // The client library, without a cluster.
 
 import { expect, test } from 'vitest';
-import { Client, type Outbox } from '../../core/client/index.ts';
+import { Client, type MemberChange, type Outbox } from '../../core/client/index.ts';
+import { configurationOf } from '../../core/index.ts';
 
 test('attempts that are superseded together are repeated once', () => {
   const client = new Client(1);
@@ -14,4 +15,26 @@ test('attempts that are superseded together are repeated once', () => {
     client.receive(0, request, { ok: false, reason: 'superseded' }, 12, [0], patience, out);
   }
   expect([attempts.length, out.requests.length]).toEqual([3, 1]);
+});
+
+test.each<[MemberChange, 'redirected' | 'unanswered', string | undefined]>([
+  [{ kind: 'remove', node: 9 }, 'redirected', 'error'],
+  [{ kind: 'remove', node: 9 }, 'unanswered', 'ok'],
+  [{ kind: 'promote', node: 1 }, 'unanswered', 'ok'],
+  [{ kind: 'promote', node: 9 }, 'unanswered', 'error'],
+  [{ kind: 'demote', node: 9 }, 'unanswered', 'error'],
+  [{ kind: 'replace', node: 9, by: 8 }, 'unanswered', 'error'],
+  [{ kind: 'add-then-promote', node: 2 }, 'unanswered', undefined],
+])('`no-change` for %j, whose first attempt was %s, gives %s', (change, first, status) => {
+  const client = new Client(1);
+  const out: Outbox = { requests: [], ended: [] };
+  const rest = [[0, 1], { timeout: 100, retry: 5, pause: 2 }, out] as const;
+  client.submit({ ask: { kind: 'change', change }, to: 0, redirects: true }, 0);
+  client.advance(0, ...rest);
+  const [{ request }] = out.requests;
+  if (first === 'unanswered') client.advance(5, ...rest);
+  else client.receive(0, request, { ok: false, reason: 'not-leader', leader: 1 }, 5, ...rest);
+  const configuration = configurationOf([0, 1], [2], [2]);
+  client.receive(1, request, { ok: false, reason: 'no-change', configuration }, 6, ...rest);
+  expect(out.ended.at(0)?.outcome.status).toBe(status);
 });
