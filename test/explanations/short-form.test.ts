@@ -6,7 +6,7 @@ import { type Failure, runTest, type RunOptions, withCause } from '../../dsl/ind
 import { RULES, signatureOf } from '../../sim/index.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { voteRefusalText } from '../../sim/trace/refusals.ts';
-import { shortFormOf, stepsOf } from '../../sim/view/index.ts';
+import { reasonsOf, shortFormOf, stepsOf } from '../../sim/view/index.ts';
 import { stackLine } from '../../sim/view/text/stack.ts';
 import { loadBug, plantBug } from '../../tools/planting/index.ts';
 import { BUGS, cleanTwin, runText, scenarioOf } from '../bugs/planted.ts';
@@ -180,4 +180,17 @@ describe('with a planted bug', () => {
     expect(failure).toMatchObject({ inFinalCheck: true, finding: { rule: 'read-without-quorum' } });
     expect(stepsOf(failure).at(-1)?.text).toMatch(/^n0 receives the final check’s read, sent in/);
   });
+});
+
+test('a report with a cause still says what became of each request', () => {
+  const removed = 'remove 4; tick 2; crash 0; tick until leader.settledConfig is {0 1 2 3}';
+  const added = 'add 4; tick until leader.settledConfig is {0 1 2 3 4}';
+  const failure = failureOf(
+    `edition 1.0; cluster of 5; elect 0; tick until all follow 0; ${removed}; ${added}; tick 60; check 4 in voters`,
+  );
+  expect(failure.cause).toBeDefined();
+  const ended = reasonsOf(failure)
+    .flat()
+    .filter(({ code }) => code === 'ended');
+  expect(ended.map(({ text }) => /\((.+)\)/.exec(text)?.[1])).toEqual(['add n4', 'remove n4']);
 });

@@ -88,6 +88,8 @@ type Edit = Record<
 
 /** The most reasons beside a known cause. `--json` has them all. */
 const REASONS_MAX = 2;
+/** What became of a request. Neither a cause nor the table of nodes shows that, so these reasons always stay. */
+const OF_REQUESTS = ['waiting', 'queued', 'ended', 'transfer-began', 'transfer-given-up'];
 
 export const LEVELS: Readonly<Record<Level, string>> = {
   harm: 'user-visible failure',
@@ -232,9 +234,17 @@ export function reasonsOf({
     reason.filter(({ text }) => cause.covered?.includes(text) !== true),
   );
   const shapes = untold.map((reason) =>
-    reason.map(({ code, text }) => (code === 'remark' ? text : code)).join(),
+    reason
+      .map(({ code, text }) => (code === 'remark' || OF_REQUESTS.includes(code) ? text : code))
+      .join(),
   );
   return untold
     .filter((reason, at) => reason.length > 0 && shapes.indexOf(shapes[at]) === at)
-    .filter(([{ text }], at) => at < REASONS_MAX || refusal !== undefined || isAdapterHint(text));
+    .filter(
+      ([{ code, text }], at) =>
+        at < REASONS_MAX ||
+        refusal !== undefined ||
+        OF_REQUESTS.includes(code) ||
+        isAdapterHint(text),
+    );
 }
