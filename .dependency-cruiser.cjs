@@ -6,6 +6,7 @@
 const FOLDERS = {
   core: 'core',
   client: 'core/client',
+  host: 'core/host',
   linearizability: 'sim/linearizability',
   sim: 'sim',
   explore: 'sim/explore',
@@ -37,6 +38,7 @@ const arrows = {
   core: [],
   linearizability: [],
   client: ['core'],
+  host: ['core', 'client'],
   sim: ['core', 'client', 'linearizability'],
   explore: ['core', 'client', 'sim'],
   dsl: ['core', 'client', 'sim', 'explore'],
@@ -44,7 +46,7 @@ const arrows = {
   view: ['core', 'sim'],
   protocol: ['core', 'sim'],
   api: ['core', 'client', 'sim', 'dsl', 'fuzz', 'view', 'protocol'],
-  public: ['core', 'client', 'linearizability', 'sim', 'dsl', 'fuzz', 'api'],
+  public: ['core', 'client', 'host', 'linearizability', 'sim', 'dsl', 'fuzz', 'api'],
 };
 
 /** Folder of sim/ -> those whose code it may run. Types may come from all of sim/, except in common. */
@@ -83,6 +85,7 @@ const packages = {
   core: [],
   linearizability: [],
   client: [],
+  host: [],
   sim: ['seedrandom'],
   dsl: ['chevrotain'],
   fuzz: [],

@@ -1,4 +1,4 @@
-// `whitewater/core`: Raft as a pure state machine.
+// `whitewater/core`: Raft as a pure state machine, and a host that runs it.
 
 export {
   acknowledgeApply,
@@ -131,4 +131,13 @@ export {
   type Write,
   type WritePosition,
 } from '../../core/index.ts';
+export {
+  FIRST_RECORD,
+  Host,
+  type HostSettings,
+  type HostStatus,
+  type StateMachine,
+  type Store,
+  type StoredRecord,
+} from '../../core/host/index.ts';
 export * from './deprecated/core.ts';

@@ -1,0 +1,177 @@
+// The user's state machine, and what the host replicates beside it: the client sessions (thesis
+// section 6.3), and every id that has been a member. A snapshot has those two as JSON in its first
+// line, and then the text of the state machine.
+
+import type { Applied } from '../client/index.ts';
+import {
+  type DurableState,
+  type Entry,
+  isJoint,
+  Log,
+  type LogIndex,
+  membersOf,
+  type NodeId,
+  type RequestId,
+  SessionTable,
+  type Snapshot,
+} from '../index.ts';
+import type { Position, StateMachine } from './settings.ts';
+
+/** Not a setting, because nodes with different values would apply different commands. */
+const SESSIONS_MAX = 1000;
+
+/** `unknown`: the sessions no longer have the result of this request. */
+export type Result = Applied | 'unknown';
+
+const DONE: Applied = { outcome: 'done', value: '' };
+
+export class Applier {
+  /** The last entry that the state contains. */
+  position: Position = { index: 0, term: 0 };
+  private readonly isDurable: boolean;
+  /** What is committed but not applied, in order, each with the tick in which it arrived. */
+  private queue: { readonly item: Entry | Snapshot; readonly since: number }[] = [];
+  private ticks = 0;
+  private readonly machine: StateMachine;
+  private sessions = new SessionTable(SESSIONS_MAX);
+  private readonly usedIds: Set<NodeId>;
+
+  /** Errors: throws if a durable state machine does not fit the log, and leaves it unchanged. */
+  constructor(machine: StateMachine, founders: readonly NodeId[], state: DurableState) {
+    const { applied } = machine;
+    const { snapshot, entries } = state;
+    this.machine = machine;
+    this.usedIds = new Set(founders);
+    this.isDurable = applied !== undefined;
+    if (applied !== undefined) checkApplied(applied, state);
+    const kept = applied?.index ?? 0;
+    if (snapshot !== null && kept < snapshot.index) this.install(snapshot);
+    else if (snapshot !== null) this.readHeader(snapshot);
+    // A durable state machine has these entries already. The log shows which requests they were, so
+    // none is applied again, but their results are gone.
+    for (const entry of entries) {
+      if (entry.index > this.position.index && entry.index <= kept)
+        this.advance(entry, () => 'unknown');
+    }
+  }
+
+  /** For how long the state has lacked something that the node knows to be committed. */
+  get lagTicks(): number {
+    return this.ticks - (this.queue.at(0)?.since ?? this.ticks);
+  }
+
+  tick(): void {
+    this.ticks += 1;
+  }
+
+  /** Queues a committed entry, or a snapshot, which replaces all that waits. */
+  add(item: Entry | Snapshot): void {
+    if ('data' in item) this.queue = [{ item, since: this.ticks - this.lagTicks }];
+    else this.queue.push({ item, since: this.ticks });
+  }
+
+  /**
+   * Removes what can be applied now. A durable state machine waits for this node's own disk.
+   * Otherwise, it could apply 5@2 and restart with a log that still has 5@1, or ends at index 4.
+   */
+  takeDue(stableIndex: LogIndex): (Entry | Snapshot)[] {
+    const count = this.queue.findIndex(({ item }) => this.isDurable && item.index > stableIndex);
+    return this.queue.splice(0, count < 0 ? Infinity : count).map(({ item }) => item);
+  }
+
+  apply(entry: Entry): Result {
+    return this.advance(entry, () => checked(this.machine.apply(entry), entry.index));
+  }
+
+  install(snapshot: Snapshot): void {
+    const data = this.readHeader(snapshot);
+    this.machine.restore(data, this.position);
+  }
+
+  snapshot(): string {
+    const data: unknown = this.machine.snapshot();
+    if (typeof data !== 'string') throw new TypeError('machine.snapshot must return a string');
+    const header = { sessions: this.sessions.entries(), usedIds: [...this.usedIds] };
+    return `${JSON.stringify(header)}\n${data}`;
+  }
+
+  /** The result of a request. Undefined if it has not been applied, or has no session. */
+  resultOf(request: RequestId): Result | undefined {
+    const known = this.sessions.check(request);
+    if (known.kind === 'fresh') return undefined;
+    if (known.kind === 'expired' || known.response === '?') return 'unknown';
+    const { response } = known;
+    return { outcome: response.startsWith('!') ? 'mismatch' : 'done', value: response.slice(1) };
+  }
+
+  hasBeenMember(id: NodeId): boolean {
+    return this.usedIds.has(id);
+  }
+
+  private advance(entry: Entry, execute: () => Result): Result {
+    const { index, term, kind, configuration, request } = entry;
+    this.position = { index, term };
+    if (configuration !== null) {
+      for (const id of membersOf(configuration)) this.usedIds.add(id);
+      // C-new follows with the same request.
+      if (isJoint(configuration) && configuration.staysJoint !== true) return DONE;
+    }
+    const known = this.resultOf(request);
+    if (known !== undefined) return known;
+    const result = kind === 'command' ? execute() : DONE;
+    this.sessions.record(request, responseOf(result));
+    return result;
+  }
+
+  /**
+   * Takes the host's part of a snapshot, and returns the state machine's. Before 1.1, the example
+   * server wrote one line with both `sessions` and its own fields, so that line is both parts.
+   */
+  private readHeader({ index, term, data, configuration }: Snapshot): string {
+    const end = data.indexOf('\n');
+    try {
+      const { sessions, usedIds = membersOf(configuration) } = JSON.parse(
+        end < 0 ? data : data.slice(0, end),
+      ) as { sessions: ReturnType<SessionTable['entries']>; usedIds?: NodeId[] };
+      this.sessions = SessionTable.of(SESSIONS_MAX, sessions);
+      for (const id of usedIds) this.usedIds.add(id);
+    } catch (cause) {
+      const problem = `the snapshot at index ${index} was not taken by a Host`;
+      throw new Error(`${problem}. Run this node with the program that took it`, { cause });
+    }
+    this.position = { index, term };
+    return data.slice(end + 1);
+  }
+}
+
+function responseOf(result: Result): string {
+  if (result === 'unknown') return '?';
+  return `${result.outcome === 'done' ? '=' : '!'}${result.value}`;
+}
+
+function checked(result: Partial<Applied> | undefined, index: LogIndex): Applied {
+  const { outcome, value } = result ?? {};
+  if ((outcome === 'done' || outcome === 'mismatch') && typeof value === 'string')
+    return { outcome, value };
+  throw new TypeError(
+    `machine.apply must return { outcome: 'done' or 'mismatch', value: a string }, but did not for entry ${index}`,
+  );
+}
+
+/** A durable state machine gets only durable entries, so no crash can leave it ahead of the log. */
+function checkApplied(applied: Position | null, { base, entries }: DurableState): void {
+  const isWhole = (value: number): boolean => Number.isSafeInteger(value) && value >= 0;
+  if (applied === null || !isWhole(applied.index) || !isWhole(applied.term)) {
+    throw new RangeError(
+      `machine.applied must be { index, term }, with whole numbers from 0 (got ${JSON.stringify(applied)})`,
+    );
+  }
+  const { index, term } = applied;
+  const log = new Log(entries, base);
+  if (index < base.index ? term <= base.term : log.holds(index, term)) return;
+  const nearest = Math.max(base.index, Math.min(index, log.lastIndex));
+  const found = `${index > log.lastIndex ? 'ends at' : 'has'} ${nearest}@${log.termAt(nearest) ?? 0}`;
+  throw new Error(
+    `machine.applied is ${index}@${term}, but the stored log ${found}. If the state machine is another node's, start with an empty one. Otherwise the store has lost writes: remove this node from the cluster, and add one with a new id`,
+  );
+}

@@ -1,0 +1,277 @@
+// Passes each input to the core, and carries out the output in the order of core/output.ts.
+
+import type { Ask } from '../client/index.ts';
+import {
+  acknowledgeApply,
+  acknowledgeWrite,
+  checksumAfter,
+  compactLog,
+  type Configuration,
+  configurationOf,
+  type Entry,
+  type LogIndex,
+  membersOf,
+  type Message,
+  type Node,
+  type NodeId,
+  Output,
+  readRequestId,
+  reportUnreachable,
+  type RequestId,
+  restoreNode,
+  type RoleKind,
+  step,
+  stepDown,
+  takeSnapshot,
+  type Term,
+  tick,
+} from '../index.ts';
+import { Applier } from './applier.ts';
+import { checkedAsk } from './asks.ts';
+import { Messenger, type Respond } from './messenger.ts';
+import { ownerOf, stateIn } from './records.ts';
+import { type Reply, Requests } from './requests.ts';
+import {
+  type CompleteSettings,
+  completeSettings,
+  drawBelow,
+  type HostSettings,
+} from './settings.ts';
+import { type Batch, Writer } from './writer.ts';
+
+/** What one node knows. A node that is cut off from the others may be out of date. */
+export interface HostStatus {
+  readonly id: NodeId;
+  readonly role: RoleKind | 'stopped';
+  readonly term: Term;
+  /** `NOBODY` if the node knows no leader. */
+  readonly leader: NodeId;
+  /** The log has the entries after `baseIndex`, up to `lastIndex`. */
+  readonly baseIndex: LogIndex;
+  readonly lastIndex: LogIndex;
+  readonly commitIndex: LogIndex;
+  readonly lastApplied: LogIndex;
+  /** The newest configuration in the log. It is committed once `commitIndex` reaches its index. */
+  readonly configuration: Configuration;
+  readonly configurationIndex: LogIndex;
+}
+
+/**
+ * One running node. To restart it, create another host on the same store.
+ *
+ * Any callback may call the host again: that call takes effect after the current one. If the state
+ * machine, the store, the bus or the core fails, the host stops, and the call in progress throws.
+ */
+export class Host {
+  private readonly settings: CompleteSettings;
+  private readonly node: Node;
+  private readonly out = new Output();
+  private readonly writer: Writer;
+  private readonly messenger: Messenger;
+  private readonly applier: Applier;
+  private readonly requests: Requests;
+  /** The job that is running, and those that wait for it. */
+  private readonly jobs: (() => void)[] = [];
+  private isStopped = false;
+
+  /**
+   * Starts a node from its store. It sends and writes nothing before the next call.
+   * Errors: throws for invalid settings, a damaged store, or an impossible `machine.applied`.
+   */
+  constructor(settings: HostSettings) {
+    this.settings = completeSettings(settings);
+    const { id, machine, store, bus, options } = this.settings;
+    const founders = configurationOf(this.settings.founders, this.settings.learners);
+    const owner = ownerOf(id, founders);
+    const records = store.read();
+    const state = stateIn(records, owner);
+    this.applier = new Applier(machine, membersOf(founders), state);
+    const { index: applied, term: appliedTerm } = this.applier.position;
+    this.node = restoreNode(id, options, founders, { ...state, applied, appliedTerm });
+    this.writer = new Writer(this.node, owner, records.at(-1)?.checksum);
+    this.requests = new Requests(this.node, this.applier, this.settings);
+    this.messenger = new Messenger(bus, (peer, error, response) => {
+      if (response) this.receive(response, () => undefined);
+      else if (error === 'unreachable') this.call((node) => reportUnreachable(node, peer));
+    });
+  }
+
+  get status(): HostStatus {
+    const { node } = this;
+    return {
+      id: node.id,
+      role: this.isStopped ? 'stopped' : node.role.kind,
+      term: node.currentTerm,
+      leader: node.leaderId,
+      baseIndex: node.log.baseIndex,
+      lastIndex: node.log.lastIndex,
+      commitIndex: node.commitIndex,
+      lastApplied: this.applier.position.index,
+      configuration: node.configuration,
+      configurationIndex: node.configurationIndex,
+    };
+  }
+
+  /** One tick of this node's clock. Call it at regular intervals. */
+  tick(): void {
+    this.call((node, out) => {
+      const { electionTimeoutTicksMin: min, electionTimeoutTicksMax: max } = node.options;
+      for (const part of [this.applier, this.requests, this.messenger]) part.tick();
+      this.expire(this.settings.requestTicks);
+      // The others commit without this node's disk, for which its durable state machine waits. So it
+      // would lead for ever, and answer no client.
+      if (this.applier.lagTicks > 2 * max) stepDown(node, out);
+      tick(node, min + drawBelow(this.settings, max - min + 1), out);
+    });
+  }
+
+  /**
+   * Handles a message from another node. If it is a request, `respond` is called at most once, with
+   * the response for the sender's `onResponse`. A message for another id is dropped.
+   */
+  receive(message: Message, respond: Respond): void {
+    if (message.to !== this.node.id) return;
+    this.call((node, out) => step(node, this.messenger.admit(message, respond), out));
+  }
+
+  /**
+   * Handles a client's command, read, membership change or leadership transfer. Calls `reply` once,
+   * with null if the outcome is unknown after `requestTicks`, or when the host stops. The client can
+   * then repeat the request under the same id, on any node.
+   * Errors: throws a `TypeError` for a malformed request, and goes on running.
+   */
+  serve(request: RequestId, ask: Ask, reply: Reply): void {
+    const id = readRequestId(request);
+    if (id === undefined)
+      throw new TypeError(
+        'a request id needs a whole number as client, and one from 0 as sequence',
+      );
+    const checked = checkedAsk(ask);
+    const replyLater: Reply = (answer) => this.enqueue(() => reply(answer));
+    this.enqueue(() => {
+      let isTaken = false as boolean;
+      try {
+        this.run((_, out) => {
+          this.requests.serve(id, checked, replyLater, out);
+          isTaken = true;
+        });
+      } finally {
+        if (!isTaken) replyLater(null);
+      }
+    });
+  }
+
+  /** Makes this node a follower if it leads. It may win the next election. */
+  stepDown(): void {
+    this.call(stepDown);
+  }
+
+  /** Ends all requests, and ignores later input. A write in progress is left to the store. */
+  stop(): void {
+    this.isStopped = true;
+    this.enqueue(() => this.expire(0));
+  }
+
+  private expire(ticks: number): void {
+    this.requests.expire(ticks);
+    this.messenger.expire(ticks);
+  }
+
+  private call(input: (node: Node, out: Output) => void): void {
+    this.enqueue(() => this.run(input));
+  }
+
+  /** Runs jobs one after the other. An error waits for the rest, so that no reply is lost. */
+  private enqueue(job: () => void): void {
+    if (this.jobs.push(job) > 1) return;
+    const errors: unknown[] = [];
+    for (; this.jobs.length > 0; this.jobs.shift()) {
+      try {
+        this.jobs[0]();
+      } catch (error) {
+        errors.push(error);
+      }
+    }
+    if (errors.length > 0) throw errors[0];
+  }
+
+  private run(input: (node: Node, out: Output) => void): void {
+    if (this.isStopped) return;
+    try {
+      input(this.node, this.out);
+      this.takeOutput();
+      this.applyDue();
+      this.snapshotIfDue();
+      this.startWrite();
+    } catch (error) {
+      this.stop();
+      throw error;
+    }
+  }
+
+  private takeOutput(): void {
+    const { out, writer, messenger, applier } = this;
+    if (out.isEmpty) return;
+    if (out.write.needed) writer.add(out.write, out.position);
+    for (const message of out.messages) messenger.route(message)();
+    for (const message of out.messagesAfterWrite) {
+      const send = messenger.route(message);
+      if (!writer.hold(send)) send();
+    }
+    if (out.install !== null) applier.add(out.install);
+    for (const entry of out.committed) applier.add(entry);
+    for (const read of out.reads) this.requests.noteRead(read);
+    for (const event of out.events) this.enqueue(() => this.settings.onEvent(event));
+    out.clear();
+  }
+
+  private applyDue(): void {
+    const { node, applier, requests } = this;
+    for (const item of applier.takeDue(node.stableIndex)) {
+      if (this.isStopped) return;
+      if ('data' in item) {
+        applier.install(item);
+        requests.installed(item);
+      } else {
+        checkEntry(node, item);
+        requests.applied(item, applier.apply(item));
+        acknowledgeApply(node, item.index);
+      }
+    }
+    requests.answerReads();
+  }
+
+  private snapshotIfDue(): void {
+    const { node, out, applier } = this;
+    const { snapshotEvery, snapshotKeep } = this.settings;
+    const { index } = applier.position;
+    if (snapshotEvery === 0 || index - (node.snapshot?.index ?? 0) < snapshotEvery) return;
+    takeSnapshot(node, applier.snapshot(), out);
+    compactLog(node, index - snapshotKeep, out);
+    this.takeOutput();
+  }
+
+  private startWrite(): void {
+    const write = this.isStopped ? null : this.writer.begin();
+    if (write === null) return;
+    this.settings.store.write(write.record, (error) =>
+      this.call(() => this.endWrite(write.batch, error)),
+    );
+  }
+
+  private endWrite(batch: Batch, cause: unknown): void {
+    // After a failed sync, the content of the disk is unknown, so a second attempt proves nothing.
+    if (cause !== undefined && cause !== null) {
+      const problem = `a write of n${this.node.id} has failed`;
+      throw new Error(`${problem}. Repair its store, and start the node again`, { cause });
+    }
+    this.writer.end(batch);
+    for (const send of batch.held) send();
+    acknowledgeWrite(this.node, batch.position, this.out);
+  }
+}
+
+function checkEntry({ id, log }: Node, entry: Entry): void {
+  if (checksumAfter(log.checksumAt(entry.index - 1) ?? 0, entry) === entry.checksum) return;
+  throw new Error(`entry ${entry.index} has changed in the memory of n${id}. Start the node again`);
+}

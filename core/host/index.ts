@@ -1,0 +1,10 @@
+// Runs one node of the built-in Raft on a state machine, a store and a message bus. Like the core,
+// it has no I/O, clock or randomness of its own. See docs/internals/embedding.md.
+//
+// host.ts passes each input to the core, and hands the output to four parts: writer.ts stores,
+// messenger.ts sends, applier.ts applies, and requests.ts answers clients. settings.ts and
+// records.ts check what a node starts with.
+
+export { Host, type HostStatus } from './host.ts';
+export { FIRST_RECORD, type StoredRecord } from './records.ts';
+export type { HostSettings, StateMachine, Store } from './settings.ts';

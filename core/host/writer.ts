@@ -1,0 +1,82 @@
+// Gives the store one write at a time, and holds back the messages that depend on a write. All that
+// changes while the store is busy goes into a single next record.
+
+import type { LogIndex, Node, Write, WritePosition } from '../index.ts';
+import type { Outgoing } from './messenger.ts';
+import { sealed, type StoredRecord } from './records.ts';
+
+/** A stalled disk must not fill the memory. Older messages are lost, which Raft tolerates. */
+const HELD_MAX = 1000;
+
+export interface Batch {
+  position: WritePosition;
+  /** The lowest index that has changed. Infinite if the log is the same. */
+  fromIndex: LogIndex;
+  needsCheckpoint: boolean;
+  held: Outgoing[];
+}
+
+export class Writer {
+  private readonly node: Node;
+  private readonly owner: string;
+  private lastChecksum: number | undefined;
+  /** What the store is writing, and what has changed since it began. */
+  private current: Batch | null = null;
+  private next: Batch | null = null;
+
+  constructor(node: Node, owner: string, lastChecksum: number | undefined) {
+    this.node = node;
+    this.owner = owner;
+    this.lastChecksum = lastChecksum;
+  }
+
+  /** Notes a write that the core has just asked for. */
+  add({ fromIndex, snapshot, movesBase }: Write, position: WritePosition): void {
+    const batch = (this.next ??= {
+      position,
+      fromIndex: Infinity,
+      needsCheckpoint: false,
+      held: [],
+    });
+    // The votes and entries that messages of an earlier term promise may now never reach the disk.
+    if (position.term > batch.position.term) batch.held = [];
+    batch.position = position;
+    if (fromIndex > 0) batch.fromIndex = Math.min(batch.fromIndex, fromIndex);
+    batch.needsCheckpoint ||= snapshot !== null || movesBase;
+  }
+
+  /** Keeps a message until all writes so far are durable. Returns false if they already are. */
+  hold(outgoing: Outgoing): boolean {
+    const batch = this.next ?? this.current;
+    if (batch !== null && batch.held.push(outgoing) > HELD_MAX) batch.held.shift();
+    return batch !== null;
+  }
+
+  /** The next write. Null if the store is busy, or nothing has changed. */
+  begin(): { batch: Batch; record: StoredRecord } | null {
+    const batch = this.next;
+    if (this.current !== null || batch === null) return null;
+    this.current = batch;
+    this.next = null;
+    const record = sealed(recordOf(this.node, batch), this.owner, this.lastChecksum);
+    this.lastChecksum = record.checksum;
+    return { batch, record };
+  }
+
+  /** Notes that a write is durable. */
+  end(batch: Batch): void {
+    if (batch !== this.current) throw new Error('the store has called `done` twice for one write');
+    this.current = null;
+  }
+}
+
+function recordOf(node: Node, { fromIndex, needsCheckpoint }: Batch): StoredRecord {
+  const { currentTerm: term, votedFor, snapshot, log } = node;
+  if (needsCheckpoint) {
+    const entries = log.entriesFrom(log.baseIndex + 1);
+    return { kind: 'checkpoint', state: { term, votedFor, snapshot, base: log.base, entries } };
+  }
+  return fromIndex === Infinity
+    ? { kind: 'append', term, votedFor, fromIndex: 0, entries: [] }
+    : { kind: 'append', term, votedFor, fromIndex, entries: log.entriesFrom(fromIndex) };
+}
