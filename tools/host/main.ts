@@ -1,0 +1,90 @@
+// `npm run host`: the exported host must pass `check-adapter`, the suite and random runs.
+
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
+import { type TestResult, TestRun } from '../../dsl/index.ts';
+import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
+import { grouped, NEWEST_EDITION as edition } from '../../sim/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
+import { failureLine, suiteTests } from '../designs/suite.ts';
+import { failedConformanceChecks } from '../designs/trial.ts';
+import { createAnswerer } from './answerer.ts';
+
+const ADAPTER = '"node .whitewater/host/adapter.js"';
+const OUT = 'whitewater-out/host';
+
+const { runs, first, suite } = new Command('npm run host --')
+  .description('Tests the Host of whitewater/core through an adapter, with no host help.')
+  .option('--runs <n>', 'how many random runs to make', natural, 10_000)
+  .option('--first <n>', 'the number of the first run', natural, 1)
+  .option('--no-suite', 'make only the random runs')
+  .parse()
+  .opts();
+
+if (suite) {
+  for (const failure of failedConformanceChecks(createAnswerer))
+    fail(failure, `check-adapter ${ADAPTER}`);
+  summarize('tests of the suite', suiteResults());
+}
+summarize('random runs', randomResults());
+const { user, system } = process.cpuUsage();
+console.log(`edition ${edition}, CPU time: ${Math.round((user + system) / 1e6)} s`);
+
+function* suiteResults(): Iterable<TestResult> {
+  for (const test of suiteTests(/./, edition)) {
+    const run = new TestRun(test, { raft: connect(), seed: '1', random: createRandomPort() });
+    run.scope.world.settings.hostsHelp = false;
+    while (!run.advance(1000));
+    const result = run.result();
+    if (result.verdict !== 'passed' && result.verdict !== 'skipped') {
+      const words = `run ${result.file}:${result.line} --seed 1 --edition ${edition}`;
+      fail(failureLine(result) ?? result.verdict, `${words} --adapter ${ADAPTER}`);
+    }
+    yield result;
+  }
+}
+
+function* randomResults(): Iterable<TestResult> {
+  for (let number = first; number < first + runs; number++) {
+    const seed = `host-${number}`;
+    const run = new RandomRun(
+      { seed, profile: 'everything', overrides: {}, edition },
+      { raft: connect() },
+    );
+    run['run'].scope.world.settings.hostsHelp = false;
+    while (!run.advance(1000));
+    const result = run.result();
+    if (result.verdict !== 'passed') {
+      mkdirSync(OUT, { recursive: true });
+      writeFileSync(`${OUT}/${seed}.raft`, run.planText());
+      fail(
+        `${seed} ${failureLine(result) ?? result.verdict}`,
+        `run ${OUT}/${seed}.raft --adapter ${ADAPTER}`,
+      );
+    }
+    yield result;
+  }
+}
+
+function connect(): Adapter {
+  return new Adapter(() => connectionTo(createAnswerer));
+}
+
+function summarize(what: string, results: Iterable<TestResult>): void {
+  const counts = new Map<string, number>();
+  for (const { verdict, skipped } of results) {
+    const name = skipped === undefined ? verdict : `${verdict}: ${skipped.reason}`;
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+  }
+  for (const [name, count] of counts) console.log(`${grouped(count)} ${what} ${name}`);
+}
+
+function fail(message: string, words: string): void {
+  console.log(`✗ ${message}\n  reproduce  node bin/whitewater.js ${words}`);
+  process.exitCode = 1;
+}
+
+function natural(text: string): number {
+  if (!/^\d+$/.test(text)) throw new InvalidArgumentError('Use a whole number.');
+  return Number(text);
+}
