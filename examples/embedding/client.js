@@ -5,12 +5,13 @@ import { randomInt } from 'node:crypto';
 import { setInterval, clearInterval } from 'node:timers';
 import { Client } from 'whitewater/client';
 import { Machine } from './machine.js';
-import { connectTo, sendLine } from './network.js';
+import { connectTo, nodesIn, OPERATOR, sendLine } from './network.js';
 import { readResponse } from './requests.js';
 import { MEMBERS } from './settings.js';
 
-/** @import { Ask, Outbox, Outcome } from 'whitewater/client' */
+/** @import { Ask, MemberChange, Outbox, Outcome } from 'whitewater/client' */
 /** @import { Socket } from 'node:net' */
+/** @import { Signer } from './signer.js' */
 
 /**
  * In milliseconds: until the client gives up, until it asks another node, and between two attempts.
@@ -22,16 +23,21 @@ export class RemoteClient {
   // The number identifies the session. No other client may ever use it.
   #client = new Client(randomInt(1, 2 ** 47));
   #folder;
+  #signer;
+  #nodes = MEMBERS;
   /** @type {Map<number, Socket>} */
   #sockets = new Map();
   /** By sequence number. @type {Map<number, (outcome: Outcome) => void>} */
   #waiting = new Map();
   #clock;
 
-  constructor(/** @type {string} */ folder) {
+  /** @param {string} folder @param {Signer} [signer] Only an operator needs it. */
+  constructor(folder, signer) {
     this.#folder = folder;
+    this.#signer = signer;
     this.#clock = setInterval(() => {
-      this.#with((out) => this.#client.advance(Date.now(), MEMBERS, PATIENCE, out));
+      if (this.#client.isDue(Date.now(), PATIENCE.timeout)) this.#nodes = nodesIn(folder);
+      this.#with((out) => this.#client.advance(Date.now(), this.#nodes, PATIENCE, out));
     }, 20);
   }
 
@@ -48,6 +54,11 @@ export class RemoteClient {
     return this.#ask({ kind: 'read', query: name, manner: 'index' });
   }
 
+  /** Changes the configuration, and returns when that is committed. @param {MemberChange} change */
+  change(change) {
+    return this.#ask({ kind: 'change', change });
+  }
+
   close() {
     clearInterval(this.#clock);
     for (const socket of this.#sockets.values()) socket.destroy();
@@ -58,7 +69,7 @@ export class RemoteClient {
     const sequence = this.#client.submit({ ask, to: null, redirects: true }, Date.now());
     return new Promise((done) => {
       this.#waiting.set(sequence, done);
-      this.#with((out) => this.#client.advance(Date.now(), MEMBERS, PATIENCE, out));
+      this.#with((out) => this.#client.advance(Date.now(), this.#nodes, PATIENCE, out));
     });
   }
 
@@ -67,7 +78,7 @@ export class RemoteClient {
     if (response === null) return;
     const { request, answer } = response;
     this.#with((out) => {
-      this.#client.receive(from, request, answer, Date.now(), MEMBERS, PATIENCE, out);
+      this.#client.receive(from, request, answer, Date.now(), this.#nodes, PATIENCE, out);
     });
   }
 
@@ -77,7 +88,8 @@ export class RemoteClient {
     const out = { requests: [], ended: [] };
     call(out);
     for (const { to, request, ask } of out.requests) {
-      sendLine(this.#socketTo(to), JSON.stringify({ kind: 'request', request, ask }));
+      const line = JSON.stringify({ kind: 'request', request, ask });
+      sendLine(this.#socketTo(to), this.#signer?.sign(OPERATOR + line) ?? line);
     }
     for (const { request, outcome } of out.ended) {
       const done = this.#waiting.get(request.sequence);

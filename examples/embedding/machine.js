@@ -1,20 +1,16 @@
-// The replicated state machine: named lists to which clients append. It includes the client
-// sessions, so that a request that is in the log twice takes effect once. Snapshots contain both.
+// The replicated state machine: named lists to which clients append.
 
-import { SessionTable } from 'whitewater/core';
 import { LIST_MAX, STATE_MAX } from './settings.js';
 
 /** @import { Applied } from 'whitewater/client' */
 /** @import { Entry } from 'whitewater/core' */
 
-const SESSIONS_MAX = 1000;
 /** The most that a session adds to a snapshot. Even a forgotten one leaves its number there. */
 const SESSION_SIZE = 40;
 
 export class Machine {
   /** @type {Map<string, string[]>} */
   #lists = new Map();
-  #sessions = new SessionTable(SESSIONS_MAX);
   /**
    * What counts towards `STATE_MAX`. Null for a store of version 0.1.0, which has no limits, because
    * they would drop writes in its log that were acknowledged.
@@ -40,23 +36,26 @@ export class Machine {
     }
   }
 
-  /** Reads what `toText` wrote. */
+  /** @deprecated Use `restore`. */
   static ofText(/** @type {string} */ text) {
-    const { lists, sessions, size = null } = JSON.parse(text);
     const machine = new Machine();
-    machine.#lists = new Map(lists);
-    machine.#sessions = SessionTable.of(SESSIONS_MAX, sessions);
-    machine.#size = size;
+    machine.restore(text);
     return machine;
   }
 
-  /** The whole state as text, for a snapshot. */
+  /** @deprecated Use `snapshot`. */
   toText() {
-    return JSON.stringify({
-      lists: [...this.#lists],
-      sessions: this.#sessions.entries(),
-      size: this.#size,
-    });
+    return this.snapshot();
+  }
+
+  snapshot() {
+    return JSON.stringify({ lists: [...this.#lists], size: this.#size });
+  }
+
+  restore(/** @type {string} */ text) {
+    const { lists, size = null } = JSON.parse(text);
+    this.#lists = new Map(lists);
+    this.#size = size;
   }
 
   /** The values of a list. */
@@ -64,27 +63,30 @@ export class Machine {
     return (this.#lists.get(name) ?? []).join(' ');
   }
 
-  /**
-   * Applies an entry. Null if the client's session was forgotten, because its request may or may not have taken effect.
-   * @param {Entry} entry @returns {Applied | null}
-   */
-  apply({ kind, command, request }) {
-    if (kind !== 'command') return { outcome: 'done', value: '' };
-    const check = this.#sessions.check(request);
-    if (check.kind === 'expired') return null;
-    if (check.kind === 'duplicate') return { outcome: 'done', value: check.response };
+  /** Nothing ever shrinks, so a command that does not fit now never will. */
+  rejects(/** @type {string} */ command) {
+    const change = this.#changeBy(command);
+    return typeof change === 'string' ? change : undefined;
+  }
+
+  /** @param {Entry} entry @returns {Applied} */
+  apply({ command }) {
+    const change = this.#changeBy(command);
+    if (typeof change === 'string') return { outcome: 'mismatch', value: change };
+    this.#lists.set(change.name, change.list);
+    this.#size = change.size;
+    return { outcome: 'done', value: '' };
+  }
+
+  /** The list and the size after a command, or why it is rejected. */
+  #changeBy(/** @type {string} */ command) {
     const parts = Machine.readCommand(command);
-    if (parts === null) return { outcome: 'mismatch', value: 'unknown command' };
+    if (parts === null) return 'unknown command';
     const [name, value] = parts;
     const list = [...(this.#lists.get(name) ?? []), value];
     const size =
       this.#size === null ? null : this.#size + Machine.command(name, value).length + SESSION_SIZE;
-    // Nothing ever shrinks, so a repeated request gets the same response without a session.
-    if (size !== null && (size > STATE_MAX || JSON.stringify(list).length > LIST_MAX))
-      return { outcome: 'mismatch', value: 'no space left' };
-    this.#lists.set(name, list);
-    this.#size = size;
-    this.#sessions.record(request, '');
-    return { outcome: 'done', value: '' };
+    const fits = size === null || (size <= STATE_MAX && JSON.stringify(list).length <= LIST_MAX);
+    return fits ? { name, list, size } : 'no space left';
   }
 }

@@ -2,10 +2,11 @@
 // for the next message. Messages that cannot be sent are lost, which Raft tolerates.
 
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { messageText } from 'whitewater/core';
+import { fieldsOf } from './requests.js';
 import {
   addressFile,
   CLIENTS_MAX,
@@ -16,7 +17,7 @@ import {
   UNSENT_MAX,
 } from './settings.js';
 
-/** @import { Message } from 'whitewater/core' */
+/** @import { Message, OnResponse } from 'whitewater/core' */
 /** @import { AddressInfo, Socket } from 'node:net' */
 /** @import { Signer } from './signer.js' */
 
@@ -69,6 +70,37 @@ export function connectTo(folder, id, take, ended) {
   return socket;
 }
 
+/**
+ * Sends one line, and returns the fields of the response. Null if there is none within a second.
+ * @param {string} folder @param {number} id @param {string} line
+ * @returns {Promise<Record<string, any> | null>}
+ */
+export function askOnce(folder, id, line) {
+  return new Promise((done) => {
+    const take = (/** @type {string} */ response) => {
+      done(fieldsOf(response));
+      socket?.destroy();
+    };
+    const socket = connectTo(folder, id, take, () => done(null));
+    if (socket === null) done(null);
+    else
+      sendLine(
+        socket.setTimeout(1000, () => socket.destroy()),
+        line,
+      );
+  });
+}
+
+/** The ids of all nodes that have announced a port, ascending. */
+export function nodesIn(/** @type {string} */ folder) {
+  try {
+    const ids = readdirSync(folder).flatMap((name) => /^n(\d+)\.port$/.exec(name)?.[1] ?? []);
+    return ids.map(Number).sort((a, b) => a - b);
+  } catch {
+    return [];
+  }
+}
+
 /** @param {string} folder @param {number} id */
 function portOf(folder, id) {
   try {
@@ -80,9 +112,9 @@ function portOf(folder, id) {
 
 /**
  * Accepts connections, and returns the port. `receive` gets the texts that members have signed.
- * `respond` gets all other lines, and returns a response or null.
+ * `respond` gets all other lines and whether an operator has signed them, and returns a response or null.
  * @param {number} port @param {Signer} signer @param {(text: string) => void} receive
- * @param {(line: string) => Promise<string | null>} respond
+ * @param {(line: string, isOperator: boolean) => Promise<string | null>} respond
  */
 export async function listen(port, signer, receive, respond) {
   /** The one that has gone longest without a response comes first. @type {Set<Socket>} */
@@ -101,10 +133,10 @@ export async function listen(port, signer, receive, respond) {
       clients.has(socket) ? REQUEST_LINE_MAX : LINE_MAX,
     )) {
       const text = signer.verify(line);
-      if (text === null) {
+      if (text === null || text.startsWith(OPERATOR)) {
         if (!clients.has(socket)) break;
         // A client's next line waits until this response has left, and all others have had a turn.
-        const response = await respond(line);
+        const response = await respond(text?.slice(OPERATOR.length) ?? line, text !== null);
         if (response !== null) {
           await new Promise((sent) => socket.write(`${response}\n`, sent));
           if (clients.delete(socket)) clients.add(socket);
@@ -127,21 +159,49 @@ export async function listen(port, signer, receive, respond) {
 
 /** Starts the first line of a member. */
 const GREETING = 'hello';
+/** Starts the signed text of an operator. */
+export const OPERATOR = 'operator ';
 
-/** The connections to the other members. */
+/** The host's `MessageBus`. A response travels like any message, with the id of its request. */
 export class Peers {
   #folder;
   #signer;
   /** @type {Map<number, Socket>} */
   #sockets = new Map();
+  /** By the id of the request. The host cancels those that get no response. @type {Map<number, OnResponse>} */
+  #waiting = new Map();
+  #lastId = 0;
 
   constructor(/** @type {string} */ folder, /** @type {Signer} */ signer) {
     this.#folder = folder;
     this.#signer = signer;
   }
 
+  /** @param {number} from @param {number} to @param {Message} message @param {OnResponse} onResponse */
+  send(from, to, message, onResponse) {
+    const id = ++this.#lastId;
+    this.#waiting.set(id, onResponse);
+    this.transmit({ ...message, from, to, id });
+    return id;
+  }
+
+  cancel(/** @type {number} */ id) {
+    const onResponse = this.#waiting.get(id);
+    this.#waiting.delete(id);
+    if (onResponse !== undefined) process.nextTick(onResponse, 'cancelled', null);
+  }
+
+  /** Gives a response to the request that waits for it. Returns false for any other message. */
+  takeResponse(/** @type {Message} */ message) {
+    const onResponse = this.#waiting.get(message.id);
+    if (onResponse === undefined || !message.kind.endsWith('-response')) return false;
+    this.#waiting.delete(message.id);
+    onResponse(null, message);
+    return true;
+  }
+
   /** Sends a message, or drops it. */
-  send(/** @type {Message} */ message) {
+  transmit(/** @type {Message} */ message) {
     const socket = this.#sockets.get(message.to) ?? this.#open(message);
     sendLine(socket, this.#signer.sign(messageText(message)));
   }

@@ -1,9 +1,10 @@
-// Runs three nodes as processes: `node examples/embedding/run.js`. They elect a leader, are killed
-// with SIGKILL and restart, and must not lose anything that was acknowledged. One client appends 1,
-// 2, 3 … to a list. At the end, the list must contain every acknowledged number once and in order.
-// This takes a few seconds and leaves nothing behind.
+// Runs a cluster of processes: `node examples/embedding/run.js`. They are killed with SIGKILL and
+// restart, and an operator replaces one. Meanwhile, a client appends 1, 2, 3 … to a list. At the end,
+// the list must contain every acknowledged number once and in order. This takes a few seconds and
+// leaves nothing behind.
 
 import { fork } from 'node:child_process';
+import { once } from 'node:events';
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,11 +12,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { setTimeout } from 'node:timers';
 import { fileURLToPath } from 'node:url';
 import { RemoteClient } from './client.js';
-import { connectTo } from './network.js';
+import { askOnce } from './network.js';
 import { MEMBERS } from './settings.js';
 
 /** @import { ChildProcess } from 'node:child_process' */
-/** @typedef {{ id: number, role: string, term: number, lastApplied: number, base: number }} Status */
+/** @import { HostStatus as Status } from 'whitewater/core' */
 
 const LIST = 'numbers';
 /** The longest time that this may take, in milliseconds. */
@@ -23,6 +24,7 @@ const DEADLINE = 50_000;
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-embedding-'));
 const server = fileURLToPath(new URL('server.js', import.meta.url));
+const operator = fileURLToPath(new URL('operator.js', import.meta.url));
 /** @type {Map<number, ChildProcess>} */
 const running = new Map();
 /** The last acknowledged number. */
@@ -70,7 +72,34 @@ async function play() {
   console.log(`the interrupted request ends: ${outcome.status}`);
   if (outcome.status === 'ok') acknowledged += 1;
   await appendUpTo(acknowledged + 5);
+
+  const { id: old } = await leader();
+  console.log(`an operator replaces the leader n${old} by n3, while the client goes on appending`);
+  const before = acknowledged;
+  let isReplaced = false;
+  void replace(old, 3).then(() => (isReplaced = true));
+  while (!isReplaced) await Promise.all([appendUpTo(acknowledged + 1), sleep(20)]);
+  console.log(`${acknowledged - before} appends were acknowledged meanwhile`);
   await checkList();
+}
+
+/** @param {number} old @param {number} id */
+async function replace(old, id) {
+  start(id);
+  await operate('add', `${id}`);
+  await caughtUp(id);
+  await operate('promote', `${id}`);
+  await operate('step-down');
+  await operate('remove', `${old}`);
+  await kill(old);
+  await leader();
+  await operate('status');
+}
+
+/** Runs a command of the operator, and repeats it if it fails, as it may during an election. */
+async function operate(/** @type {string[]} */ ...words) {
+  console.log(`$ node operator.js FOLDER ${words.join(' ')}`);
+  while ((await once(fork(operator, [folder, ...words]), 'exit'))[0] !== 0) await sleep(200);
 }
 
 /** Compares the list with what was acknowledged. */
@@ -135,15 +164,7 @@ async function caughtUp(/** @type {number} */ id) {
 
 /** Requests the state of a node. Null if it does not respond. @returns {Promise<Status | null>} */
 function statusOf(/** @type {number} */ id) {
-  return new Promise((done) => {
-    const take = (/** @type {string} */ line) => {
-      done(JSON.parse(line));
-      socket?.destroy();
-    };
-    const socket = connectTo(folder, id, take, () => done(null));
-    if (socket === null) done(null);
-    else socket.write('{"kind":"status"}\n');
-  });
+  return /** @type {Promise<Status | null>} */ (askOnce(folder, id, '{"kind":"status"}'));
 }
 
 function cleanUp() {

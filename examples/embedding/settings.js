@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 
-/** The initial members. */
+/** The founders of the cluster. A node with another id waits until an operator adds it. */
 export const MEMBERS = [0, 1, 2];
 /**
  * The length of a tick in milliseconds. Followers wait 10 to 20 ticks for a leader, which sends a
@@ -24,7 +24,7 @@ export const UNSENT_MAX = 4_000_000;
 export const CLIENTS_MAX = 128;
 /** A connection is closed after this many milliseconds without traffic. */
 export const IDLE_MS = 30_000;
-/** The most requests in progress, uncommitted entries, and writes that wait for the disk. */
+/** The most requests in progress, and the most uncommitted entries. */
 export const BACKLOG_MAX = 256;
 /** A request without an outcome is forgotten after this many ticks. Its client repeats it. */
 export const REQUEST_TICKS = 50;
@@ -35,6 +35,11 @@ export const STATE_MAX = 4_000_000;
 /** The port in a text, or null. */
 export function readPort(/** @type {string} */ text) {
   return /^[0-9]{1,5}$/.test(text) && Number(text) < 65_536 ? Number(text) : null;
+}
+
+/** The node id in a text, or null. Ids have the same range as ports. */
+export function readId(/** @type {string} */ text) {
+  return readPort(text);
 }
 
 /**

@@ -1,44 +1,29 @@
-// The disk of a node. It is one file, and each line is one sync: a checksum and a list of writes,
-// the oldest first. The core asks for a write of the term, the vote and the end of the log in one
-// step. For a new snapshot or a compacted log, the whole state goes to a new file that replaces the
-// old one.
-//
-// The next line starts only when the previous one is durable. So damage at the end of the file is
-// an incomplete write that no other node relies on, and it is removed. If a valid line follows the
-// damage, the node has lost data that others rely on, and must not start.
+// The host's `Store`, in the two files that recovery.js describes. A write is done when the log and
+// then its mark are durable. A checkpoint goes to a new log, which replaces the old one.
 
 import { Buffer } from 'node:buffer';
-import { readFileSync, rmSync, truncateSync } from 'node:fs';
-import { mkdir, open, rename } from 'node:fs/promises';
-import { join } from 'node:path';
-import { crc32 } from 'node:zlib';
-import { inspectDisk, LOG_START, NOBODY } from 'whitewater/core';
+import { constants, existsSync } from 'node:fs';
+import { mkdir, open, rename, truncate } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import { FIRST_RECORD } from 'whitewater/core';
 import { lockFolder } from './lock.js';
+import { checkNotLost, lineOf, markOf, pathsOf, readFolder } from './recovery.js';
 
-/** @import { DurableState, Entry, Node, Snapshot, Write } from 'whitewater/core' */
-/** @import { FileHandle } from 'node:fs/promises' */
+/** @import { StoredRecord } from 'whitewater/core' */
+/** @import { Mark } from './recovery.js' */
 
-/**
- * One write in the file. A checkpoint is the whole state and comes first.
- * @typedef {{ kind: 'checkpoint', state: DurableState }
- *   | { kind: 'append', term: number, votedFor: number, fromIndex: number, entries: Entry[] }} StoredWrite
- */
+/** The mark is overwritten in place. It fits into a sector, which a disk writes whole or not at all. */
+const MARK_BYTES = 128;
+/** Appending must not create the log again if it was deleted while the node runs. */
+const APPEND = constants.O_WRONLY | constants.O_APPEND;
 
-const FILE = 'state.log';
-
-/** Opens or creates the disk of a node, and locks it. Throws if the node must not start with it. */
+/** Locks and reads the folder of a node. Throws if the node must not start with it. */
 export async function openStorage(/** @type {string} */ folder) {
-  await mkdir(folder, { recursive: true });
+  checkNotLost(folder);
+  await makeFolder(folder);
   const unlock = await lockFolder(folder);
   try {
-    const path = join(folder, FILE);
-    // An unfinished checkpoint. The old file is still valid.
-    rmSync(`${path}.new`, { force: true });
-    const { state, tornBytes } = readState(path);
-    const file = await open(path, 'a');
-    await file.sync();
-    await syncFolder(folder);
-    return new Storage(folder, path, file, state, tornBytes, unlock);
+    return new Storage(folder, unlock);
   } catch (error) {
     unlock();
     throw error;
@@ -46,184 +31,118 @@ export async function openStorage(/** @type {string} */ folder) {
 }
 
 class Storage {
-  /** The state on the disk when it was opened. */
-  state;
-  /** The size of an incomplete write that was removed then, in bytes. */
-  tornBytes;
-  #folder;
-  #path;
-  #file;
+  #paths;
   #unlock;
-  /** @type {{ stored: StoredWrite | null, done: () => void }[]} */
-  #queue = [];
-  #isBusy = false;
+  #found;
+  #mark;
 
-  /**
-   * @param {string} folder @param {string} path @param {FileHandle} file
-   * @param {DurableState} state @param {number} tornBytes @param {() => void} unlock
-   */
-  constructor(folder, path, file, state, tornBytes, unlock) {
+  /** @param {string} folder @param {() => void} unlock */
+  constructor(folder, unlock) {
+    this.#paths = pathsOf(folder);
     this.#unlock = unlock;
-    this.#folder = folder;
-    this.#path = path;
-    this.#file = file;
-    this.state = state;
-    this.tornBytes = tornBytes;
+    this.#found = readFolder(folder);
+    this.#mark = this.#found.mark;
+  }
+
+  /** The records when the folder was opened. A log begins without a checkpoint. */
+  read() {
+    const { records } = this.#found;
+    return records.at(0)?.kind === 'checkpoint' ? records : [FIRST_RECORD, ...records];
   }
 
   /**
-   * Starts a write. `done` is called, never from within this call, when it and all writes before it are durable.
-   * What is to be written is taken from the node now: it may have changed when the disk gets to it.
-   * @param {Node} node @param {Write} write @param {() => void} done
+   * Moves incomplete writes aside, and makes the rest durable, because a killed process may not have
+   * synced it. Call this before the node runs. Returns what it has moved, in words.
    */
-  write(node, write, done) {
-    const isWhole = write.snapshot !== null || write.movesBase;
-    this.#enqueue(isWhole ? checkpointOf(node) : appendOf(node, write), done);
+  async recover() {
+    const { log, mark } = this.#paths;
+    const { torn } = this.#found;
+    const repairs = [];
+    if (existsSync(`${log}.new`)) {
+      const kept = unusedName(log);
+      await rename(`${log}.new`, kept);
+      repairs.push(`removed an incomplete checkpoint, and kept it in ${kept}`);
+    }
+    if (torn.length > 0) {
+      const kept = unusedName(log);
+      await writeDurably(kept, 'wx', torn);
+      await syncFolder(dirname(log));
+      await truncate(log, this.#mark.length);
+      repairs.push(`removed an incomplete write of ${torn.length} bytes, and kept it in ${kept}`);
+    }
+    await writeDurably(log, 'a', '');
+    await syncFolder(dirname(log));
+    await makeFolder(dirname(mark));
+    await writeDurably(`${mark}.new`, 'w', textOf([this.#mark]));
+    await renameDurably(`${mark}.new`, mark);
+    return repairs;
   }
 
   /**
-   * Calls `done` when all writes so far are durable; at once when they are.
-   * @param {() => void} done
+   * After an error, the host throws, and the unhandled rejection ends the process.
+   * @param {StoredRecord} record @param {(error?: unknown) => void} done
    */
-  afterWrites(done) {
-    if (this.#isBusy) this.#enqueue(null, done);
-    else done();
+  write(record, done) {
+    void this.#write(record).then(() => done(), done);
   }
 
-  /** The number of calls that wait for the disk. */
-  get backlog() {
-    return this.#queue.length;
-  }
-
-  /** Closes and unlocks the disk. No write may be in progress. */
-  async close() {
-    await this.#file.close();
+  /** Unlocks the folder. No write may be in progress. */
+  close() {
     this.#unlock();
   }
 
-  /** @param {StoredWrite | null} stored @param {() => void} done */
-  #enqueue(stored, done) {
-    this.#queue.push({ stored, done });
-    // After a failed sync, the content of the disk is unknown. The unhandled rejection ends the
-    // process.
-    if (!this.#isBusy) void this.#drain();
-  }
-
-  /** Writes until the queue is empty. Writes that arrive during a sync share the next one. */
-  async #drain() {
-    this.#isBusy = true;
-    while (this.#queue.length > 0) {
-      const batch = this.#queue.splice(0);
-      await this.#makeDurable(batch.flatMap(({ stored }) => (stored === null ? [] : [stored])));
-      for (const { done } of batch) done();
+  async #write(/** @type {StoredRecord} */ record) {
+    const { log, mark } = this.#paths;
+    const line = Buffer.from(lineOf([record]));
+    if (record.kind === 'checkpoint') {
+      await writeDurably(`${log}.new`, 'w', line);
+      // A crash may now leave either log, so both marks are valid for a moment.
+      await writeDurably(mark, 'r+', textOf([this.#mark, markOf(line)]));
+      await renameDurably(`${log}.new`, log);
+      this.#mark = markOf(line);
+    } else {
+      await writeDurably(log, APPEND, line);
+      this.#mark = markOf(line, this.#mark);
     }
-    this.#isBusy = false;
-  }
-
-  /** @param {StoredWrite[]} writes */
-  async #makeDurable(writes) {
-    if (writes.length === 0) return;
-    const checkpoint = writes.findLastIndex(({ kind }) => kind === 'checkpoint');
-    if (checkpoint >= 0) return this.#replaceFile(lineOf(writes.slice(checkpoint)));
-    await this.#file.appendFile(lineOf(writes));
-    await this.#file.datasync();
-  }
-
-  /** Makes the new file durable before it gets its name, and then the name itself. */
-  async #replaceFile(/** @type {string} */ line) {
-    const file = await open(`${this.#path}.new`, 'a');
-    await file.appendFile(line);
-    await file.sync();
-    await rename(`${this.#path}.new`, this.#path);
-    await syncFolder(this.#folder);
-    await this.#file.close();
-    this.#file = file;
+    await writeDurably(mark, 'r+', textOf([this.#mark]));
   }
 }
 
-/** @returns {StoredWrite} */
-function checkpointOf(/** @type {Node} */ { currentTerm, votedFor, snapshot, log }) {
-  const base = { index: log.baseIndex, term: log.baseTerm, checksum: log.baseChecksum };
-  const entries = log.entriesFrom(base.index + 1);
-  return { kind: 'checkpoint', state: { term: currentTerm, votedFor, snapshot, base, entries } };
+function textOf(/** @type {Mark[]} */ marks) {
+  return lineOf(marks).padEnd(MARK_BYTES);
 }
 
-/** @param {Node} node @param {Write} write @returns {StoredWrite} */
-function appendOf({ currentTerm: term, votedFor, log }, { fromIndex }) {
-  const entries = fromIndex === 0 ? [] : log.entriesFrom(fromIndex);
-  return { kind: 'append', term, votedFor, fromIndex, entries };
+function unusedName(/** @type {string} */ log) {
+  let number = 1;
+  while (existsSync(`${log}.removed-${number}`)) number += 1;
+  return `${log}.removed-${number}`;
 }
 
-/** Reads the file, removes an incomplete write at its end, and checks the rest. */
-function readState(/** @type {string} */ path) {
-  const bytes = contentOf(path);
-  /** @type {StoredWrite[]} */
-  const writes = [];
-  let sound = 0;
-  for (let end = bytes.indexOf(10); end >= 0; end = bytes.indexOf(10, sound)) {
-    const line = writesIn(bytes.toString('utf8', sound, end));
-    if (line === null) break;
-    writes.push(...line);
-    sound = end + 1;
-  }
-  const later = bytes.toString('utf8', sound).split('\n').slice(1);
-  if (later.some((line) => writesIn(line) !== null)) {
-    throw new Error(`${path} is damaged at byte ${sound}, but valid data follows`);
-  }
-  if (sound < bytes.length) truncateSync(path, sound);
-  const state = stateAfter(writes);
-  const verdict = inspectDisk(state, state.base.index + state.entries.length);
-  if (!verdict.ok) throw new Error(`${path} cannot be used: ${verdict.reason}`);
-  return { state: verdict.state, tornBytes: bytes.length - sound };
-}
-
-/** @returns {DurableState} */
-function stateAfter(/** @type {StoredWrite[]} */ writes) {
-  let [term, votedFor, base] = [0, NOBODY, LOG_START];
-  /** @type {Snapshot | null} */
-  let snapshot = null;
-  /** @type {Entry[]} */
-  let entries = [];
-  for (const write of writes) {
-    if (write.kind === 'checkpoint') {
-      ({ term, votedFor, base, snapshot } = write.state);
-      entries = [...write.state.entries];
-      continue;
-    }
-    ({ term, votedFor } = write);
-    if (write.fromIndex > 0) entries.length = write.fromIndex - 1 - base.index;
-    entries.push(...write.entries);
-  }
-  return { term, votedFor, snapshot, base, entries };
-}
-
-/** @param {StoredWrite[]} writes */
-function lineOf(writes) {
-  const text = JSON.stringify(writes);
-  return `${checksumOf(text)} ${text}\n`;
-}
-
-/** The writes of a line. Null if the line is damaged. @returns {StoredWrite[] | null} */
-function writesIn(/** @type {string} */ line) {
-  const text = line.slice(9);
-  return line.startsWith(`${checksumOf(text)} `) ? JSON.parse(text) : null;
-}
-
-function checksumOf(/** @type {string} */ text) {
-  return crc32(text).toString(16).padStart(8, '0');
-}
-
-function contentOf(/** @type {string} */ path) {
+/** @param {string} path @param {string | number} flags @param {string | Buffer} data */
+async function writeDurably(path, flags, data) {
+  const file = await open(path, flags);
   try {
-    return readFileSync(path);
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
-      return Buffer.alloc(0);
-    throw error;
+    await file.writeFile(data);
+    await file.datasync();
+  } finally {
+    await file.close();
   }
 }
 
-/** Makes the name of a new file durable. */
+/** @param {string} from @param {string} to */
+async function renameDurably(from, to) {
+  await rename(from, to);
+  await syncFolder(dirname(to));
+}
+
+/** Creates a folder and its parents, and makes their names durable. */
+async function makeFolder(/** @type {string} */ folder) {
+  const parent = dirname(resolve(folder));
+  if (!existsSync(parent)) await makeFolder(parent);
+  await mkdir(folder, { recursive: true });
+  await syncFolder(parent);
+}
+
 async function syncFolder(/** @type {string} */ folder) {
   const handle = await open(folder, 'r');
   await handle.sync();

@@ -81,12 +81,12 @@ it.each(Object.entries(ATTACKS))('%s', async (name, attack) => {
 
 it('of several that open a folder at once, one gets it', async () => {
   const { openStorage } = await load<{
-    openStorage: (folder: string) => Promise<{ close(): Promise<void> }>;
+    openStorage: (folder: string) => Promise<{ close(): void }>;
   }>('storage.js');
   for (let round = 0; round < 10; round++) {
     const all = await Promise.allSettled([1, 2, 3].map(() => openStorage(join(home, 'contested'))));
     const opened = all.filter((each) => each.status === 'fulfilled');
     expect(opened).toHaveLength(1);
-    await opened[0].value.close();
+    opened[0].value.close();
   }
 });

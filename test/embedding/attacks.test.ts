@@ -4,7 +4,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Answer, Applied, Ask } from '../../core/client/index.ts';
+import type { Applied } from '../../core/client/index.ts';
 import * as core from '../../core/index.ts';
 import { tier } from '../setup/tier.ts';
 import {
@@ -74,47 +74,6 @@ describe.skipIf(IS_WINDOWS)('a server', () => {
     expect(await exchange(await start(0, folder), [STATUS])).toMatchObject(untouched);
     expect(readdirSync(join(folder, 'n0'))).toHaveLength(2);
   });
-});
-
-it('a follower bounds the reads that its leader does not answer, and forgets them', async () => {
-  interface RaftNode {
-    tick(): void;
-    receive(message: object): void;
-    serve(request: core.RequestId, ask: Ask, reply: (answer: Answer | null) => void): void;
-  }
-  const { RaftNode } = await load<{ RaftNode: new (...parts: unknown[]) => RaftNode }>(
-    'raft-node.js',
-  );
-  const nothing = (): void => undefined;
-  const state = { term: 1, votedFor: 1, snapshot: null, base: core.LOG_START, entries: [] };
-  const node = new RaftNode(
-    0,
-    { state, backlog: 0, afterWrites: nothing },
-    { send: nothing },
-    nothing,
-  );
-  node.receive({
-    kind: 'append-request',
-    from: 1,
-    to: 0,
-    id: 0,
-    term: 1,
-    prevLogIndex: 0,
-    prevLogTerm: 0,
-    prevLogChecksum: 0,
-    entries: [],
-    leaderCommit: 0,
-    round: 0,
-  });
-  const answers: (Answer | null)[] = [];
-  for (let count = 0; count < 257; count++) {
-    node.serve(core.NO_REQUEST, { kind: 'read', query: 'a', manner: 'index' }, (answer) =>
-      answers.push(answer),
-    );
-  }
-  expect(answers).toMatchObject([{ reason: 'refused' }]);
-  for (let tick = 0; tick < 50; tick++) node.tick();
-  expect(answers).toHaveLength(257);
 });
 
 it('the state machine bounds each list and the whole state, also after a snapshot', async () => {

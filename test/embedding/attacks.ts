@@ -112,6 +112,9 @@ export function hostileLines(to: number): string[] {
       request('"client":1,"sequence":1', { kind: 'command', command }),
     ),
     request('"client":1,"sequence":1', { kind: 'transfer', target: 1 }),
+    request('"client":1,"sequence":1', { kind: 'change', change: { kind: 'remove', node: 1 } }),
+    '{"kind":"step-down"}',
+    'operator {"kind":"step-down"}',
     forged,
     `${'0'.repeat(64)} ${forged}`,
   ];

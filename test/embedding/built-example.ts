@@ -15,7 +15,7 @@ export function useExample(): void {
   beforeAll(async () => {
     mkdirSync(home);
     writeFileSync(join(home, 'package.json'), '{ "type": "module" }');
-    const names = ['run', 'server', 'storage', 'client', 'raft-node', 'machine', 'requests'];
+    const names = ['run', 'server', 'storage', 'client', 'operator', 'machine', 'requests'];
     await build({
       entryPoints: names.map((name) => `examples/embedding/${name}.js`),
       outdir: home,
@@ -24,7 +24,7 @@ export function useExample(): void {
       platform: 'node',
       format: 'esm',
       alias: Object.fromEntries([
-        ['whitewater/core', resolve('core/index.ts')],
+        ['whitewater/core', resolve('api/public/core.ts')],
         ['whitewater/client', resolve('core/client/index.ts')],
       ]),
     });

@@ -2,17 +2,19 @@
 // with real time, so this is no part of `npm test`.
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
+import { kill, start, stopAll } from './attacks.ts';
 import { home, useExample } from './built-example.ts';
 import { needsUnix } from '../setup/unix.ts';
 
 useExample();
+afterAll(stopAll);
 
 describe('three processes over TCP and files', () => {
   needsUnix('sockets');
-  it('elect, replicate, are killed with SIGKILL, restart, and lose nothing that was acknowledged', () => {
+  it('elect, replicate, are killed with SIGKILL, restart, replace a node, and lose nothing that was acknowledged', () => {
     const temporary = join(home, 'temporary');
     mkdirSync(temporary);
     const env = { ...process.env, TMPDIR: temporary };
@@ -20,16 +22,50 @@ describe('three processes over TCP and files', () => {
       encoding: 'utf8',
       env,
     });
-    expect(stderr).toBe('');
+    // The operator repeats a command that meets an election or a slow learner.
+    expect(stderr.replace(/.*; see `node operator.*\n/g, '')).toBe('');
     expect(stdout).toMatch(/n(\d) leads term \d+; a client appends 1 to 30\n[^]*n\1 is killed/);
     expect(stdout).toMatch(/n\d installs a snapshot up to \d+/);
     expect(stdout).toContain('n0 starts in term');
     expect(stdout).toContain('removed an incomplete write of 36 bytes');
+    expect(stdout).toMatch(
+      /replaces the leader (n\d)[^]*n3 is a voter[^]*\1 is removed[^]*voters \{\d \d 3\}/,
+    );
     expect(stdout.trimEnd()).toMatch(
-      /nothing was lost: 1 to 8[56] are there, each once and in order$/,
+      /nothing was lost: 1 to \d+ are there, each once and in order$/,
     );
     expect(status).toBe(0);
     // Nothing is left behind.
     expect(readdirSync(temporary)).toEqual([]);
+  });
+
+  it('keep out a member whose folder is gone, and tell the operator what cannot be done', async () => {
+    const folder = join(home, 'operated');
+    const operate = (...words: string[]): string => {
+      const { status, stdout, stderr } = spawnSync(
+        process.execPath,
+        [join(home, 'operator.js'), folder, ...words],
+        { encoding: 'utf8' },
+      );
+      return `${status} ${(stdout + stderr).split(/[;\n]/)[0]}`;
+    };
+    expect(operate('status')).toContain('1 no node responds');
+    const servers = await Promise.all([0, 1, 2].map((id) => start(id, folder)));
+    await kill(servers[2].child);
+    rmSync(join(folder, 'n2'), { recursive: true });
+    const again = await start(2, folder);
+    expect(again.port).toBe(0);
+    expect(again.output).toContain(`node operator.js ${folder} remove 2`);
+    const commands = ['remove 2', 'add 2', 'promote 3', 'add 3', 'promote 3', 'add x'];
+    expect(commands.map((words) => operate(...words.split(' ')))).toMatchInlineSnapshot(`
+      [
+        "0 n2 is removed",
+        "1 nothing has changed: n2 was a member before, and ids are never reused: choose a new id",
+        "1 nothing has changed: n3 is not a learner",
+        "0 n3 is added",
+        "1 nothing has changed: n3 has not caught up with the leader",
+        "2 usage: node operator.js FOLDER COMMAND",
+      ]
+    `);
   });
 });
