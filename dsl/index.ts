@@ -56,6 +56,7 @@ export {
   type RandomProfile,
   type RandomStream,
 } from './run/random/random-port.ts';
+export { asRecorded } from './run/actions/orders.ts';
 export { type Recording, recordingText, seedText } from './run/recording.ts';
 export { withValues } from './run/with-values.ts';
 export {

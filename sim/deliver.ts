@@ -89,6 +89,10 @@ export function handOver(world: World, packet: Packet, cause: number): void {
       lose(world, packet, 'down');
       return;
     }
+    if (kind === 'client-request' && world.carefulOperator?.withdraws(packet.request) === true) {
+      world.remark('note', 'the operator withdraws a late copy of a request that is over');
+      return lose(world, packet, 'dropped');
+    }
     if (!isClient(from) && isOfAnotherCluster(world, server, packet)) return;
     if (world.network.order !== null && isStale(world, packet)) return;
     noteDelivery(world, packet);

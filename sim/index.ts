@@ -186,6 +186,7 @@ export { type Events, type Listener, type WorldView } from './listener.ts';
 export { SimulatedMessageBus } from './message-bus.ts';
 export type { LatencyShape, Range } from './common/latency.ts';
 export { recover, recoverEach } from './clients/recovery.ts';
+export { CarefulOperator, type Incident, type Order } from './clients/careful-operator.ts';
 export * as operators from './clients/operators.ts';
 export {
   defineStateMachine,

@@ -42,6 +42,7 @@ export function runTick(world: World): void {
   if (world.clients.size > 0 && !world.halted) tickClients(world);
   if (world.busyClients > 0 && !world.halted) tickLoad(world);
   if (world.rejoining.size > 0 && !world.halted) tickOperators(world);
+  if (world.carefulOperator !== null) world.carefulOperator.advance();
   if (world.chaos !== null && !world.halted) tickChaos(world, world.chaos);
   if (wheel.countDue(now) > 0) deliverDue(world, now);
   for (const listener of world.on.tickEnded) if (!world.halted) listener.tickEnded();

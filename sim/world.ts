@@ -19,6 +19,7 @@ import { callNode } from './call.ts';
 import { Checks } from './checks/checks.ts';
 import type { ClientHistory } from './checks/facts/clients/client-history.ts';
 import { uncheckedRules } from './checks/unreported.ts';
+import type { CarefulOperator } from './clients/careful-operator.ts';
 import type { Rejoining } from './clients/operators.ts';
 import { designOf } from './common/declared/design.ts';
 import { DEFAULT_EDITION, type Edition, EDITIONS } from './common/edition.ts';
@@ -107,6 +108,8 @@ export class World implements WorldView {
   clients = new Map<number, Client>();
   /** By operator: the wiped node that is to come back when its removal is done. */
   rejoining = new Map<number, Rejoining>();
+  /** @internal Null until a written test asks for a change or a transfer. */
+  carefulOperator: CarefulOperator | null = null;
   /** The leader kills itself again and again; null when it does not. */
   chaos: Chaos | null = null;
   /** @internal How many clients send one request after another. */
@@ -469,6 +472,7 @@ export class World implements WorldView {
     copy.laterNode = this.laterNode?.copy(this.raft) ?? null;
     copy.clients = new Map([...this.clients].map(([number, client]) => [number, client.copy()]));
     copy.rejoining = new Map(this.rejoining);
+    copy.carefulOperator = this.carefulOperator?.copyFor(copy) ?? null;
     copy.busyClients = this.busyClients;
     copy.chaos = this.chaos === null ? null : { ...this.chaos };
     copy.shuffle = this.shuffle === null ? null : new Shuffle(this.seed);

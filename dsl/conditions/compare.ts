@@ -1,6 +1,7 @@
 // `0.state is leader`, `leader.commitIndex >= 5`
 
-import type { Operand, Path, PathOperand } from '../syntax/ast.ts';
+import type { Scope } from '../run/scope.ts';
+import type { Comparison, Operand, Path, PathOperand } from '../syntax/ast.ts';
 import { nearest, nearestHint } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
 import { operandText } from '../syntax/operands.ts';
@@ -10,7 +11,9 @@ import { isOwn } from './own-values.ts';
 import { checkPath, describePath, explainPath, nodesIn } from './paths.ts';
 import type { Phrases } from '../syntax/wordings/wording.ts';
 import { NODE_PROPERTIES, type ReadKind } from './properties.ts';
-import { compares, kindOf, readPath, type Reading, rightValues } from './readings.ts';
+import { compareReadings, goNodeByNode } from './pairs.ts';
+import { kindOf, propertyText, readPath, type Reading, rightReadings } from './readings.ts';
+import { combined, type Quantifier, type Truth } from './truth.ts';
 import { predicate } from './predicate-kind.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 
@@ -107,16 +110,9 @@ export const compare = predicate({
     const message = `\`${comparison}\` compares numbers, but \`${pathText(left)}\` is ${KIND_TEXT[kind]}`;
     by.accept('wrong-kind', left.span, message, 'use `is` or `is not`');
   },
-  holds(left, { scope, every, withoutNodes }) {
-    const kind = kindOfBoth(left, left.right);
-    const readings = readPath(left, scope);
-    const values = rightValues(left.right, kind, scope);
-    if (readings.length === 0 || values.length === 0) return withoutNodes;
-    const fits = ({ value }: Reading): boolean =>
-      every
-        ? values.every((other) => compares(kind, value, left.comparison, other))
-        : values.some((other) => compares(kind, value, left.comparison, other));
-    return every ? readings.every(fits) : readings.some(fits);
+  holds(left, question) {
+    const results = resultsOf(left, readPath(left, question.scope), question.scope, question);
+    return results.length === 0 ? question.withoutValues : combined(results, question);
   },
   observe(left, scope) {
     const { right } = left;
@@ -124,14 +120,10 @@ export const compare = predicate({
     return [describePath(left, scope), ...other];
   },
   explain(left, scope, value) {
-    const { comparison, right } = left;
-    const kind = kindOfBoth(left, right);
-    const values = rightValues(right, kind, scope);
+    const { right } = left;
     const readings = readPath(left, scope);
-    const responsible = readings.filter(
-      (reading) =>
-        values.every((other) => compares(kind, reading.value, comparison, other)) === value,
-    );
+    const results = resultsOf(left, readings, scope, { every: true });
+    const responsible = readings.filter((_, at) => results[at] !== !value);
     const nodes = (responsible.length > 0 ? responsible : readings).map(({ server }) => server?.id);
     const explanation = explainPath(left, nodes, scope);
     if (right.kind !== 'path') return explanation;
@@ -139,6 +131,35 @@ export const compare = predicate({
     return { ...explanation, facts: [...explanation.facts, ...other.facts] };
   },
 });
+
+/** The result for each reading of the left side. Empty if one side has no node. */
+function resultsOf(
+  left: Path & { readonly comparison: Comparison; readonly right: Operand | PathOperand },
+  readings: readonly Reading[],
+  scope: Scope,
+  quantifier: Quantifier,
+): readonly Truth[] {
+  const { comparison, right } = left;
+  const kind = kindOfBoth(left, right);
+  const others = rightReadings(right, kind, scope);
+  if (others.length === 0) return [];
+  // With the same property on both sides, as in `all.term is all.term`, the nodes must agree.
+  const isPaired =
+    others.length > 1 &&
+    (right.kind === 'path'
+      ? propertyText(left) !== propertyText(right) &&
+        goNodeByNode(left.selector, right.selector, scope)
+      : goNodeByNode(left.selector, right, scope));
+  return readings.map((reading) => {
+    const partners = isPaired
+      ? others.filter(({ server, value }) => (server?.id ?? value) === reading.server?.id)
+      : others;
+    const results = partners.map((other) =>
+      compareReadings(kind, reading, comparison, other, scope),
+    );
+    return combined(results, quantifier);
+  });
+}
 
 const KIND_TEXT: Readonly<Record<ReadKind, string>> = {
   number: 'a number',

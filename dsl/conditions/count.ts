@@ -8,7 +8,8 @@ import {
   whyMembers,
   whyNode,
 } from '../../sim/index.ts';
-import { committedMembers, nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
+import { committedMembers, nodesInRole } from '../run/roles.ts';
+import { editionOf, nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import {
@@ -22,7 +23,9 @@ import {
 } from '../syntax/parts.ts';
 import { count as number, name, set } from '../syntax/values.ts';
 import { COUNTED_PLURALS, COUNTED_ROLES, STATES } from '../syntax/vocabulary.ts';
-import { possessed, possesses } from './has.ts';
+import { possessed } from './has.ts';
+import { possesses } from './possession.ts';
+import { agreed, negatedIf, type Truth } from './truth.ts';
 import { namesOf, NODES_EXPLAINED } from './paths.ts';
 import { compares } from './readings.ts';
 import { predicate, type PredicateKind } from './predicate-kind.ts';
@@ -108,9 +111,10 @@ export const count = predicate({
     'COUNT MACHINES in cluster/config/configuration': 'COUNT voters',
   },
   holds(predicate, { scope }) {
+    const wanted = predicate.count === 'no' ? 0 : 1;
+    if (wanted === 0 || singular(predicate.role.text) !== 'leader')
+      return countFits(predicate, scope, (nodes) => nodes === wanted);
     const servers = counted(predicate, scope);
-    if (predicate.count === 'no') return servers.length === 0;
-    if (singular(predicate.role.text) !== 'leader') return servers.length === 1;
     // Only leaders of the highest term count: an older one has not yet noticed that it was replaced.
     const highest = Math.max(...servers.map(({ core }) => core?.currentTerm ?? 0));
     return servers.filter(({ core }) => core?.currentTerm === highest).length === 1;
@@ -128,7 +132,7 @@ export const numbered = predicate({
   ...reported,
   syntax: [{ amount: leading }, ...plural],
   holds: (predicate, { scope }) =>
-    counted(predicate, scope).length === numberOf(predicate.amount, scope),
+    countFits(predicate, scope, (nodes) => nodes === numberOf(predicate.amount, scope)),
 });
 
 const SIGNS = { least: '>=', most: '<=', more: '>', fewer: '<', exactly: 'is' } as const;
@@ -150,7 +154,7 @@ export const bounded = predicate({
     ...plural,
   ],
   holds(predicate, { scope }) {
-    return isWithin(counted(predicate, scope).length, predicate, scope);
+    return countFits(predicate, scope, (nodes) => isWithin(nodes, predicate, scope));
   },
 });
 
@@ -172,32 +176,43 @@ function singular(noun: string): string {
   return lower.endsWith('s') ? lower.slice(0, -1) : lower;
 }
 
-/** The nodes that count. */
+/** Unknown if the result depends on how many of the unknown nodes count. */
+function countFits(predicate: Counted, scope: Scope, fits: (nodes: number) => boolean): Truth {
+  const results = named(predicate, scope).map(testOf(predicate, scope));
+  const least = results.filter((result) => result === true).length;
+  const unknown = results.filter((result) => result === undefined);
+  return agreed([fits(least), ...unknown.map((_, at) => fits(least + at + 1))]);
+}
+
+/** The nodes that are known to count. */
 function counted(predicate: Counted, scope: Scope): readonly Server[] {
-  const servers = named(predicate, scope);
-  const { which } = predicate;
-  if (which === null) return servers;
+  return named(predicate, scope).filter(testOf(predicate, scope));
+}
+
+/** Whether a node counts, given that the noun names it. */
+function testOf({ which }: Counted, scope: Scope): (server: Server) => Truth {
+  if (which === null) return () => true;
   switch (which.kind) {
     case 'in': {
       const ids = nodesOf(which.nodes, scope);
-      return servers.filter(({ id }) => ids.includes(id));
+      return ({ id }) => ids.includes(id);
     }
     case 'have': {
       const command = textOf(which.command, scope);
-      return servers.filter(
-        (server) => possesses(scope.world, server, command, which.stage) === (which.not === null),
-      );
+      return (server) =>
+        negatedIf(which.not !== null, possesses(scope, server, command, which.stage));
     }
     case 'are':
-      return servers.filter((server) => isIn(singular(which.state.text), server) !== which.not);
+      return (server) => isIn(singular(which.state.text), server) !== which.not;
   }
 }
 
 /** The nodes that the noun names. `nodes` are those that are up, unless the condition asks what they have or are. */
-function named({ role, which }: Counted, { world }: Scope): readonly Server[] {
+function named({ role, which }: Counted, scope: Scope): readonly Server[] {
+  const { world } = scope;
   const noun = singular(role.text);
   if (noun === 'voter' || noun === 'learner') return committedMembers(world)[`${noun}s`];
-  if (noun !== 'node') return world.nodes.filter(({ core }) => core?.role.kind === noun);
+  if (noun !== 'node') return nodesInRole(noun, world, editionOf(scope));
   const isAny = which !== null && which.kind !== 'in';
   return world.nodes.filter(({ core, condition }) =>
     isAny ? condition !== 'absent' : core !== null,
@@ -217,7 +232,11 @@ function countSentence(predicate: Counted, scope: Scope): string {
   if (predicate.which !== null) {
     const names = servers.length === 0 ? '' : `: ${namesOf(servers.map(({ id }) => id))}`;
     const all = named(predicate, scope).length;
-    return `that is true of ${servers.length} of ${all} ${noun}${all === 1 ? '' : 's'}${names}`;
+    const test = testOf(predicate, scope);
+    const unknown = named(predicate, scope).filter((server) => test(server) === undefined);
+    const rest =
+      unknown.length === 0 ? '' : `, and unknown for ${namesOf(unknown.map(({ id }) => id))}`;
+    return `that is true of ${servers.length} of ${all} ${noun}${all === 1 ? '' : 's'}${names}${rest}`;
   }
   const role = noun === 'node' ? 'running node' : noun;
   if (servers.length === 0) return `there is no ${role}`;

@@ -2,7 +2,7 @@
 
 import { NODES_MAX } from '../../sim/index.ts';
 import type { World } from '../../sim/index.ts';
-import type { Scope } from '../run/scope.ts';
+import { editionOf, type Scope } from '../run/scope.ts';
 import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
 import { resolved } from '../syntax/operands.ts';
 import type { Variables } from '../syntax/test-case.ts';
@@ -14,8 +14,8 @@ import { compares, readerOf, rightValues } from './readings.ts';
 import type { EventMarks, Question } from './predicate-kind.ts';
 
 /**
- * The statement that asks. A condition on a set must hold for every member; for `never`, one is enough. If no node matches, a
- * comparison is false, but `always` and `never` are satisfied. With `not`, `check` then passes, while a wait goes on.
+ * The statement that asks. A condition on a set must hold for every member; for `never`, one is enough. An unknown condition
+ * satisfies no `check` and no wait, and fails no `always` and no `never`.
  */
 export type Asker = 'check' | 'eventually' | 'always' | 'never';
 
@@ -26,14 +26,31 @@ export function holds(
   asker: Asker = 'check',
   marks: EventMarks = new Map(),
 ): boolean {
-  return ask(condition, {
-    scope,
-    marks,
-    every: asker !== 'never',
-    withoutNodes: asker === 'always',
-    flips: asker === 'never',
-    deniesAbsence: asker === 'check',
-  });
+  return ask(condition, questionOf(scope, asker, marks), asker, asker === 'always');
+}
+
+/** Whether a condition is neither true nor false. */
+export function isUnknown(condition: Condition, scope: Scope, marks: EventMarks): boolean {
+  const asked = questionOf(scope, 'check', marks);
+  return ask(condition, asked, 'check', true) !== ask(condition, asked, 'check', false);
+}
+
+/** Whether the nodes that are known, if there are any, give a condition a value. */
+export function isAnyKnown(
+  condition: Condition,
+  scope: Scope,
+  asker: Asker,
+  marks: EventMarks,
+): boolean {
+  const asked = { ...questionOf(scope, asker, marks), skipsUnknown: true };
+  return ask(condition, asked, asker, true) === ask(condition, asked, asker, false);
+}
+
+function questionOf(scope: Scope, asker: Asker, marks: EventMarks): Question {
+  // So `check not leader in {0}` passes without a leader, while a wait for the same goes on.
+  const withoutNodes = asker === 'check' ? false : undefined;
+  const withoutValues = editionOf(scope).keepsUnknowns === true ? undefined : withoutNodes;
+  return { scope, marks, every: asker !== 'never', withoutNodes, withoutValues };
 }
 
 /** The same as `holds`, for a condition that is checked after every event. What cannot change is looked up only once. */
@@ -44,14 +61,14 @@ export function question(
   marks: EventMarks,
 ): () => boolean {
   const fixed = condition.kind === 'compare' ? fixedQuestion(condition, scope) : undefined;
-  return fixed ?? (() => holds(condition, scope, asker, marks));
+  return () => fixed?.() ?? holds(condition, scope, asker, marks);
 }
 
-/** A faster question for a property of one node and a fixed value: `n1.state is leader`. */
+/** A faster question for a property of one node and a fixed value: `n1.state is leader`. It gives no result without a value. */
 function fixedQuestion(
   left: Extract<Predicate, { kind: 'compare' }>,
   scope: Scope,
-): (() => boolean) | undefined {
+): (() => boolean | undefined) | undefined {
   const { comparison, right } = left;
   const id = idOf(left.selector, scope.variables);
   const read = readerOf(left);
@@ -64,7 +81,8 @@ function fixedQuestion(
   return () => {
     // The node may join later.
     scope.world.makeRoom(id);
-    return compares(kind, read(scope.world.node(id)), comparison, value);
+    const actual = read(scope.world.node(id));
+    return actual === undefined ? undefined : compares(kind, actual, comparison, value);
   };
 }
 
@@ -75,20 +93,20 @@ function idOf(selector: Operand, variables: Variables): number | undefined {
   return id !== undefined && id < NODES_MAX ? id : undefined;
 }
 
-function ask(condition: Condition, question: Question): boolean {
+/** `ifUnknown` is the result of an unknown condition. It is negated below a `not`, which therefore leaves that result as it is. */
+function ask(condition: Condition, question: Question, asker: Asker, ifUnknown: boolean): boolean {
   switch (condition.kind) {
     case 'and':
-      return condition.terms.every((predicate) => ask(predicate, question));
+      return condition.terms.every((term) => ask(term, question, asker, ifUnknown));
     case 'or':
-      return condition.terms.some((predicate) => ask(predicate, question));
+      return condition.terms.some((term) => ask(term, question, asker, ifUnknown));
     case 'not': {
-      const { every, flips, deniesAbsence } = question;
-      const withoutNodes = deniesAbsence ? question.withoutNodes : !question.withoutNodes;
-      const inner = { ...question, withoutNodes, every: flips ? !every : every };
-      return !ask(condition.term, inner);
+      // For `never`, `not` changes whether one member is enough.
+      const inner = asker === 'never' ? { ...question, every: !question.every } : question;
+      return !ask(condition.term, inner, asker, !ifUnknown);
     }
     default:
-      return predicateKind(condition).holds(condition, question);
+      return predicateKind(condition).holds(condition, question) ?? ifUnknown;
   }
 }
 

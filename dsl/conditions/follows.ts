@@ -17,10 +17,10 @@ export const follows = predicate({
       'all follow leader',
   },
   check: ({ selector }, by) => by.nodesIn(selector),
-  holds({ selector, leader }, { scope, every, withoutNodes }) {
+  holds({ selector, leader }, { scope, every, withoutValues }) {
     const { world } = scope;
     const [ids, head] = [nodesOf(selector, scope), nodesOf(leader, scope).at(0)];
-    if (ids.length === 0 || head === undefined) return withoutNodes;
+    if (ids.length === 0 || head === undefined) return withoutValues;
     const fits = (id: number): boolean => whyNot(world.node(id), world.node(head), world) === null;
     return every ? ids.every(fits) : ids.some(fits);
   },

@@ -1,12 +1,14 @@
 // `0 has committed foo`, `quorum of {0 1 2} has foo`
 
-import { type Entry, majorityOf } from '../../core/index.ts';
-import { whereIsCommand, commandText, whyNode, type Server, type World } from '../../sim/index.ts';
-import { nodesOf, type Scope, textOf } from '../run/scope.ts';
+import { type Configuration, configurationOf } from '../../core/index.ts';
+import { hasMajority, newestConfiguration, whereIsCommand, whyNode } from '../../sim/index.ts';
+import { editionOf, nodesOf, type Scope, textOf } from '../run/scope.ts';
+import { operandText, resolved } from '../syntax/operands.ts';
 import { beforeValue, type FieldsOf, oneOf, phrase } from '../syntax/parts.ts';
 import { selector, value } from '../syntax/values.ts';
 import { namesOf, NODES_EXPLAINED, noMatchSentence } from './paths.ts';
-import { entriesOf } from './properties.ts';
+import { possesses } from './possession.ts';
+import { agreed, combined, negatedIf, type Truth } from './truth.ts';
 import { predicate } from './predicate-kind.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 
@@ -33,11 +35,12 @@ export const has = predicate({
     'COMMAND is replicated to/on SUBJECT': 'SUBJECT has COMMAND',
   },
   check: ({ selector }, by) => by.nodesIn(selector),
-  holds(predicate, { scope, every, withoutNodes }) {
-    const { ids, owners } = ownersOf(predicate, scope);
-    if (ids.length === 0) return withoutNodes;
-    const count = predicate.not === null ? owners.length : ids.length - owners.length;
-    return every ? count === ids.length : count > 0;
+  holds(predicate, question) {
+    const { scope } = question;
+    const results = nodesOf(predicate.selector, scope).map((id) =>
+      negatedIf(predicate.not !== null, isOwner(id, predicate, scope)),
+    );
+    return results.length === 0 ? question.withoutValues : combined(results, question);
   },
   observe: (predicate, scope) => [hasSentence(predicate, scope)],
   explain({ command, selector }, scope) {
@@ -62,65 +65,57 @@ export const quorum = predicate({
 
     '[a] quorum/majority [of MACHINES] HAVE [STAGE] COMMAND': 'quorum of voters HAVE STAGE COMMAND',
   },
-  holds(predicate, { scope, withoutNodes }) {
-    const { ids, owners } = ownersOf(predicate, scope);
-    if (ids.length === 0) return withoutNodes;
-    return owners.length >= majorityOf(ids) === (predicate.not === null);
+  holds(predicate, { scope, withoutValues }) {
+    const configurations = electorateOf(predicate, scope);
+    if (configurations[0].voters.length === 0) return withoutValues;
+    const hasQuorum = (ifUnknown: boolean): boolean =>
+      configurations.every((configuration) =>
+        hasMajority(configuration, (id) => isOwner(id, predicate, scope) ?? ifUnknown),
+      );
+    return negatedIf(predicate.not !== null, agreed([hasQuorum(false), hasQuorum(true)]));
+  },
+  observe(predicate, scope) {
+    const halves = electorateOf(predicate, scope)
+      .flatMap(({ outgoing, voters }) => [outgoing, voters])
+      .flatMap((ids) => (ids.length === 0 ? [] : `{${ids.join(' ')}}`));
+    const isPlain = halves.join() === `{${nodesOf(predicate.selector, scope).join(' ')}}`;
+    const needed = `a quorum is a majority of ${[...new Set(halves)].join(' and of ')}`;
+    return [hasSentence(predicate, scope), ...(isPlain || halves.length === 0 ? [] : [needed])];
   },
 });
 
-/** The selected nodes, and those that have the command in their logs, or have committed or applied it. */
-function ownersOf({ selector, command, stage }: Possession, scope: Scope) {
-  const ids = nodesOf(selector, scope);
-  const text = textOf(command, scope);
-  return {
-    ids,
-    owners: ids.filter((id) => possesses(scope.world, scope.world.node(id), text, stage)),
-  };
+/**
+ * The configurations of which a quorum needs a majority. For the whole cluster, those are the
+ * committed one, and a joint one that is in use before it is committed.
+ */
+function electorateOf({ selector }: Possession, scope: Scope): readonly Configuration[] {
+  const { world, variables } = scope;
+  const isCluster = /^(?:voters|all)$/i.test(operandText(resolved(selector, variables)));
+  if (!isCluster || editionOf(scope).countsJointQuorums !== true)
+    return [configurationOf(nodesOf(selector, scope))];
+  const { configuration } = world.checker.committedConfiguration;
+  const inUse = world.currentLeader()?.core.configuration ?? newestConfiguration(world);
+  const leadsOn = inUse.outgoing.join() === configuration.voters.join();
+  return leadsOn ? [configuration, inUse] : [configuration];
 }
 
-/** Whether a node has a command in its log. At a stage, its snapshot counts too. */
-export function possesses(
-  world: World,
-  server: Server,
-  text: string,
-  stage: Possession['stage'],
-): boolean {
-  const applied = world.checks.commands?.all.slice(0, server.core?.lastApplied ?? 0);
-  if (applied !== undefined)
-    return applied.some(({ entry }) => commandText(entry.command) === text);
-  const limit = stage === null ? Infinity : lastIndexAt(stage, server, world);
-  const isIt = (entry: Entry | undefined): boolean =>
-    entry?.kind === 'command' && entry.index <= limit && commandText(entry.command) === text;
-  if (entriesOf(server).some(isIt)) return true;
-  const { committed, seen, generation } = world.checker;
-  if (stage === null || server.generation !== generation) return false;
-  const covered = Math.min(server.core?.log.baseIndex ?? 0, committed.length - 1);
-  for (let index = covered; index > 0; index -= 1) {
-    if (isIt(seen.at(index, committed.term[index])?.entry)) return true;
-  }
-  return false;
-}
-
-function lastIndexAt(
-  stage: NonNullable<Possession['stage']>,
-  { id, core }: Server,
-  world: World,
-): number {
-  if (stage !== 'acknowledged')
-    return (stage === 'committed' ? core?.commitIndex : core?.lastApplied) ?? 0;
-  const leader = world.leader();
-  return leader === undefined ? 0 : world.evidence.acknowledged(leader.core, id);
+function isOwner(id: number, { command, stage }: Possession, scope: Scope): Truth {
+  return possesses(scope, scope.world.node(id), textOf(command, scope), stage);
 }
 
 function hasSentence(predicate: Possession, scope: Scope): string {
-  const { ids, owners } = ownersOf(predicate, scope);
-  if (ids.length === 0) return noMatchSentence(predicate.selector, scope);
-  const others = ids.filter((id) => !owners.includes(id));
-  const what = `${predicate.stage === null ? '' : `${predicate.stage} `}${textOf(predicate.command, scope)}`;
+  const { selector, stage, command } = predicate;
+  const ids = nodesOf(selector, scope);
+  if (ids.length === 0) return noMatchSentence(selector, scope);
+  const [owners, others, unknown] = [true, false, undefined].map((truth) =>
+    ids.filter((id) => isOwner(id, predicate, scope) === truth),
+  );
+  const what = `${stage === null ? '' : `${stage} `}${textOf(command, scope)}`;
   const parts: string[] = [];
   if (owners.length > 0) parts.push(`${namesOf(owners)} ${haveWord(owners)} ${what}`);
   if (others.length > 0) parts.push(`${namesOf(others)} ${haveWord(others)} not ${what}`);
+  if (unknown.length > 0)
+    parts.push(`it is unknown whether ${namesOf(unknown)} ${haveWord(unknown)} ${what}`);
   return parts.join(', ');
 }
 

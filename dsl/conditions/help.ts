@@ -4,14 +4,15 @@
 export const CONDITION_HELP: Readonly<Record<string, string>> = {
   '0.state is leader': 'a property has a value; also `is not`, `<`, `<=`, `>`, `>=`',
   '0.term in {1 2}': 'a property has one of some values; also `not in`',
-  'all.log match': 'the logs are identical',
+  'all.log match': 'the logs are identical, apart from how far they are compacted',
   '0 has foo':
-    'a log has a command; also `has not`, `has committed`, `has applied`, `has acknowledged`',
-  'quorum of all has foo': 'a majority of these nodes has it',
+    'a log or snapshot has a command; also `has not`, `has committed`, `has applied`, `has acknowledged`',
+  'quorum of voters has foo':
+    'a majority of the voters has it, in each half of a joint configuration; for a set, a majority of that set',
   'all follow 0':
     'the nodes are in the leader’s term, and have committed its log; writes may be pending',
   'one leader': 'there is one leader in the highest term; also `no leader`',
-  '2 followers': 'exactly that many nodes have the role; also `voters`, `learners`',
+  '2 followers': 'exactly that many members have the role; also `voters`, `learners`',
   'at least 3 nodes': 'that many nodes are up; also `at most`, `more than`, `fewer than`',
   '2 nodes are down': 'that many nodes are in the state; also `have foo`, `in {0 1}`',
   'leader in {3 4}': 'the nodes are in a set; also `not in`, `in voters`, `in 0.config`',
@@ -21,5 +22,6 @@ export const CONDITION_HELP: Readonly<Record<string, string>> = {
   'client 1 got ok': 'its last request has ended with `ok`, an error, or a value that it read',
   '0 -> 1 is cut': 'a link is cut now; `was cut` includes earlier cuts',
   'message vote-request to 1 is on its way': 'such a message is in flight or held',
-  'event stepped-down on 2': 'an event has happened',
+  'event stepped-down on 2':
+    'an event has happened on that node; for a role, on any node that has the role now',
 };

@@ -1,10 +1,8 @@
 // `all.log match`
 
-import type { Entry } from '../../core/index.ts';
-import type { Server } from '../../sim/index.ts';
 import { pathText, properties, selector } from '../syntax/values.ts';
 import { checkPath, describePath, explainPath, nodesIn } from './paths.ts';
-import { entriesOf } from './properties.ts';
+import { haveSameLog } from './pairs.ts';
 import { readPath } from './readings.ts';
 import { predicate } from './predicate-kind.ts';
 
@@ -25,22 +23,13 @@ export const match = predicate({
     const hint = `to ask whether all are equal, compare them with each other, as in \`${pathText(path)} is ${pathText(path)}\``;
     by.accept('wrong-kind', name.span, message, hint);
   },
-  holds(path, { scope, withoutNodes }) {
+  holds(path, { scope, withoutValues }) {
     const servers = readPath(path, scope).flatMap(({ server }) => server ?? []);
     const [first, ...rest] = servers;
-    return first === undefined ? withoutNodes : rest.every((server) => sameLog(first, server));
+    return first === undefined
+      ? withoutValues
+      : rest.every((server) => haveSameLog(first, server, scope));
   },
   observe: (path, scope) => [describePath(path, scope)],
   explain: (path, scope) => explainPath(path, nodesIn(path, scope), scope),
 });
-
-function sameLog(one: Server, other: Server): boolean {
-  const mine = entriesOf(one);
-  const theirs = entriesOf(other);
-  return mine.length === theirs.length && mine.every((entry, at) => sameEntry(entry, theirs[at]));
-}
-
-function sameEntry(one: Entry, other: Entry | undefined): boolean {
-  if (one === other) return true;
-  return other !== undefined && one.term === other.term && one.command === other.command;
-}

@@ -1,7 +1,7 @@
 // `leader in {3 4 5}`, `3 is not in leader.config`, `0.state in {follower candidate}`
 
 import { whyMembers, whyNode } from '../../sim/index.ts';
-import { nodesOf } from '../run/scope.ts';
+import { editionOf, nodesOf } from '../run/scope.ts';
 import { operandText, resolved } from '../syntax/operands.ts';
 import { flag } from '../syntax/parts.ts';
 import { compared, pathText, properties, selector, valueOf } from '../syntax/values.ts';
@@ -17,7 +17,9 @@ import {
   noMatchSentence,
   whyNotNewest,
 } from './paths.ts';
-import { compares, itemsOf, kindOf, type Reading, readPath, rightValues } from './readings.ts';
+import { compareReadings, goNodeByNode } from './pairs.ts';
+import { itemsOf, kindOf, type Reading, readPath, rightReadings } from './readings.ts';
+import { combined, negatedIf, type Truth } from './truth.ts';
 import { predicate } from './predicate-kind.ts';
 
 const MEMBERS = /\b(?:voter|learner)s\b/i;
@@ -62,13 +64,21 @@ export const member = predicate({
       'use a set such as `{0 1}`, `voters` or `leader.config`',
     );
   },
-  holds({ selector, not, group }, { scope, every, withoutNodes }) {
-    const sets = rightValues(group, 'nodes', scope);
-    const results = nodesOf(selector, scope).flatMap((id) =>
-      sets.map((set) => (Array.isArray(set) && set.includes(id)) !== not),
+  holds({ selector, not, group }, question) {
+    const { scope } = question;
+    const sets = rightReadings(group, 'nodes', scope);
+    const ids = nodesOf(selector, scope);
+    if (sets.length === 0) return question.withoutValues;
+    if (ids.length === 0) return question.withoutNodes;
+    const isPaired = group.kind === 'path' && goNodeByNode(selector, group.selector, scope);
+    const fits = (id: number, { value, isUnknown }: Reading): Truth =>
+      isUnknown === true && editionOf(scope).keepsUnknowns === true
+        ? undefined
+        : (Array.isArray(value) && value.includes(id)) !== not;
+    const results = ids.flatMap((id) =>
+      sets.filter(({ server }) => !isPaired || server?.id === id).map((set) => fits(id, set)),
     );
-    if (results.length === 0) return withoutNodes;
-    return every ? !results.includes(false) : results.includes(true);
+    return combined(results, question);
   },
   observe({ selector, group }, scope) {
     const sentences = [selector, group].flatMap((side) => {
@@ -121,14 +131,17 @@ export const among = predicate({
     for (const right of itemsOf(path.values))
       compare.check?.({ ...path, comparison: 'is', right }, by);
   },
-  holds(path, { scope, every, withoutNodes }) {
+  holds(path, question) {
+    const { scope } = question;
     const kind = kindOf(path);
     const readings = readPath(path, scope);
-    if (readings.length === 0) return withoutNodes;
-    const values = itemsOf(path.values).flatMap((item) => rightValues(item, kind, scope));
-    const fits = ({ value }: Reading): boolean =>
-      values.some((other) => compares(kind, value, 'is', other)) !== path.not;
-    return every ? readings.every(fits) : readings.some(fits);
+    if (readings.length === 0) return question.withoutValues;
+    const values = itemsOf(path.values).flatMap((item) => rightReadings(item, kind, scope));
+    const fits = (reading: Reading): Truth => {
+      const results = values.map((other) => compareReadings(kind, reading, 'is', other, scope));
+      return negatedIf(path.not, combined(results, { every: false }));
+    };
+    return combined(readings.map(fits), question);
   },
   observe: (path, scope) => [describePath(path, scope)],
   explain: (path, scope) => explainPath(path, nodesIn(path, scope), scope),

@@ -10,6 +10,7 @@ import {
   type Reason,
   type World,
 } from '../../sim/index.ts';
+import { committedMembers } from '../run/roles.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Operand, Path } from '../syntax/ast.ts';
 import { nearest, nearestHint } from '../syntax/diagnostics.ts';
@@ -143,11 +144,12 @@ export function describePath(path: Path, scope: Scope): string {
   return `${name} is ${parts.join(', ')}`;
 }
 
-function readingWords(kind: ReturnType<typeof kindOf>, { server, value }: Reading): string {
-  const words = valueWords(kind, value);
-  return value === undefined && server !== null && server.core === null
-    ? `${words} (it is down)`
-    : words;
+function readingWords(
+  kind: ReturnType<typeof kindOf>,
+  { server, value, isUnknown }: Reading,
+): string {
+  if (isUnknown !== true || value !== undefined) return valueWords(kind, value);
+  return server?.core === null ? 'unknown (it is down)' : 'unknown';
 }
 
 /** The names of nodes; of many, the first. */
@@ -160,7 +162,11 @@ export function namesOf(ids: readonly number[]): string {
 export function noMatchSentence(selector: Operand, scope: Scope): string {
   const text = operandText(resolved(selector, scope.variables)).toLowerCase();
   if (text === 'statemachine') return 'no node is running';
-  return text === 'leader' ? 'there is no leader' : `no node matches \`${text}\``;
+  const sentence = text === 'leader' ? 'there is no leader' : `no node matches \`${text}\``;
+  const isRole = /^leader|follower|candidate|voter|learner/.test(text);
+  if (!isRole || scope.world.edition.rolesPickMembers !== true) return sentence;
+  const { voters, learners } = committedMembers(scope.world);
+  return `${sentence} among the members, which are ${namesOf([...voters, ...learners].map(({ id }) => id))}`;
 }
 
 /** The nodes of a path; undefined means the cluster as a whole. */

@@ -6,21 +6,18 @@ import type { Span } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
 import type { FieldsOf, Items } from '../syntax/parts.ts';
 import type { Wordings } from '../syntax/wordings/wording.ts';
+import type { Quantifier, Truth } from './truth.ts';
 
 /** For each kind of event, how often it had happened at each node when a wait began. */
 export type EventMarks = ReadonlyMap<string, readonly number[]>;
 
-export interface Question {
+export interface Question extends Quantifier {
   readonly scope: Scope;
   readonly marks: EventMarks;
-  /** Whether a comparison must hold for every member of a set; otherwise one is enough. */
-  readonly every: boolean;
-  /** The value of a comparison if no node matches. */
-  readonly withoutNodes: boolean;
-  /** For `never`, `not` changes whether one member is enough. */
-  readonly flips: boolean;
-  /** Whether `not` changes the result if no node matches. */
-  readonly deniesAbsence: boolean;
+  /** The result of a predicate about who has a role, such as `leader in {0 1}`, if no node has it. */
+  readonly withoutNodes: Truth;
+  /** The same for a predicate about the values of those nodes, such as `leader.term > 1`. */
+  readonly withoutValues: Truth;
 }
 
 /** Why a predicate is true or false. */
@@ -37,7 +34,7 @@ export interface PredicateKind<T> {
   /** Reports what can be wrong beyond what its parts check. */
   check?(predicate: T & { readonly span: Span }, by: OperandChecker): void;
   /** Whether it is true now. */
-  holds(predicate: T, question: Question): boolean;
+  holds(predicate: T, question: Question): Truth;
   /** The present values of what it names, in sentences. */
   observe(predicate: T, scope: Scope, marks: EventMarks): readonly string[];
   /** Explains why it has a value. */

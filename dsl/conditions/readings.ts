@@ -9,10 +9,12 @@ import { nodeProperty, type ReadKind, STATE_MACHINE, type Value } from './proper
 import { nodesOf, numberOf, rangeOf, type Scope } from '../run/scope.ts';
 import { NOBODY_WORDS, nodeIndex, NOTHING } from '../syntax/vocabulary.ts';
 
-/** One node's value; `server` is null for the cluster as a whole. */
+/** One node's value; `server` is null for the cluster as a whole, and for a value that the test has written. */
 export interface Reading {
   readonly server: Server | null;
   readonly value: Value;
+  /** Tells an unknown value from an unset key or an empty set, which look the same. */
+  readonly isUnknown?: boolean;
 }
 
 /** Whether a path is `stateMachine.x`, which is of no node. */
@@ -27,6 +29,20 @@ export function isMarked({ selector }: Path): boolean {
 
 /** Reads a path: one value for each selected node. */
 export function readPath(path: Path, scope: Scope): readonly Reading[] {
+  return readValues(path, scope).map((reading) =>
+    isUnknownValue(reading, path, scope.world) ? { ...reading, isUnknown: true } : reading,
+  );
+}
+
+function isUnknownValue({ server, value }: Reading, path: Path, world: World): boolean {
+  if (value !== undefined)
+    return Array.isArray(value) && value.length === 0 && propertyText(path) === 'settledConfig';
+  const kind = kindOf(path);
+  if (kind !== 'text' && kind !== 'own') return true;
+  return isOfCluster(path) ? mostAdvanced(world) === undefined : server?.core === null;
+}
+
+function readValues(path: Path, scope: Scope): readonly Reading[] {
   const { world } = scope;
   const [first, second] = path.names;
   if (first === undefined) return [];
@@ -94,13 +110,18 @@ function machineValue(server: Server, key: string): Value {
   return key.toLowerCase() === 'data' ? server.machine.data : server.machine.valueOf(key);
 }
 
-/** The values on the right of a comparison. There are several only for words such as `followers`. */
-export function rightValues(
+/** The right side of a comparison. */
+export function rightReadings(
   right: Operand | PathOperand,
   kind: ReadKind,
   scope: Scope,
-): readonly Value[] {
-  if (right.kind === 'path') return readPath(right, scope).map((reading) => reading.value);
+): readonly Reading[] {
+  if (right.kind === 'path') return readPath(right, scope);
+  return rightValues(right, kind, scope).map((value) => ({ server: null, value }));
+}
+
+/** The values that a test has written there. There are several only for words such as `followers`. */
+export function rightValues(right: Operand, kind: ReadKind, scope: Scope): readonly Value[] {
   const operand = resolved(right, scope.variables);
   switch (kind) {
     case 'number':

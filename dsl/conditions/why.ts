@@ -13,7 +13,7 @@ import {
 import type { Scope } from '../run/scope.ts';
 import type { Condition, Predicate } from '../syntax/ast.ts';
 import { predicateKind } from './condition.ts';
-import { holds } from './evaluate.ts';
+import { holds, isUnknown } from './evaluate.ts';
 import type { EventMarks, Explanation } from './predicate-kind.ts';
 
 /** Reasons why a condition has a value: why it is true, or why it is false. */
@@ -67,7 +67,8 @@ function decisive(
     case 'not':
       return decisive(condition.term, !value, scope, marks);
     default:
-      return holds(condition, scope, value ? 'never' : 'check', marks) === value
+      return holds(condition, scope, value ? 'never' : 'check', marks) === value ||
+        isUnknown(condition, scope, marks)
         ? [[condition, value]]
         : [];
   }

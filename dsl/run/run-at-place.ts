@@ -34,6 +34,12 @@ export class RunAtPlace implements Run {
     this.parts = parts;
   }
 
+  noteRole(word: string): void {
+    // In a condition, other nodes matter only if they give another result.
+    if (!('condition' in this.place.statement.action))
+      this.outcome.warnings.laterMeanings.lookedUp(this.place, word);
+  }
+
   trial(): Trial {
     return this.parts.trial(this.place);
   }

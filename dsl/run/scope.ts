@@ -3,24 +3,32 @@
 import type { NodeId } from '../../core/index.ts';
 import {
   clientEndpoint,
+  type Edition,
   type Endpoint,
   faults,
-  mayVote,
   NODES_MAX,
-  requireReport,
   rpcTicksOf,
-  type Server,
   type World,
 } from '../../sim/index.ts';
 import type { Range } from '../conditions/properties.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { resolved, valueText } from '../syntax/operands.ts';
 import type { Variables } from '../syntax/test-case.ts';
-import { clientIndex, fewOf, nodeIndex, SELECTOR_ALIASES } from '../syntax/vocabulary.ts';
+import { clientIndex, nodeIndex } from '../syntax/vocabulary.ts';
+import { nodesCalled } from './roles.ts';
 
 export interface Scope {
   readonly world: World;
   readonly variables: Variables;
+  /** @internal Gives the words the meaning of another edition, for a trial that must not change the world. */
+  readonly laterEdition?: Edition;
+  /** @internal Called with each role or group that is looked up. */
+  noteRole?(word: string): void;
+}
+
+/** The edition that says what the words mean. */
+export function editionOf({ world, laterEdition }: Scope): Edition {
+  return laterEdition ?? world.edition;
 }
 
 /** The nodes that a selector matches now, each once, in order. */
@@ -34,72 +42,12 @@ export function nodesOf(selector: Operand, scope: Scope): readonly NodeId[] {
   const index = operand.kind === 'number' ? operand.value : nodeIndex(operand.text);
   if (index !== undefined) {
     // The test names nodes before they join. It was checked that they do.
-    if (index < NODES_MAX) world.makeRoom(index);
+    if (index < NODES_MAX && scope.laterEdition === undefined) world.makeRoom(index);
     return index < world.nodes.length ? [index] : [];
   }
-  return nodesCalled(operand.text.toLowerCase(), world).map((server) => server.id);
-}
-
-const OF_STATUS: readonly string[] = ['leader', 'old-leader', 'followers', 'candidates'];
-
-function nodesCalled(word: string, world: World): readonly Server[] {
-  if (OF_STATUS.includes(word)) requireReport(world.raft.about, 'status');
-  switch (word) {
-    case 'running':
-      return world.nodes.filter(({ isLive }) => isLive);
-    case 'crashed':
-      return world.nodes.filter(({ state }) => state === 'down');
-    case 'old-leader':
-      return oldLeader(world);
-    case 'all':
-      return world.nodes.filter(({ condition }) => condition !== 'absent');
-    case 'leader': {
-      const leader = world.leader();
-      return leader === undefined ? [] : [leader];
-    }
-    case 'followers':
-      return world.nodes.filter(({ core }) => core?.role.kind === 'follower');
-    case 'candidates':
-      return world.nodes.filter(({ core }) => core?.role.kind === 'candidate');
-    case 'voters':
-    case 'learners':
-      return committedMembers(world)[word];
-    default:
-      return someOf(word, world);
-  }
-}
-
-/**
- * The members of the newest committed configuration. Both halves of a joint one vote, so a voter
- * that is being demoted is no learner yet.
- */
-export function committedMembers(world: World): Record<'voters' | 'learners', readonly Server[]> {
-  const { configuration } = world.checker.committedConfiguration;
-  return {
-    voters: world.nodes.filter(({ id }) => mayVote(configuration, id)),
-    learners: world.nodes.filter(
-      ({ id }) => configuration.learners.includes(id) && !mayVote(configuration, id),
-    ),
-  };
-}
-
-/** The node that was elected last, apart from the one that leads now. */
-function oldLeader(world: World): readonly Server[] {
-  const id = world.checker.lastElected.find((id) => id !== world.leader()?.id);
-  return id === undefined ? [] : [world.node(id)];
-}
-
-/** `a follower`: the first of its role, but not one that is down, paused or cut off while there is another. */
-function someOf(word: string, world: World): readonly Server[] {
-  const plural = SELECTOR_ALIASES.get(word);
-  if (plural !== undefined && !world.edition.singularsPickOne) return nodesCalled(plural, world);
-  const few = fewOf(plural === undefined ? word : `a ${word}`);
-  if (few === undefined) return [];
-  const leader = world.leader();
-  const isOut = ({ id, isLive }: Server): number =>
-    Number(!isLive || (leader !== undefined && world.network.isCut(leader.id, id)));
-  const all = nodesCalled(few.role, world).toSorted((one, other) => isOut(one) - isOut(other));
-  return all.length < few.count ? [] : all.slice(0, few.count);
+  const word = operand.text.toLowerCase();
+  scope.noteRole?.(word);
+  return nodesCalled(word, world, editionOf(scope)).map((server) => server.id);
 }
 
 /** Nodes, or the one client `c1`, as ends of links. */

@@ -40,6 +40,7 @@ import type { RunState } from './run.ts';
 import { RunAtPlace, type RunParts } from './run-at-place.ts';
 import { type Scope, textOf } from './scope.ts';
 import { showsTrace, waitsForCoverage } from './shows.ts';
+import { asRecorded } from './actions/orders.ts';
 import type { Wait } from './actions/waits.ts';
 import { Watcher } from './watcher.ts';
 
@@ -304,6 +305,8 @@ export class TestRun {
     if (this.outcome.unreached !== undefined) return this.leaveOutRest();
     if (this.waiting !== null) return this.continueWaiting(until);
     const frame = frames.top;
+    // The operator still sends what the lines have asked for, under the test's faults.
+    if (frame === undefined && world.carefulOperator?.hasBacklog === true) return void this.tick();
     if (frame === undefined) return this.finishStatements();
     const place = frame.random === null ? frames.next(frame) : this.generate(frame.random);
     if (place === 'busy') return place;
@@ -379,7 +382,10 @@ export class TestRun {
     if (world.trace !== null) world.trace.line = frames.lineIn(test.file, place);
     world.cause = -1;
     if (options.record === true && where === 'here' && !isBlock(statement.action)) {
-      this.recorded.push(withValues(statement, variables));
+      const plain = withValues(statement, variables);
+      const isWritten = !test.plan && place.isGenerated !== true;
+      const isCareful = isWritten && world.edition.hasCarefulOperator === true;
+      this.recorded.push(isCareful ? asRecorded(plain) : plain);
     }
     if (place.isGenerated !== true) options.onStatement?.(place);
     const examine = this.outcome.warnings.begin(place, this.watcher.schedule);
@@ -417,7 +423,7 @@ export class TestRun {
       const watch = outcome.warnings.beginFault(kind?.effect, action, run);
       const watchSubstitutes = outcome.warnings.beginSubstitutes(kind, action, run);
       const answer = kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;
-      if (typeof answer === 'number') outcome.noteRequest(answer, place);
+      if (typeof answer === 'number') outcome.noteOrder(answer, place);
       else if (answer === undefined) watch?.();
       if (typeof answer !== 'object') watchSubstitutes?.();
       if (typeof answer !== 'number') outcome.warnings.standIns.acted(place, action, answer);
@@ -433,7 +439,7 @@ export class TestRun {
     const { world } = this.state;
     while (this.waiting !== null && !world.halted && !this.hasEnded) {
       const { wait, place } = this.waiting;
-      const answer = wait(world);
+      const answer = wait(world, this.outcome.warnings.laterMeanings);
       this.outcome.warnings.standIns.waited(place, answer);
       if (answer !== 'waiting') {
         this.waiting = null;
@@ -489,6 +495,8 @@ export class TestRun {
     this.outcome.checkAnswers();
     if (world.halted || this.hasEnded || progress === 'running') return;
     const isStalled = progress === 'stalled' && world.checker.checks('convergence');
+    // A change of the last lines may only now have been put off, and must not end in silence.
+    if (!isStalled && world.carefulOperator?.hasBacklog === true) return world.tick();
     if (!isStalled) return this.outcome.checkHistory();
     const ticks = convergence.deadline - convergence.startedAt;
     this.outcome.violate(

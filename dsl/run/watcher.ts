@@ -1,6 +1,6 @@
 // What is checked during a test: `always`, `never`, `when`, `whenever` and custom invariants after every event, `at event` before it.
 
-import { type Asker, markEvents, question, observe } from '../conditions/evaluate.ts';
+import { type Asker, isAnyKnown, markEvents, question, observe } from '../conditions/evaluate.ts';
 import { evidenceOfClaim } from '../conditions/evidence.ts';
 import type { EventMarks } from '../conditions/predicate-kind.ts';
 import { unexpected, why } from '../conditions/why.ts';
@@ -19,6 +19,9 @@ interface Watch {
   readonly condition: Condition;
   readonly marks: EventMarks;
   readonly holds: () => boolean;
+  readonly isKnown: () => boolean;
+  /** For `always` and `never`: whether the condition has been unknown ever since its line. */
+  isUndecided: boolean;
   /** For `whenever`: whether the condition has held ever since its statement last ran. */
   isSpent?: boolean;
 }
@@ -72,10 +75,13 @@ export class Watcher {
 
   /** Copies everything to another run. */
   copyTo(copy: Watcher): void {
-    copy.watches = this.watches.map(({ kind, condition, place, marks, isSpent = false }) => ({
-      ...copy.watching(kind, condition, place, marks),
-      isSpent,
-    }));
+    copy.watches = this.watches.map(
+      ({ kind, condition, place, marks, isUndecided, isSpent = false }) => ({
+        ...copy.watching(kind, condition, place, marks),
+        isUndecided,
+        isSpent,
+      }),
+    );
     this.schedule.copyTo(copy.schedule);
     copy.appointments = this.appointments;
     copy.invariants = this.invariants;
@@ -107,7 +113,17 @@ export class Watcher {
   ): Watch {
     const scope = { world: this.state.world, variables: place.variables };
     const asker: Asker = kind === 'always' || kind === 'never' ? kind : 'eventually';
-    return { kind, condition, place, marks, holds: question(condition, scope, asker, marks) };
+    const isTrue = question(condition, scope, asker, marks);
+    const { laterMeanings } = this.outcome.warnings;
+    const noting = (): boolean => {
+      const value = isTrue();
+      laterMeanings.evaluated(place, { condition, asker, marks, value });
+      return value;
+    };
+    const isKnown = (): boolean => isAnyKnown(condition, scope, asker, marks);
+    const isUndecided = asker !== 'eventually' && scope.world.edition.keepsUnknowns === true;
+    const holds = laterMeanings.isActive ? noting : isTrue;
+    return { kind, condition, place, marks, holds, isKnown, isUndecided };
   }
 
   /** Stops watching what a statement asked for. */
@@ -143,6 +159,10 @@ export class Watcher {
   /** Ends all watches and appointments. An appointment that was missed fails the test. */
   end(): void {
     const [missed] = this.appointments;
+    for (const { place, condition, marks } of this.watches.filter((one) => one.isUndecided)) {
+      const scope = { world: this.state.world, variables: place.variables };
+      this.outcome.warnings.addNeverKnown(place, observe(condition, scope, marks).join('; '));
+    }
     this.watches = [];
     this.appointments = [];
     this.attach();
@@ -170,6 +190,7 @@ export class Watcher {
       if (this.outcome.failure !== null) return;
       if (watch.kind === 'always' || watch.kind === 'never')
         this.outcome.warnings.standIns.watched(watch.place);
+      if (watch.isUndecided) watch.isUndecided = !watch.isKnown();
       if (watch.isSpent === true) watch.isSpent = watch.holds();
       else if (watch.holds() !== (watch.kind === 'always')) this.react(watch);
     }

@@ -10,8 +10,8 @@ export const aim = statement({
   act: ({ condition, within, remark }, run) => {
     const wait = untilTrue(condition, within, run);
     const code = `state/${remark.text.toLowerCase().replaceAll(/[^\p{L}\d]+/gu, '-')}`;
-    run.wait((world) => {
-      const answer = wait(world);
+    run.wait((world, notes) => {
+      const answer = wait(world, notes);
       if (typeof answer === 'string') return answer;
       world.noteGap({ kind: 'unchecked', code, text: remark.text });
       return 'over';

@@ -1,6 +1,7 @@
 import { recoversAlone } from '../conditions/alone.ts';
 import { holds, observe } from '../conditions/evaluate.ts';
 import { evidenceOfClaim } from '../conditions/evidence.ts';
+import { pitfallsOf } from '../conditions/pitfalls.ts';
 import { unexpected, why } from '../conditions/why.ts';
 import { condition, laterFlag, several, statement } from '../syntax/index.ts';
 import { cannot, unclear } from '../syntax/wordings/wording.ts';
@@ -26,7 +27,9 @@ export const check = statement({
   },
   act: ({ condition, isForCore }, run) => {
     if (isForCore && !run.world.raft.about.can.has('core')) return run.world.noteGap(NOT_CHECKED);
-    if (holds(condition, run)) return;
+    const value = holds(condition, run);
+    run.outcome.warnings.laterMeanings.evaluated(run.place, { condition, asker: 'check', value });
+    if (value) return;
     const expected = run.outcome.textOf(condition.span, run.place);
     run.fail({
       evidence: evidenceOfClaim(condition, { kind: 'check', scope: run }),
@@ -35,7 +38,7 @@ export const check = statement({
       expected,
       observed: observe(condition, run).join('; '),
       unexpected: unexpected(condition, false, run),
-      why: why(condition, false, run),
+      why: [...pitfallsOf(condition, run), ...why(condition, false, run)],
     });
   },
 });

@@ -1,5 +1,4 @@
-import { operators } from '../../sim/index.ts';
-import { askThrough } from '../run/actions/members.ts';
+import { order } from '../run/actions/orders.ts';
 import { statement, through } from '../syntax/index.ts';
 import { THROUGH } from './shared-options.ts';
 
@@ -11,7 +10,5 @@ export const leaveJoint = statement({
   example: 'reconfigure to {1 2 3} staying joint\ntick 60\nleave joint',
   needs: () => ['changes', 'explicit-joint'],
   ask: ({ through }, run) =>
-    askThrough(through, run, (how) =>
-      operators.changeMembers(run.world, { kind: 'set', voters: [], joint: 'leave' }, how),
-    ),
+    order({ kind: 'change', change: { kind: 'set', voters: [], joint: 'leave' } }, through, run),
 });

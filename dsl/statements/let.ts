@@ -3,7 +3,7 @@ import { checkPath, describePath } from '../conditions/paths.ts';
 import { kindOf, readPath, valueWords } from '../conditions/readings.ts';
 import { noMatch } from '../run/actions/each-node.ts';
 import type { Problem } from '../run/results/result.ts';
-import { nodesOf, type Scope } from '../run/scope.ts';
+import { editionOf, nodesOf, type Scope } from '../run/scope.ts';
 import type { Operand, Path } from '../syntax/ast.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import { made, optional, properties, statement, valueOf, variable } from '../syntax/index.ts';
@@ -39,6 +39,8 @@ const remember = statement({
     const value =
       names === null ? nodesNow(selector, run) : valueNow({ selector, names }, name.span, run);
     if ('message' in value) return value;
+    if (names !== null && readPath({ selector, names }, run).some(({ isUnknown }) => isUnknown))
+      run.outcome.warnings.laterMeanings.storedUnknown(run.place);
     const { state } = run;
     state.remembered = new Map([...(state.remembered ?? []), [name.text, value]]);
     return state.frames.bind(name.text, value);
@@ -59,12 +61,15 @@ function nodesNow(selector: Operand, scope: Scope): Operand | Problem {
 }
 
 function valueNow(path: Path, span: Span, scope: Scope): Operand | Problem {
-  const values = readPath(path, scope).map(({ value }) => value);
+  const readings = readPath(path, scope);
+  const values = readings.map(({ value }) => value);
+  const isUnknown =
+    editionOf(scope).keepsUnknowns === true && readings.some((one) => one.isUnknown);
   const [value] = values;
   const ownKind = typeof value === 'number' ? 'number' : 'text';
   const kind = isOwn(path) ? ownKind : kindOf(path);
   const isOne = new Set(values.map((one) => JSON.stringify(one))).size === 1;
-  if (!isOne || (value === undefined && kind !== 'text')) {
+  if (!isOne || isUnknown || (value === undefined && kind !== 'text')) {
     const observed = describePath(path, scope);
     return { message: `this needs one value, but ${observed}`, expected: 'one value', observed };
   }

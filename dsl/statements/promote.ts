@@ -1,4 +1,4 @@
-import { changeMembers } from '../run/actions/members.ts';
+import { changeMembers } from '../run/actions/orders.ts';
 import { one, statement, through } from '../syntax/index.ts';
 import { THROUGH } from './shared-options.ts';
 

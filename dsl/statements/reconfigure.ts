@@ -1,5 +1,5 @@
-import { operators } from '../../sim/index.ts';
-import { askThrough, namedNodes, refusal } from '../run/actions/members.ts';
+import { namedNodes, refusal } from '../run/actions/members.ts';
+import { order } from '../run/actions/orders.ts';
 import { after, laterFlag, laterValue, set, statement, through } from '../syntax/index.ts';
 import { THROUGH } from './shared-options.ts';
 
@@ -35,12 +35,11 @@ export const reconfigure = statement({
     const others = learners ? { learners: namedNodes(learners, run) } : {};
     const both = others.learners?.find((id) => voters.includes(id));
     if (both !== undefined) return refusal(both, 'in one of the two sets', 'a voter is no learner');
-    return askThrough(through, run, (how) =>
-      operators.changeMembers(
-        run.world,
-        { kind: 'set', voters, ...others, ...(staysJoint && { joint: 'stay' }) },
-        how,
-      ),
+    const joint = staysJoint && ({ joint: 'stay' } as const);
+    return order(
+      { kind: 'change', change: { kind: 'set', voters, ...others, ...joint } },
+      through,
+      run,
     );
   },
 });

@@ -1,4 +1,5 @@
-import { changeMembers, oneNode } from '../run/actions/members.ts';
+import { oneNode } from '../run/actions/members.ts';
+import { changeMembers } from '../run/actions/orders.ts';
 import { one, statement, through } from '../syntax/index.ts';
 import { THROUGH } from './shared-options.ts';
 

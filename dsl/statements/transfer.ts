@@ -1,5 +1,5 @@
-import { operators } from '../../sim/index.ts';
-import { askThrough, oneNode } from '../run/actions/members.ts';
+import { oneNode } from '../run/actions/members.ts';
+import { order } from '../run/actions/orders.ts';
 import { one, statement, through } from '../syntax/index.ts';
 import { THROUGH } from './shared-options.ts';
 
@@ -20,6 +20,6 @@ export const transfer = statement({
   ask: ({ to, through }, run) => {
     const target = oneNode(to, run);
     if (typeof target !== 'number') return target;
-    return askThrough(through, run, (how) => operators.transferLeadership(run.world, target, how));
+    return order({ kind: 'transfer', target }, through, run);
   },
 });

@@ -1,6 +1,6 @@
 // Lines that have several meanings. They are errors from edition 0.7 on. In older editions they run with the meaning that
 // they always had, and get a warning. So does a usual form in a recorded run, which has lost the variables and later lines
-// that made it clear. Misreadings are errors only from edition 1.0 on.
+// that made it clear. Some wordings are errors only from a later edition on.
 
 import { DEFAULT_EDITION, type EditionName, EDITIONS } from '../../sim/index.ts';
 import type { Definition } from './ast.ts';
@@ -14,6 +14,7 @@ import {
 import { reachable } from './each-statement.ts';
 import { COUNT } from './node-words.ts';
 import { AMBIGUOUS, SINGULAR } from './operand-checker.ts';
+import type { LaterRejection } from './review/suspicion.ts';
 import type { TestCase, TestGrouper, TestTemplate } from './test-case.ts';
 
 /** A line with several meanings, before its edition is known. */
@@ -27,8 +28,7 @@ export interface Ambiguity {
   readonly readAs?: string;
   /** Whether it is in other words than the usual form, which Whitewater never writes. */
   readonly isReworded?: boolean;
-  /** Whether editions before 1.0 only warn of it, even in a strict run. */
-  readonly isMisread?: boolean;
+  readonly rejectedBy?: LaterRejection | undefined;
 }
 
 /** Whether a diagnostic is about a line with several meanings that older editions run. */
@@ -81,7 +81,7 @@ export class AmbiguousLines {
       .filter(({ file, span }) => file !== path || span.line > linesAbove)
       .flatMap((ambiguity) => {
         const diagnostic = this.report(ambiguity, test.edition, test.plan);
-        return ambiguity.isMisread === true ? [] : diagnostic;
+        return ambiguity.rejectedBy === undefined ? diagnostic : [];
       });
     if (found.length > 0) this.warnings.set(test.clusterSpan.line, found);
   }
@@ -104,8 +104,7 @@ export class AmbiguousLines {
   ): Diagnostic {
     const { file, code, span, message, hint, readAs, isReworded = false } = ambiguity;
     const isRecorded = isPlan && !isReworded;
-    const { rejectsAmbiguity, rejectsMisreadings = false } = EDITIONS[edition];
-    const isRejected = ambiguity.isMisread === true ? rejectsMisreadings : rejectsAmbiguity;
+    const isRejected = EDITIONS[edition][ambiguity.rejectedBy ?? 'rejectsAmbiguity'] === true;
     const severity = isRejected && !isRecorded ? 'error' : 'warning';
     const read = readAs === undefined || severity === 'error' ? '' : `; ${readingOf(readAs)}`;
     const diagnostic = makeDiagnostic(severity, file, code, span, `${message}${read}`, hint);

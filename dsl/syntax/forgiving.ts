@@ -199,10 +199,18 @@ export class LineReader {
       },
     );
     if (found === undefined) return undefined;
-    const { because: message, choices, readAs, isMisread } = found;
+    const { because: message, choices, readAs, rejectedBy } = found;
     const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
     const isReworded = reading !== undefined;
-    return { code: AMBIGUOUS, span, message, hint: hintOf(choices), readAs, isReworded, isMisread };
+    return {
+      code: AMBIGUOUS,
+      span,
+      message,
+      hint: hintOf(choices),
+      readAs,
+      isReworded,
+      rejectedBy,
+    };
   }
 
   private readings(text: string): readonly LineReading[] {

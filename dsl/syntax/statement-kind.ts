@@ -48,7 +48,7 @@ export interface StatementKind<T> {
    * For what the cluster answers later, in place of `act`: asks for it. Returns the number of the client that gets the
    * answer, so that `expect error` can wait for it.
    */
-  ask?(fields: T, run: Scope): number | Problem;
+  ask?(fields: T, run: Run): number | Problem;
   /** What it is about to change, so that this can be undone when its field `duration` is over. */
   changes?(fields: T, run: Scope): readonly Change[];
   /** How a run shows that its fault took effect. A test gets a note if it never did. */

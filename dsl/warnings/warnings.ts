@@ -14,6 +14,7 @@ import { keyOf, selectorText, whyCertain } from './certain.ts';
 import { FaultWatch, type Noted } from './effects/fault-watch.ts';
 import type { Effect } from './effects/probe.ts';
 import { cannotFail, type Warning, warningAt, isKept, noEffect, type Remark } from './warning.ts';
+import { LaterMeanings } from './later-meanings.ts';
 import { oneOfSeveral } from './substitutes/of-variables.ts';
 import { StandInNotes } from './substitutes/stand-in-notes.ts';
 import { awaitsWrite, targetOf } from './targets.ts';
@@ -34,6 +35,7 @@ const WARNINGS_MAX = 100;
 /** Collects the warnings of one run. Plans and generated statements have none. */
 export class Warnings {
   standIns: StandInNotes;
+  laterMeanings: LaterMeanings;
   private readonly state: RunState;
   /** A chain, so that copies cost nothing. */
   private last: Execution | null = null;
@@ -59,11 +61,13 @@ export class Warnings {
   constructor(state: RunState) {
     this.state = state;
     this.standIns = new StandInNotes(state);
+    this.laterMeanings = new LaterMeanings(state);
   }
 
   copyFor(state: RunState): Warnings {
     const copy = new Warnings(state);
     copy.standIns = this.standIns.copyFor(state);
+    copy.laterMeanings = new LaterMeanings(state, this.laterMeanings);
     copy.last = this.last;
     copy.counts = new Map(this.counts);
     copy.certain = new Map(this.certain);
@@ -149,6 +153,16 @@ export class Warnings {
     return true;
   }
 
+  /** Notes an `always` or `never` whose condition was unknown after every event. */
+  addNeverKnown(place: Place, observed: string): void {
+    if (this.state.isPlan || place.isGenerated === true) return;
+    const remark = cannotFail(
+      `its condition was never known (at the end, ${observed})`,
+      'ask about something that is known, or add `# keep: REASON`',
+    );
+    this.certain.set(place.statement, { place, remark });
+  }
+
   /** Call it after the last statement. */
   end(): void {
     this.endedAt = momentOf(this.state.world);
@@ -168,7 +182,7 @@ export class Warnings {
     if (faults !== null && verdict !== 'skipped')
       notes.push(...faults.caveats().filter(({ place }) => !isKept(place, test)));
     if (verdict === 'passed') notes.push(...this.substituted());
-    if (verdict !== 'skipped') notes.push(...this.standIns.list());
+    if (verdict !== 'skipped') notes.push(...this.standIns.list(), ...this.laterMeanings.list());
     const caveats = notes
       .slice(0, WARNINGS_MAX)
       .map(({ place, remark }) => warningAt(place, remark, test))

@@ -1,6 +1,6 @@
 // A test's own assertions describe the run without the added fault, so a variant has none. The test's waits stay, but cannot fail.
 
-import { NOWHERE, printStatements, type Statement } from '../../dsl/index.ts';
+import { asRecorded, NOWHERE, printStatements, type Statement } from '../../dsl/index.ts';
 import { numberOperand } from '../scenario/index.ts';
 
 /** What a report says about a wait that timed out. */
@@ -14,6 +14,8 @@ export interface Course {
   readonly ticks: number;
   /** How many ticks longer the statement may wait with the fault. */
   readonly slack: number;
+  /** Whether `allow error` tells the operator to keep the order of the lines, and so must stay. */
+  readonly keepsOrders?: boolean;
 }
 
 /** Whether a statement only looks at the cluster. */
@@ -22,7 +24,8 @@ export function isAssertion({ action }: Statement): boolean {
 }
 
 /** The lines that do what a recorded statement did, and assert nothing. */
-export function withoutAssertion(statement: Statement, { ticks, slack }: Course): string[] {
+export function withoutAssertion(statement: Statement, course: Course): string[] {
+  const { ticks, slack, keepsOrders = false } = course;
   const { action, span } = statement;
   if (action.kind === 'eventually' || action.kind === 'tickUntil' || action.kind === 'aim') {
     const within = action.kind === 'aim' ? action.within : numberOperand(ticks + slack);
@@ -30,7 +33,7 @@ export function withoutAssertion(statement: Statement, { ticks, slack }: Course)
     const { condition } = action;
     return printStatements([{ action: { kind: 'aim', condition, within, remark }, span }]);
   }
-  const plain = withoutExpectation(statement);
+  const plain = withoutExpectation(statement, keepsOrders);
   if (plain === null) return [];
   const hasWaited = plain !== statement && ticks > 0;
   return [...printStatements([plain]), ...(hasWaited ? [`tick ${ticks}`] : [])];
@@ -41,15 +44,24 @@ export function withoutAssertion(statement: Statement, { ticks, slack }: Course)
  * go, because a recorded run has the values of variables filled in, and allows every request to
  * fail.
  */
-function withoutExpectation(statement: Statement): Statement | null {
+function withoutExpectation(statement: Statement, keepsOrders: boolean): Statement | null {
   const { action } = statement;
   if (isAssertion(statement) || action.kind === 'let') return null;
-  if (action.kind === 'expectError' || action.kind === 'allowError')
-    return withoutExpectation(action.statement);
+  if (action.kind === 'expectError' || action.kind === 'allowError') {
+    if (!keepsOrders || !('through' in action.statement.action))
+      return withoutExpectation(action.statement, keepsOrders);
+    if (action.kind === 'allowError') return statement;
+    const allowing = {
+      kind: 'allowError',
+      errors: [action.error],
+      statement: action.statement,
+    } as const;
+    return asRecorded({ action: allowing, span: NOWHERE });
+  }
   if (action.kind === 'clientReads' && action.expecting !== null)
     return { action: { ...action, expecting: null }, span: NOWHERE };
   if (!('statement' in action)) return statement;
-  const inner = withoutExpectation(action.statement);
+  const inner = withoutExpectation(action.statement, keepsOrders);
   if (inner === action.statement) return statement;
   return inner && { action: { ...action, statement: inner }, span: NOWHERE };
 }

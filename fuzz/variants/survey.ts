@@ -114,12 +114,13 @@ export class SurveyRun {
     const { recording } = run;
     // Time for the longest added fault, and for an election after it.
     const slack = 2 * faults.electionRound(run.scope.world);
+    const keepsOrders = run.scope.world.edition.hasCarefulOperator === true;
     const statements = beginnings.map((tick, at) => {
       const statement = recording.statements.at(at);
       if (statement === undefined)
         return { lines: test.convergence ? [] : ['no convergence'], tick };
       const course = { ticks: beginnings[at + 1] - tick, slack: this.timedOut.has(at) ? 0 : slack };
-      return { lines: withoutAssertion(statement, course), tick };
+      return { lines: withoutAssertion(statement, { ...course, keepsOrders }), tick };
     });
     return {
       place: `${test.file}:${test.line}`,

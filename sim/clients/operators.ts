@@ -5,6 +5,7 @@
 import type { Ask, MemberChange } from '../../core/client/index.ts';
 import {
   type AttachOutcome,
+  type Configuration,
   NO_CONFIGURATION,
   type NodeId,
   type Output,
@@ -45,29 +46,43 @@ export interface Route {
  * operator's number.
  */
 export function changeMembers(world: World, change: MemberChange, route: Route): number {
-  if (!world.raft.about.can.has('reused-ids') && reusesId(world, change)) {
-    throw Unsupported.of('reused-ids');
-  }
+  prepareChange(world, change, world.checker.committedConfiguration.configuration);
   const operator = freeOperator(world);
   begin(world, operator, change, route);
   return operator;
 }
 
 /**
+ * Starts the nodes that a change names if they have never run. `members` are those before the change.
+ * Errors: throws `Unsupported` if the library cannot take a node back.
+ */
+export function prepareChange(world: World, change: MemberChange, members: Configuration): void {
+  if (!world.raft.about.can.has('reused-ids') && reusesId(world, change, members)) {
+    throw Unsupported.of('reused-ids');
+  }
+  const newcomers = newcomersOf(change).map((id) => roomFor(world, id));
+  for (const server of newcomers) if (server.condition === 'absent') startNew(world, server);
+}
+
+/** Sends a transfer, or a change that has been prepared. */
+export function sendOrder(world: World, operator: number, ask: Ask, route: Route): void {
+  if (ask.kind === 'change') begin(world, operator, ask.change, route);
+  else request(world, operator, ask, route);
+}
+
+/**
  * Whether a change may bring back a node that has left. Requests are repeated and may overtake each
  * other, so the servers ask again when one arrives.
  */
-function reusesId(world: World, change: MemberChange): boolean {
-  const { configuration } = world.checker.committedConfiguration;
+function reusesId(world: World, change: MemberChange, members: Configuration): boolean {
   return newcomersOf(change).some(
-    (id) => world.nodes.at(id)?.condition === 'wiped' || hasLeft(world, configuration, id),
+    (id) => world.nodes.at(id)?.condition === 'wiped' || hasLeft(world, members, id),
   );
 }
 
 /** Prepares the nodes that a change brings in, one wiped one after the other, and asks for it. */
 function begin(world: World, operator: number, change: MemberChange, route: Route): void {
-  const newcomers = newcomersOf(change).map((id) => roomFor(world, id));
-  for (const server of newcomers) if (server.condition === 'absent') startNew(world, server);
+  const newcomers = newcomersOf(change).map((id) => world.node(id));
   for (const server of newcomers) {
     if (server.condition !== 'down' || server.reason !== STOPPED_AT_REMOVAL) continue;
     restart(world, server.id);
@@ -91,12 +106,13 @@ function request(world: World, operator: number, ask: Ask, { through }: Route): 
 }
 
 /** The first operator that has nothing to do. */
-function freeOperator(world: World): number {
+export function freeOperator(world: World): number {
   for (let number = OPERATORS_FIRST; number < OPERATORS_FIRST + OPERATORS_MAX; number++) {
     const client = world.clients.get(number);
     const isFree =
       client === undefined || (client.outstanding === null && client.queue.length === 0);
-    if (isFree && !world.rejoining.has(number)) return number;
+    const isKept = world.rejoining.has(number) || world.carefulOperator?.reserves(number) === true;
+    if (isFree && !isKept) return number;
   }
   return OPERATORS_FIRST;
 }
@@ -240,6 +256,7 @@ function feeds(world: World, id: NodeId, source: NodeId): boolean {
 
 /** Removes all operators and their messages, from a copy of a world that is checked without them. */
 export function silenceOperators(world: World): void {
+  world.carefulOperator = null;
   for (const client of world.clients.values()) {
     if (client.number < OPERATORS_FIRST || isProbe(client.number)) continue;
     dropInFlight(world, { from: [clientEndpoint(client.number)] });

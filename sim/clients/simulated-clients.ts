@@ -1,8 +1,14 @@
 // The simulated clients: what the client library wants is sent through the simulated network, in
 // ticks.
 
-import { Client, type Operation, type Outbox, type Patience } from '../../core/client/index.ts';
-import type { NodeId } from '../../core/index.ts';
+import {
+  type Answer,
+  Client,
+  type Operation,
+  type Outbox,
+  type Patience,
+} from '../../core/client/index.ts';
+import type { NodeId, RequestId } from '../../core/index.ts';
 import { clientEndpoint, clientNumber, isProbe, OPERATORS_FIRST } from '../common/endpoint.ts';
 import { NEVER } from '../common/latency.ts';
 import type { ClientResponse } from '../common/packet.ts';
@@ -79,6 +85,29 @@ function advance(world: World, client: Client): void {
 /** An answer reaches its client. */
 export function deliverToClient(world: World, { from, to, request, answer }: ClientResponse): void {
   const client = clientOf(world, clientNumber(to));
+  const { outstanding } = client;
+  const { carefulOperator } = world;
+  if (carefulOperator === null || outstanding?.request.sequence !== request.sequence)
+    return receive(world, client, from, request, answer);
+  const meant = carefulOperator.interpret(client, from, answer);
+  if (meant !== 'retry') receive(world, client, from, request, meant);
+  else if (!answer.ok) {
+    // After `refused`, the client library pauses, and then asks the node after `chosen`.
+    receive(world, client, from, request, { ok: false, reason: 'refused', why: answer.reason });
+    outstanding.refused = { by: from, answer };
+    outstanding.chosen = from - 1;
+  }
+  // No tick passes during `settle`, so an answer also lets the next order go.
+  carefulOperator.advance();
+}
+
+function receive(
+  world: World,
+  client: Client,
+  from: NodeId,
+  request: RequestId,
+  answer: Answer,
+): void {
   const out: Outbox = { requests: [], ended: [] };
   let patience = patienceOf(world, client);
   if (!answer.ok && answer.reason === 'not-leader' && !world.edition.distrustsHints)
@@ -101,6 +130,8 @@ function emptyOutbox(world: World, client: Client, out: Outbox): void {
     for (const listener of world.on.requestEnded) listener.requestEnded(ended);
   }
   for (const { to, request, ask } of out.requests) {
+    const seen = world.carefulOperator?.beforeAttempt(client);
+    if (seen !== undefined) return receive(world, client, to, request, seen);
     if (client.outstanding?.attempts === 1) {
       for (const listener of world.on.requestSent) listener.requestSent(client.number);
     }

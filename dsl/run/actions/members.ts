@@ -1,8 +1,7 @@
 // Nodes of statements about members, which may name nodes that do not exist yet.
 
-import type { MemberChange } from '../../../core/client/index.ts';
 import type { NodeId } from '../../../core/index.ts';
-import { endpointName, operators } from '../../../sim/index.ts';
+import { endpointName } from '../../../sim/index.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import { resolved } from '../../syntax/operands.ts';
 import { nodeIndex } from '../../syntax/vocabulary.ts';
@@ -24,39 +23,7 @@ export function namedNodes(operand: Operand, scope: Scope): readonly NodeId[] {
 /** The one node of an operand, also one that does not exist yet. */
 export function oneNode(operand: Operand, scope: Scope): NodeId | Problem {
   const [node] = namedNodes(operand, scope);
-  if (node !== undefined) return node;
-  const observed = 'no node matches now';
-  return { message: `this needs a node, but ${observed}`, expected: 'a node', observed };
-}
-
-/** What a request of an operator is sent through: null lets the operator find the leader. */
-export type Through = { readonly through: NodeId | null };
-
-/** Asks for something through one node, or through the leader if none is named. */
-export function askThrough(
-  node: Operand | null,
-  scope: Scope,
-  ask: (through: Through) => number,
-): number | Problem {
-  const through = node === null ? null : oneNode(node, scope);
-  if (typeof through === 'object' && through !== null) return through;
-  // It may be a node that only a later line adds.
-  if (through !== null) scope.world.makeRoom(through);
-  return ask({ through });
-}
-
-/** Asks for a change of the members. Returns the number of the operator that does. */
-export function changeMembers(
-  node: Operand,
-  through: Operand | null,
-  scope: Scope,
-  changeOf: (node: NodeId) => MemberChange,
-): number | Problem {
-  const id = oneNode(node, scope);
-  if (typeof id !== 'number') return id;
-  return askThrough(through, scope, (how) =>
-    operators.changeMembers(scope.world, changeOf(id), how),
-  );
+  return node ?? noMatch(operand, scope);
 }
 
 /** Does something to one node after the other, up to the first problem. */

@@ -1,13 +1,21 @@
 // What becomes of the operations of a test. A refusal is a failure, and an unknown outcome is a warning.
 
 import type { Ask, Ended, Refusal } from '../../../core/client/index.ts';
-import type { NodeId } from '../../../core/index.ts';
-import { endpointName, type Lack, refusedText } from '../../../sim/index.ts';
+import type { NodeId, RequestId } from '../../../core/index.ts';
+import {
+  askText,
+  endpointName,
+  type Incident,
+  type Lack,
+  refusedText,
+} from '../../../sim/index.ts';
 import type { Warnings } from '../../warnings/warnings.ts';
 import type { Statement, Predicate } from '../../syntax/ast.ts';
 import { textAt } from '../../syntax/diagnostics.ts';
+import { CLIENTS_MAX } from '../../syntax/operand-checker.ts';
 import type { Place } from '../frames.ts';
 import { type LegalRefusal, legalRefusalOf, stands } from '../results/legal-refusals.ts';
+import { unsentProblem } from './unsent-orders.ts';
 import { errorOf, PendingRequests, refusalOf } from './pending.ts';
 import { requiredPredicates } from '../results/required-predicates.ts';
 import type { Problem } from '../results/result.ts';
@@ -25,6 +33,10 @@ export class Operations {
   private transfers: readonly { readonly target: NodeId; readonly place: Place }[] = [];
   /** In the suite, by client: what a leader has refused with a right to, and has not done since. */
   private refusals = new Map<number, LegalRefusal>();
+  /** The line of each request of an operator. Replaced, never changed. */
+  private orders: readonly (RequestId & { readonly place: Place })[] = [];
+  /** How many incidents of the operator have been examined. */
+  private incidentsSeen = 0;
 
   constructor(state: RunState, warnings: Warnings) {
     this.state = state;
@@ -35,6 +47,8 @@ export class Operations {
     const copy = new Operations(state, warnings);
     copy.lastAction = this.lastAction;
     copy.pending = this.pending.copy();
+    copy.orders = this.orders;
+    copy.incidentsSeen = this.incidentsSeen;
     copy.transfers = this.transfers;
     copy.refusals = new Map(this.refusals);
     return copy;
@@ -42,7 +56,12 @@ export class Operations {
 
   /** Whether no operation is in progress. */
   get isIdle(): boolean {
-    return this.pending.isEmpty && this.transfers.length === 0;
+    const hasNews = this.incidents.length > this.incidentsSeen;
+    return this.pending.isEmpty && this.transfers.length === 0 && !hasNews;
+  }
+
+  private get incidents(): readonly Incident[] {
+    return this.state.world.carefulOperator?.incidents ?? [];
   }
 
   /** What the library has refused to do for the test, although Raft allows that. */
@@ -53,13 +72,44 @@ export class Operations {
   /** Adds a request that a statement has just made. */
   add(client: number, sequence: number, place: Place): void {
     const { world, isPlan } = this.state;
-    if (!isPlan && place.isGenerated !== true) this.pending.add(world, client, sequence, place);
+    if (isPlan || place.isGenerated === true) return;
+    this.pending.add(world, client, sequence, place);
+    if (client >= CLIENTS_MAX) this.orders = [...this.orders, { client, sequence, place }];
+  }
+
+  /** For a failed test: the lines whose requests were still waiting for their turn. */
+  unsentNotes(): readonly string[] {
+    return (this.state.world.carefulOperator?.waiting ?? []).flatMap(({ request, earlier }) => {
+      const line = this.placeOfOrder(request)?.statement.span.line;
+      if (line === undefined || earlier === undefined) return [];
+      return `line ${line} had not been sent yet, because the operator was waiting for \`${askText(earlier)}\``;
+    });
+  }
+
+  private placeOfOrder({ client, sequence }: RequestId): Place | undefined {
+    return this.orders.findLast((one) => one.client === client && one.sequence <= sequence)?.place;
+  }
+
+  private checkIncidents(fail: (place: Place, problem: Problem) => void): void {
+    while (this.incidentsSeen < this.incidents.length) {
+      const incident = this.incidents[this.incidentsSeen++];
+      const place = this.placeOfOrder(incident.request);
+      if (place === undefined) continue;
+      const overlapping = this.hint('allow', 'change-in-progress', place);
+      const problem = unsentProblem(incident, this.state.world, overlapping);
+      if (problem === undefined) this.warnings.laterMeanings.ordered(place, incident);
+      else {
+        this.pending.drop(incident.request.client);
+        fail(place, problem);
+      }
+    }
   }
 
   /** Examines the requests that have ended since the last call. */
   check(fail: (place: Place, problem: Problem) => void): void {
     const { world } = this.state;
     if (this.state.test.suite !== undefined) this.noteRepeatedRequests();
+    this.checkIncidents(fail);
     this.pending.takeEnded(world, (asked, ended) => {
       const { place } = asked;
       const { ask } = ended.operation;

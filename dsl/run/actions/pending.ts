@@ -10,7 +10,7 @@ export interface Asked {
   readonly place: Place;
   /** The index of the committed configuration at that time. */
   readonly configuration: number;
-  /** Whether it removes a wiped node, so that its operator makes another request afterwards. */
+  /** Whether it may first remove a wiped node, so that its operator makes another request afterwards. */
   readonly isRejoin: boolean;
 }
 
@@ -50,7 +50,9 @@ export class PendingRequests {
     const taken = clientOf(world, client).ended.length;
     const known: OfClient = this.clients.get(client) ?? { taken, asked: new Map() };
     const configuration = world.checker.committedConfiguration.index;
-    const asked = { place, configuration, isRejoin: world.rejoining.has(client) };
+    const isRejoin =
+      world.rejoining.has(client) || world.carefulOperator?.mayRejoin(client) === true;
+    const asked = { place, configuration, isRejoin };
     known.asked.set(sequence, [...(known.asked.get(sequence) ?? []), asked]);
     this.clients.set(client, known);
   }
@@ -70,6 +72,11 @@ export class PendingRequests {
       }
       if (known.asked.size === 0) this.clients.delete(number);
     }
+  }
+
+  /** Forgets the request of an operator that will never be sent. */
+  drop(client: number): void {
+    this.clients.delete(client);
   }
 
   copy(): PendingRequests {

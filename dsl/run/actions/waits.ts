@@ -13,9 +13,11 @@ import {
 } from '../../../sim/index.ts';
 import { holds, markEvents, observe } from '../../conditions/evaluate.ts';
 import { evidenceOfClaim } from '../../conditions/evidence.ts';
+import { pitfallsOf } from '../../conditions/pitfalls.ts';
 import { unexpected, why, whyUnanswered } from '../../conditions/why.ts';
 import type { Condition, Operand } from '../../syntax/ast.ts';
 import { ANSWER_WAIT_TICKS, DEFAULT_WAIT_TICKS } from '../../syntax/limits.ts';
+import type { LaterMeanings } from '../../warnings/later-meanings.ts';
 import { errorOf } from './pending.ts';
 import type { Awaited } from './requests.ts';
 import type { Problem } from '../results/result.ts';
@@ -24,10 +26,10 @@ import { boundOf } from '../scope.ts';
 import { NOTHING } from '../../syntax/vocabulary.ts';
 
 /**
- * Called after every tick until it is over, or returns a problem. It gets the world because a copy of the run waits for the
+ * Called after every tick until it is over, or returns a problem. It gets the world and the notes because a copy of the run waits for the
  * same in a world of its own.
  */
-export type Wait = (world: World) => 'over' | 'waiting' | Problem;
+export type Wait = (world: World, notes?: LaterMeanings) => 'over' | 'waiting' | Problem;
 
 /** Waits until a tick. */
 export function untilTick(tick: number): Wait {
@@ -40,9 +42,11 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
   const most = within === null ? DEFAULT_WAIT_TICKS : boundOf(within, run);
   const marks = markEvents(condition, run.world);
   const since = run.world.now;
-  return (world) => {
+  return (world, notes) => {
     const scope = { world, variables: place.variables };
-    if (holds(condition, scope, 'eventually', marks)) return 'over';
+    const value = holds(condition, scope, 'eventually', marks);
+    notes?.evaluated(place, { condition, asker: 'eventually', marks, value });
+    if (value) return 'over';
     if (world.now - since < most) return 'waiting';
     const expected = outcome.textOf(condition.span, place);
     const verdict = `was still false after ${grouped(most)} ticks, from tick ${since} to tick ${world.now}`;
@@ -57,7 +61,7 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
       expected,
       observed: observe(condition, scope, marks).join('; '),
       unexpected: unexpected(condition, false, scope, marks),
-      why: why(condition, false, scope, marks),
+      why: [...pitfallsOf(condition, scope), ...why(condition, false, scope, marks)],
     };
   };
 }

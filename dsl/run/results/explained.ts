@@ -11,10 +11,13 @@ export function explained(
   const { symptom, unexpected, node = -1 } = problem;
   const given = problem.why ?? (problem.isOfCluster === true ? whyStalled(world) : []);
   const signs = world.nodes.flatMap(({ adapterSign }) => adapterSign ?? []).slice(0, 1);
-  const all = [...signs, ...(typeof given === 'function' ? given() : given), ...hints];
+  const found = [...signs, ...(typeof given === 'function' ? given() : given), ...hints];
+  // The same fact about several nodes can give the same sentence.
+  const texts = found.map((each) => (typeof each === 'string' ? each : reasonText(each)));
+  const all = found.filter((_, at) => texts.indexOf(texts[at]) === at);
   const about = problem.about ?? subjectsOf(all.find((each) => typeof each !== 'string') ?? []);
   return {
-    why: all.map((each) => (typeof each === 'string' ? each : reasonText(each))),
+    why: [...new Set(texts)],
     reasons: all.map((each) =>
       typeof each === 'string' ? [{ code: 'remark', nodes: [], text: each }] : each.map(told),
     ),

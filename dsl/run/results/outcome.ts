@@ -322,6 +322,13 @@ export class Outcome {
     this.lastRequest = { client, sequence, place, before: this.lastRequest };
   }
 
+  /** The same for the request of an operator, which may have to wait before it gets its number. */
+  noteOrder(client: number, place: Place): void {
+    const waiting = this.state.world.carefulOperator?.waiting;
+    const order = waiting?.find(({ request }) => request.client === client);
+    this.noteRequest(client, place, order?.request.sequence);
+  }
+
   /** Ends the test if a request was refused since the last call, unless the test allows that. */
   checkAnswers(): void {
     if (this.operations.isIdle || this.hasEnded || this.state.world.halted) return;
@@ -422,6 +429,7 @@ export class Outcome {
       notes: [
         ...world.notes,
         ...this.hostNotes(),
+        ...(verdict === 'failed' ? this.operations.unsentNotes() : []),
         ...(this.failure?.finding?.rule === 'operation-hangs' ? [] : openOperationNotes(world)),
         ...noted.map((warning) => noteOf(warning, test)),
       ],

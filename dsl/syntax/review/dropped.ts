@@ -62,11 +62,13 @@ export const DROPPED: readonly Suspicion[] = [
   [
     'ROLE',
     /\bremaining\b/,
-    ({ surroundings }) =>
-      surroundings.mentions(/isolat|partition|split|cut|disconnect|remov|leave/) && {
+    (suspect) =>
+      suspect.surroundings.mentions(/isolat|partition|split|cut|disconnect|remov|leave/) && {
         because: 'this does not say which nodes remain',
         read: 'for all that are up, and otherwise name them by their numbers',
-        others: {},
+        others: suspect.surroundings.mentions(/remov|leave/)
+          ? { [suspect.instead('{voters learners}')]: 'for the members' }
+          : {},
       },
   ],
   [

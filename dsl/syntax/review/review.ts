@@ -15,14 +15,22 @@ import { unclear } from '../wordings/wording.ts';
 import { COUNTS } from './counts.ts';
 import { UNKNOWN } from './course.ts';
 import { DROPPED } from './dropped.ts';
+import { UNCLEAR_GROUPS } from './groups.ts';
 import { MISREADINGS } from './misreadings.ts';
 import { REQUESTS } from './requests.ts';
 import { ABOVE_MAX, type Surroundings } from './surroundings.ts';
-import type { Meanings, Passage, Suspect } from './suspicion.ts';
+import type { LaterRejection, Meanings, Passage, Suspect, Suspicion } from './suspicion.ts';
 import { TENSES } from './tenses.ts';
 
-/** Misreadings come last, because the others are errors in more editions. */
-const SUSPICIONS = [...COUNTS, ...REQUESTS, ...TENSES, ...DROPPED, ...MISREADINGS];
+/** Those that are errors in more editions come first. */
+const SUSPICIONS = [
+  ...COUNTS,
+  ...REQUESTS,
+  ...TENSES,
+  ...DROPPED,
+  ...MISREADINGS,
+  ...UNCLEAR_GROUPS,
+];
 
 const OPENERS: ReadonlySet<string> = new Set([...firstWords, 'end']);
 
@@ -45,8 +53,7 @@ export interface Review {
   readonly because: string;
   readonly readAs: string;
   readonly choices: readonly Reading[];
-  /** Whether it is one of the `MISREADINGS`. */
-  readonly isMisread: boolean;
+  readonly rejectedBy: LaterRejection | undefined;
 }
 
 /** The usual form of some lines; undefined unless they have exactly one. */
@@ -78,10 +85,15 @@ export function review(reviewed: Reviewed, reread: UsualOf): Review | undefined 
       const match = one.phrase === phrase && words.exec(one.words);
       const meanings =
         match && meaningsOf(suspectOf(one, line, reviewed, usualOf), ...match.slice(1));
-      if (meanings) return reviewOf(meanings, usual, usualOf, MISREADINGS.includes(suspicion));
+      if (meanings) return reviewOf(meanings, usual, usualOf, laterRejectionOf(suspicion));
     }
   }
   return undefined;
+}
+
+function laterRejectionOf(suspicion: Suspicion): LaterRejection | undefined {
+  if (UNCLEAR_GROUPS.includes(suspicion)) return 'rejectsUnclearGroups';
+  return MISREADINGS.includes(suspicion) ? 'rejectsMisreadings' : undefined;
 }
 
 /** The usual forms of other statements are checked by their declarations. */
@@ -144,9 +156,15 @@ function suspectOf(found: Found, line: Passage, reviewed: Reviewed, usualOf: Usu
       ...statementsAbove(reviewed, usualOf),
       ...line.usual.slice(0, line.usual.lastIndexOf(step.usual)).split('\n').slice(0, -1),
     ],
-    instead: (text) => insteadOfStep(step.usual.replace(usual, () => text)),
+    instead: (text) => insteadOfStep(withWordsReplaced(step.usual, usual, text)),
     insteadOfStep,
   };
+}
+
+/** Prefers whole words, so that `all` is not found in `eventually`. */
+function withWordsReplaced(line: string, words: string, text: string): string {
+  const whole = new RegExp(`(?<![\\w-])${words.replaceAll(/\W/g, '\\$&')}(?![\\w-])`);
+  return line.replace(whole.test(line) ? whole : words, () => text);
 }
 
 /** The lines above are read again from their text, because a session keeps few of their statements. */
@@ -165,7 +183,7 @@ function reviewOf(
   { because, read, same, others }: Meanings,
   readAs: string,
   usualOf: UsualOf,
-  isMisread: boolean,
+  rejectedBy: LaterRejection | undefined,
 ): Review {
   const choices = new Map([[same ?? readAs, read]]);
   for (const [text, remark] of Object.entries(others)) {
@@ -174,12 +192,12 @@ function reviewOf(
   }
   // The likeliest meaning comes first.
   const [old, ...rest] = choices;
-  const sorted = isMisread ? [...rest, old] : [old, ...rest];
+  const sorted = rejectedBy !== undefined ? [...rest, old] : [old, ...rest];
   const question = unclear(because, {});
   return {
     because,
     readAs,
-    isMisread,
+    rejectedBy,
     choices: sorted.map(([text, remark]) => ({ end: 0, text, doubt: { question, remark } })),
   };
 }

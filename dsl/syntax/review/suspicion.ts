@@ -51,3 +51,6 @@ export type Suspicion = readonly [
   words: RegExp,
   meanings: (suspect: Suspect, ...groups: string[]) => Meanings | false,
 ];
+
+/** The switch of the first edition that rejects a wording. Earlier editions only warn, even in a strict run. */
+export type LaterRejection = 'rejectsMisreadings' | 'rejectsUnclearGroups';

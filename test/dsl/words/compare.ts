@@ -3,16 +3,27 @@
 import { holds } from '../../../dsl/conditions/evaluate.ts';
 import { eventCounts } from '../../../dsl/conditions/event.ts';
 import { nodeProperty } from '../../../dsl/conditions/properties.ts';
-import { readPath } from '../../../dsl/conditions/readings.ts';
+import { type Reading, readPath } from '../../../dsl/conditions/readings.ts';
 import { type RunOptions, type TestCase, TestRun } from '../../../dsl/index.ts';
 import { nodesOf, type Scope } from '../../../dsl/run/scope.ts';
 import type { Condition, Path } from '../../../dsl/syntax/ast.ts';
 import { createRandomPort } from '../../../fuzz/generate/generator.ts';
 import { RandomRun } from '../../../fuzz/index.ts';
+import { EDITIONS, NEWEST_EDITION } from '../../../sim/index.ts';
 import { Adapter, connectionTo } from '../../../sim/protocol/index.ts';
 import { createDesign } from '../../../tools/designs/designs.ts';
 import { tree } from '../helpers.ts';
-import { clusterValue, COUNTS, EVENTS, GROUPS, PROPERTIES } from './definitions.ts';
+import {
+  AWKWARD_STATES,
+  clusterValue,
+  COUNTS,
+  EVENTS,
+  GROUPS,
+  POSSESSIONS,
+  PROPERTIES,
+  quorumHas,
+  UNSET,
+} from './definitions.ts';
 import { TracedCluster, UNTOLD } from './traced-cluster.ts';
 
 export interface Comparison {
@@ -20,11 +31,15 @@ export interface Comparison {
   readonly differences: Map<string, string>;
   /** By word, the values on which they agreed. */
   readonly values: Map<string, Set<string>>;
+  /** `WORD: STATE`, for each awkward state in which they agreed on a word. */
+  readonly cells: Set<string>;
 }
 
 interface Answer {
   readonly word: string;
   readonly asked: string;
+  /** Absent for a word about the whole cluster. */
+  readonly node?: number;
   readonly value: string;
   /** `since`: the number of the tick's first event. */
   readonly expected: (cluster: TracedCluster, since: number) => unknown;
@@ -41,7 +56,7 @@ export function compareRandomRuns(
   design: string | undefined,
   seeds: readonly number[],
 ): Comparison {
-  const comparison: Comparison = { differences: new Map(), values: new Map() };
+  const comparison: Comparison = { differences: new Map(), values: new Map(), cells: new Set() };
   const on = (): RunOptions =>
     design === undefined
       ? {}
@@ -58,10 +73,10 @@ export function compareRandomRuns(
 export function compareWords(
   test: TestCase,
   options: RunOptions,
-  { differences, values }: Comparison,
+  { differences, values, cells }: Comparison,
 ): void {
   const run = new TestRun(test, { ...options, trace: true });
-  const { scope } = run;
+  const scope = { ...run.scope, laterEdition: EDITIONS[NEWEST_EDITION] };
   const { world } = scope;
   const settings = { ...world.node(0).options };
   const counts = new Map(Object.keys(EVENTS).map((name) => [name, eventCounts(name, world)]));
@@ -70,7 +85,12 @@ export function compareWords(
   world.listen({
     copy: () => null,
     tickEnded() {
-      const answers = [...groups(scope), ...properties(scope), ...events(scope, counts)];
+      const answers = [
+        ...groups(scope),
+        ...properties(scope),
+        ...possessions(scope),
+        ...events(scope, counts),
+      ];
       ticks.push({ tick: world.now, count: world.trace?.count ?? 0, answers });
     },
   });
@@ -89,10 +109,16 @@ export function compareWords(
   for (const { tick, count, answers } of ticks) {
     const since = cluster.count;
     cluster.replayTo(count);
-    for (const { word, asked, value, expected } of answers) {
+    const states = Object.entries(AWKWARD_STATES).map(([state, define]) => ({
+      state,
+      nodes: define(cluster),
+    }));
+    for (const { word, asked, node, value, expected } of answers) {
       const second = expected(cluster, since);
       if (!values.has(word)) values.set(word, new Set());
       if (second === UNTOLD) continue;
+      for (const { state, nodes } of states)
+        if (nodes.some(({ id }) => id === (node ?? id))) cells.add(`${word}: ${state}`);
       if (textOf(second) === value) values.get(word)?.add(value);
       else if (!differences.has(word))
         differences.set(
@@ -120,11 +146,11 @@ function* groups(scope: Scope): Iterable<Answer> {
 
 function* properties(scope: Scope): Iterable<Answer> {
   const asked = 'stateMachine.x';
-  const [{ value }] = readPath(pathOf(asked), scope);
+  const [reading] = readPath(pathOf(asked), scope);
   yield {
     word: asked,
     asked,
-    value: textOf(value),
+    value: readingText(reading),
     expected: (cluster) => clusterValue(cluster, 'x'),
   };
   for (const [property, define] of Object.entries(PROPERTIES)) {
@@ -133,17 +159,43 @@ function* properties(scope: Scope): Iterable<Answer> {
     const word = `NODE.${property}`;
     for (const name of NAMES[property] ?? ['']) {
       const path = name === '' ? property : `${property}.${name}`;
-      for (const { server, value } of readPath(pathOf(`all.${path}`), scope)) {
-        const { id } = server!;
+      for (const reading of readPath(pathOf(`all.${path}`), scope)) {
+        const { id } = reading.server!;
         yield {
           word,
           asked: `${id}.${path}`,
-          value: textOf(value),
+          node: id,
+          value: readingText(reading),
           expected: (cluster) => define(cluster.nodes[id], cluster, name),
         };
       }
     }
   }
+}
+
+/** Written scenarios send this command. */
+const COMMAND = 'foo';
+
+function* possessions(scope: Scope): Iterable<Answer> {
+  if (!scope.world.raft.about.can.has('core')) return;
+  const truthOf = (asked: string): string => {
+    if (holds(conditionOf(asked), scope)) return 'true';
+    return holds(conditionOf(`not ${asked}`), scope) ? 'false' : 'unknown';
+  };
+  for (const [word, define] of Object.entries(POSSESSIONS)) {
+    for (const { id: node } of scope.world.nodes) {
+      const asked = `${node} ${word} ${COMMAND}`;
+      const value = truthOf(asked);
+      yield { word, asked, node, value, expected: (all) => define(all.nodes[node], all, COMMAND) };
+    }
+  }
+  const word = 'quorum of voters';
+  const asked = `${word} has ${COMMAND}`;
+  yield { word, asked, value: truthOf(asked), expected: (cluster) => quorumHas(cluster, COMMAND) };
+}
+
+function readingText({ value, isUnknown }: Reading): string {
+  return textOf(isUnknown === true ? undefined : (value ?? UNSET));
 }
 
 /** `counts`: how often each event had happened before this tick. It is brought up to date. */
@@ -156,6 +208,7 @@ function* events({ world }: Scope, counts: Map<string, readonly number[]>): Iter
       yield {
         word,
         asked: `${word} on ${id}`,
+        node: id,
         value: textOf(count > (counts.get(name)?.at(id) ?? 0)),
         expected: (cluster, since) => {
           const steps = cluster.steps[id];

@@ -19,9 +19,16 @@ import {
 
 type Group = (cluster: TracedCluster) => readonly TracedNode[];
 /** `name` is what follows a second dot: a peer or a key. */
-type Property = (node: TracedNode, cluster: TracedCluster, name: string) => Told<Value>;
+type Property = (
+  node: TracedNode,
+  cluster: TracedCluster,
+  name: string,
+) => Told<Value | typeof UNSET>;
 /** Whether the event is among a node's steps of one tick. */
 type Event = (steps: readonly Step[], cluster: TracedCluster) => Told<boolean>;
+
+/** The value of a key that a running node does not have. Undefined means unknown. */
+export const UNSET = null;
 
 const those =
   (is: (node: TracedNode) => boolean): Group =>
@@ -30,9 +37,21 @@ const those =
 const inState = (wanted: string): Group => those(({ state }) => state === wanted);
 const running = those(({ isUp, isPaused }) => isUp && !isPaused);
 
+/** "A role picks among the members", and a new voter that campaigns or leads has that role too. */
+const inRole =
+  (role: string): Group =>
+  (cluster) =>
+    inState(role)(cluster).filter((node) => {
+      if (node.generation !== cluster.generation) return false;
+      if ([...voters(cluster), ...learners(cluster)].includes(node)) return true;
+      const own = node.entries.findLast(({ members }) => members);
+      const isAhead = own !== undefined && own.index > committedEntry(cluster).index;
+      return role !== 'follower' && isAhead && votesIn(own.members!, node.id);
+    });
+
 const leader: Group = (cluster) =>
-  inState('leader')(cluster)
-    .toSorted((a, b) => b.generation - a.generation || b.term - a.term)
+  inRole('leader')(cluster)
+    .toSorted((a, b) => b.term - a.term)
     .slice(0, 1);
 
 const voters: Group = (cluster) => {
@@ -54,8 +73,8 @@ export const GROUPS: Readonly<Record<string, Group | string>> = {
       .sort((a, b) => b.event.i - a.event.i)
       .slice(0, 1)
       .map(({ after }) => after),
-  followers: inState('follower'),
-  candidates: inState('candidate'),
+  followers: inRole('follower'),
+  candidates: inRole('candidate'),
   voters,
   learners,
   all: those(({ state }) => state !== 'absent'),
@@ -71,10 +90,10 @@ export const GROUPS: Readonly<Record<string, Group | string>> = {
 
 /** What `2 followers` counts. */
 export const COUNTS: Readonly<Record<string, Group | string>> = {
-  followers: inState('follower'),
-  'pre-candidates': inState('pre-candidate'),
-  candidates: inState('candidate'),
-  leaders: inState('leader'),
+  followers: inRole('follower'),
+  'pre-candidates': inRole('pre-candidate'),
+  candidates: inRole('candidate'),
+  leaders: inRole('leader'),
   'read-only': inState('read-only'),
   nodes: those(({ isUp }) => isUp),
   voters,
@@ -152,7 +171,9 @@ export const PROPERTIES: Readonly<Record<string, Property | string>> = {
     return members === UNTOLD ? UNTOLD : members.voters;
   }),
   settledConfig: ofMembers((members, node) =>
-    members.outgoing.length === 0 && members === membersOf(node, node.commit) ? members.voters : [],
+    members.outgoing.length === 0 && members === membersOf(node, node.commit)
+      ? members.voters
+      : undefined,
   ),
   firstIndex: stored(
     ({ compacted }) => compacted + 1,
@@ -182,7 +203,7 @@ export const PROPERTIES: Readonly<Record<string, Property | string>> = {
 };
 
 /** `stateMachine.KEY`, without a node. */
-export function clusterValue(cluster: TracedCluster, key: string): Told<Value> {
+export function clusterValue(cluster: TracedCluster, key: string): Told<Value | typeof UNSET> {
   const nodes = running(cluster);
   if (nodes.some(({ applied }) => applied === UNTOLD)) return UNTOLD;
   const node = nodes.toSorted((a, b) => Number(b.applied) - Number(a.applied)).at(0);
@@ -311,15 +332,112 @@ export const EVENTS: Readonly<Record<string, Event | string>> = {
   'attach-refused': noted('attach-refused'),
 };
 
-/** Of all that any node has committed, also a node that has crashed since. */
-function newestCommitted({ steps, generation, founding }: TracedCluster): Members {
-  let newest: TracedNode | undefined;
-  for (const ofNode of steps)
-    for (const { after } of ofNode)
-      if (after.generation === generation && after.isUp && after.commit > (newest?.commit ?? 0))
-        newest = after;
-  const committed = newest?.entries.slice(founding.index, newest.commit);
-  return committed?.findLast(({ members }) => members)?.members ?? founding.members;
+type Possession = (
+  node: TracedNode,
+  cluster: TracedCluster,
+  command: string,
+) => Told<boolean | undefined>;
+
+/** The first entry with a command in a node's snapshot or log. Of a node that is down, its next start shows both. */
+function entryWith(
+  node: TracedNode,
+  cluster: TracedCluster,
+  command: string,
+): Told<TracedEntry | undefined> {
+  const last = (PROPERTIES.lastIndex as Property)(node, cluster, '');
+  if (last !== node.entries.length || node.generation !== cluster.generation) return UNTOLD;
+  // The trace does not show what damage has made of a command.
+  if (cluster.steps[node.id].some(({ event }) => faultOf(event).startsWith('corrupt')))
+    return UNTOLD;
+  return node.entries.find(({ content }) => content === command);
+}
+
+const has: Possession = (node, cluster, command) => {
+  const entry = entryWith(node, cluster, command);
+  return entry === UNTOLD ? UNTOLD : entry !== undefined;
+};
+
+const hasUpTo =
+  (limit: 'commit' | 'applied'): Possession =>
+  (node, cluster, command) => {
+    const entry = entryWith(node, cluster, command);
+    const known = node.isUp ? node[limit] : node.snapshot;
+    if (entry === UNTOLD || known === UNTOLD) return UNTOLD;
+    if (entry === undefined) return false;
+    if (entry.index <= known) return true;
+    return !node.isUp && committedLog(cluster).includes(entry) ? undefined : false;
+  };
+
+export const POSSESSIONS: Readonly<Record<string, Possession>> = {
+  has,
+  'has committed': hasUpTo('commit'),
+  'has applied': hasUpTo('applied'),
+};
+
+/** `quorum of voters has COMMAND` */
+export function quorumHas(cluster: TracedCluster, command: string): Told<boolean> {
+  const committed = newestCommitted(cluster);
+  const later = ({ entries }: TracedNode): Members[] =>
+    entries
+      .slice(committedEntry(cluster).index)
+      .flatMap(({ members }) => (members?.outgoing.length ? members : []));
+  const head = leader(cluster).at(0);
+  // Without a leader, the nodes may disagree on a joint configuration that is not committed.
+  if (head === undefined && cluster.nodes.flatMap(later).length > 0) return UNTOLD;
+  const halves = [committed, ...(head ? later(head) : [])]
+    .flatMap(({ voters, outgoing }) => [voters, outgoing])
+    .filter((ids) => ids.length > 0)
+    .map((ids) => ids.map((id) => has(cluster.nodes[id], cluster, command)));
+  if (halves.flat().includes(UNTOLD)) return UNTOLD;
+  return halves.every((half) => half.filter(Boolean).length > half.length / 2);
+}
+
+/** The columns of the reference's table, each with the nodes that are in that state. */
+export const AWKWARD_STATES: Readonly<Record<string, Group>> = {
+  down: inState('down'),
+  removed: (cluster) => outsiders(cluster).filter((node) => wasMember(node, cluster)),
+  'not yet added': (cluster) => outsiders(cluster).filter((node) => !wasMember(node, cluster)),
+  learner: learners,
+  'joint configuration': those((node) => {
+    const members = membersOf(node);
+    return node.isUp && members !== UNTOLD && members.outgoing.length > 0;
+  }),
+  'no leader': (cluster) => (leader(cluster).length === 0 ? cluster.nodes : []),
+  'compacted log': those(({ compacted }) => compacted > 0),
+};
+
+function outsiders(cluster: TracedCluster): readonly TracedNode[] {
+  const members = [...voters(cluster), ...learners(cluster)];
+  return cluster.nodes.filter((node) => !members.includes(node));
+}
+
+function wasMember({ id }: TracedNode, cluster: TracedCluster): boolean {
+  return [cluster.founding, ...committedLog(cluster)].some(
+    ({ members }) => members && (votesIn(members, id) || members.learners.includes(id)),
+  );
+}
+
+function votesIn({ voters, outgoing }: Members, id: number): boolean {
+  return voters.includes(id) || outgoing.includes(id);
+}
+
+function newestCommitted(cluster: TracedCluster): Members {
+  return committedEntry(cluster).members!;
+}
+
+function committedEntry(cluster: TracedCluster): TracedEntry {
+  const { founding } = cluster;
+  return (
+    committedLog(cluster)
+      .slice(founding.index)
+      .findLast(({ members }) => members) ?? founding
+  );
+}
+
+/** All that any node has committed, also a node that has crashed since. */
+function committedLog({ furthest, generation }: TracedCluster): readonly TracedEntry[] {
+  const node = furthest.get(generation);
+  return node?.entries.slice(0, node.commit) ?? [];
 }
 
 function membersOf({ entries, firstMembers }: TracedNode, upTo = Infinity): Told<Members> {
@@ -359,7 +477,7 @@ function machineValue(
   { entries, applied }: TracedNode,
   { commands }: TracedCluster,
   key: string,
-): Told<Value> {
+): Told<Value | typeof UNSET> {
   if (applied === UNTOLD) return UNTOLD;
   const values = new Map<string, string | undefined>();
   for (const command of entries.slice(0, applied).flatMap((entry) => commands.get(entry) ?? [])) {
@@ -374,7 +492,7 @@ function machineValue(
     } else if (written) values.set(written[1], written[2]).set(LAST, written[2]);
     else values.set(LAST, command);
   }
-  return values.get(key);
+  return values.get(key) ?? UNSET;
 }
 
 function truncated({ event, before, after }: Step): readonly TracedEntry[] {

@@ -17,6 +17,7 @@ export interface TracedEntry {
   readonly index: number;
   readonly term: number;
   readonly members?: Members;
+  readonly content?: string;
 }
 
 export interface TracedNode {
@@ -72,6 +73,8 @@ export class TracedCluster {
   /** The configuration that the cluster began with, or that the last recovery imposed. */
   founding: TracedEntry & { readonly members: Members };
   generation = 0;
+  /** By generation: the node with the highest commit index so far, as it was then. */
+  readonly furthest = new Map<number, TracedNode>();
   /** How many events are replayed. */
   count = 0;
   /** Every log that a node has had, by generation and last position, which determines it (paper 5.3). */
@@ -104,6 +107,8 @@ export class TracedCluster {
       if (before === undefined) continue;
       const after = event.change ? { ...before, ...this.changeOf(event, before) } : before;
       this.nodes[before.id] = after;
+      if (after.isUp && after.commit > (this.furthest.get(after.generation)?.commit ?? 0))
+        this.furthest.set(after.generation, after);
       this.steps[before.id].push({ event, before, after });
     }
   }
@@ -125,7 +130,7 @@ export class TracedCluster {
           entries: this.extend(
             node,
             node.entries,
-            known && !change.proposed ? known : { index, term, ...members },
+            known && !change.proposed ? known : { index, term, content, ...members },
           ),
         };
       }

@@ -11,7 +11,7 @@ import { parseFile } from '../../../dsl/index.ts';
 import * as vocabulary from '../../../dsl/syntax/vocabulary.ts';
 import { tier } from '../../setup/tier.ts';
 import { compareRandomRuns, compareWords } from './compare.ts';
-import { COUNTS, EVENTS, GROUPS, PROPERTIES } from './definitions.ts';
+import { AWKWARD_STATES, COUNTS, EVENTS, GROUPS, POSSESSIONS, PROPERTIES } from './definitions.ts';
 
 tier('slow');
 
@@ -24,6 +24,61 @@ it.each([
   expect(new Set(Object.keys(defined))).toEqual(new Set(words));
   expect(Object.values(defined)).not.toContain('');
 });
+
+it('the reference’s table has a cell for every word in every awkward state', () => {
+  const [, section] = readFileSync('docs/reference/language.md', 'utf8').split(
+    '### Words in awkward states',
+  );
+  const [head, , ...rows] = /(?:^\|.*\n)+/m
+    .exec(section)![0]
+    .trim()
+    .split('\n')
+    .map((row) =>
+      row
+        .split('|')
+        .slice(1, -1)
+        .map((cell) => cell.trim()),
+    );
+  const settings = ['electionTimeout', ...OPTION_NAMES];
+  const words = [
+    ...vocabulary.SELECTOR_WORDS,
+    ...Object.keys(COUNTS).map((noun) => `N ${noun}`),
+    ...Object.keys(PROPERTIES).map((name) => `NODE.${settings.includes(name) ? 'SETTING' : name}`),
+    ...Object.keys(POSSESSIONS),
+    'stateMachine.x',
+    'quorum of voters',
+    'event EVENT',
+  ];
+  expect(head.slice(1)).toEqual(Object.keys(AWKWARD_STATES));
+  expect(new Set(rows.flatMap(([first]) => first.replaceAll('`', '').split(', ')))).toEqual(
+    new Set(words),
+  );
+  expect(rows.filter((row) => row.filter(Boolean).length !== head.length)).toEqual([]);
+});
+
+/** Takes one command through every awkward state. */
+const TOUR = `edition 1.1
+cluster of 3
+elect 0
+add 3 as learner
+tick until 3 follow 0
+reconfigure to {0 4 5} staying joint
+tick 20
+crash 4 5
+client foo
+tick 5
+restart 4 5
+tick until all has applied foo
+compact 1
+compact 4
+crash 1 2
+tick 2
+restart 1 2
+leave joint
+tick 20
+crash leader
+tick 40
+`;
 
 /** For what the random runs lack. */
 const SCENARIOS = [
@@ -39,17 +94,22 @@ const SCENARIOS = [
 ];
 
 describe('both definitions agree after every tick', () => {
-  it('on the built-in Raft, where every word but the settings changes its value', () => {
+  it('on the built-in Raft, where every word but the settings changes its value, and meets every awkward state', () => {
     const comparison = compareRandomRuns(undefined, [1, 2, 3, 4]);
     const read = (path: string): string => readFileSync(path, 'utf8');
     for (const path of SCENARIOS.map((name) => `scenarios/${name}.raft`))
       compareWords(parseFile(path, read(path), { read }).tests[0], {}, comparison);
+    compareWords(parseFile('tour.raft', TOUR).tests[0], {}, comparison);
     expect([...comparison.differences.values()]).toEqual([]);
     const settings = OPTION_NAMES.map((name) => `NODE.${name}`);
     const idle = [...comparison.values].filter(
       ([word, { size }]) => size < (settings.includes(word) ? 1 : 2),
     );
     expect(idle.map(([word]) => word)).toEqual([]);
+    const cells = [...comparison.values.keys()].flatMap((word) =>
+      Object.keys(AWKWARD_STATES).map((state) => `${word}: ${state}`),
+    );
+    expect(cells.filter((cell) => !comparison.cells.has(cell))).toEqual([]);
   });
 
   it.each(['like-hashicorp', 'like-openraft'])('on the design %s', (design) => {

@@ -1,0 +1,47 @@
+// Hints for a condition that has failed where its words may not mean what the author thinks.
+
+import { countsAsMember } from '../run/roles.ts';
+import { nodesOf, type Scope } from '../run/scope.ts';
+import type { Condition, Predicate } from '../syntax/ast.ts';
+import { operandText, resolved } from '../syntax/operands.ts';
+import { predicatesOf } from './condition.ts';
+import { holds, isUnknown } from './evaluate.ts';
+import { namesOf } from './paths.ts';
+import { propertyText, readPath } from './readings.ts';
+
+export function pitfallsOf(condition: Condition, scope: Scope): readonly string[] {
+  if (scope.world.edition.keepsUnknowns !== true) return [];
+  const hints = predicatesOf(condition)
+    .filter((predicate) => !holds(predicate, scope))
+    .flatMap((predicate) => withOutsiders(predicate, scope) ?? unsettled(predicate, scope) ?? []);
+  return [...new Set(hints)];
+}
+
+/** `all` or `running` fails only because of nodes that are not members. */
+function withOutsiders(predicate: Predicate, scope: Scope): string | undefined {
+  if (!('selector' in predicate)) return undefined;
+  const { selector } = predicate;
+  const word = operandText(resolved(selector, scope.variables)).toLowerCase();
+  if (word !== 'all' && word !== 'running') return undefined;
+  const { world } = scope;
+  const { span } = selector;
+  const ids = nodesOf(selector, scope);
+  const members = ids.filter((id) => countsAsMember(world.node(id), world));
+  const items = members.map(
+    (value) => ({ kind: 'number', value, text: `${value}`, span }) as const,
+  );
+  if (!holds({ ...predicate, selector: { kind: 'set', items, span } }, scope)) return undefined;
+  const others = ids.filter((id) => !members.includes(id));
+  if (others.length === 0) return undefined;
+  return `\`${word}\` includes ${namesOf(others)}, which the committed configuration does not; the members are \`{voters learners}\``;
+}
+
+function unsettled(predicate: Predicate, scope: Scope): string | undefined {
+  const path = predicate.kind === 'member' ? predicate.group : predicate;
+  if (!('names' in path) || propertyText(path) !== 'settledConfig') return undefined;
+  const changing = readPath(path, scope).flatMap(({ server, isUnknown }) =>
+    isUnknown === true && server?.core?.configuration.voters.length ? server.id : [],
+  );
+  if (changing.length === 0 || !isUnknown(predicate, scope, new Map())) return undefined;
+  return `a change is in progress at ${namesOf(changing)}, so \`settledConfig\` is unknown there, and satisfies no comparison but \`is {}\``;
+}

@@ -1,0 +1,66 @@
+// Whether one node has a command: in its log or snapshot, and at a stage such as `committed`.
+
+import type { Entry, LogIndex } from '../../core/index.ts';
+import { commandText, type Server, type World } from '../../sim/index.ts';
+import { editionOf, type Scope } from '../run/scope.ts';
+import { entriesOf } from './properties.ts';
+import type { Truth } from './truth.ts';
+
+/** Null asks only whether the node holds the entry. */
+type CommandStage = 'committed' | 'applied' | 'acknowledged' | null;
+
+/**
+ * The stage of an entry is in a node's memory, so it is unknown while the node is down, with three
+ * exceptions. The node has committed and applied what its snapshot covers. It has done neither if its
+ * disk lacks the entry, or if no node has committed that entry.
+ */
+export function possesses(scope: Scope, server: Server, text: string, stage: CommandStage): Truth {
+  const { world } = scope;
+  const { keepsUnknowns = false, looksIntoSnapshots = false } = editionOf(scope);
+  const { core, disk } = server;
+  const { commands } = world.checks;
+  if (commands !== null) {
+    // Of a Raft that reports no log, only the applied commands are known.
+    const offset = commands.all.findIndex(({ entry }) => commandText(entry.command) === text);
+    if (offset < 0) return false;
+    return core === null && keepsUnknowns ? undefined : offset < (core?.lastApplied ?? 0);
+  }
+  const onDisk = looksIntoSnapshots ? (disk.snapshot?.index ?? 0) : 0;
+  const covered = stage !== null || looksIntoSnapshots ? (core?.log.baseIndex ?? onDisk) : 0;
+  const entry =
+    firstCommitted(world, server, text, covered) ??
+    entriesOf(server).find((entry) => isCommand(entry, text));
+  if (entry === undefined) return false;
+  if (stage === null) return true;
+  if (stage === 'acknowledged') {
+    const leader = world.leader();
+    if (leader === undefined) return keepsUnknowns ? undefined : false;
+    return entry.index <= world.evidence.acknowledged(leader.core, server.id);
+  }
+  if (core !== null)
+    return entry.index <= (stage === 'committed' ? core.commitIndex : core.lastApplied);
+  if (entry.index <= covered) return true;
+  const { committed, committedIndex } = world.checker;
+  const isCommitted = entry.index <= committedIndex && committed.term[entry.index] === entry.term;
+  return keepsUnknowns && isCommitted ? undefined : false;
+}
+
+/** The first committed entry with a command, up to an index, in the cluster that a node belongs to. */
+function firstCommitted(
+  world: World,
+  server: Server,
+  text: string,
+  upTo: LogIndex,
+): Entry | undefined {
+  const { committed, seen, generation } = world.checker;
+  if (server.generation !== generation) return undefined;
+  for (let index = 1; index <= Math.min(upTo, committed.length - 1); index += 1) {
+    const entry = seen.at(index, committed.term[index])?.entry;
+    if (isCommand(entry, text)) return entry;
+  }
+  return undefined;
+}
+
+function isCommand(entry: Entry | undefined, text: string): boolean {
+  return entry?.kind === 'command' && commandText(entry.command) === text;
+}

@@ -1,0 +1,40 @@
+// The failure of a line whose change or transfer the operator could not get started.
+
+import {
+  askText,
+  clientOf,
+  type Incident,
+  refusedText,
+  whyMembers,
+  whyStalled,
+  type World,
+} from '../../../sim/index.ts';
+import type { Problem } from '../results/result.ts';
+
+/** `overlapping` is the hint for a line that is meant to overlap. Undefined if the incident is no failure. */
+export function unsentProblem(
+  { kind, request, earlier }: Incident,
+  world: World,
+  overlapping: string,
+): Problem | undefined {
+  const ticks = world.settings.clientTimeout;
+  const why = () => [...whyMembers(world), ...whyStalled(world)];
+  if (kind === 'abandoned' && earlier !== undefined) {
+    const observed = `\`${askText(earlier)}\` did not take effect within ${ticks} ticks`;
+    return {
+      message: `this was never sent, because ${observed}`,
+      expected: 'the earlier lines take effect first',
+      observed,
+      why: [...why(), `a line can also overlap with an earlier change; ${overlapping}`],
+    };
+  }
+  if (kind !== 'given-up') return undefined;
+  const refusal = clientOf(world, request.client).outcomeOf(request.sequence)?.refusal;
+  return {
+    message: `the operator gave up after ${ticks} ticks, in which the leader was not ready for this change`,
+    expected: 'the leader accepts the change',
+    observed: refusal ? `the last rejection was: ${refusedText(refusal)}` : 'no answer',
+    why,
+    refusal: 'change-in-progress',
+  };
+}

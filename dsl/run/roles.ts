@@ -1,0 +1,116 @@
+// The nodes that a word names. A role, such as `followers`, picks among the members. A group, such
+// as `running`, is about processes, and also has those that were removed.
+
+import {
+  type Edition,
+  isMember,
+  mayVote,
+  requireReport,
+  type Server,
+  type World,
+} from '../../sim/index.ts';
+import { fewOf, SELECTOR_ALIASES } from '../syntax/vocabulary.ts';
+
+const OF_STATUS: readonly string[] = ['leader', 'old-leader', 'followers', 'candidates'];
+
+/** `word` is in lower case. */
+export function nodesCalled(word: string, world: World, edition: Edition): readonly Server[] {
+  if (OF_STATUS.includes(word)) requireReport(world.raft.about, 'status');
+  switch (word) {
+    case 'running':
+      return world.nodes.filter(({ isLive }) => isLive);
+    case 'crashed':
+      return world.nodes.filter(({ state }) => state === 'down');
+    case 'old-leader':
+      return oldLeader(world, edition);
+    case 'all':
+      return world.nodes.filter(({ condition }) => condition !== 'absent');
+    case 'leader':
+      return newestLeader(world, edition);
+    case 'followers':
+      return nodesInRole('follower', world, edition);
+    case 'candidates':
+      return nodesInRole('candidate', world, edition);
+    case 'voters':
+    case 'learners':
+      return committedMembers(world)[word];
+    default:
+      return someOf(word, world, edition);
+  }
+}
+
+/** The members in a role. A read-only peer has its role although it is no member. */
+export function nodesInRole(role: string, world: World, edition: Edition): readonly Server[] {
+  const servers = world.nodes.filter(({ core }) => core?.role.kind === role);
+  if (edition.rolesPickMembers !== true || role === 'read-only') return servers;
+  return servers.filter((server) => countsAsMember(server, world));
+}
+
+/**
+ * A member of the newest committed configuration counts. So does a new voter that campaigns or leads
+ * before its addition is committed, because the cluster would otherwise seem to have no leader.
+ */
+export function countsAsMember({ id, core, generation }: Server, world: World): boolean {
+  if (generation !== world.generation) return false;
+  const committed = world.checker.committedConfiguration;
+  if (isMember(committed.configuration, id)) return true;
+  return (
+    core !== null &&
+    core.role.kind !== 'follower' &&
+    core.configurationIndex > committed.index &&
+    mayVote(core.configuration, id)
+  );
+}
+
+/**
+ * The members of the newest committed configuration. Both halves of a joint one vote, so a voter
+ * that is being demoted is no learner yet.
+ */
+export function committedMembers(world: World): Record<'voters' | 'learners', readonly Server[]> {
+  const { configuration } = world.checker.committedConfiguration;
+  return {
+    voters: world.nodes.filter(({ id }) => mayVote(configuration, id)),
+    learners: world.nodes.filter(
+      ({ id }) => configuration.learners.includes(id) && !mayVote(configuration, id),
+    ),
+  };
+}
+
+function newestLeader(world: World, edition: Edition): readonly Server[] {
+  const leader = world.leader();
+  if (leader === undefined) return [];
+  if (edition.rolesPickMembers !== true || countsAsMember(leader, world)) return [leader];
+  const termOf = ({ core }: Server): number => core?.currentTerm ?? 0;
+  return nodesInRole('leader', world, edition)
+    .toSorted((one, other) => termOf(other) - termOf(one))
+    .slice(0, 1);
+}
+
+/** The node that was elected last, apart from the one that leads now. It may have been removed. */
+function oldLeader(world: World, edition: Edition): readonly Server[] {
+  const leader = newestLeader(world, edition).at(0);
+  const id = world.checker.lastElected.find((id) => id !== leader?.id);
+  return id === undefined ? [] : [world.node(id)];
+}
+
+/**
+ * `a follower`: the first of its role on which a fault matters. Nodes that are down, paused or cut
+ * off come last, and before them those that have no vote or are about to lose it.
+ */
+function someOf(word: string, world: World, edition: Edition): readonly Server[] {
+  const plural = SELECTOR_ALIASES.get(word);
+  if (plural !== undefined && !edition.singularsPickOne) return nodesCalled(plural, world, edition);
+  const few = fewOf(plural === undefined ? word : `a ${word}`);
+  if (few === undefined) return [];
+  const leader = world.leader();
+  const inUse = (leader?.core ?? world.checker.committedConfiguration).configuration;
+  const planned = world.carefulOperator?.afterOrders(inUse) ?? inUse;
+  const staying = few.role === 'learners' ? planned.learners : planned.voters;
+  const rankOf = ({ id, isLive }: Server): number => {
+    const isOut = !isLive || (leader !== undefined && world.network.isCut(leader.id, id));
+    const isLeaving = edition.rolesPickMembers === true && !staying.includes(id);
+    return 2 * Number(isOut) + Number(isLeaving);
+  };
+  const all = nodesCalled(few.role, world, edition).toSorted((a, b) => rankOf(a) - rankOf(b));
+  return all.length < few.count ? [] : all.slice(0, few.count);
+}

@@ -1,0 +1,136 @@
+// Wordings that have two meanings once nodes join or leave, or writes are queued. Edition 1.1 rejects
+// them, and older editions warn.
+
+import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
+
+const MEMBERS = '{voters learners}';
+const CHANGES_VOTERS = /(?:^|: )(?:add|promote|demote|remove|replace|reconfigure) /;
+const MAKES_OUTSIDER = /(?:^|: )(?:remove|replace|reconfigure|recover|attach) /;
+
+/** Whether a node may run without being a member while this line looks. A watch also sees what later lines do. */
+function mayHaveOutsiders(suspect: Suspect): boolean {
+  if (suspect.above().some((line) => MAKES_OUTSIDER.test(line))) return true;
+  const isWatch = ['always', 'never', 'when'].includes(suspect.asker ?? '');
+  return isWatch && suspect.surroundings.mentions(MAKES_OUTSIDER);
+}
+
+/** `all members`, `wait for convergence` */
+function withOutsiders(suspect: Suspect, members: string): Meanings | false {
+  return (
+    mayHaveOutsiders(suspect) && {
+      because: 'this would include nodes that are not members, such as a removed one',
+      read: 'to include them',
+      others: { [suspect.instead(members)]: 'for the members' },
+    }
+  );
+}
+
+/** The clients that have made a write, and whose answer no line has waited for since. */
+function waitingWriters(above: readonly string[]): readonly string[] {
+  const clients = new Set<string>();
+  for (const line of above) {
+    const [request, client = '0'] = /(?:^|: )client (?:(\d+) (?=[a-z]))?/.exec(line) ?? [];
+    if (/^expect | expecting /.test(line)) clients.delete(client);
+    else if (request !== undefined && !/ reads /.test(line)) clients.add(client);
+    if (!/^(?:tick until|eventually|check) /.test(line)) continue;
+    for (const [, awaited = '0'] of line.matchAll(/client (?:(\d+) )?(?:is answered|got)/g))
+      clients.delete(awaited);
+  }
+  return [...clients];
+}
+
+/** `wait for replication` */
+function withQueuedWrites(suspect: Suspect): Meanings | false {
+  const answers = waitingWriters(suspect.above()).map((client) => `client ${client} is answered`);
+  const nodes = mayHaveOutsiders(suspect) ? MEMBERS : 'all';
+  return (
+    answers.length > 0 && {
+      because: 'this does not wait for a write that has not reached the leader yet',
+      read: 'for the entries that the leader has',
+      others: {
+        [suspect.instead(`(${[...answers, `${nodes} follow leader`].join(' and ')})`)]:
+          'for every write above',
+      },
+    }
+  );
+}
+
+/** `2.state is learner` */
+function ownView(suspect: Suspect): Meanings | false {
+  const [, node] = /^(.+?) (?:not )?in (?:voters|learners)/.exec(suspect.usual) ?? [];
+  if (node === undefined) return false;
+  const own = suspect.usual
+    .replace('in voters', () => `in ${node}.config`)
+    .replace('in learners', () => `in ${node}.learners`);
+  return {
+    because: '`state` is what a node itself knows, but this asks what the cluster has committed',
+    read: 'for the committed configuration',
+    others: { [suspect.instead(`(${own})`)]: 'for the configuration that the node knows' },
+  };
+}
+
+/** `event snapshot-installed on {3 4}` */
+function eventOnSeveral(suspect: Suspect): Meanings | false {
+  const { usual, asker, condition } = suspect;
+  const [, event, set] = /^(event \S+) on \{(\S+(?: \S+)+)\}$/.exec(usual) ?? [];
+  if (event === undefined || (asker !== 'check' && asker !== 'wait')) return false;
+  if (condition.includes(`not ${usual}`)) return false;
+  const joined = (word: string): string =>
+    set
+      .split(' ')
+      .map((node) => `${event} on ${node}`)
+      .join(` ${word} `);
+  return {
+    because: 'it is open whether the event must happen on each of these nodes',
+    read: 'if one is enough',
+    same: suspect.instead(condition === usual ? joined('or') : `(${joined('or')})`),
+    others: { [suspect.instead(`(${joined('and')})`)]: 'for each' },
+  };
+}
+
+export const UNCLEAR_GROUPS: readonly Suspicion[] = [
+  [
+    'ROLE',
+    /\b(?:members?|cluster)\b/,
+    (suspect) => {
+      const { usual } = suspect;
+      if (usual === 'all') return withOutsiders(suspect, MEMBERS);
+      return usual === 'running' && withOutsiders(suspect, '{leader followers}');
+    },
+  ],
+  [
+    'TERM',
+    /\bmembers? (?:has|have|is|are|up|running|alive)\b/,
+    (suspect) =>
+      /\bnodes? (?:ha|is|are)/.test(suspect.usual) &&
+      withOutsiders(suspect, suspect.usual.replace(/\bnode/, 'voter')),
+  ],
+  [
+    'TERM',
+    /\breplication$/,
+    (suspect) => suspect.usual === 'all follow leader' && withQueuedWrites(suspect),
+  ],
+  [
+    'TERM',
+    /^(?!.*\b(?:all|every\w*|each)\b)/,
+    (suspect) =>
+      /^all[ .]/.test(suspect.usual) &&
+      withOutsiders(suspect, suspect.usual.replaceAll(/\ball(?=[ .])/g, MEMBERS)),
+  ],
+  [
+    'TERM',
+    /\. (?:voters|members)\b/,
+    (suspect) =>
+      suspect.usual.includes('.config') &&
+      suspect.above().some((line) => CHANGES_VOTERS.test(line)) && {
+        because: 'this is true of a change that is only appended, and may never be committed',
+        read: 'for the newest configuration in the log',
+        others: {
+          [suspect.instead(suspect.usual.replace('.config', '.settledConfig'))]:
+            'for a completed change',
+        },
+      },
+  ],
+  ['TERM', /\. state\b/, ownView],
+  ['TERM', /\b(?:event|snapshot)\b/, eventOnSeveral],
+];

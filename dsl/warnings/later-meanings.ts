@@ -1,0 +1,141 @@
+// Edition 1.1 has changed what some words mean. An older edition keeps the old meaning, and notes a
+// line at the first moment at which the two meanings give different results.
+
+import { askText, type Edition, type Incident } from '../../sim/index.ts';
+import { type Asker, holds } from '../conditions/evaluate.ts';
+import { namesOf } from '../conditions/paths.ts';
+import type { EventMarks } from '../conditions/predicate-kind.ts';
+import type { Place } from '../run/frames.ts';
+import type { RunState } from '../run/run.ts';
+import { nodesCalled } from '../run/roles.ts';
+import type { Scope } from '../run/scope.ts';
+import type { Condition, Statement } from '../syntax/ast.ts';
+import type { Noted } from './effects/fault-watch.ts';
+import type { Remark } from './warning.ts';
+
+const RULES = {
+  rolesPickMembers: 'a role picks among the members',
+  countsJointQuorums: 'a quorum is a majority of the voters, in each half of a joint configuration',
+  looksIntoSnapshots: 'a node has what its snapshot covers',
+  comparesNodeByNode: 'a comparison within one group goes node by node',
+  keepsUnknowns: 'an unknown value satisfies no comparison',
+} satisfies Partial<Record<keyof Edition, string>>;
+
+type Step = readonly [rule: string, edition: Edition];
+
+const stepsByEdition = new Map<Edition, readonly Step[]>();
+
+/** An edition with one rule after another added to it. */
+function stepsFrom(edition: Edition): readonly Step[] {
+  let steps = stepsByEdition.get(edition);
+  if (steps === undefined) {
+    let later = edition;
+    steps = Object.entries(RULES).map(([name, rule]) => {
+      later = { ...later, [name]: true };
+      return [rule, later];
+    });
+    stepsByEdition.set(edition, steps);
+  }
+  return steps;
+}
+
+/** A condition that a statement has just evaluated. */
+interface Evaluated {
+  readonly condition: Condition;
+  readonly asker: Asker;
+  readonly marks?: EventMarks;
+  readonly value: boolean;
+}
+
+/** The notes of one run. Recorded runs and the suite get none, because their user has not written the lines. */
+export class LaterMeanings {
+  /** Whether the run can get such notes at all. */
+  readonly isActive: boolean;
+  private readonly state: RunState;
+  private readonly notes: Map<Statement, Noted>;
+
+  constructor(state: RunState, copied?: LaterMeanings) {
+    const { isPlan, test, world } = state;
+    this.state = state;
+    this.isActive = !isPlan && test.suite === undefined && world.edition.keepsUnknowns !== true;
+    this.notes = new Map(copied?.notes);
+  }
+
+  list(): readonly Noted[] {
+    return [...this.notes.values()];
+  }
+
+  evaluated(place: Place, evaluated: Evaluated): void {
+    this.add(place, (scope) => otherResult(evaluated, scope));
+  }
+
+  lookedUp(place: Place, word: string): void {
+    this.add(place, (scope) => otherNodes(word, scope));
+  }
+
+  storedUnknown(place: Place): void {
+    this.add(place, () => laterMeaning('stored an unknown value', 'that fails the line'));
+  }
+
+  ordered(place: Place, incident: Incident): void {
+    this.add(place, () => otherOrder(incident));
+  }
+
+  private add(place: Place, remarkIn: (scope: Scope) => Remark | undefined): void {
+    if (!this.isActive || place.isGenerated === true || this.notes.has(place.statement)) return;
+    const remark = remarkIn({ world: this.state.world, variables: place.variables });
+    if (remark !== undefined) this.notes.set(place.statement, { place, remark });
+  }
+}
+
+function otherResult(evaluated: Evaluated, { world, variables }: Scope): Remark | undefined {
+  const { condition, asker, marks, value } = evaluated;
+  const differs = ([, laterEdition]: Step): boolean =>
+    holds(condition, { world, variables, laterEdition }, asker, marks) !== value;
+  const steps = stepsFrom(world.edition);
+  const last = steps[steps.length - 1];
+  if (!differs(last)) return undefined;
+  const [rule] = steps.find(differs) ?? last;
+  return laterMeaning(
+    `took its condition for ${value} at tick ${world.now}`,
+    `it does not, because ${rule}`,
+  );
+}
+
+/** For a role that an action has just looked up. */
+function otherNodes(word: string, { world }: Scope): Remark | undefined {
+  const [[rule, later]] = stepsFrom(world.edition);
+  const idsIn = (edition: Edition): number[] =>
+    nodesCalled(word, world, edition).map(({ id }) => id);
+  const now = idsIn(world.edition);
+  const then = idsIn(later);
+  if (now.length === then.length && now.every((id) => then.includes(id))) return undefined;
+  const names = (ids: readonly number[]): string => (ids.length === 0 ? 'no node' : namesOf(ids));
+  const preference = /^(?:leader|old-leader|followers|candidates)$/.test(word)
+    ? ''
+    : ', and prefers voters that stay';
+  return laterMeaning(
+    `took ${names(now)} for \`${word}\``,
+    `it takes ${names(then)}, because ${rule}${preference}`,
+  );
+}
+
+function otherOrder({ kind, earlier }: Incident): Remark {
+  if (earlier !== undefined)
+    return laterMeaning(
+      `was sent while \`${askText(earlier)}\` was in progress`,
+      'the operator waits for that',
+    );
+  return kind === 'repeated'
+    ? laterMeaning('was repeated after it had taken effect', 'the operator does not repeat it')
+    : laterMeaning('was rejected because the cluster was not ready', 'the operator tries again');
+}
+
+/** `here` says what the line did, and `there` what happens in edition 1.1. */
+function laterMeaning(here: string, there: string): Remark {
+  return {
+    kind: 'ambiguous',
+    message: `${here}; in edition 1.1, ${there}`,
+    hint: 'write `edition 1.1` above the test for that meaning',
+  };
+}

@@ -1,0 +1,379 @@
+// The operator of a written test. Like a careful person, it watches the cluster: it sends an order
+// once the earlier ones have taken effect, tries again while the leader is busy with another change,
+// and repeats nothing that has taken effect. Without the last rule, this could happen:
+//
+// 1. `remove 4` is committed, but the leader crashes before it answers.
+// 2. The test sees the new configuration, and `add 4` is committed.
+// 3. The first request is repeated, and removes n4 again.
+//
+// Each order still travels through a client of its own (operators.ts). In editions before 1.1, this
+// class changes nothing, and only records where it would have stepped in.
+
+import {
+  type Answer,
+  type Ask,
+  type Client,
+  isDone,
+  type MemberChange,
+  membersAfter,
+} from '../../core/client/index.ts';
+import {
+  type Configuration,
+  configurationOf,
+  type NodeId,
+  type RequestId,
+} from '../../core/index.ts';
+import { askText } from '../common/text/describe-requests.ts';
+import type { World } from '../world.ts';
+import { freeOperator, prepareChange, type Route, sendOrder } from './operators.ts';
+import { clientOf } from './simulated-clients.ts';
+
+/** What one line of a test asks for. */
+export interface Order extends Route {
+  readonly ask: Extract<Ask, { kind: 'change' | 'transfer' }>;
+  /** Whether it waits only until the earlier orders are sent, and takes a rejection as final. */
+  readonly overlaps: boolean;
+}
+
+interface OpenOrder extends Order {
+  /** Its first request. An order that adds a wiped node has two, because it removes the node first. */
+  readonly request: RequestId;
+  /** The cluster as it was when the current request was first sent; null while the order waits. */
+  sent: Outset | null;
+  /** Whether the current request has taken effect. It stays true if a later change undoes that. */
+  hasEffect: boolean;
+  /** Whether a leader was too busy for the current request, and none has accepted it since. */
+  isPutOff: boolean;
+}
+
+interface Outset {
+  readonly ask: Ask;
+  readonly tick: number;
+  /** The leader's term; undefined without a leader. */
+  readonly term: number | undefined;
+  /** The index of the committed configuration. */
+  readonly index: number;
+  /** Whether the request asked for what was so already. Only the leader's answer can end such a request. */
+  readonly wasSo: boolean;
+}
+
+/**
+ * `given-up`: the leader was busy until the order timed out. `abandoned`: an order is never sent, because
+ * an earlier one has timed out. The others say what an older edition has done instead of waiting, trying
+ * again, or leaving out a repeat.
+ */
+export interface Incident {
+  readonly kind: 'given-up' | 'abandoned' | 'sent-early' | 'not-retried' | 'repeated';
+  readonly request: RequestId;
+  /** The earlier order that is the reason, if there is one. */
+  readonly earlier?: Ask;
+}
+
+/** Election timeouts for the target of a transfer to take over, and for a learner to catch up. */
+const GRACE_TIMEOUTS = 2;
+
+export class CarefulOperator {
+  /** Replaced, never changed. */
+  incidents: readonly Incident[] = [];
+  private readonly world: World;
+  /** In the order of their lines. Those that were sent come first. */
+  private orders: OpenOrder[] = [];
+  /** Requests that are over, and that the next order will make obsolete. */
+  private finished: RequestId[] = [];
+  /** By client: the sequence numbers of requests whose late copies could undo a later order. */
+  private obsolete = new Map<number, readonly number[]>();
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  copyFor(world: World): CarefulOperator {
+    const copy = new CarefulOperator(world);
+    copy.incidents = this.incidents;
+    copy.orders = this.orders.map((order) => ({ ...order }));
+    copy.finished = [...this.finished];
+    copy.obsolete = new Map(this.obsolete);
+    return copy;
+  }
+
+  private get acts(): boolean {
+    return this.world.edition.hasCarefulOperator === true;
+  }
+
+  /** Sends an order, or keeps it for later. Returns the number of the client that gets the answer. */
+  take(given: Order): number {
+    const { world } = this;
+    this.advance();
+    if (given.ask.kind === 'change') {
+      const { configuration } = world.checker.committedConfiguration;
+      const planned = this.acts ? this.afterOrders(configuration) : configuration;
+      prepareChange(world, given.ask.change, planned);
+    }
+    const client = freeOperator(world);
+    const sequence = (world.clients.get(client)?.newestSequence ?? 0) + 1;
+    const order = {
+      ...given,
+      request: { client, sequence },
+      sent: null,
+      hasEffect: false,
+      isPutOff: false,
+    };
+    this.orders.push(order);
+    const earlier = this.obstacleOf(order)?.ask;
+    if (earlier !== undefined && this.stepsIn('sent-early', order.request, earlier)) {
+      // Clients act in the order of their creation, which must not depend on who asks for them first.
+      clientOf(world, client);
+      world.remark('note', `\`${askText(order.ask)}\` waits for \`${askText(earlier)}\``);
+    } else this.send(order);
+    return client;
+  }
+
+  /** Closes the orders that are over, and sends those whose turn has come. */
+  advance(): void {
+    for (const order of this.orders) {
+      if (this.world.halted || !this.orders.includes(order)) return;
+      if (order.sent !== null) this.review(order);
+      else if (this.obstacleOf(order) === undefined) this.send(order);
+      else return;
+    }
+  }
+
+  /** The orders that are not sent yet, each with the earlier order that it waits for. */
+  get waiting(): readonly Omit<Incident, 'kind'>[] {
+    return this.orders
+      .filter(({ sent }) => sent === null)
+      .map((order) => ({ request: order.request, earlier: (this.obstacleOf(order) ?? order).ask }));
+  }
+
+  /** Whether a client is kept for an order that is not sent yet. */
+  reserves(client: number): boolean {
+    return this.orders.some(({ request, sent }) => sent === null && request.client === client);
+  }
+
+  /** Whether that order is no removal, so that a removal by its client can only be that of a wiped newcomer. */
+  mayRejoin(client: number): boolean {
+    const ask = this.orders.findLast(({ request }) => request.client === client)?.ask;
+    return this.reserves(client) && ask?.kind === 'change' && ask.change.kind !== 'remove';
+  }
+
+  /** Whether an order has yet to be sent, or to be sent again because the leader was busy. */
+  get hasBacklog(): boolean {
+    const isDue = ({ sent, isPutOff, hasEffect }: OpenOrder): boolean =>
+      sent === null || (isPutOff && !hasEffect);
+    return this.acts && this.orders.some(isDue);
+  }
+
+  /** The members once all open orders have taken effect. */
+  afterOrders(from: Configuration): Configuration {
+    return this.orders.reduce((configuration, { ask }) => {
+      if (ask.kind !== 'change') return configuration;
+      const { voters, learners, staged } = membersAfter(configuration, ask.change);
+      return configurationOf(voters, learners, staged);
+    }, from);
+  }
+
+  /** Called before each attempt of a client. Returns the answer that ends a request which has taken effect. */
+  beforeAttempt(client: Client): Answer | undefined {
+    const order = this.orderOf(client);
+    if (order === undefined || client.outstanding === null) return undefined;
+    if (client.outstanding.attempts > 1) return this.acts ? this.confirmation(order) : undefined;
+    order.sent = this.outsetOf(client.outstanding.operation.ask);
+    order.hasEffect = false;
+    return undefined;
+  }
+
+  /** What to make of a node's answer to a client's current request: an answer, or a retry at that node. */
+  interpret(client: Client, from: NodeId, answer: Answer): Answer | 'retry' {
+    const order = this.orderOf(client);
+    if (order === undefined || order.overlaps || order.through !== null) return answer;
+    if (answer.ok) {
+      order.isPutOff = false;
+      return answer;
+    }
+    // The target was elected while the request was on its way.
+    if (answer.reason === 'leads-already') return this.confirmation(order) ?? answer;
+    if (answer.reason !== 'change-in-progress' && answer.reason !== 'not-caught-up') return answer;
+    if (answer.reason === 'not-caught-up' && !this.mayCatchUp(order, from, answer.learner))
+      return answer;
+    order.isPutOff = client.outstanding?.accepted === false;
+    if (!endsRequest(client, from, answer)) return answer;
+    return this.stepsIn('not-retried', order.request) ? 'retry' : answer;
+  }
+
+  /** Whether a copy of a request, which the network has delayed or duplicated, must not reach the Raft. */
+  withdraws(request: RequestId): boolean {
+    const isObsolete = this.obsolete.get(request.client)?.includes(request.sequence) === true;
+    return isObsolete && this.stepsIn('repeated', request);
+  }
+
+  /** Whether the operator acts in this edition. If not, it records that it would have. */
+  private stepsIn(kind: Incident['kind'], request: RequestId, earlier?: Ask): boolean {
+    if (!this.acts) this.record(kind, request, earlier);
+    return this.acts;
+  }
+
+  private record(kind: Incident['kind'], request: RequestId, earlier?: Ask): void {
+    this.incidents = [...this.incidents, { kind, request, ...(earlier && { earlier }) }];
+  }
+
+  /** The order whose request a client is sending. Random runs use the same clients for their requests. */
+  private orderOf({ number, outstanding }: Client): OpenOrder | undefined {
+    const order = this.orders.findLast(({ request }) => request.client === number);
+    if (order === undefined || outstanding === null) return undefined;
+    const { ask } = outstanding.operation;
+    if (order.ask.kind === 'transfer') return ask === order.ask ? order : undefined;
+    const change = this.world.rejoining.get(number)?.change ?? ('change' in ask && ask.change);
+    return change === order.ask.change ? order : undefined;
+  }
+
+  private send(order: OpenOrder): void {
+    const cancelled = this.orders.filter((one) => one.sent !== null && this.cancels(order, one));
+    this.orders = this.orders.filter((one) => !cancelled.includes(one));
+    this.finished.push(...cancelled.map(({ request }) => request));
+    const unanswered = this.orders.filter(({ hasEffect }) => hasEffect).map((one) => one.request);
+    for (const { client, sequence } of [...this.finished, ...unanswered])
+      this.obsolete.set(client, [...(this.obsolete.get(client) ?? []), sequence]);
+    this.finished = [];
+    order.sent = this.outsetOf(order.ask);
+    sendOrder(this.world, order.request.client, order.ask, order);
+  }
+
+  /** The nearest earlier order that keeps this one from being sent. */
+  private obstacleOf(order: OpenOrder): OpenOrder | undefined {
+    return this.orders
+      .slice(0, this.orders.indexOf(order))
+      .findLast(
+        (one) =>
+          one.sent === null ||
+          (!order.overlaps && this.isInProgress(one) && !this.cancels(order, one)),
+      );
+  }
+
+  private isInProgress({ request, through, hasEffect, sent }: OpenOrder): boolean {
+    const { world } = this;
+    if (world.rejoining.has(request.client)) return true;
+    const { outstanding } = clientOf(world, request.client);
+    if (hasEffect || through === null || outstanding === null) return !hasEffect;
+    // A request through one node is never repeated, so it is over if it is lost, or that node is deposed.
+    const isRecent = world.now - (sent?.tick ?? 0) < world.settings.clientRetry;
+    return outstanding.accepted ? this.stillLeads(through, sent) : isRecent;
+  }
+
+  private stillLeads(node: NodeId, since: Outset | null): boolean {
+    const leader = this.world.currentLeader();
+    return leader?.id === node && leader.core.currentTerm === since?.term;
+  }
+
+  /** Whether an order removes a learner whose promotion an earlier order waits for, perhaps for ever. */
+  private cancels({ ask }: Order, { ask: earlier }: Order): boolean {
+    if (ask.kind !== 'change' || ask.change.kind !== 'remove') return false;
+    if (earlier.kind !== 'change' || earlier.change.kind !== 'add-then-promote') return false;
+    const { learners } = this.world.checker.committedConfiguration.configuration;
+    return ask.change.node === earlier.change.node && learners.includes(ask.change.node);
+  }
+
+  /** Closes a sent order if nothing more will come of it. */
+  private review(order: OpenOrder): void {
+    const { world } = this;
+    const client = clientOf(world, order.request.client);
+    const hasEffect = this.hasEffect(order);
+    if (this.orderOf(client) === order) return;
+    if (order.ask.kind === 'change' && world.rejoining.has(client.number)) return;
+    const ended = client.ended.findLast(({ operation }) => operation.ask === order.sent?.ask);
+    const status = ended?.outcome.status;
+    const isHandingOver = order.ask.kind === 'transfer' && status === 'ok' && !hasEffect;
+    if (isHandingOver && this.isInGrace(ended?.endedAt) && !this.isAborted(order)) return;
+    this.orders = this.orders.filter((one) => one !== order);
+    this.finished.push(order.request, ended?.request ?? order.request);
+    if (status !== 'unknown' || hasEffect) return;
+    if (this.acts && order.isPutOff) this.record('given-up', ended?.request ?? order.request);
+    if (order.through === null || this.stillLeads(order.through, order.sent))
+      this.abandonAfter(order);
+  }
+
+  /** The waiting orders counted on one that has not taken effect. */
+  private abandonAfter({ ask }: OpenOrder): void {
+    for (const { request } of this.waiting) this.record('abandoned', request, ask);
+    this.orders = this.orders.filter(({ sent }) => sent !== null);
+  }
+
+  private outsetOf(ask: Ask): Outset {
+    const { index, configuration } = this.world.checker.committedConfiguration;
+    const wasSo =
+      ask.kind === 'change' ? headsFor(configuration, ask.change) : this.targetLeads(ask);
+    return {
+      ask,
+      tick: this.world.now,
+      term: this.world.currentLeader()?.core.currentTerm,
+      index,
+      wasSo,
+    };
+  }
+
+  private hasEffect(order: OpenOrder): boolean {
+    if (order.hasEffect || order.sent === null) return order.hasEffect;
+    const { ask, index: since, wasSo } = order.sent;
+    const { outstanding } = clientOf(this.world, order.request.client);
+    if (wasSo && outstanding?.accepted !== true) return false;
+    order.hasEffect =
+      ask.kind === 'change'
+        ? this.committedWith(ask.change, since) !== undefined
+        : this.targetLeads(ask);
+    return order.hasEffect;
+  }
+
+  /** The index of the first committed configuration after `since` that has a change. */
+  private committedWith(change: MemberChange, since: number): number | undefined {
+    const { configurations, committedIndex } = this.world.checker;
+    return configurations.find(
+      ({ index, configuration }) =>
+        index > since && index <= committedIndex && isDone(configuration, change),
+    )?.index;
+  }
+
+  private targetLeads(ask: Ask): boolean {
+    return ask.kind === 'transfer' && this.world.currentLeader()?.id === ask.target;
+  }
+
+  /** The answer that a request has earned, if it has taken effect. */
+  private confirmation(order: OpenOrder): Answer | undefined {
+    if (order.sent === null || !this.hasEffect(order) || !this.stepsIn('repeated', order.request))
+      return undefined;
+    const { ask, index } = order.sent;
+    this.world.remark('note', `\`${askText(ask)}\` has taken effect, so it is not repeated`);
+    if (ask.kind !== 'change') return { ok: true, kind: 'transferring' };
+    return { ok: true, kind: 'changed', index: this.committedWith(ask.change, index) ?? index };
+  }
+
+  private isAborted({ sent }: OpenOrder): boolean {
+    const aborted = this.world.currentLeader()?.transferAborted;
+    return (aborted?.tick ?? -1) > (sent?.tick ?? 0);
+  }
+
+  private mayCatchUp({ sent }: OpenOrder, leader: NodeId, learner: NodeId): boolean {
+    const { network, nodes } = this.world;
+    const isCutOff = network.isCut(leader, learner) || network.isCut(learner, leader);
+    return nodes.at(learner)?.isLive === true && !isCutOff && this.isInGrace(sent?.tick);
+  }
+
+  private isInGrace(since = 0): boolean {
+    const { nodes, now } = this.world;
+    const timeout = Math.max(...nodes.map(({ options }) => options.electionTimeoutTicksMax));
+    return now - since < GRACE_TIMEOUTS * timeout;
+  }
+}
+
+/** Whether the client library would give up on this answer. It goes on by itself if the change may be its own. */
+function endsRequest(client: Client, from: NodeId, answer: Answer): boolean {
+  if (client.outstanding === null) return false;
+  const out = { requests: [], ended: [] };
+  const patience = { timeout: 1, retry: 1, pause: 1 };
+  client.copy().receive(from, client.outstanding.request, answer, 0, [from], patience, out);
+  return out.ended.length > 0;
+}
+
+/** Whether a configuration has a change, or is the joint one that ends in it without a further request. */
+function headsFor(configuration: Configuration, change: MemberChange): boolean {
+  const settled = configuration.staysJoint ? configuration : { ...configuration, outgoing: [] };
+  return isDone(settled, change);
+}
