@@ -1,6 +1,7 @@
 // A newcomer can type the README and the guides into Windows PowerShell 5.1, and meets no old edition there.
 
 import { describe, expect, test } from 'vitest';
+import { NEWEST_EDITION } from '../../sim/index.ts';
 import { blocksOf, codeIn, numberedGuides, read } from '../../tools/docs/pages.ts';
 import { commandsOf } from './transcripts.ts';
 
@@ -59,10 +60,10 @@ describe.each(['README.md', 'docs/connecting.md', ...numberedGuides()])('%s', (p
     expect(typedOn(page).filter(isUnixOnly)).toEqual([]);
   });
 
-  test('uses edition 1.0, without a flag', () => {
+  test('uses the newest edition, without a flag', () => {
     for (const { language, word, text } of blocksOf(page)) {
       const isTest = (language === 'raft' || word === 'prompt') && text.includes('cluster of');
-      if (isTest) expect(text).toMatch(/^(whitewater> )?edition 1\.0\n/);
+      if (isTest) expect(/^(?:whitewater> )?edition (.+)/.exec(text)?.[1]).toBe(NEWEST_EDITION);
     }
     expect(read(page)).not.toMatch(/--edition|replay 0\.\d+\.\d+:/);
   });

@@ -7,7 +7,7 @@ import { sealed } from '../../apps/system/files/seal.ts';
 import { formatSource, parseFile, Session, TestRun } from '../../dsl/index.ts';
 import { readTicket, type RunSpec, ticketOf } from '../../fuzz/index.ts';
 import { createCluster } from '../../index.ts';
-import { EDITION_NAMES } from '../../sim/index.ts';
+import { EDITION_NAMES, NEWEST_EDITION } from '../../sim/index.ts';
 import { decodeLink } from '../../apps/web/data/index.ts';
 import { objectsIn } from '../cli/fuzz/local-workers.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
@@ -138,7 +138,7 @@ describe('a campaign', () => {
     const folder = interrupted();
     const [head] = objectsIn(await fuzz(folder, { ticks: '5', json: true }));
     expect(head).toMatchObject({
-      edition: '1.0',
+      edition: NEWEST_EDITION,
       warnings: [expect.stringContaining(OLD_PROGRESS)],
     });
     expect(readdirSync(folder)).toEqual([OLD_PROGRESS]);

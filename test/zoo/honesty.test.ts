@@ -130,7 +130,7 @@ describe('a hunt', () => {
   test('with a run that also fails without the bug gives status 3, with all results', async () => {
     const { status, out, err } = await visit((order) => {
       if (!isHuntFor(order, 'two')) return undefined;
-      const spec = { seed: '1.1.0', profile: 'everything', overrides: {} } as const;
+      const spec = { seed: '7.1.0', profile: 'everything', overrides: {} } as const;
       const accusation = { spec, property: 'no-disruption', message: 'a term rises' } as const;
       return { ...find(order, 'election-safety'), falseAlarms: [accusation] } as Answer;
     });
@@ -138,7 +138,7 @@ describe('a hunt', () => {
     expect(err).toMatchInlineSnapshot(`
       "first a bug that cannot be missed, and the engine without any …
       whitewater: the results of the zoo prove nothing:
-        without a bug, the run with seed 1.1.0 fails: no-disruption: a term rises
+        without a bug, the run with seed 7.1.0 fails: no-disruption: a term rises
       "
     `);
     expect(err.match(/without a bug/g)).toHaveLength(1);
