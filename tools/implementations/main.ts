@@ -4,9 +4,10 @@
 //   -- ID …              first measures these libraries again; `--only suite` or `--only fuzz`
 //   -- ID --from FILE    takes the output of an earlier `suite --json` or `fuzz --json` instead
 //   -- --check [ID …]    fails if a page or a list is out of date. It runs a scenario of every listed bug, three
-//                        files of the suite, and for each adapter one documented command.
-//                        With IDs, it runs their whole lists and all their commands, and the suite in the
-//                        default edition and the newest.
+//                        files of the suite, the guide's examples of membership changes and snapshots, and for each
+//                        adapter one documented command.
+//                        With IDs, it runs their whole lists and all their commands, the suite in the
+//                        default edition and the newest, and those examples with five seeds.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -16,6 +17,7 @@ import { FLAGS_BY_WORKLOAD } from '../../apps/system/workers/v8-flags.ts';
 import { DEFAULT_EDITION, NEWEST_EDITION } from '../../sim/index.ts';
 import { demonstrationProblems } from './demonstrations.ts';
 import { byAdapter } from './findings.ts';
+import { guideProblems } from './guide.ts';
 import { unlabelled } from './known.ts';
 import {
   figuresOf,
@@ -88,6 +90,7 @@ async function check(): Promise<void> {
   const commandsMax = ids.length > 0 ? Infinity : 1;
   const work = async (): Promise<void> => {
     for (const program of queue) {
+      problems.push(...(await guideProblems(program)));
       for (const edition of [DEFAULT_EDITION, NEWEST_EDITION])
         cleanSummary(program, await whitewater(program, ['suite'], edition));
     }

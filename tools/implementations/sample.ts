@@ -7,6 +7,7 @@ import type { KnownCase, KnownEntry } from '../../apps/system/known/format.ts';
 import { scenarioPath, shippedName } from '../../apps/system/known/scenarios.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import { failureLine, suiteTests } from '../designs/suite.ts';
+import { exampleProblems } from './guide.ts';
 import { entriesOf, impactOf, listOf } from './known.ts';
 import { staleLines } from './measure.ts';
 import type { Program } from './programs.ts';
@@ -23,7 +24,7 @@ function sampledCases({ cases }: KnownEntry): KnownCase[] {
   return [cases.find(({ rule }) => impactOf(rule) !== 'stall') ?? cases[0]];
 }
 
-/** Runs a scenario of each listed bug and a few tests of the suite. Returns where the list disagrees with them. */
+/** Runs a scenario of each listed bug, a few tests of the suite and the guide's examples. Returns where the list disagrees with them. */
 export async function sampleProblems(program: Program): Promise<string[]> {
   const list = listOf(program);
   const { adapter } = program;
@@ -32,6 +33,7 @@ export async function sampleProblems(program: Program): Promise<string[]> {
   if (known === undefined) throw new Error(`${list} was not loaded`);
   const { signal } = new AbortController();
   const unexplained: string[] = [];
+  const ofGuide: string[] = [];
   try {
     for (const one of entriesOf(program).flatMap(sampledCases)) {
       const file = scenarioPath(resolve(list), one);
@@ -44,12 +46,14 @@ export async function sampleProblems(program: Program): Promise<string[]> {
       if (!['passed', 'skipped'].includes(result.verdict) && !known.match(result).isAccepted)
         unexplained.push(failureLine(result) ?? `why ${test.file} is ${result.verdict}`);
     }
+    ofGuide.push(...(await exampleProblems(program, modules, ['1'])));
   } finally {
     modules.raft?.end();
   }
   unexplained.push(...known.failing().map(({ path }) => `how ${path} ends`));
   return [
     ...unexplained.map((what) => `${list} does not explain ${what}`),
+    ...ofGuide,
     ...staleLines(list, known.summary({})),
   ];
 }
