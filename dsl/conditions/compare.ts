@@ -15,7 +15,7 @@ import { compareReadings, goNodeByNode } from './pairs.ts';
 import { kindOf, propertyText, readPath, type Reading, rightReadings } from './readings.ts';
 import { combined, type Quantifier, type Truth } from './truth.ts';
 import { predicate } from './predicate-kind.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { cannot, unclear } from '../syntax/wordings/wording.ts';
 
 /** What is more likely misspelt than a key. */
 const OWN_WORDS = [...SELECTOR_WORDS, ...NODE_PROPERTIES.map(({ name }) => name)];
@@ -80,7 +80,11 @@ export const compare = predicate({
             [`stateMachine.${WORD} ${BE} ${VALUE}`]: 'if it is one',
           })
         : undefined,
-    'PATH BE PATH2 + NUMBER': unclear('conditions have no arithmetic', { 'PATH > PATH2': '' }),
+    'PATH BE PATH2 + NUMBER': cannot(
+      'conditions have no arithmetic',
+      'compare each side with its exact number',
+      'PATH > PATH2',
+    ),
     'SUBJECT [OF] [config/configuration] BE [in] joint [consensus/config/configuration]': ({
       SUBJECT,
       BE,

@@ -5,6 +5,7 @@ import type { World } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { TestCase, Variables } from '../syntax/test-case.ts';
 import type { FrameStack, Place } from './frames.ts';
+import type { EventTallies } from './results/early-events.ts';
 import type { Outcome } from './results/outcome.ts';
 import type { Problem } from './results/result.ts';
 import type { RunOptions } from './run-options.ts';
@@ -19,6 +20,8 @@ export interface RunState {
   frames: FrameStack;
   /** The variables of its `let` lines. They outlast the frames of a session. */
   remembered?: Variables;
+  /** The events before the last written line that did more than wait, check or show. */
+  eventsBeforeAction?: EventTallies;
   readonly options: RunOptions;
   /** Whether statements that cannot be carried out are skipped. */
   readonly isPlan: boolean;

@@ -30,6 +30,7 @@ import {
   stepFor,
 } from './needs/requirements.ts';
 import { type Frame, frameOf, FrameStack, type Place } from './frames.ts';
+import { eventTallies } from './results/early-events.ts';
 import { Outcome } from './results/outcome.ts';
 import type { Recording } from './recording.ts';
 import { withValues } from './with-values.ts';
@@ -401,6 +402,8 @@ export class TestRun {
     const kind = kinds.get(action.kind);
     if (!PASSIVE.has(kind?.family)) outcome.operations.lastAction = place.statement;
     const isRandom = state.isPlan || place.isGenerated === true;
+    if (!isRandom && !PASSIVE.has(kind?.family))
+      state.eventsBeforeAction = eventTallies(state.world);
     const mayBeSkipped = isRandom || state.options.open;
     const lack =
       mayBeSkipped === true && (state.options.raft ?? state.world.setup.stage) !== undefined

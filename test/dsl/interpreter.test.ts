@@ -75,7 +75,9 @@ describe('waiting', () => {
 
   it('for an event ignores earlier events', () => {
     const text = `${ELECTED}tick 5\nstep down 0\ntick\ncheck event stepped-down on 0\ntick until event stepped-down on 0 within 5\n`;
-    expect(run(text).failure?.observed).toMatchInlineSnapshot(`"stepped-down happened at n0 before this line, but not since"`);
+    expect(run(text).failure?.observed).toMatchInlineSnapshot(
+      `"stepped-down happened at n0 before this line, but not since"`,
+    );
   });
 });
 

@@ -109,19 +109,19 @@ const CASES: Case[] = [
   ['accepted order', answering('forgetLeader', () => ({})), 'tick', 'forget leader 1', /still names a leader/, 'step down 0'],
   ['change without effect', answerer, 'tick', 'expect error no-change: add 1 as learner', /library was not asked/, 'expect error no-change: leave joint'],
   ['change without effect', answerer, `${JOINT}; tick 9`, `expect error no-change: ${JOINT}`, /is in force/, 'leave joint; tick 9'],
-  ['reused id', declaring(({ contract }) => ({ contract: { ...contract, ids: 'never-reused' } })), `${ADDED}; remove 3; tick until 3 not in 0.config and 0.oldConfig is {}`, 'expect error refused: add 3 through 0', /never reused/, 'tick 9; add 4; tick 9'],
+  ['reused id', declaring(({ contract }) => ({ contract: { ...contract, ids: 'never-reused' } })), `${ADDED}; remove 3; tick until 3 not in 0.config and 0.oldConfig is {}`, 'expect error refused: add 3 through 0', /never reused/, 'tick 9; add 4; tick 9', '1.0'],
   ['pending read', answerer, 'cut 1 -> 0; after 3 ticks: campaign 2 by force', 'expect error not-leader: client 1 reads x from 1 without redirects', /pending reads/, 'client 1 reads x from 1; tick 30'],
   ['order without effect', answerer, 'tick', 'expect error leads-already: campaign 0', /no leader to campaign/, 'campaign 1'],
   ['order without effect', answerer, 'tick', 'expect error not-leader: step down 1', /only a leader/, 'step down 0'],
   ['order without effect', answerer, 'tick', 'allow error no-change: forget leader 0', /only a follower/, 'allow error no-change: forget leader 1'],
   ['order without effect', answerer, 'snapshot 0', 'expect error no-change: snapshot 0', /no new state/, 'snapshot 1'],
   ['order without effect', answerer, 'tick', 'expect error refused: compact 0 to 9', /has applied/, 'compact 0 to 1'],
-  ['name of an error', answering('transfer', () => ({ refused: 'busy' })), 'tick', 'expect error leads-already: transfer leadership to 0', /“busy”.* inferred `leads-already`/, 'expect error refused: transfer leadership to 1 through 0'],
+  ['name of an error', answering('transfer', () => ({ refused: 'busy' })), 'tick', 'expect error leads-already: transfer leadership to 0', /“busy”.* inferred `leads-already`/, 'allow error leads-already, refused: transfer leadership to 0; tick 3'],
   ['version 1', firstVersion, 'tick', 'expect error leads-already: transfer leadership to 0', /version 1/, 'transfer leadership to 1; tick 9'],
   ['version 1', deaf, 'campaign 1; tick 3', 'check event vote-refused on 2', /n2 ignored/, 'check not event vote-refused on 1', '0.5'],
 ];
 
-const OF_STAND_IN = /^line \d+: `.*?` (?:(?:may )?depends? on|counts|got `|was rejected by)/;
+const OF_STAND_IN = /^line \d+: `.*?` (?:(?:may )?depends? on|counts|got `|was rejected with)/;
 
 test.each(
   CASES.map(([row, library, before, line, note, near, edition]) => ({

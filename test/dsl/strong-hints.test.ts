@@ -36,6 +36,7 @@ test.each([
 
 test.each([
   'eventually event transfer-completed',
+  'check 0.term is 1.term + 1',
   'eventually event learner-promoted',
   'eventually event configuration-committed',
 ])('`%s` is not corrected to a line that asks for less', (line) => {
@@ -52,6 +53,22 @@ test('the skip for `learner-caught-up` names a condition that runs', () => {
 });
 
 describe('an event that does not come', () => {
+  test('may have come before its wait, which `check` accepts', () => {
+    const event = 'event snapshot-installed on 2';
+    const { failure } = run(textOf(`${INSTALLED}; eventually ${event} within 9`));
+    expect(failure?.why).toEqual([expect.stringContaining(`write \`check ${event}\``)]);
+    expect(run(textOf(`${INSTALLED}; check ${event}`)).verdict).toBe('passed');
+  });
+
+  test.each([
+    ['crash 0 1', false],
+    ['crash 0; tick until one leader', true],
+  ])('gets no `check` that an older event would satisfy: %s', (lines, cameEarly) => {
+    const why = run(textOf(`${lines}; eventually event elected within 50`)).failure!.why.join();
+    expect(why).not.toContain('`check');
+    expect(why.includes('before this wait')).toBe(cameEarly);
+  });
+
   test('is explained by the follower that is stuck, and not by the log that its leader keeps', () => {
     const can = new Set([...CORE.about.can].filter((name) => name !== 'exact-snapshots'));
     const { failure, notes } = runCase(

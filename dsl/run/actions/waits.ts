@@ -20,6 +20,7 @@ import { ANSWER_WAIT_TICKS, DEFAULT_WAIT_TICKS } from '../../syntax/limits.ts';
 import type { LaterMeanings } from '../../warnings/later-meanings.ts';
 import { errorOf } from './pending.ts';
 import type { Awaited } from './requests.ts';
+import { earlyEventHints } from '../results/early-events.ts';
 import type { Problem } from '../results/result.ts';
 import type { Run } from '../run.ts';
 import { boundOf } from '../scope.ts';
@@ -42,6 +43,7 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
   const most = within === null ? DEFAULT_WAIT_TICKS : boundOf(within, run);
   const marks = markEvents(condition, run.world);
   const since = run.world.now;
+  const { eventsBeforeAction } = run.state;
   return (world, notes) => {
     const scope = { world, variables: place.variables };
     const value = holds(condition, scope, 'eventually', marks);
@@ -61,7 +63,11 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
       expected,
       observed: observe(condition, scope, marks).join('; '),
       unexpected: unexpected(condition, false, scope, marks),
-      why: [...pitfallsOf(condition, scope), ...why(condition, false, scope, marks)],
+      why: [
+        ...earlyEventHints(condition, expected, scope, marks, eventsBeforeAction),
+        ...pitfallsOf(condition, scope),
+        ...why(condition, false, scope, marks),
+      ],
     };
   };
 }

@@ -4,6 +4,7 @@ import type { Refusal } from '../../../core/client/index.ts';
 import { NOBODY } from '../../../core/index.ts';
 import { harmless, originOfRefusal } from '../../../sim/index.ts';
 import { namedNodes } from '../../run/actions/members.ts';
+import type { Place } from '../../run/frames.ts';
 import type { Scope } from '../../run/scope.ts';
 import type { Action } from '../../syntax/ast.ts';
 import { type Remark, substitute } from '../warning.ts';
@@ -12,15 +13,22 @@ import { type Remark, substitute } from '../warning.ts';
 const OF_LIBRARY: readonly string[] = ['not-leader', 'refused'];
 
 /** A request has ended with `error`, and `refusal` is the last that it got. */
-export function ofRefusal(error: string, refusal: Refusal): Remark | undefined {
+export function ofRefusal(
+  { statement, allowed = [] }: Place,
+  error: string,
+  refusal: Refusal,
+): Remark | undefined {
   const { reason } = refusal;
   const origin = originOfRefusal(refusal);
   // After `refused`, a client tries again until it times out.
   if (origin === undefined || (reason !== error && reason !== 'refused')) return undefined;
   if ('because' in origin) return rejectedByHost(reason, origin.because);
   if (OF_LIBRARY.includes(reason) || origin.words === reason) return undefined;
+  // Such a line takes the rejection under either name.
+  const takesBoth = allowed.includes(reason) && allowed.includes('refused');
+  if (statement.action.kind === 'allowError' && takesBoth) return undefined;
   return substitute(
-    `was rejected by the library with “${harmless(origin.words)}”, and Whitewater inferred \`${reason}\` from the node’s state`,
+    `was rejected with “${harmless(origin.words)}”, and Whitewater inferred \`${reason}\` from the node’s state`,
     'check that both mean the same',
   );
 }

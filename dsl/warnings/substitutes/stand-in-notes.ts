@@ -69,7 +69,7 @@ export class StandInNotes {
 
   /** Call it when the request of a line has ended with an error. */
   rejected(place: Place, error: string, { refusal }: Ended): void {
-    if (refusal !== null && this.isOpen(place)) this.add(place, ofRefusal(error, refusal));
+    if (refusal !== null && this.isOpen(place)) this.add(place, ofRefusal(place, error, refusal));
   }
 
   /** Whether a line can still get a note. */
