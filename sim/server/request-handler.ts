@@ -21,7 +21,7 @@ import {
 import { readCommand } from '../common/command.ts';
 import { leasesAllReads } from '../common/declared/implementation.ts';
 import { isReported, readsThroughLog } from '../common/declared/model.ts';
-import { type ClientRequest, isSameRequest } from '../common/packet.ts';
+import { type ClientRequest, isSameRequest, type Packet } from '../common/packet.ts';
 import { UNPLACED } from '../common/raft.ts';
 import { byHost } from '../common/stand-ins.ts';
 import { send } from '../send.ts';
@@ -201,7 +201,11 @@ export function refuseLate(
   const current = list.findIndex((one) => isIt(one) && 'term' in one && one.term === currentTerm);
   const [{ packet }] = list.splice(current >= 0 ? current : list.findIndex(isIt), 1);
   // Another attempt at the same write may still take effect. Those at a read are one to the library.
-  if (server.unplaced.some(isIt) || server.proposals.some(isIt)) return;
+  if (server.unplaced.some(isIt) || server.proposals.some(isIt)) {
+    // The client hears nothing, but the library owes no further answer to this attempt.
+    world.checks.requests.sent(responseTo(server, packet, { ok: false, reason: 'refused', why }));
+    return;
+  }
   server.reads = server.reads.filter((read) => !isIt(read));
   server.changes = server.changes.filter((change) => !isIt(change));
   if (role.kind === 'leader' || !isReported(world.raft.about, 'status'))
@@ -372,6 +376,10 @@ export function answerChanges(
 
 /** Sends the response to a client's request. */
 function answer(world: World, server: Server, packet: ClientRequest, response: Answer): void {
+  send(world, responseTo(server, packet, response));
+}
+
+function responseTo(server: Server, packet: ClientRequest, response: Answer): Packet {
   const { from: to, id, request } = packet;
-  send(world, { kind: 'client-response', from: server.id, to, id, request, answer: response });
+  return { kind: 'client-response', from: server.id, to, id, request, answer: response };
 }

@@ -1,0 +1,44 @@
+// How the simulator treats a library that answers every attempt, and rejects some of them late.
+
+import { expect, it } from 'vitest';
+import { parseFile, runTest } from '../../dsl/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
+import { createAnswerer } from '../../tools/host/answerer.ts';
+
+function failureOf(text: string, create = createAnswerer) {
+  const { tests, diagnostics } = parseFile('a.raft', text);
+  expect(diagnostics).toEqual([]);
+  const { verdict, failure } = runTest(tests[0], { raft: new Adapter(() => connectionTo(create)) });
+  return failure?.message ?? verdict;
+}
+
+const RETRIED = `cluster of 3 with checkQuorum off
+  set client.retry to 3
+  elect 0
+  tick 5
+  partition 0 | 1 | 2
+  client 1 sends a to 0
+  tick 30
+  partition 0 | 1 2
+  elect 1
+  tick 10
+  heal
+  tick 60`;
+
+it('a library that rejects each attempt at a command has answered them all', () => {
+  expect(failureOf(RETRIED)).toBe('passed');
+});
+
+it('one that drops two attempts and rejects only one of them still fails', () => {
+  const dropping = (): ReturnType<typeof createAnswerer> => {
+    const answer = createAnswerer();
+    let attempts = 0;
+    return (call) => {
+      if (call.call !== 'propose' || ++attempts > 2) return answer(call);
+      const failed = [{ call: 'propose', request: call.data, why: 'busy' } as const];
+      return attempts === 2 ? { failed } : {};
+    };
+  };
+  const text = 'cluster of 1\nset client.retry to 3\nelect 0\nclient 1 sends a to 0\ntick 60';
+  expect(failureOf(text, dropping)).toContain('neither answers nor rejects the command c1.1');
+});
