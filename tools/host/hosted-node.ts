@@ -142,8 +142,10 @@ export class HostedNode {
     const first = this.output;
     this.host.serve(requestIn(request), ask, (answer: Answer | null) => {
       const { output } = this;
-      if (answer === null) return;
-      if (!answer.ok) {
+      if (answer === null) {
+        // The outcome of any other request is unknown, for which the protocol has no report.
+        if (call === 'read') (output.failed ??= []).push({ call, request, why: 'timed-out' });
+      } else if (!answer.ok) {
         if (output === first) output.refused = answer.reason;
         else if (answer.reason !== 'session-expired')
           (output.failed ??= []).push({ call, request, why: answer.reason });
