@@ -188,7 +188,7 @@ export function takeReadOutcome(world: World, server: Server, outcome: ReadOutco
 export function refuseLate(
   world: World,
   server: Server,
-  { role, leaderId: leader, currentTerm }: Node,
+  { role, leaderId: leader, currentTerm, configuration }: Node,
   { request, why }: { readonly request: RequestId; readonly why: string },
 ): void {
   world.checks.rules.rejectedLate(server, request, why);
@@ -208,7 +208,14 @@ export function refuseLate(
   }
   server.reads = server.reads.filter((read) => !isIt(read));
   server.changes = server.changes.filter((change) => !isIt(change));
-  if (role.kind === 'leader' || !isReported(world.raft.about, 'status'))
+  // A library may first confirm that it still leads. `refused` would make the client retry for ever.
+  if (
+    why === 'no-change' &&
+    packet.ask.kind === 'change' &&
+    isDone(configuration, packet.ask.change)
+  )
+    answer(world, server, packet, { ok: false, reason: why, configuration });
+  else if (role.kind === 'leader' || !isReported(world.raft.about, 'status'))
     answer(world, server, packet, { ok: false, reason: 'refused', why });
   else answer(world, server, packet, { ok: false, reason: 'not-leader', leader });
 }

@@ -29,16 +29,20 @@ it('a library that rejects each attempt at a command has answered them all', () 
   expect(failureOf(RETRIED)).toBe('passed');
 });
 
-it('one that drops two attempts and rejects only one of them still fails', () => {
+it('one that drops all attempts and rejects only one of them still fails', () => {
   const dropping = (): ReturnType<typeof createAnswerer> => {
     const answer = createAnswerer();
     let attempts = 0;
     return (call) => {
-      if (call.call !== 'propose' || ++attempts > 2) return answer(call);
+      if (call.call !== 'propose') return answer(call);
       const failed = [{ call: 'propose', request: call.data, why: 'busy' } as const];
-      return attempts === 2 ? { failed } : {};
+      return ++attempts === 2 ? { failed } : {};
     };
   };
   const text = 'cluster of 1\nset client.retry to 3\nelect 0\nclient 1 sends a to 0\ntick 60';
   expect(failureOf(text, dropping)).toContain('neither answers nor rejects the command c1.1');
+});
+
+it('a late `no-change` ends the request', () => {
+  expect(failureOf('cluster of 3\nelect 0\nexpect error no-change: leave joint')).toBe('passed');
 });
