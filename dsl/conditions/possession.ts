@@ -30,7 +30,8 @@ export function possesses(scope: Scope, server: Server, text: string, stage: Com
   const entry =
     firstCommitted(world, server, text, covered) ??
     entriesOf(server).find((entry) => isCommand(entry, text));
-  if (entry === undefined) return false;
+  if (entry === undefined)
+    return keepsUnknowns && hasLostHistory(world, server, covered) ? undefined : false;
   if (stage === null) return true;
   if (stage === 'acknowledged') {
     const leader = world.leader();
@@ -59,6 +60,18 @@ function firstCommitted(
     if (isCommand(entry, text)) return entry;
   }
   return undefined;
+}
+
+/** The checks keep only the history that the last recovery continues, so they may not know what a snapshot covers. */
+function hasLostHistory({ checker }: World, server: Server, covered: LogIndex): boolean {
+  const { committed, seen, generation } = checker;
+  if (covered === 0 || generation === 0) return false;
+  if (server.generation !== generation) return true;
+  const terms = Array.from(
+    { length: Math.min(covered, committed.length - 1) },
+    (_, at) => committed.term[at + 1],
+  );
+  return terms.some((term, at) => seen.at(at + 1, term)?.entry === undefined);
 }
 
 function isCommand(entry: Entry | undefined, text: string): boolean {

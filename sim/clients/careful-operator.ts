@@ -9,14 +9,7 @@
 // Each order still travels through a client of its own (operators.ts). In editions before 1.1, this
 // class changes nothing, and only records where it would have stepped in.
 
-import {
-  type Answer,
-  type Ask,
-  type Client,
-  isDone,
-  type MemberChange,
-  membersAfter,
-} from '../../core/client/index.ts';
+import { type Answer, type Ask, type Client, membersAfter } from '../../core/client/index.ts';
 import {
   type Configuration,
   configurationOf,
@@ -26,6 +19,7 @@ import {
 import { askText } from '../common/text/describe-requests.ts';
 import type { World } from '../world.ts';
 import { freeOperator, prepareChange, type Route, sendOrder } from './operators.ts';
+import { effectSince, type Outset, outsetOf } from './order-effects.ts';
 import { clientOf } from './simulated-clients.ts';
 
 /** What one line of a test asks for. */
@@ -40,21 +34,10 @@ interface OpenOrder extends Order {
   readonly request: RequestId;
   /** The cluster as it was when the current request was first sent; null while the order waits. */
   sent: Outset | null;
-  /** Whether the current request has taken effect. It stays true if a later change undoes that. */
-  hasEffect: boolean;
+  /** Set once the current request has taken effect. It stays if a later change undoes that. */
+  effect: Answer | undefined;
   /** Whether a leader was too busy for the current request, and none has accepted it since. */
   isPutOff: boolean;
-}
-
-interface Outset {
-  readonly ask: Ask;
-  readonly tick: number;
-  /** The leader's term; undefined without a leader. */
-  readonly term: number | undefined;
-  /** The index of the committed configuration. */
-  readonly index: number;
-  /** Whether the request asked for what was so already. Only the leader's answer can end such a request. */
-  readonly wasSo: boolean;
 }
 
 /**
@@ -115,7 +98,7 @@ export class CarefulOperator {
       ...given,
       request: { client, sequence },
       sent: null,
-      hasEffect: false,
+      effect: undefined,
       isPutOff: false,
     };
     this.orders.push(order);
@@ -158,8 +141,8 @@ export class CarefulOperator {
 
   /** Whether an order has yet to be sent, or to be sent again because the leader was busy. */
   get hasBacklog(): boolean {
-    const isDue = ({ sent, isPutOff, hasEffect }: OpenOrder): boolean =>
-      sent === null || (isPutOff && !hasEffect);
+    const isDue = ({ sent, isPutOff, effect }: OpenOrder): boolean =>
+      sent === null || (isPutOff && effect === undefined);
     return this.acts && this.orders.some(isDue);
   }
 
@@ -177,8 +160,8 @@ export class CarefulOperator {
     const order = this.orderOf(client);
     if (order === undefined || client.outstanding === null) return undefined;
     if (client.outstanding.attempts > 1) return this.acts ? this.confirmation(order) : undefined;
-    order.sent = this.outsetOf(client.outstanding.operation.ask);
-    order.hasEffect = false;
+    order.sent = outsetOf(this.world, client.outstanding.operation.ask);
+    order.effect = undefined;
     return undefined;
   }
 
@@ -230,11 +213,11 @@ export class CarefulOperator {
     const cancelled = this.orders.filter((one) => one.sent !== null && this.cancels(order, one));
     this.orders = this.orders.filter((one) => !cancelled.includes(one));
     this.finished.push(...cancelled.map(({ request }) => request));
-    const unanswered = this.orders.filter(({ hasEffect }) => hasEffect).map((one) => one.request);
+    const unanswered = this.orders.filter(({ effect }) => effect).map((one) => one.request);
     for (const { client, sequence } of [...this.finished, ...unanswered])
       this.obsolete.set(client, [...(this.obsolete.get(client) ?? []), sequence]);
     this.finished = [];
-    order.sent = this.outsetOf(order.ask);
+    order.sent = outsetOf(this.world, order.ask);
     sendOrder(this.world, order.request.client, order.ask, order);
   }
 
@@ -249,11 +232,12 @@ export class CarefulOperator {
       );
   }
 
-  private isInProgress({ request, through, hasEffect, sent }: OpenOrder): boolean {
+  private isInProgress({ request, through, effect, sent }: OpenOrder): boolean {
     const { world } = this;
     if (world.rejoining.has(request.client)) return true;
     const { outstanding } = clientOf(world, request.client);
-    if (hasEffect || through === null || outstanding === null) return !hasEffect;
+    if (effect !== undefined) return false;
+    if (through === null || outstanding === null) return true;
     // A request through one node is never repeated, so it is over if it is lost, or that node is deposed.
     const isRecent = world.now - (sent?.tick ?? 0) < world.settings.clientRetry;
     return outstanding.accepted ? this.stillLeads(through, sent) : isRecent;
@@ -276,7 +260,8 @@ export class CarefulOperator {
   private review(order: OpenOrder): void {
     const { world } = this;
     const client = clientOf(world, order.request.client);
-    const hasEffect = this.hasEffect(order);
+    this.lookForEffect(order);
+    const hasEffect = order.effect !== undefined;
     if (this.orderOf(client) === order) return;
     if (order.ask.kind === 'change' && world.rejoining.has(client.number)) return;
     const ended = client.ended.findLast(({ operation }) => operation.ask === order.sent?.ask);
@@ -287,8 +272,7 @@ export class CarefulOperator {
     this.finished.push(order.request, ended?.request ?? order.request);
     if (status !== 'unknown' || hasEffect) return;
     if (this.acts && order.isPutOff) this.record('given-up', ended?.request ?? order.request);
-    if (order.through === null || this.stillLeads(order.through, order.sent))
-      this.abandonAfter(order);
+    if (order.through === null) this.abandonAfter(order);
   }
 
   /** The waiting orders counted on one that has not taken effect. */
@@ -297,52 +281,20 @@ export class CarefulOperator {
     this.orders = this.orders.filter(({ sent }) => sent !== null);
   }
 
-  private outsetOf(ask: Ask): Outset {
-    const { index, configuration } = this.world.checker.committedConfiguration;
-    const wasSo =
-      ask.kind === 'change' ? headsFor(configuration, ask.change) : this.targetLeads(ask);
-    return {
-      ask,
-      tick: this.world.now,
-      term: this.world.currentLeader()?.core.currentTerm,
-      index,
-      wasSo,
-    };
-  }
-
-  private hasEffect(order: OpenOrder): boolean {
-    if (order.hasEffect || order.sent === null) return order.hasEffect;
-    const { ask, index: since, wasSo } = order.sent;
-    const { outstanding } = clientOf(this.world, order.request.client);
-    if (wasSo && outstanding?.accepted !== true) return false;
-    order.hasEffect =
-      ask.kind === 'change'
-        ? this.committedWith(ask.change, since) !== undefined
-        : this.targetLeads(ask);
-    return order.hasEffect;
-  }
-
-  /** The index of the first committed configuration after `since` that has a change. */
-  private committedWith(change: MemberChange, since: number): number | undefined {
-    const { configurations, committedIndex } = this.world.checker;
-    return configurations.find(
-      ({ index, configuration }) =>
-        index > since && index <= committedIndex && isDone(configuration, change),
-    )?.index;
-  }
-
-  private targetLeads(ask: Ask): boolean {
-    return ask.kind === 'transfer' && this.world.currentLeader()?.id === ask.target;
+  private lookForEffect(order: OpenOrder): void {
+    const { sent, request } = order;
+    const isAccepted = clientOf(this.world, request.client).outstanding?.accepted === true;
+    if (sent !== null && (!sent.wasSo || isAccepted))
+      order.effect ??= effectSince(this.world, sent);
   }
 
   /** The answer that a request has earned, if it has taken effect. */
   private confirmation(order: OpenOrder): Answer | undefined {
-    if (order.sent === null || !this.hasEffect(order) || !this.stepsIn('repeated', order.request))
-      return undefined;
-    const { ask, index } = order.sent;
+    this.lookForEffect(order);
+    if (order.effect === undefined || !this.stepsIn('repeated', order.request)) return undefined;
+    const { ask } = order.sent ?? order;
     this.world.remark('note', `\`${askText(ask)}\` has taken effect, so it is not repeated`);
-    if (ask.kind !== 'change') return { ok: true, kind: 'transferring' };
-    return { ok: true, kind: 'changed', index: this.committedWith(ask.change, index) ?? index };
+    return order.effect;
   }
 
   private isAborted({ sent }: OpenOrder): boolean {
@@ -370,10 +322,4 @@ function endsRequest(client: Client, from: NodeId, answer: Answer): boolean {
   const patience = { timeout: 1, retry: 1, pause: 1 };
   client.copy().receive(from, client.outstanding.request, answer, 0, [from], patience, out);
   return out.ended.length > 0;
-}
-
-/** Whether a configuration has a change, or is the joint one that ends in it without a further request. */
-function headsFor(configuration: Configuration, change: MemberChange): boolean {
-  const settled = configuration.staysJoint ? configuration : { ...configuration, outgoing: [] };
-  return isDone(settled, change);
 }

@@ -229,7 +229,11 @@ const REPLICATION = {
       covered > base
         ? `has a snapshot up to entry ${covered}, but keeps ${kept}: \`snapshot\` drops no entries`
         : `keeps ${kept}: a follower needs a snapshot only for dropped entries`;
-    return `the leader ${leader} ${fact}, so write \`compact ${leader.slice(1)}\` while ${node} is behind`;
+    const inFlight =
+      base > 0 && covered <= base
+        ? ', and let the messages in flight arrive before it returns, because those keep their entries'
+        : '';
+    return `the leader ${leader} ${fact}, so write \`compact ${leader.slice(1)}\` while ${node} is behind${inFlight}`;
   },
   'compacts-inexactly': ([leader, node]: Names, { base, index }: Numbers<'base' | 'index'>) =>
     `the leader ${leader} was told to drop its log up to entry ${index}, but keeps ${keptText(base)}: this library does not compact exactly as told, so send more commands before and after \`compact\` while ${node} is behind`,

@@ -88,6 +88,24 @@ function eventOnSeveral(suspect: Suspect): Meanings | false {
   };
 }
 
+/** `event stepped-down on leader` */
+function eventThatEndsRole(suspect: Suspect): Meanings | false {
+  const [, event, role] = /^(event \S+) on (\w+)$/.exec(suspect.usual) ?? [];
+  const ends =
+    role === 'leader' ? /stepped-down|node-crashed/ : /elected|campaign-started|node-crashed/;
+  if (!['leader', 'followers'].includes(role) || !ends.test(event) || suspect.asker === 'check')
+    return false;
+  return {
+    because: `this event ends the role, so \`${role}\` no longer names that node afterwards`,
+    read: 'for any node',
+    same: suspect.instead(event),
+    others: {
+      [`let $watched = ${role}\n${suspect.instead(`${event} on $watched`)}`]:
+        'for the role at this line',
+    },
+  };
+}
+
 export const UNCLEAR_GROUPS: readonly Suspicion[] = [
   [
     'ROLE',
@@ -133,4 +151,5 @@ export const UNCLEAR_GROUPS: readonly Suspicion[] = [
   ],
   ['TERM', /\. state\b/, ownView],
   ['TERM', /\b(?:event|snapshot)\b/, eventOnSeveral],
+  ['TERM', /\bevent\b/, eventThatEndsRole],
 ];

@@ -119,13 +119,16 @@ it.each([
   ],
   ['isolate 2; demote 2; tick 9', 'check 2.state is learner', ''],
   [STUCK, 'check leader.voters is {0 1}', ''],
+  ['tick', 'never event node-crashed on leader', '; crash 1'],
   ['crash 1', 'check event node-crashed on {1 2}', ''],
 ])(
   'after `%s`, `%s` is rejected with two lines that differ in their verdicts',
   (above, line, below) => {
     const [error] = parse(textOf('1.1', `${above}; ${line}${below}`)).diagnostics;
     expect(error.severity).toBe('error');
-    const offered = [...error.hint!.matchAll(/`([^`]+)`/g)].map(([, text]) => text);
+    const offered = [
+      ...error.hint!.replaceAll(/`,? (?:and )?then `/g, '; ').matchAll(/`([^`]+)`/g),
+    ].map(([, text]) => text);
     const verdicts = offered.map((text) => runIn('1.1', `${above}; ${text}${below}`).verdict);
     expect(verdicts.sort()).toEqual(['failed', 'passed']);
     const older = parse(textOf('1.0', `${above}; ${line}${below}`));

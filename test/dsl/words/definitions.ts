@@ -346,6 +346,8 @@ function entryWith(
 ): Told<TracedEntry | undefined> {
   const last = (PROPERTIES.lastIndex as Property)(node, cluster, '');
   if (last !== node.entries.length || node.generation !== cluster.generation) return UNTOLD;
+  // After a recovery, the content of an earlier snapshot may be unknown.
+  if (cluster.generation > 0 && node.snapshot !== 0) return UNTOLD;
   // The trace does not show what damage has made of a command.
   if (cluster.steps[node.id].some(({ event }) => faultOf(event).startsWith('corrupt')))
     return UNTOLD;

@@ -1,0 +1,46 @@
+// How the operator sees that a change or a transfer has taken effect, even if no node has said so.
+
+import { type Answer, type Ask, isDone, type MemberChange } from '../../core/client/index.ts';
+import type { Configuration, LogIndex, Term } from '../../core/index.ts';
+import type { World } from '../world.ts';
+
+/** A request, and the cluster as it was when that request was first sent. */
+export interface Outset {
+  readonly ask: Ask;
+  readonly tick: number;
+  /** The leader's term; undefined without a leader. */
+  readonly term: Term | undefined;
+  /** The index of the committed configuration. */
+  readonly index: LogIndex;
+  /** Whether the request asked for what was so already, so that seeing it proves nothing. */
+  readonly wasSo: boolean;
+}
+
+export function outsetOf(world: World, ask: Ask): Outset {
+  const { index, configuration } = world.checker.committedConfiguration;
+  const wasSo =
+    ask.kind === 'change' ? headsFor(configuration, ask.change) : targetLeads(world, ask);
+  return { ask, tick: world.now, term: world.currentLeader()?.core.currentTerm, index, wasSo };
+}
+
+/** The answer that a request has earned since its outset. Undefined if it has not taken effect. */
+export function effectSince(world: World, { ask, index: since }: Outset): Answer | undefined {
+  if (ask.kind !== 'change')
+    return targetLeads(world, ask) ? { ok: true, kind: 'transferring' } : undefined;
+  const { configurations, committedIndex } = world.checker;
+  const done = configurations.find(
+    ({ index, configuration }) =>
+      index > since && index <= committedIndex && isDone(configuration, ask.change),
+  );
+  return done && { ok: true, kind: 'changed', index: done.index };
+}
+
+function targetLeads(world: World, ask: Ask): boolean {
+  return ask.kind === 'transfer' && world.currentLeader()?.id === ask.target;
+}
+
+/** Whether a configuration has a change, or is the joint one that ends in it without a further request. */
+function headsFor(configuration: Configuration, change: MemberChange): boolean {
+  const settled = configuration.staysJoint ? configuration : { ...configuration, outgoing: [] };
+  return isDone(settled, change);
+}
