@@ -3,7 +3,16 @@ import { cover, eachNode, whyOfRole, yetToJoin } from '../run/actions/each-node.
 import type { Problem } from '../run/results/result.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { numberOf, rangeOf, type Scope } from '../run/scope.ts';
-import { count, duration, laterValue, node, oneOf, range, statement } from '../syntax/index.ts';
+import {
+  count,
+  duration,
+  laterFlag,
+  laterValue,
+  node,
+  oneOf,
+  range,
+  statement,
+} from '../syntax/index.ts';
 import { FOR } from './shared-options.ts';
 import { diskFailure, diskLatency, diskSpace, ofNodes } from '../run/actions/changes.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
@@ -165,13 +174,17 @@ export const diskCompletes = statement({
     'completes',
     { count: count('the number of writes', 1, 10_000) },
     'writes/write',
+    { isOptional: laterFlag('if possible') },
   ],
   help: 'Makes the oldest N writes durable now, even on a slow or full disk.',
+  options: { 'if possible': 'also passes if a running node has fewer writes' },
   example: 'disk 0 full\ncampaign 0\nsettle\ndisk 0 completes 1 write',
   effect: 'no-fault',
-  act: ({ nodes, count }, run) => {
+  act: ({ nodes, count, isOptional }, run) => {
     const writes = numberOf(count, run);
-    const complete = (id: number): boolean => faults.completeWrites(run.world, id, writes);
+    const complete = (id: number): boolean =>
+      faults.completeWrites(run.world, id, writes) ||
+      (isOptional === true && run.world.node(id).isLive);
     return eachNode([nodes], run, 'runs and has so many writes under way', complete, (server) =>
       run.world.raft.about.unseenSyncs === undefined ? whyNoWrites(server) : whyNoneWaits(server),
     );

@@ -1,4 +1,4 @@
-// How the simulator treats a library that answers every attempt, and rejects some of them late.
+// The simulator raises no false alarm on a library that merges writes, and rejects requests late.
 
 import { expect, it } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
@@ -6,7 +6,7 @@ import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createAnswerer } from '../../tools/host/answerer.ts';
 
 function failureOf(text: string, create = createAnswerer) {
-  const { tests, diagnostics } = parseFile('a.raft', text);
+  const { tests, diagnostics } = parseFile('a.raft', text.replaceAll('; ', '\n'));
   expect(diagnostics).toEqual([]);
   const { verdict, failure } = runTest(tests[0], { raft: new Adapter(() => connectionTo(create)) });
   return failure?.message ?? verdict;
@@ -45,4 +45,13 @@ it('one that drops all attempts and rejects only one of them still fails', () =>
 
 it('a late `no-change` ends the request', () => {
   expect(failureOf('cluster of 3\nelect 0\nexpect error no-change: leave joint')).toBe('passed');
+});
+
+it('`if possible` allows for a Raft that merges writes, but not for a node that is down', () => {
+  const sends = [1, 2, 3].map((client) => `client ${client} sends a to 0`).join('; ');
+  const after = (lines: string) =>
+    failureOf(`cluster of 1; elect 0; disk 0 full; ${sends}; tick 3; ${lines}`);
+  expect(after('disk 0 completes 3 writes if possible; check 0.commitIndex is 4')).toBe('passed');
+  expect(after('disk 0 completes 3 writes')).toContain('so many writes');
+  expect(after('crash 0; disk 0 completes 1 write if possible')).toContain('a node that runs');
 });
