@@ -6,6 +6,7 @@ import type { Workspace } from './workspace.ts';
 
 const FOLDER = 'server-projects';
 const LANGUAGES = ['typescript', 'python', 'go'];
+const FAILURES = ['failed', 'violated', 'stalled', 'broken'];
 
 export function writeServerProjects(user: Workspace): void {
   rmSync(user.path(FOLDER), { recursive: true, force: true });
@@ -41,7 +42,9 @@ export function observeServerSuites(user: Workspace): void {
   for (const language of LANGUAGES) {
     const folder = `${FOLDER}/${language}`;
     const tests = user.whitewaterIn(folder, 'suite -j 1 --no-cause').of('test');
-    const failed = tests.filter(({ verdict }) => verdict === 'failed').map(({ test }) => test);
+    const failed = tests
+      .filter(({ verdict }) => FAILURES.includes(String(verdict)))
+      .map(({ test }) => test);
     user.gives(`${folder}: failed tests of the suite`, failed.join('; ') || 'none');
   }
 }
