@@ -64,6 +64,9 @@ export interface Open {
   wait: Wait;
 }
 
+/** A server's proposals by their request. Retries at a slow leader can add up to thousands. */
+export type Placed = ReadonlyMap<Request, Server['proposals'][number]>;
+
 export const UNKNOWN: Wait = { for: 'unknown' };
 
 const ALONE = 'it is a quorum by itself';
@@ -119,11 +122,11 @@ export function endOfClearLinks(
  * A library may append a command later than it takes it, or after other entries. Until its host knows
  * the index, all that it owes is to append the command while it leads.
  */
-export function locate(server: Server, node: NodeView, open: Open): void {
+export function locate(server: Server, node: NodeView, open: Open, placed: Placed): void {
   const { packet, wait, ledTerm, lastIndex } = open;
   if (wait.for === 'unknown' || wait.for === 'overdue') return;
   // A late refusal names no attempt, so the host may have dropped this one in place of another.
-  const proposal = server.proposals.findLast((each) => each.packet === packet);
+  const proposal = placed.get(packet);
   if (proposal !== undefined) {
     if (wait.for !== 'nothing' || wait.after !== 'commit')
       open.wait = { for: 'commit', index: proposal.index, term: proposal.term };

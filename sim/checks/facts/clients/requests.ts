@@ -23,6 +23,7 @@ import {
   leads,
   locate,
   type Open,
+  type Placed,
   resumeForNewVoter,
   UNKNOWN,
   type Wait,
@@ -126,9 +127,12 @@ export class Requests extends Keeper {
       if (core === null || bySender === undefined) continue;
       if (!this.mayHaveOpen[id]) continue;
       this.mayHaveOpen[id] = false;
+      const placed = this.isPrompt
+        ? undefined
+        : new Map(server.proposals.map((one) => [one.packet, one]));
       for (const requests of bySender.values()) {
         this.mayHaveOpen[id] ||= requests.length > 0;
-        for (const open of requests) this.look(server, core, open);
+        for (const open of requests) this.look(server, core, open, placed);
       }
     }
   }
@@ -184,8 +188,8 @@ export class Requests extends Keeper {
     return requests.filter(({ packet }) => isSameRequest(packet.request, request));
   }
 
-  private look(server: Server, core: NodeView, open: Open): void {
-    if (!this.isPrompt && kindOf(open.packet) === 'command') locate(server, core, open);
+  private look(server: Server, core: NodeView, open: Open, placed: Placed | undefined): void {
+    if (placed && kindOf(open.packet) === 'command') locate(server, core, open, placed);
     resumeForNewVoter(this.world, core, open);
     const { wait } = open;
     const { ownTicks } = server;
