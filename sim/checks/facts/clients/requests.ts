@@ -127,8 +127,7 @@ export class Requests extends Keeper {
       if (core === null || bySender === undefined) continue;
       if (!this.mayHaveOpen[id]) continue;
       this.mayHaveOpen[id] = false;
-      const placed = this.isPrompt
-        ? undefined
+      const placed = this.isPrompt && this.world.raft.about.can.has('reads')         ? undefined
         : new Map(server.proposals.map((one) => [one.packet, one]));
       for (const requests of bySender.values()) {
         this.mayHaveOpen[id] ||= requests.length > 0;
@@ -189,7 +188,7 @@ export class Requests extends Keeper {
   }
 
   private look(server: Server, core: NodeView, open: Open, placed: Placed | undefined): void {
-    if (placed && kindOf(open.packet) === 'command') locate(server, core, open, placed);
+    if (!this.isPrompt && placed && kindOf(open.packet) === 'command') locate(server, core, open, placed);
     resumeForNewVoter(this.world, core, open);
     const { wait } = open;
     const { ownTicks } = server;
@@ -199,6 +198,11 @@ export class Requests extends Keeper {
         open.wait = { for: 'nothing', since: ownTicks, after: wait.for, because };
       else if (wait === UNKNOWN || wait.for === 'clear-links')
         this.rules.requestUnseen(server, open);
+      return;
+    }
+    // A read that goes through the log needs more than a quorum's answers: all entries before its own must be committed.
+    if (kindOf(open.packet) === 'read' && (placed?.get(open.packet)?.index ?? 0) > core.commitIndex) {
+      open.wait = { ...wait, since: ownTicks };
       return;
     }
     // Any library may apply an entry only after its write. The record of hold-ups does not say whether an entry waited.
