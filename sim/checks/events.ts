@@ -233,8 +233,13 @@ export interface RuleEvents {
   ): void;
   /** The cluster recovered so many ticks ago, and one of its members has not ended this operation. */
   operationOverdue(server: Server, operation: OpenOperation, ticks: number): void;
-  /** The cluster has recovered, but has idled for a part of the ticks in which these clients repeated their requests. */
-  leftWaiting(clients: readonly Client[], ticks: number, idleTicks: number): void;
+  /** The cluster has recovered, but has idled for a part of the ticks in which these clients repeated their requests. In a livelock, it had elections or no-ops then. */
+  leftWaiting(
+    clients: readonly Client[],
+    ticks: number,
+    idleTicks: number,
+    isLivelock: boolean,
+  ): void;
   /** Slow messages or writes excuse what is `missing` after so many ticks. `trial`: what another cluster has shown. */
   stalledByDelays(missing: string, ticks: number, trial: string): void;
   /** The cluster has not recovered in time. The first rule that fails names the stall. */

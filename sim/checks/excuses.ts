@@ -52,7 +52,7 @@ export const EXCUSE_TERMS: Readonly<Record<Excused, ExcuseTerms>> = {
   'no-source': { still: 'a peer whose source has stopped turns to a running member that it knows' },
   'leader-changed': { still: 'one of three more tries succeeds, unless leaders change anyway' },
   'unknown-leader': { still: 'members catch up after a new write' },
-  'still-busy': { still: 'all the time without a commit or an election counts' },
+  'still-busy': { still: 'all idle time counts, and so do endless elections and no-ops' },
   'long-command': { still: 'the command gets a rejection, and all other requests a result' },
   recovery: { still: 'the rule applies to all that happened before the first `recover`' },
   'broken-lease': {

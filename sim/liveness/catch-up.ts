@@ -24,11 +24,20 @@ interface Lag {
 }
 
 /** Lets an idle world catch up. Returns undefined if no member lags. */
-export function* catchingUp(world: World, deadline: Deadline, isRetimed = false) {
+export function* catchingUp(
+  world: World,
+  deadline: Deadline,
+  isRetimed = false,
+  isWorthWaiting?: () => boolean,
+) {
   // Clients may still add to the log, and members never reach a moving end.
   const end = endOf(world);
   while (!world.halted && !hasCaughtUp(world, end)) {
-    if (deadline.hasPassed()) return lagOf(world, end, isRetimed);
+    if (deadline.hasPassed()) {
+      const lag = lagOf(world, end, isRetimed);
+      const fails = lag !== undefined && lag.behind.length > 0;
+      if (!fails || !deadline.extendForRepair(isWorthWaiting)) return lag;
+    }
     yield 'waiting' as const;
   }
   return undefined;

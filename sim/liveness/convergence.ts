@@ -186,10 +186,16 @@ export class Convergence {
       // Only a run that would fail goes on, so that all others keep their hashes.
       const isProven = world.halted || this.retimed !== undefined;
       if (isProven || !this.recovery.deadline.extendForLateLeader()) this.endAsStalled();
+      if (!isProven && this.state === 'stalled' && this.awaitsRepair()) this.state = 'running';
     } else {
       if (excuse.code === 'slow-messages') this.compareWithBuiltIn();
       this.endAsImpossible(excuse);
     }
+  }
+
+  private awaitsRepair(): boolean {
+    const recovers = (): boolean => Convergence.tryWrite(this.world) !== 'stalled';
+    return this.recovery.deadline.extendForRepair(this.isFinal ? recovers : undefined);
   }
 
   private compareWithBuiltIn(): void {

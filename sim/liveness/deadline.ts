@@ -13,8 +13,13 @@ import {
   remainingTicks,
   usualTicks,
 } from './recovery-time.ts';
+import { CommittedCommands } from './committed-commands.ts';
+import { Repair } from './repair.ts';
 import { ticksToWinRace } from './term-race.ts';
 import { Traffic } from './traffic.ts';
+
+/** Elections add a few no-ops to the load of clients. More entries in a row without a command are no such load. */
+const NO_OPS_MAX = 30;
 
 /** The nodes of the newest generation; with `among`, only these. */
 export function recoveringServers(
@@ -37,7 +42,9 @@ export class Deadline {
   readonly startedAt: number;
   private readonly longestTimeout: number;
   private readonly listenTicks: number;
-  private isListening = false;
+  /** Watched from the same tick on as `traffic`. */
+  private repair: Repair | undefined;
+  private isRepairWorthwhile: boolean | undefined;
   /** Ticks of work that were left at the last deadline. */
   private remaining = Infinity;
   /** Entries that the logs lacked at the last deadline at which they had made progress. */
@@ -49,6 +56,8 @@ export class Deadline {
   private committedIndex = 0;
   /** The fewest commands that clients were waiting for, when that was, and what was committed then. */
   private queue: { readonly length: number; readonly at: number; readonly committedIndex: number };
+  /** Watched from the first deadline on. */
+  private commands: CommittedCommands | undefined;
   private hasRaced = false;
   /** The last tick with a leader, and the first one after an election that took half of the usual time or more. */
   private ledAt: number;
@@ -95,10 +104,23 @@ export class Deadline {
     return true;
   }
 
+  /**
+   * Gives the usual time from the last step of a log repair that is still going on. `isWorthwhile` is
+   * asked once, so that in older editions a run that fails anyway ends in the same tick as ever.
+   */
+  extendForRepair(isWorthwhile = (): boolean => true): boolean {
+    const { world, repair } = this;
+    if (repair === undefined || world.now - repair.steppedAt >= this.listenTicks) return false;
+    this.isRepairWorthwhile ??= isWorthwhile();
+    if (this.isRepairWorthwhile) this.at = repair.steppedAt + 2 * this.listenTicks;
+    return this.isRepairWorthwhile;
+  }
+
   /** Whether the time is over. Extends the deadline instead, if a healthy cluster may need more. */
   hasPassed(): boolean {
-    const { now } = this.world;
-    if (now >= this.at) return !this.extend();
+    const { now, edition } = this.world;
+    if (now >= this.at)
+      return !(this.extend() || (edition.awaitsRepairs === true && this.extendForRepair()));
     if (now % this.longestTimeout === 0) {
       this.noteBacklog();
       this.noteQueue();
@@ -107,8 +129,11 @@ export class Deadline {
   }
 
   private listen(): void {
-    if (!this.isListening) this.world.listen(this.traffic);
-    this.isListening = true;
+    if (this.repair === undefined) {
+      this.repair = new Repair(this.world);
+      this.world.listen(this.repair);
+      this.world.listen(this.traffic);
+    }
     this.traffic.clear();
   }
 
@@ -134,6 +159,15 @@ export class Deadline {
       this.queue = { length, at: world.now, committedIndex };
   }
 
+  /** Whether the cluster commits a stream of no-ops. They look like load, and would move the deadline for ever. */
+  private commitsOnlyNoOps(): boolean {
+    if (this.commands === undefined) {
+      this.commands = new CommittedCommands(this.world);
+      this.world.listen(this.commands);
+    }
+    return this.world.checker.committedIndex - this.commands.mark > NO_OPS_MAX;
+  }
+
   private extend(): boolean {
     const { world } = this;
     const servers = recoveringServers(world, this.among);
@@ -144,7 +178,11 @@ export class Deadline {
     let from = Math.max(0, ...damaged.map(({ since }) => since));
     const remaining = remainingTicks(world, servers, world.now - this.startedAt);
     // A cluster that makes progress needs less time at each deadline.
-    if (from + usual <= world.now && (this.lacksFewer(servers) || remaining < this.remaining)) {
+    if (
+      !this.commitsOnlyNoOps() &&
+      from + usual <= world.now &&
+      (this.lacksFewer(servers) || remaining < this.remaining)
+    ) {
       this.remaining = Math.min(this.remaining, remaining);
       from = remaining > 0 ? world.now + remaining : this.backlogAt;
     }

@@ -55,7 +55,8 @@ function* catchUp(recovery: Recovery, tryWrite: TryWrite): Ticks {
   if (!world.edition.catchesUpFirst && !(failsWhileIdle(world) && tryWrite(world) === 'converged'))
     return;
   recovery.deadline = new Deadline(world);
-  const { behind = [], owed = 0, gap } = (yield* catchingUp(world, recovery.deadline)) ?? {};
+  const lag = yield* catchingUp(world, recovery.deadline, false, () => !failsWhileIdle(world));
+  const { behind = [], owed = 0, gap } = lag ?? {};
   if (gap !== undefined) world.noteGap(gap);
   const withWrite = behind.length > 0 ? tryWrite(world) : undefined;
   // If a write would not end the stall either, the check goes on, and reports the worse failure.

@@ -182,7 +182,7 @@ export function catchUpTicks(world: World, servers: readonly Server[]): number {
 }
 
 /** Ticks for a request, its write and its response. */
-function turnTicks({ network, settings }: World): number {
+export function turnTicks({ network, settings }: World): number {
   return 2 * Math.max(1, network.latency.max) + settings.diskLatency.max;
 }
 

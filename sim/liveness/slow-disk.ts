@@ -11,6 +11,7 @@ import { grouped } from '../common/text/grouped.ts';
 import type { Server } from '../server/server.ts';
 import { takeTolerated } from '../tolerance.ts';
 import type { World } from '../world.ts';
+import { waitingFor } from './deadline.ts';
 import { liveServers } from './electable.ts';
 import { usualTicks } from './recovery-time.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
@@ -18,6 +19,9 @@ import { patientCopy, unlessCrashed } from './trials.ts';
 
 /** Fewer long bursts of writes may be chance. */
 const BURSTS_MIN = 3;
+
+/** Fewer early campaigns may come from ticks that have waited for a write. */
+const CAMPAIGNS_MIN = 8;
 
 /** The excuse for a stalled world, if queued writes explain the stall, and a copy with fast disks `recovers`. */
 export function slowDiskExcuse(
@@ -30,6 +34,7 @@ export function slowDiskExcuse(
   const live = liveServers(world);
   // The first half of the time may go to an election, before which there is little to save.
   const ticks = usualTicks(world, live) / 2;
+  if (live.some((one) => campaignsEarly(world, one)) || floodsNoOps(world, ticks)) return undefined;
   const reason = backlogReason(live, ticks) ?? burstsReason(world, live, ticks);
   if (reason === undefined) return undefined;
   const copy = patientCopy(world);
@@ -40,6 +45,31 @@ export function slowDiskExcuse(
     code: 'slow-disk',
     detail: `the disk is too slow for this Raft: ${reason}, and a copy of the cluster recovers with \`set disk.latency to 0\``,
   };
+}
+
+/**
+ * Whether a node keeps campaigning before its shortest election timeout is over. A candidate that starts
+ * again every 3 ticks keeps a disk of latency 3 busy, and wins on a fast disk, but the fault is its timer's.
+ */
+function campaignsEarly({ now }: World, { campaigns, options }: Server): boolean {
+  const first = campaigns.at(-CAMPAIGNS_MIN);
+  if (first === undefined) return false;
+  // With pre-vote, one timeout can start two of these rounds.
+  const timeouts = (options.preVote ? CAMPAIGNS_MIN / 2 : CAMPAIGNS_MIN) - 1;
+  return now - first < timeouts * options.electionTimeoutTicksMin;
+}
+
+/** Whether a log ends with so many needless no-ops that they alone keep a disk busy for `ticks`. A term needs one, and so may a read. */
+function floodsNoOps(world: World, ticks: number): boolean {
+  if (waitingFor(world, 'read').length > 0) return false;
+  return liveServers(world).some(({ core }) => {
+    if (core === null) return false;
+    const { log } = core;
+    const needless = log
+      .entriesFrom(Math.max(log.baseIndex, log.lastIndex - 2 * Math.ceil(ticks)) + 1)
+      .filter(({ kind, index, term }) => kind === 'no-op' && log.holds(index - 1, term));
+    return needless.length * world.settings.diskLatency.max >= ticks;
+  });
 }
 
 function backlogReason(live: readonly Server[], ticks: number): string | undefined {

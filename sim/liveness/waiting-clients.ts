@@ -17,10 +17,14 @@ import { repeatRequest } from '../clients/simulated-clients.ts';
 import { silenceOperators } from '../clients/operators.ts';
 import { slowDiskExcuse } from './slow-disk.ts';
 import { unrecoverable } from './unrecoverable.ts';
+import { CommittedCommands } from './committed-commands.ts';
 import { waitingFor } from './deadline.ts';
 
 /** A busy cluster is watched for so many rounds, and one more for each client. */
 const ROUNDS_MAX = 40;
+
+/** Elections may tie for a long time, but not for so many rounds. */
+const FRUITLESS_ROUNDS_MAX = 30;
 
 /** Every library must take a command of so many characters. */
 const SHORT_COMMAND = 64;
@@ -30,25 +34,36 @@ export function checkWaitingClients(world: World, readCopy: World | undefined): 
   serve(world, readCopy?.halted === false ? readCopy : patientCopy(world), false);
 }
 
-/** A backlog may take any time, so only rounds without a commit or an election count against the deadline. */
+/**
+ * A backlog may take any time, so only rounds without a commit or an election count against the deadline.
+ * But elections and no-ops serve no client: a leader that campaigns whenever it gets a certain write is
+ * never idle. So the check also ends after many rounds in a row without a command or an answer.
+ */
 function serve(world: World, copy: World, isRetimed: boolean): void {
   const round = requestTicks(copy, longestTimeout(copy.nodes));
   const traffic = new Traffic();
+  const commands = new CommittedCommands(copy);
   copy.listen(traffic);
+  copy.listen(commands);
   silenceOperators(copy);
   copy.settings.clientTimeout = NEVER;
   copy.settings.clientRetry = round;
   for (const client of copy.clients.values()) client.queue = [];
   let waiting = waitingIn(copy);
   let idleTicks = 0;
+  let fruitless = 0;
   for (let left = ROUNDS_MAX + waiting.length; left > 0; left--) {
+    const before = { mark: commands.mark, clients: waiting.length };
     const isIdle = staysIdle(copy, waiting, round);
     if (copy.halted) return void takeOutcome(world, copy, 'the waiting requests');
     waiting = waiting.filter(({ outstanding }) => outstanding !== null);
     if (waiting.length === 0) return;
-    if (!isIdle) continue;
+    const hasServed = commands.mark > before.mark || waiting.length < before.clients;
+    fruitless = hasServed || awaitsWrite(copy) ? 0 : fruitless + 1;
+    const isLivelock = !isIdle && fruitless >= FRUITLESS_ROUNDS_MAX;
+    if (!isIdle && !isLivelock) continue;
     if (waiting.every((one) => isTooLong(copy, one, traffic))) return omit(world, 'long-command');
-    idleTicks += round;
+    idleTicks = isLivelock ? fruitless * round : idleTicks + round;
     if (idleTicks <= usualTicks(copy, copy.nodes) + catchUpTicks(copy, liveServers(copy))) continue;
     // What excuses the check's own write excuses the clients' requests, on the same terms.
     const excuse = unrecoverable(copy) ?? slowDiskExcuse(copy, servesAll);
@@ -56,7 +71,7 @@ function serve(world: World, copy: World, isRetimed: boolean): void {
     if (excuse === undefined || exemption === undefined) {
       // No message has caused the violation.
       world.cause = -1;
-      return world.checks.rules.leftWaiting(waiting, copy.now - world.now, idleTicks);
+      return world.checks.rules.leftWaiting(waiting, copy.now - world.now, idleTicks, isLivelock);
     }
     world.noteGap(checkGap('waiting-clients', excuse.code, excuse.detail));
     world.checks.rules.waive(exemption);
@@ -99,6 +114,13 @@ function possibleLeaders(copy: World): readonly Server[] {
   return liveServers(copy).filter((server) => isBlackBox || server === copy.currentLeader());
 }
 
+/** Without a no-op, a new leader answers reads only after a write (paper section 8), and no client has one. */
+function awaitsWrite(copy: World): boolean {
+  const leader = copy.currentLeader()?.core;
+  const needsWrite = leader?.options.noOp === false && leader.log.lastTerm !== leader.currentTerm;
+  return needsWrite && waitingFor(copy, 'command').length === 0;
+}
+
 /** Repeats each request to the leader. Returns whether no commit and no election followed. */
 function staysIdle(copy: World, waiting: readonly Client[], ticks: number): boolean {
   const leader = copy.currentLeader()?.core;
@@ -107,8 +129,6 @@ function staysIdle(copy: World, waiting: readonly Client[], ticks: number): bool
   const [index, term] = [committed(), leader?.currentTerm];
   for (const { number } of waiting) for (const { id } of asked) repeatRequest(copy, number, id);
   runUntil(copy, copy.now + ticks, () => waiting.every(({ outstanding }) => outstanding === null));
-  // Without a no-op, a new leader answers reads only after a write (paper section 8).
-  const needsWrite = leader?.options.noOp === false && leader.log.lastTerm !== term;
-  if (asked.length === 0 || (needsWrite && waitingFor(copy, 'command').length === 0)) return false;
+  if (asked.length === 0 || awaitsWrite(copy)) return false;
   return committed() === index && copy.currentLeader()?.core.currentTerm === term;
 }

@@ -9,20 +9,22 @@ export const clientsWait = rule({
   headline: 'Recovered cluster leaves clients waiting',
   evidence: 'outcome',
   actFormOf: ['unanswered-read', 'unanswered-command'],
-  says: 'After faults end, the cluster does not idle while clients repeat their requests.',
+  says: 'After faults end, the cluster does not idle or livelock while clients repeat their requests.',
   source: 'paper 8',
   level: 'expectation',
   reports: [],
   parts: ['waiting-clients'],
   exemptions: excuses('still-busy', 'long-command'),
   on: {
-    leftWaiting(check, clients, ticks, idleTicks) {
+    leftWaiting(check, clients, ticks, idleTicks, isLivelock) {
       const first = clientName(clients[0].number);
       const who = clients.length === 1 ? first : `${clients.length} clients, such as ${first},`;
       check.fail(WORLD, {
         message: `when the final check repeats the waiting requests, ${who} got no result in ${grouped(ticks)} ticks`,
         expected: 'a result for each request that keeps reaching the leader',
-        observed: `a new write had succeeded, but the cluster committed nothing in at least ${grouped(idleTicks)} of those ticks`,
+        observed: isLivelock
+          ? `a new write had succeeded, but in the last ${grouped(idleTicks)} of those ticks the cluster committed no command, and only held elections or committed its own entries`
+          : `a new write had succeeded, but the cluster committed nothing in at least ${grouped(idleTicks)} of those ticks`,
       });
     },
   },

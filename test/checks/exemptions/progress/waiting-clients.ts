@@ -7,7 +7,7 @@ import { before } from './edits.ts';
 function sending(command: string, code: string) {
   return {
     design: 'paper',
-    lines: `cluster of 3; elect 0; tick until all follow 0; client 1 sends ${command} to 0`,
+    lines: `cluster of 3; elect 0; client 2 sends first; tick until all has applied first; client 1 sends ${command} to 0`,
     edits: [
       before(
         'requests.ts',
@@ -18,17 +18,25 @@ function sending(command: string, code: string) {
   };
 }
 
-const ownWork = (until: number): string => `if (node.now < ${until} && !(node.now < node.workAt)) {
-  node.workAt = node.now + 20;
-  node.appendNew({ kind: 'no-op' });
-}`;
+/** For 5,000 ticks, the leader rejects a command, and appends an entry of its own now and then. */
+function busyWith(entry: string) {
+  const trial = sending('later', "if (node.now < 5000) return 'busy';");
+  const work = `if (node.commit > 1 && node.now < 5000 && node.now % 10 === 0) node.appendNew(${entry});`;
+  return {
+    ...trial,
+    edits: [...trial.edits, before('replication.ts', 'leader.heartbeatAt =', work)],
+  };
+}
+
+/** Sessions make a second copy of a command harmless. */
+const EARLIER_COMMAND = '{ data: node.log.after(0).find(({ data }) => data)?.data }';
 
 export const WAITING_CLIENTS = {
   'clients-wait/still-busy': {
-    legal: sending('later', `${ownWork(5000)} if (node.now < 5000) return 'busy';`),
+    legal: busyWith(EARLIER_COMMAND),
     bug: {
-      ...sending('later', `${ownWork(200)} return 'busy';`),
-      mistake: 'stays busy after its work',
+      ...busyWith("{ kind: 'no-op' }"),
+      mistake: 'is busy with nothing but no-ops',
     },
   },
   'clients-wait/long-command': {

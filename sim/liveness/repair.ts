@@ -1,0 +1,86 @@
+// Whether a leader is still repairing the logs of its followers. No setting says how fast that must go:
+// the leader of the paper's Figure 2 steps back by one entry for each rejection, and it may then send
+// one entry with each heartbeat. So the final check watches for steps, each of which sets a record:
+//
+//   the leader probes an earlier index than before      prevLogIndex 250, 249, 248, ...
+//   the follower acknowledges a later index than before  1, 2, 3, ..., even if it had these entries
+//   the follower has more of the leader's log            for adapters that do not describe messages
+//
+// A leader that probes 250, 249, 250, 249 sets no more records. Entries that are appended during the
+// watch do not count, so neither do endless no-ops or the retries of a client.
+
+import type { LogIndex, Term } from '../../core/index.ts';
+import type { NodeView } from '../common/node-view.ts';
+import type { Packet } from '../common/packet.ts';
+import type { Listener } from '../listener.ts';
+import type { World } from '../world.ts';
+import { longestTimeout, turnTicks } from './recovery-time.ts';
+
+/** Each leader begins its repair anew. Only so many count, or else endless elections would be progress. */
+const LEADERS_MAX = 3;
+
+export class Repair implements Listener {
+  /** The tick of the last step. */
+  steppedAt = -Infinity;
+  private readonly world: World;
+  /** The end of the longest log when the watch began. */
+  private readonly end: LogIndex;
+  /** No step counts after this tick. */
+  private readonly until: number;
+  private readonly records = new Map<string, number>();
+  private term: Term | undefined;
+  private leaders = 0;
+
+  constructor(world: World) {
+    const { nodes, checks, now } = world;
+    this.world = world;
+    this.end = Math.max(
+      checks.commands?.proposedCount ?? 0,
+      ...nodes.map(({ core }) => core?.log.lastIndex ?? 0),
+    );
+    // An entry takes one step back and one forward, and a leader that lasts sends once in each timeout.
+    this.until = now + 2 * this.end * (longestTimeout(nodes) + turnTicks(world));
+  }
+
+  sent(packet: Packet): void {
+    if (packet.kind === 'append-request' && packet.term === this.term) {
+      const { to, entries, prevLogIndex } = packet;
+      // Some heartbeats name index 0 or the last match, wherever the probe is.
+      this.note(`${entries.length > 0 ? 'probe' : 'heartbeat'} ${to}`, -prevLogIndex);
+    } else if (packet.kind === 'append-response' && packet.term === this.term && packet.success) {
+      this.note(`acknowledged ${packet.from}`, Math.min(packet.matchIndex, this.end));
+    }
+  }
+
+  tickEnded(): void {
+    const leader = this.world.currentLeader()?.core;
+    if (leader !== undefined && leader.currentTerm !== this.term) {
+      this.term = leader.currentTerm;
+      this.leaders += 1;
+      this.records.clear();
+    }
+    for (const { id, core } of this.world.nodes) {
+      if (core !== null) this.note(`has ${id}`, Math.min(this.copiedBy(core, leader), this.end));
+    }
+  }
+
+  copy(): null {
+    return null;
+  }
+
+  /** The index up to which a node is known to have the leader's log. */
+  private copiedBy({ log, lastApplied }: NodeView, leader: NodeView | undefined): LogIndex {
+    if (this.world.checks.commands !== null) return lastApplied;
+    return leader?.log.holds(log.lastIndex, log.lastTerm) === true ? log.lastIndex : lastApplied;
+  }
+
+  /** The first value of a record only says where the repair stands. */
+  private note(record: string, value: number): void {
+    const { now } = this.world;
+    const best = this.records.get(record);
+    if (best !== undefined && value <= best) return;
+    this.records.set(record, value);
+    if (best !== undefined && this.leaders <= LEADERS_MAX && now <= this.until)
+      this.steppedAt = now;
+  }
+}

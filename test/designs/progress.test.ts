@@ -1,0 +1,122 @@
+// The final check waits for progress, and only for progress.
+
+import { describe, expect, test } from 'vitest';
+import type { EditionName } from '../../sim/index.ts';
+import { outcomeOf } from '../checks/case.ts';
+import { appliesUnless, before, commitsUnless } from '../checks/exemptions/progress/edits.ts';
+import { runTrial } from '../checks/exemptions/trial.ts';
+import { sweep } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
+import type { Edit } from './planted.ts';
+import { SENDS_ON_HEARTBEATS } from './slow-leader.ts';
+
+tier('slow');
+
+const writes = (count: number): string =>
+  `repeat ${count} times; client 1 writes x = 1; end; tick until 1.commitIndex > ${count} within 5000`;
+const behindBy = (count: number): string =>
+  `cluster of 3; elect 0; crash 2; ${writes(count)}; elect 1; restart 2`;
+
+const onHeartbeat = (code: string): Edit => before('replication.ts', 'leader.heartbeatAt =', code);
+const NO_OP = "node.appendNew({ kind: 'no-op' });";
+
+describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.0', '1.1'], 'full'))(
+  'in edition %s',
+  (edition) => {
+    async function outcome(design: string, lines: string, ...edits: Edit[]): Promise<string> {
+      const options = { edition, failOn: 'act' } as const;
+      const [result] = await runTrial({ design, lines, edits, options }, [false]);
+      return outcomeOf(result);
+    }
+
+    test.each([132, 250])(
+      'a leader may step back and forward through %i entries',
+      async (count) => {
+        expect(await outcome('one-by-one', behindBy(count))).toBe('passed');
+      },
+    );
+
+    test('it may take a heartbeat for each step, while nothing can be committed', async () => {
+      const lines = `${behindBy(200)}; check {1 2} recover alone`;
+      expect(await outcome('one-by-one', lines, SENDS_ON_HEARTBEATS)).toBe('passed');
+    });
+
+    test.each([
+      ['stops', 'peer.next = Math.max(peer.next, 20);'],
+      ['goes in circles', 'if (peer.next < 20) peer.next = 200;'],
+    ])('a probe that %s is a stall', async (_, code) => {
+      const bug = before('replication.ts', 'peer.sent = 0;', code);
+      expect(await outcome('one-by-one', behindBy(250), bug)).toBe('member-behind');
+    });
+
+    test('endless elections serve no waiting client', async () => {
+      const code =
+        "if (request.data.includes('later')) return node.now < 60 ? 'busy' : node.become({ kind: 'follower' });";
+      const bug = before('requests.ts', 'node.appendNew({ data', code);
+      expect(await outcome('paper', 'cluster of 3; elect 0; client 1 sends later', bug)).toBe(
+        'clients-wait',
+      );
+    });
+
+    test('endless no-ops are no load that explains a lagging member', async () => {
+      const edits = [
+        onHeartbeat(`if (node.now % 8 === 0) ${NO_OP}`),
+        before('requests.ts', 'node.appendNew({ data', "if (node.now > 0) return 'busy';"),
+        before('replication.ts', 'const needsSnapshot =', 'if (peer.id === 2) peer.next = 1;'),
+      ];
+      const lines =
+        'cluster of 3; set client.timeout to 1000000; elect 0; tick 20; client 1 sends a';
+      const options = { edition, failOn: 'act' } as const;
+      const trial = { design: 'lockstep', lines, edits: [...edits, SENDS_ON_HEARTBEATS], options };
+      const [result] = await runTrial(trial, [false]);
+      expect(outcomeOf(result)).toBe('no-write');
+    });
+
+    test('a candidate that does not wait for its timeout has no slow disk', async () => {
+      const bug: Edit = [
+        'inputs.ts',
+        '>= node.electionTimeout)',
+        ">= (node.role.kind === 'candidate' ? 3 : node.electionTimeout))",
+      ];
+      expect(
+        await outcome('one-by-one', 'cluster of 3; set disk.latency to 3; tick 100', bug),
+      ).toBe('no-leader');
+    });
+
+    test('neither has a leader that floods its disk with no-ops', async () => {
+      const lines = 'cluster of 2; elect 0; tick 10; set disk.latency to 3; tick 100';
+      const limit = before(
+        'requests.ts',
+        'node.appendNew({ data',
+        "if (node.commit < node.log.last.index - 1) return 'busy';",
+      );
+      expect(await outcome('paper', lines, onHeartbeat(NO_OP), limit)).toBe('no-write');
+    });
+  },
+);
+
+describe('a read that goes through the log', () => {
+  const burst = Array.from({ length: 40 }, (_, at) => `client ${at + 2} sends a to 0`).join('; ');
+  async function outcome(...bugs: Edit[]): Promise<string> {
+    const withoutReads = before(
+      'switches.ts',
+      'const fixed = fixedOf(on);',
+      "can.splice(can.indexOf('reads'), 1);",
+    );
+    const lines = `cluster of 3; elect 0; tick 10; ${burst}; tick; client 1 reads x from 0; tick 200`;
+    const edits = [withoutReads, ...bugs];
+    return outcomeOf((await runTrial({ design: 'one-by-one', lines, edits }, [false]))[0]);
+  }
+
+  test('may wait for the entries before it', async () => {
+    expect(await outcome()).toBe('passed');
+  });
+
+  test('is due once its entry is committed', async () => {
+    expect(await outcome(appliesUnless('node.commit > 41'))).toBe('unanswered-read');
+  });
+
+  test('excuses no leader that stops committing', async () => {
+    expect(await outcome(commitsUnless('node.commit > 40'))).toBe('quorum-is-ready');
+  });
+});
