@@ -1,4 +1,4 @@
-import { faults, partsOf, type Server, type WriteParts } from '../../sim/index.ts';
+import { faults, partsOf, type Server, type World, type WriteParts } from '../../sim/index.ts';
 import { eachNode } from '../run/actions/each-node.ts';
 import { numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
@@ -92,10 +92,20 @@ export const crash = statement({
   substitutes: keptOutAfterStop,
   act: ({ nodes, how, kept }, run) => {
     if (!kept) return eachNode(nodes, run, 'runs', (id) => CRASHES[how ?? 'now'](run.world, id));
-    const keep = (id: number): boolean => faults.crashKeeping(run.world, id, partsIn(kept, run));
+    const keep = (id: number): boolean =>
+      faults.crashKeeping(run.world, id, partsIn(kept, run)) ||
+      (run.state.test.suite !== undefined && crashInstead(run.world, id));
     return eachNode(nodes, run, 'is writing these parts', keep, whyNoParts);
   },
 });
+
+/** Each library divides its entries among its writes as it likes, so in the suite the parts are only an aim. */
+function crashInstead(world: World, id: number): boolean {
+  if (!faults.crash(world, id)) return false;
+  const text = 'the crash met no write with the parts to keep';
+  world.noteGap({ kind: 'unchecked', code: 'state/no-such-write', text });
+  return true;
+}
 
 function partsIn(kept: readonly { kind: string; count?: Operand }[], scope: Scope): WriteParts {
   const has = (name: string): boolean => kept.some(({ kind }) => kind === name);

@@ -3,10 +3,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
-import { grouped } from '../../sim/index.ts';
+import { grouped, NEWEST_EDITION } from '../../sim/index.ts';
+import type { Answerer } from './raft/index.ts';
 import { createDesign, DESIGNS, SMALL_RAFTS, switchesIn, VARIANTS } from './designs.ts';
 import { reachOf } from './reach.ts';
-import { canSetUp, failureLine, runSuite, suiteTests } from './suite.ts';
+import { failureLine, inSuite, runSuite, suiteTests } from './suite.ts';
+import { slowTemplate, TEMPLATES } from './template.ts';
 import { failedConformanceChecks, randomRun, type Trial } from './trial.ts';
 
 const command = new Command('npm run designs --')
@@ -22,10 +24,27 @@ const command = new Command('npm run designs --')
   .option('--cases', 'run the suite in edition 1.0, which must reach each case of the protocol')
   .parse();
 const { runs, first, out, cases, suite = cases } = command.opts();
-const chosen = command.args.length > 0 ? command.args : cases ? [...SMALL_RAFTS.keys()] : DESIGNS;
+const chosen =
+  command.args.length > 0
+    ? command.args
+    : cases
+      ? [...SMALL_RAFTS.keys()]
+      : [...DESIGNS, ...TEMPLATES.keys()];
+
+const templates = new Map<string, () => Answerer>();
+for (const [name, batch] of TEMPLATES) {
+  if (!chosen.includes(name)) continue;
+  if (cases) command.error(`${name} has no list of the cases that it can reach; use --suite`);
+  templates.set(
+    name,
+    await slowTemplate('adapters/javascript', `.whitewater/designs/${name}`, batch),
+  );
+}
 
 const tests =
-  suite === undefined ? [] : suiteTests(new RegExp(suite === true ? '' : suite), cases && '1.0');
+  suite === undefined
+    ? []
+    : suiteTests(new RegExp(suite === true ? '' : suite), cases ? '1.0' : NEWEST_EDITION);
 if (suite !== undefined && tests.length === 0)
   command.error(`no file of the suite matches ${suite}`);
 
@@ -44,7 +63,7 @@ function runsOf(design: string): number {
 }
 
 function passes(design: string, count: number): boolean {
-  const create = () => createDesign(design);
+  const create = creatorOf(design);
   const adapter = adapterOf(design);
   const failedChecks = failedConformanceChecks(create);
   for (const failure of failedChecks) report(`${design}, ${failure}`, `check-adapter ${adapter}`);
@@ -67,8 +86,7 @@ function passes(design: string, count: number): boolean {
 }
 
 function passesSuite(design: string): boolean {
-  const possible = tests.filter((test) => canSetUp(design, test));
-  const results = runSuite(() => createDesign(design), possible, `${first}`, cases);
+  const results = runSuite(creatorOf(design), tests.map(inSuite), `${first}`, cases);
   for (const result of results) {
     const [{ file, line }, failure] = [result, failureLine(result)];
     if (failure === undefined) continue;
@@ -87,7 +105,12 @@ function passesSuite(design: string): boolean {
   return passed === ran && problems.length === 0;
 }
 
+function creatorOf(design: string): () => Answerer {
+  return templates.get(design) ?? (() => createDesign(design));
+}
+
 function adapterOf(design: string): string {
+  if (TEMPLATES.has(design)) return `"node .whitewater/designs/${design}/main.mjs"`;
   return `"node .whitewater/designs/adapter.js ${design}"`;
 }
 
@@ -104,7 +127,7 @@ function report(message: string, words: string): void {
 
 function known(design: string): string {
   try {
-    switchesIn(design);
+    if (!TEMPLATES.has(design)) switchesIn(design);
     return design;
   } catch (error) {
     throw error instanceof RangeError ? new InvalidArgumentError(error.message) : error;

@@ -7,7 +7,6 @@ import { parseFile, type TestCase, type TestResult, TestRun } from '../../dsl/in
 import { createRandomPort } from '../../fuzz/index.ts';
 import type { EditionName } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
-import { switchesIn } from './designs.ts';
 import type { Answerer } from './raft/index.ts';
 
 /** The tests of the suite whose paths match. Errors: throws for a file with a mistake. */
@@ -22,11 +21,9 @@ export function suiteTests(pattern = /./, edition?: EditionName): TestCase[] {
   });
 }
 
-/** One test needs two entries in one request, which no capability promises. `suite` then calls it inconclusive. */
-export function canSetUp(design: string, { file }: TestCase): boolean {
-  return (
-    !file.endsWith('/two-changes-in-a-torn-write.raft') || !switchesIn(design).includes('batch-1')
-  );
+/** A test as `whitewater suite` runs it. */
+export function inSuite(test: TestCase): TestCase {
+  return { ...test, suite: { knownLines: [] } };
 }
 
 export function runSuite(

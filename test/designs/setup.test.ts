@@ -1,0 +1,29 @@
+// The suite's setup asks for nothing that a slow but correct Raft cannot do.
+
+import { expect, test } from 'vitest';
+import { createDesign } from '../../tools/designs/designs.ts';
+import { failureLine, inSuite, runSuite, suiteTests } from '../../tools/designs/suite.ts';
+import { tier } from '../setup/tier.ts';
+import { SENDS_ON_HEARTBEATS } from './slow-leader.ts';
+import { edited } from './planted.ts';
+
+tier('slow');
+
+test.each([
+  ['one-by-one', 'stale-entry-behind-a-batch'],
+  ['one-by-one', 'remove-then-re-add'],
+  ['lockstep', 'figure-8-with-a-backlog'],
+  ['lockstep', 'append-of-an-old-leader'],
+])('%s passes %s if it sends entries only with heartbeats', async (design, name) => {
+  const create = await edited(design, [SENDS_ON_HEARTBEATS]);
+  const [result] = runSuite(create, suiteTests(new RegExp(`/${name}.raft`)), '3');
+  expect(failureLine(result) ?? result.verdict).toBe('passed');
+});
+
+test('the parts that a crash keeps are an aim in the suite, and only there', () => {
+  const [own] = suiteTests(/two-changes-in-a-torn-write/);
+  const [ofUser, ofSuite] = runSuite(() => createDesign('one-by-one'), [own, inSuite(own)]);
+  expect(ofUser.verdict).toBe('failed');
+  expect(ofSuite.verdict).toBe('passed');
+  expect(ofSuite.gaps?.map(({ code }) => code)).toContain('state/no-such-write');
+});
