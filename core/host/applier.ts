@@ -6,7 +6,6 @@ import type { Applied } from '../client/index.ts';
 import {
   type DurableState,
   type Entry,
-  isJoint,
   Log,
   type LogIndex,
   membersOf,
@@ -111,11 +110,8 @@ export class Applier {
   private advance(entry: Entry, execute: () => Result): Result {
     const { index, term, kind, configuration, request } = entry;
     this.position = { index, term };
-    if (configuration !== null) {
-      for (const id of membersOf(configuration)) this.usedIds.add(id);
-      // C-new follows with the same request.
-      if (isJoint(configuration) && configuration.staysJoint !== true) return DONE;
-    }
+    if (configuration !== null) for (const id of membersOf(configuration)) this.usedIds.add(id);
+    // A change enters its session with its first entry, because C-new may not name the request.
     const known = this.resultOf(request);
     if (known !== undefined) return known;
     const result = kind === 'command' ? execute() : DONE;

@@ -6,9 +6,10 @@ import { isNodeId } from './settings.ts';
 
 /** A copy that the caller can no longer change. Errors: throws a `TypeError` if it is invalid. */
 export function checkedAsk(ask: Ask): Ask {
-  const problem = problemOf(ask);
+  const copy = ask.kind === 'change' ? (JSON.parse(JSON.stringify(ask)) as Ask) : { ...ask };
+  const problem = problemOf(copy);
   if (problem !== undefined) throw new TypeError(problem);
-  return ask.kind === 'change' ? (JSON.parse(JSON.stringify(ask)) as Ask) : { ...ask };
+  return copy;
 }
 
 function problemOf(ask: Ask): string | undefined {
@@ -33,6 +34,8 @@ const OF_ONE_NODE = ['add', 'add-learner', 'add-then-promote', 'promote', 'demot
 function problemOfChange(change: MemberChange): string | undefined {
   if (change.kind === 'set') {
     const { voters, learners = [], joint } = change;
+    if (![voters, learners].every((ids) => Array.isArray(ids)))
+      return 'voters and learners must be arrays';
     if (![undefined, 'stay', 'leave'].includes(joint)) return 'joint must be stay or leave';
     if (learners.some((id) => voters.includes(id))) return 'a voter cannot also be a learner';
     return problemOfIds([...voters, ...learners]);

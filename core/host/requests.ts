@@ -146,9 +146,8 @@ export class Requests {
   }
 
   private beginCommand(request: RequestId, command: string, out: Output): Answer | Wait {
-    const { log, commitIndex, currentTerm } = this.node;
-    // Entries of earlier terms are committed only with one of this term, so that one must get in.
-    if (log.lastTerm === currentTerm && log.lastIndex - commitIndex >= this.settings.requestsMax)
+    const { log, commitIndex } = this.node;
+    if (log.lastIndex - commitIndex >= this.settings.requestsMax)
       return refused('too many uncommitted entries');
     const value = this.settings.machine.rejects?.(command);
     if (value !== undefined)
@@ -177,7 +176,9 @@ export class Requests {
     if (change.kind === 'add-then-promote' && configuration.staged.includes(change.node))
       return { kind: 'change', change, ...applier.position };
     // A late copy of a request must not undo the changes that followed it.
-    if (applier.resultOf(request) !== undefined)
+    const earlier = applier.resultOf(request);
+    if (earlier === 'unknown') return this.answerOf(earlier);
+    if (earlier !== undefined)
       return changed(change, configuration, index) ?? this.answerOf('unknown');
     const members = membersAfter(configuration, change);
     const reused = [...members.voters, ...members.learners].find(

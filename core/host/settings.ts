@@ -39,7 +39,10 @@ export interface StateMachine {
 
 /** The disk of one node: a list of records, which are plain data that JSON can hold. */
 export interface Store {
-  /** The records, oldest first. Must throw if one that was reported as durable is missing. */
+  /**
+   * The records, oldest first. Sync them first: a killed process can leave one that is readable but
+   * not durable. Must throw if one that was reported as durable is missing.
+   */
   read(): readonly StoredRecord[];
   /**
    * Adds a record, whole or not at all, and calls `done` when it is durable or has failed. The next
@@ -141,6 +144,8 @@ function* valueProblems(settings: CompleteSettings): Iterable<string> {
     if (typeof usual === 'boolean' && typeof value !== 'boolean')
       yield `${name} must be true or false (got ${JSON.stringify(value)})`;
   }
+  if (!options.noOp)
+    yield 'noOp must be true, because a new leader would otherwise serve no read or change before its first command';
   if (options.memberAfterIndex > 0 || (options.memberAfterTerm ?? 0) > 0)
     yield 'memberAfterIndex and memberAfterTerm must be 0, because a reused id can elect a second leader: give the node a new id';
 }

@@ -77,6 +77,9 @@ export class RemoteClient {
     const response = readResponse(line);
     if (response === null) return;
     const { request, answer } = response;
+    // Another node has the port that the leader had when this connection began.
+    if (!answer.ok && answer.reason === 'not-leader' && answer.leader === from)
+      this.#sockets.get(from)?.destroy();
     this.#with((out) => {
       this.#client.receive(from, request, answer, Date.now(), this.#nodes, PATIENCE, out);
     });
@@ -87,6 +90,8 @@ export class RemoteClient {
     /** @type {Outbox} */
     const out = { requests: [], ended: [] };
     call(out);
+    // The library keeps every outcome, but each is needed only once.
+    this.#client.ended = [];
     for (const { to, request, ask } of out.requests) {
       const line = JSON.stringify({ kind: 'request', request, ask });
       sendLine(this.#socketTo(to), this.#signer?.sign(OPERATOR + line) ?? line);

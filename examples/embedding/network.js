@@ -113,10 +113,10 @@ function portOf(folder, id) {
 /**
  * Accepts connections, and returns the port. `receive` gets the texts that members have signed.
  * `respond` gets all other lines and whether an operator has signed them, and returns a response or null.
- * @param {number} port @param {Signer} signer @param {(text: string) => void} receive
+ * @param {number} id @param {number} port @param {Signer} signer @param {(text: string) => void} receive
  * @param {(line: string, isOperator: boolean) => Promise<string | null>} respond
  */
-export async function listen(port, signer, receive, respond) {
+export async function listen(id, port, signer, receive, respond) {
   /** The one that has gone longest without a response comes first. @type {Set<Socket>} */
   const clients = new Set();
   /** By their greeting. Clients cannot crowd them out. @type {Map<string, Socket>} */
@@ -144,6 +144,9 @@ export async function listen(port, signer, receive, respond) {
         await nextTurn();
       } else if (!text.startsWith(GREETING)) {
         receive(text);
+      } else if (!text.startsWith(`${GREETING} n${id},`)) {
+        // The sender means a node that had this port before. It looks the port up again.
+        break;
       } else if (clients.delete(socket)) {
         members.get(text)?.destroy();
         members.set(text, socket);

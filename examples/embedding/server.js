@@ -38,7 +38,7 @@ process.on('disconnect', () => process.exit(0));
 
 const { host, bus, signer } = await start().catch(refuse);
 let ignored = 0;
-const port = await listen(wantedPort, signer, receive, respond).catch(refuse);
+const port = await listen(id, wantedPort, signer, receive, respond).catch(refuse);
 // Renaming a complete file ensures that no other process reads half a number.
 writeFileSync(`${addressFile(folder, id)}.new`, `${port}`);
 renameSync(`${addressFile(folder, id)}.new`, addressFile(folder, id));

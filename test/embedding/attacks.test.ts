@@ -57,6 +57,18 @@ describe.skipIf(IS_WINDOWS)('a server', () => {
     expect(await exchange(server, [STATUS.padEnd(50_001), STATUS])).toEqual([]);
   });
 
+  it('closes the connection of a member that means another node', async () => {
+    const { Signer } = await load<{
+      Signer: { open(folder: string): Promise<{ sign(text: string): string }> };
+    }>('signer.js');
+    const socket = await open(server);
+    const greeting = `${(await Signer.open(folder)).sign('hello n1, this is n2')}\n`;
+    // Without traffic, the idle timeout would close it too.
+    const traffic = setInterval(() => socket.write(greeting), 10);
+    expect(await rest(socket)).toBe('');
+    clearInterval(traffic);
+  });
+
   it('closes idle connections to make room', async () => {
     const first = await open(server);
     for (let count = 0; count < 130; count++) await open(server);

@@ -15,7 +15,16 @@ export function useExample(): void {
   beforeAll(async () => {
     mkdirSync(home);
     writeFileSync(join(home, 'package.json'), '{ "type": "module" }');
-    const names = ['run', 'server', 'storage', 'client', 'operator', 'machine', 'requests'];
+    const names = [
+      'run',
+      'server',
+      'storage',
+      'client',
+      'operator',
+      'signer',
+      'machine',
+      'requests',
+    ];
     await build({
       entryPoints: names.map((name) => `examples/embedding/${name}.js`),
       outdir: home,

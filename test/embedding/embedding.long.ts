@@ -47,7 +47,7 @@ describe('three processes over TCP and files', () => {
         [join(home, 'operator.js'), folder, ...words],
         { encoding: 'utf8' },
       );
-      return `${status} ${(stdout + stderr).split(/[;\n]/)[0]}`;
+      return `${String(status)} ${(stdout + stderr).split(/[;\n]/)[0]}`;
     };
     expect(operate('status')).toContain('1 no node responds');
     const servers = await Promise.all([0, 1, 2].map((id) => start(id, folder)));

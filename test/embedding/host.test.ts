@@ -124,6 +124,8 @@ describe('requests', () => {
     { kind: 'command', command: 5 },
     { kind: 'read', query: '' },
     { kind: 'write' },
+    { kind: 'change', change: { kind: 'set', voters: '' } },
+    { kind: 'change', change: { kind: 'set', voters: new Set([0]) } },
     change({ kind: 'add', node: 65_536 }),
     change({ kind: 'set', voters: [0, -1] }),
     change({ kind: 'replace', node: 0, by: 0 }),
@@ -195,6 +197,31 @@ describe('membership changes', () => {
     expect(cluster.tick(10).hosts[node].status.configuration.voters).toEqual([0, 1, 2]);
   });
 
+  it('a change that the sessions no longer know is not reported as done', () => {
+    const cluster = new Hosts({ founders: [0] }).tick(30);
+    cluster.ask(command('a'), id(2));
+    expect(cluster.ask(change({ kind: 'remove', node: 3 }), id(1))).toMatchObject({
+      reason: 'session-expired',
+    });
+  });
+
+  it('a change has its session even if a leader completes it from a snapshot', () => {
+    const cluster = new Hosts({ founders: [0], snapshotEvery: 1, snapshotKeep: 0 }).tick(30);
+    cluster.start(1);
+    const add = change({ kind: 'add', node: 1 });
+    cluster.send(add, id(1));
+    // The checkpoint of the joint configuration, as a node has it that has not received C-new.
+    let [record] = cluster.disks[0];
+    while (record.kind !== 'checkpoint' || record.state.base.index < 2)
+      [record] = cluster.tick().disks[0];
+    cluster.wire = [];
+    for (const node of [0, 1]) {
+      cluster.disks[node] = [{ kind: 'checkpoint', state: { ...record.state, entries: [] } }];
+      cluster.start(node);
+    }
+    expect(cluster.tick(80).ask(add, id(1))).toMatchObject({ kind: 'changed' });
+  });
+
   it('a deposed leader does not say that there is nothing to change', () => {
     const cluster = new Hosts({ options: { checkQuorum: false } }).tick(50);
     const { leader } = cluster;
@@ -220,6 +247,7 @@ describe('a start', () => {
       { options: { leaseReads: true, checkQuorum: false } },
       { options: { memberAfterIndex: 3 } },
       { options: { prevote: true, checkQuorum: 'false' }, snapshotEvery: -1, bus: {} },
+      { options: { noOp: false } },
       { founders: [] },
       { random: () => 1 },
       { id: 1 },
@@ -244,6 +272,7 @@ describe('a start', () => {
         "correct the settings: leaseReads needs checkQuorum, because without it another leader can be elected during a lease",
         "correct the settings: memberAfterIndex and memberAfterTerm must be 0, because a reused id can elect a second leader: give the node a new id",
         "correct the settings: there is no option prevote; snapshotEvery must be a whole number of at least 0 (got -1); checkQuorum must be true or false (got "false"); bus.send must be a function; bus.cancel must be a function",
+        "correct the settings: noOp must be true, because a new leader would otherwise serve no read or change before its first command",
         "correct the settings: founders must list one or more different ids (got [])",
         "random must return at least 0 and less than 1 (got 1)",
         "the store belongs to n0 with founders {0}, but this is n1 with founders {0}. Start each store with the id and the founders of its first start",
@@ -283,7 +312,9 @@ function variantsOf(value: unknown): unknown[] {
   if (typeof value === 'number') return [value + 1, value + 2 ** 32, undefined];
   if (typeof value !== 'object' || value === null) return [`${String(value)}x`, undefined];
   if (Array.isArray(value))
-    return value.flatMap((item, at) => variantsOf(item).map((other) => value.with(at, other)));
+    return value.flatMap((item, at) =>
+      variantsOf(item).map((other): unknown => value.with(at, other)),
+    );
   return Object.entries(value).flatMap(([name, field]) =>
     variantsOf(field).map((other) => ({ ...value, [name]: other })),
   );

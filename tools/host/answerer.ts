@@ -38,7 +38,6 @@ const HELLO: HelloAnswer = {
     'checkQuorum',
     'batchSizeMax',
     'inflightMax',
-    'noOp',
     'jointConsensus',
     'batchEntriesMax',
     'snapshotChunkSize',
