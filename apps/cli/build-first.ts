@@ -33,6 +33,8 @@ export async function buildFirst(
 
 /** Errors: a `UsageError` if the build fails. */
 export async function builtCode(tested: Tested, host: Host): Promise<BuiltCode> {
+  if (tested.adapter !== undefined)
+    (await import('./init/check-kits.ts')).checkKits(tested.adapter, host);
   const inSources = await followSources(tested, host);
   const inPrograms = followPrograms(tested, host);
   const codeChanged = (): Change[] | undefined => {

@@ -4,6 +4,7 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
+import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { archiveOf } from '../../apps/system/page/archive.ts';
 import { buildCommand } from '../../tools/build/index.ts';
 import { playgroundHtml, viewerHtml } from '../../apps/web/build/shell.ts';
@@ -48,6 +49,10 @@ function build(folder: string): void {
   }
   for (const name of ['bin', 'scenarios']) cpSync(name, join(folder, name), { recursive: true });
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
+  mkdirSync(join(folder, 'adapters'));
+  cpSync('adapters/first.raft', join(folder, 'adapters/first.raft'));
+  for (const kit of Object.values(LANGUAGES).map((language) => `adapters/${language.folder}`))
+    symlinkSync(resolve(kit), join(folder, kit), 'junction');
   mkdirSync(join(folder, 'path'));
   if (CAN_LINK) symlinkSync('../bin/whitewater.js', join(folder, 'path/whitewater'));
   // Fills the code cache, which halves the cost of every later start. The tier `fast` has too few starts.

@@ -91,7 +91,7 @@ test('`init` prints and writes one command a line', async () => {
   const { out } = await whitewater(folder, ['init', 'ts', 'my raft']);
   expect(out).toContain('\n  cd "my raft"\n  npm install\n  npm run build\n  whitewater ');
   const layout = { below: 'kit', readme: 'README.md' };
-  const guide = projectFiles(LANGUAGES.typescript, 'win32', false, layout).get('WHITEWATER.md');
+  const guide = projectFiles(LANGUAGES.typescript, 'win32', false, layout).get('kit/WHITEWATER.md');
   expect(guide).toContain('$ pushd kit\n$ npm install\n$ popd\n');
 });
 

@@ -4,9 +4,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { LANGUAGES, type Program } from '../../apps/cli/init/languages.ts';
-import { checksOf } from '../../apps/cli/init/project.ts';
+import { checksOf, GUIDE } from '../../apps/cli/init/project.ts';
 import { quoted } from '../../sim/view/index.ts';
 import { REPORTS } from '../../sim/index.ts';
+import { oldProjects } from '../kits/old-projects.ts';
 import { checkExpress } from './server.ts';
 import type { Shell } from './shell.ts';
 import { afterStep } from '../../tools/kits/steps.ts';
@@ -55,6 +56,22 @@ export async function checkSteps(language: string, shell: Shell): Promise<void> 
     await project.run(`whitewater fuzz ${options} --runs 50 --seed 1`);
   }
   if (language === 'typescript') await checkExpress(shell);
+  await checkUpdates(language, shell);
+}
+
+/** The adapters and build files of the first and the last release without a stamp must work with today's kit. */
+async function checkUpdates(language: string, shell: Shell): Promise<void> {
+  const all = oldProjects().filter((old) => old.language === language && old.release !== '0.5.0');
+  const last = all.filter(({ release, kind }) => release === '1.0.0' && !kind.includes(' '));
+  for (const { release, kind, files } of [all[0], ...last]) {
+    const project = shell.in(`${release}-${kind}`);
+    for (const [file, text] of Object.entries(files)) project.write(file, text);
+    await project.run('whitewater init --update');
+    // The commands of the project's own guide, up to its first test.
+    const commands = files[GUIDE].match(/(?<=^\$ ).*/gm) ?? [];
+    const end = commands.findIndex((command) => command.startsWith('whitewater run'));
+    assert.match(await project.run(commands.slice(0, end + 1).join(' && ')), /^1 passed on /m);
+  }
 }
 
 interface Written {

@@ -67,7 +67,7 @@ test.each(
     expect(wordsOf(build?.value ?? adapter).join(' ')).toContain(below.slice(0, -1));
     checkSources(sources, folder);
     const isCode = (file: string) =>
-      !/\.(md|raft|yml)$|\.gitignore$|config\.json$|rustfmt/.test(file);
+      !/\.(md|raft|yml)$|\.gitignore$|(config|kit)\.json$|rustfmt/.test(file);
     const code = [...files.filter(isCode), ...(below === '' ? [] : [source])];
     expect(code).toContain(below + LANGUAGES[name].kitFile);
     const covered = sourceFiles(sources, folder);
@@ -75,6 +75,40 @@ test.each(
     expect(covered).not.toContain(below + output);
   },
 );
+
+test.each(Object.keys(LANGUAGES))('beside any code, %s adds one folder', async (name) => {
+  const { folder, files, additions } = await init(name, { [`deep/${PROJECTS[name][1]}`]: 'mine' });
+  expect(files.filter((file) => !file.startsWith('whitewater-adapter/'))).toEqual([
+    '.github/workflows/whitewater-nightly.yml',
+    '.github/workflows/whitewater.yml',
+    'scenarios/first.raft',
+    PROJECT_FILE,
+  ]);
+  expect(additions).toEqual([
+    { file: '.gitignore', lines: ['whitewater-out/', 'whitewater-pages/'] },
+  ]);
+  const below = join(folder, 'whitewater-adapter');
+  for (const [, link] of readFileSync(join(below, 'WHITEWATER.md'), 'utf8').matchAll(
+    /\]\((.*?)\)/g,
+  ))
+    expect(existsSync(join(below, link)), link).toBe(true);
+
+  await whitewater(folder, ['init', name, '.']);
+  expect(existsSync(join(folder, LANGUAGES[name].kitFile))).toBe(false);
+  expect(existsSync(`${below}-2`)).toBe(false);
+});
+
+test('without a project file, the adapter keeps the path that scripts name', async () => {
+  const folder = folderWith({ 'node.py': 'mine' });
+  await whitewater(folder, ['init', 'python', '.']);
+  expect(existsSync(join(folder, 'adapter.py'))).toBe(true);
+});
+
+test('the kit of a separate project in the subfolder is not reused', async () => {
+  const folder = folderWith({ 'node.py': 'mine' });
+  await whitewater(folder, ['init', 'python']);
+  expect((await init('python', {}, folder)).files).toContain('whitewater-adapter-2/adapter.py');
+});
 
 test('it prints what to add, and how to reach the library', async () => {
   const own = {
@@ -123,11 +157,11 @@ test.each([
 });
 
 test.each([{}, { 'go.mod': 'mine' }])('a second init keeps an edited kit: %j', async (own) => {
-  const { folder, files } = await init('go', own);
+  const { folder, files, additions } = await init('go', own);
   const adapter = files.find((file) => /^(whitewater-adapter\/)?main\.go$/.test(file))!;
   writeFileSync(join(folder, adapter), 'edited');
   const again = await init('go', { ...own, [adapter]: 'edited' }, folder);
-  expect(again.additions).toEqual([]);
+  expect(again.additions).toEqual(additions);
   expect(again.files.filter((file) => file.endsWith('.go') || !files.includes(file))).toEqual([]);
 });
 

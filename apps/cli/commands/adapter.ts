@@ -5,15 +5,19 @@ import { stageOption } from '../shared-options.ts';
 
 const INIT_HELP = `
 The project includes a small example Raft, so it runs without changes. In a folder
-of your own, no file is changed: \`init\` prints what to add to them, and puts the
-kit into a subfolder if your code is in its way. The exit status is 1 if a tool
-that the project needs is missing or too old.
+of your own, no file is changed: \`init\` prints what to add to them. With --config,
+or if your code is in its way, the kit goes into a subfolder there. The exit status
+is 1 if a tool that the project needs is missing or too old.
+
+--update finds the kit in the current folder's project, unless you name a folder. It
+changes none of your files, and stops if a file of the kit was edited.
 
 Examples:
   whitewater init
   whitewater init go --config
   whitewater init rust . --config
-  whitewater init python test/raft-adapter --config`;
+  whitewater init python test/raft-adapter --config
+  whitewater init --update`;
 
 export function addInit({ program, host, onStatus }: Setting): void {
   program
@@ -30,9 +34,15 @@ export function addInit({ program, host, onStatus }: Setting): void {
       '--config',
       'also write whitewater.config.json, so that commands build and test the adapter',
     )
+    .option('--update', 'replace the project’s kit with that of this release')
     .option('--json', 'print one JSON object')
     .addHelpText('after', INIT_HELP)
-    .action(async (language, folder, typed) => {
+    .action(async (language, folder, typed, { args }) => {
+      if (typed.update) {
+        const { updateCommand } = await import('../init/update.ts');
+        onStatus(await updateCommand(args, typed, host));
+        return;
+      }
       const { firstTestCommand, initCommand } = await import('../init/command.ts');
       if (language === undefined) onStatus(firstTestCommand(typed, host));
       else onStatus(initCommand(language, folder, typed, host));

@@ -7,7 +7,7 @@ import { DEFAULT_EDITION, NEWEST_EDITION } from '../../../sim/index.ts';
 import { quoted } from '../../../sim/view/index.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
 import type { Language } from './languages.ts';
-import type { Layout } from './project.ts';
+import { IGNORED_OUTPUT, type Layout } from './project.ts';
 import { hasText, textAt } from './write.ts';
 
 export interface Addition {
@@ -31,7 +31,14 @@ export function additionsFor(
     return theirs === undefined || ours === undefined ? [] : { file, ...compare(theirs, ours) };
   });
   const beside = below === '' ? [] : besideKit(folder, language, below);
-  return [...compared, ...beside].filter(({ lines }) => lines.length > 0);
+  // With the kit in a subfolder, `init` writes no .gitignore at the top.
+  const output = COMPARED['.gitignore'](
+    textAt(join(folder, '.gitignore')) ?? '',
+    below && IGNORED_OUTPUT,
+  );
+  return [{ file: '.gitignore', ...output }, ...compared, ...beside].filter(
+    ({ lines }) => lines.length > 0,
+  );
 }
 
 const COMPARED: Record<string, (theirs: string, ours: string) => Omit<Addition, 'file'>> = {

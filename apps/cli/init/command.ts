@@ -38,7 +38,7 @@ import {
 import { checkTool } from './toolchain.ts';
 import { hasText, isTaken, writeProject } from './write.ts';
 
-interface InitOptions {
+export interface InitOptions {
   readonly config?: true | undefined;
   readonly server?: true | undefined;
   readonly json?: true | undefined;
@@ -87,13 +87,13 @@ export function initCommand(
   const path = resolve(host.folder, folder);
   const chosen = server ? serverOf(name) : LANGUAGES[name];
   warnOfSystem(chosen, server ? `${name} with --server` : name, host);
-  const layout = layoutIn(path, chosen);
+  const layout = layoutIn(path, chosen, config === true);
   const { below } = layout;
   const language = languageBelow(below, languageOn(process.platform, chosen));
   const all = projectFiles(chosen, process.platform, config, layout);
   const isKept = (file: string): boolean =>
     existsSync(join(path, file)) && !hasText(join(path, file), all.get(file) ?? '');
-  const kept = [...all.keys()].filter(isKept);
+  const kept = [...new Set([...all.keys(), '.gitignore'])].filter(isKept);
   const files = new Map([...all].filter(([file]) => !kept.includes(file)));
   const additions = additionsFor(path, all, language, layout);
   const isNewConfig = config === true && !isTaken(join(path, PROJECT_FILE));
@@ -130,7 +130,7 @@ export function initCommand(
     ...(config ? [[PROJECT_FILE, 'the adapter that commands in this folder build and test']] : []),
     [FIRST_TEST, 'a first test'],
     [posix.join(below, layout.readme), 'how to replace the example with your library'],
-    [GUIDE, 'the commands to run, and the CI workflows'],
+    [posix.join(below, GUIDE), 'the commands to run, and the CI workflows'],
   ];
   const width = Math.max(...rows.map(([file]) => file.length));
   const where = printable(folder === '.' ? 'this folder' : folder);
@@ -142,7 +142,7 @@ export function initCommand(
   ];
   const lines = [
     layout.isEdited === true
-      ? `The kit is already in ${where}, and stays as it is.`
+      ? `The kit is already in ${where}, and stays as it is. \`${commandName()} init --update\` replaces an older one.`
       : `Wrote ${files.size} files to ${where}, with a small example Raft and its adapter.`,
     ...(below === '' ? [] : [`The kit and the example are in ${below}, apart from your own code.`]),
     '',
@@ -178,7 +178,7 @@ export function initCommand(
   return status;
 }
 
-function nameOf(typed: string): string {
+export function nameOf(typed: string): string {
   const word = typed.toLowerCase();
   const name = Object.hasOwn(ALIASES, word) ? ALIASES[word] : word;
   if (Object.hasOwn(LANGUAGES, name)) return name;

@@ -48,6 +48,10 @@ export interface Language {
   readonly sources: readonly string[];
   /** Shows that a folder has this kit. */
   readonly kitFile: string;
+  /** The kit itself, which `--update` replaces. The examples and build files become the user's. */
+  readonly kitFolders: readonly [string, ...string[]];
+  /** Files outside those folders that only lead to the kit. Not every project has them. */
+  readonly shims?: readonly string[];
   /** Files of a project that the kit would disturb without replacing them: another build, or a module's name. */
   readonly clashes?: readonly string[];
   /** What the builds write. */
@@ -57,7 +61,10 @@ export interface Language {
   /** The example of `--server`, in `SERVER_FOLDER`. Its fields replace those of the language. */
   readonly server?: Pick<Program, 'edit'> &
     Pick<Language, 'commands'> &
-    Partial<Pick<Language, 'lacks'>>;
+    Partial<Pick<Language, 'lacks'>> & {
+      /** Shows that a kit can run servers. */
+      readonly kitPart: string;
+    };
 }
 
 /** In a kit's folder: a server with real sockets, and its adapter. */
@@ -96,10 +103,12 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     }),
     sources: ['**/*.go', '**/go.{mod,sum,work}', '!**/*_test.go'],
     kitFile: 'protocol/run.go',
+    kitFolders: ['protocol', 'blocking', 'folder', 'goroutines', 'sockets'],
     ignored: ['bin/'],
     setUp: "uses: actions/setup-go@v6\n  with: { go-version: '1.26', cache: false }",
     server: {
       edit: 'server/adapter.go',
+      kitPart: 'sockets',
       lacks: (platform) =>
         platform === 'win32'
           ? 'Linux or macOS, because it replaces the system calls of Unix'
@@ -129,6 +138,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     }),
     sources: ['**/*.rs', '**/Cargo.{toml,lock}', '!**/target'],
     kitFile: 'kit/src/serve.rs',
+    kitFolders: ['kit'],
     ignored: ['target/'],
     setUp: 'run: rustup default 1.95',
   },
@@ -152,6 +162,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     }),
     sources: ['**/*.java', '**/pom.xml', '!**/target'],
     kitFile: 'kit/whitewater/Protocol.java',
+    kitFolders: ['kit', 'threads'],
     clashes: ['build.gradle', 'build.gradle.kts', 'build.sbt'],
     ignored: ['target/'],
     setUp: 'uses: actions/setup-java@v5\n  with: { distribution: temurin, java-version: 17 }',
@@ -182,11 +193,14 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     commands: (below) => ({ adapter: `python3 ${posix.join(below, 'adapter.py')}` }),
     sources: ['**/*.py', '!**/site-packages'],
     kitFile: 'kit/plain.py',
+    kitFolders: ['kit'],
+    shims: ['server/kit.py'],
     clashes: ['pyproject.toml', 'setup.py', 'raft', 'adapter'],
     ignored: ['__pycache__/'],
     setUp: "uses: actions/setup-python@v6\n  with: { python-version: '3.11' }",
     server: {
       edit: 'server/adapter.py',
+      kitPart: 'kit/server',
       commands: (below) => ({ adapter: `python3 ${posix.join(below, 'server/adapter.py')}` }),
     },
   },
@@ -212,9 +226,12 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     },
     sources: ['**/*.{ts,mts,cts,js,mjs,cjs}', '**/{package,tsconfig}*.json', '!**/dist'],
     kitFile: 'kit/plain.mjs',
+    kitFolders: ['kit'],
+    shims: ['protocol.mjs'],
     ignored: ['node_modules/', 'dist/'],
     server: {
       edit: 'server/adapter.mjs',
+      kitPart: 'kit/server',
       commands: (below) => ({
         adapter: `node --experimental-vm-modules ${posix.join(below, 'server/adapter.mjs')}`,
       }),
@@ -242,6 +259,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     }),
     sources: ['**/*.{c,h,cc,cpp,hpp,cmake}', '**/CMakeLists.txt', '!**/build'],
     kitFile: 'kit/whitewater.h',
+    kitFolders: ['kit'],
     clashes: ['Makefile', 'meson.build', 'configure.ac'],
     ignored: ['build/'],
     setUp: 'run: sudo apt-get update && sudo apt-get install libjansson-dev',

@@ -5,13 +5,17 @@ import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { ADAPTER_FOLDER } from '../../system/project-search.ts';
 import { isForServer, type Language, SERVER_FOLDER } from './languages.ts';
-import { ALONE, GUIDE, kitFiles, type Layout } from './project.ts';
+import { ALONE, FIRST_TEST, GUIDE, kitFiles, type Layout } from './project.ts';
 import { hasText, isTaken, textAt } from './write.ts';
 
 /** The kit's README, where a project has its own. */
-const OTHER_README = 'ADAPTER.md';
+export const OTHER_README = 'ADAPTER.md';
 
-export function layoutIn(folder: string, language: Language): Layout {
+/**
+ * Without a project file, scripts name the adapter by its path, such as `adapter.py`. So then the kit
+ * moves into a subfolder only if something is in its way.
+ */
+export function layoutIn(folder: string, language: Language, hasConfig: boolean): Layout {
   const has = (...path: string[]): boolean => existsSync(join(folder, ...path));
   // Writing will say what is wrong if it is no folder.
   if (!has('.') || !statSync(folder).isDirectory()) return ALONE;
@@ -24,7 +28,10 @@ export function layoutIn(folder: string, language: Language): Layout {
   const inTheWay = differing.filter((file) => !['README.md', '.gitignore'].includes(file));
   if (has(language.kitFile)) return { ...here, isEdited: inTheWay.length > 0 };
   const fits = inTheWay.every((file) => file === 'package.json' && isEmptyPackage(folder));
-  if (fits && language.clashes?.some((file) => has(file)) !== true) return here;
+  const clashes = !fits || language.clashes?.some((file) => has(file)) === true;
+  const hasKitBelow =
+    has(ADAPTER_FOLDER, language.kitFile) && !isProject(join(folder, ADAPTER_FOLDER));
+  if (!clashes && !hasKitBelow && !(hasConfig && hasCode(folder))) return here;
 
   for (let count = 1; ; count++) {
     const below = count === 1 ? ADAPTER_FOLDER : `${ADAPTER_FOLDER}-${count}`;
@@ -32,10 +39,25 @@ export function layoutIn(folder: string, language: Language): Layout {
     // A kit from `--server` lacks the other examples.
     const isOnlyForServer = has(below, SERVER_FOLDER) && !has(below, language.programs[0].edit);
     if (isOnlyForServer && !isForServer(language)) continue;
-    // A subfolder that has its own `GUIDE` file is a separate project, so its kit is not reused.
-    if (has(below, language.kitFile) && !has(below, GUIDE))
+    if (has(below, language.kitFile) && !isProject(join(folder, below)))
       return { below, readme: 'README.md', isEdited: true };
   }
+}
+
+/** Whether a subfolder is a separate project, whose kit is not reused. Otherwise, its guide links upwards. */
+function isProject(folder: string): boolean {
+  return textAt(join(folder, GUIDE))?.includes(`](../${FIRST_TEST})`) === false;
+}
+
+function hasCode(cwd: string): boolean {
+  const code = '**/*.{go,rs,java,kt,scala,clj,py,js,mjs,cjs,jsx,ts,mts,cts,tsx,c,h,cc,cpp,cxx,hpp}';
+  const ignore = [
+    '**/node_modules',
+    '**/site-packages',
+    'vitest.config.*',
+    `${ADAPTER_FOLDER}*/**`,
+  ];
+  return globSync(code, { cwd, ignore, followSymbolicLinks: false }).length > 0;
 }
 
 /** As after `npm init`. Making it a package of modules that tsc builds then breaks nothing. */

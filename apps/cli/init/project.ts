@@ -1,11 +1,12 @@
 // The files of a new project.
 
-import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join, posix } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { PROJECT_FILE, projectFileText } from '../../system/project-file.ts';
 import { packageRoot } from '../../system/version.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { quoted } from '../../../sim/view/index.ts';
+import { stamped } from './kit.ts';
 import {
   isForServer,
   type Language,
@@ -15,11 +16,8 @@ import {
   type Program,
   SERVER_FOLDER,
 } from './languages.ts';
+import { copies } from './packaged.ts';
 import { NIGHTLY_WORKFLOW, packageFile, PUSH_WORKFLOW, workflows } from './workflows.ts';
-
-/** What builds leave behind, the kits' own tests and linters, and a name from 0.5.0. */
-const LEFT_OUT =
-  /^(\.(?!cargo$).*|target|bin|build|dist|node_modules|__pycache__|tests?|course|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
 
 /** The example Rafts and adapters for libraries, which a server's project does not need. */
 const FOR_LIBRARIES = /^([^/]+\.(go|py|mjs)$|(raft|lab|src)(\/|$)|README\.md)/;
@@ -27,6 +25,9 @@ const FOR_LIBRARIES = /^([^/]+\.(go|py|mjs)$|(raft|lab|src)(\/|$)|README\.md)/;
 export const FIRST_TEST = 'scenarios/first.raft';
 
 export const GUIDE = 'WHITEWATER.md';
+
+/** The lines of .gitignore for what commands write. */
+export const IGNORED_OUTPUT = 'whitewater-out/\nwhitewater-pages/\n';
 
 export const SERVER_GUIDE = 'docs/connecting.md';
 
@@ -55,11 +56,6 @@ export function projectFiles(
   const { install } = language.commands(below);
   const [onLinux] = languageBelow(below, language).programs;
   const config = { adapter, build, sources: language.sources, edition: NEWEST_EDITION };
-  const ignored = [
-    ...(below === '' ? language.ignored : []),
-    'whitewater-out/',
-    'whitewater-pages/',
-  ];
   return new Map([
     // An existing kit keeps its files. It only gets the script that `build` names, which a kit of
     // an earlier release may lack, and the server's example.
@@ -73,13 +69,15 @@ export function projectFiles(
         file.startsWith(posix.join(below, SERVER_FOLDER)) ||
         build?.endsWith(` ${file}`),
     ),
-    ['.gitignore', `${ignored.join('\n')}\n`],
+    ...(below === ''
+      ? [['.gitignore', `${language.ignored.join('\n')}\n${IGNORED_OUTPUT}`] as const]
+      : []),
     ...workflows(language, {
       ...(hasConfig && adapter === onLinux.adapter ? { build: install } : onLinux),
       ...(!hasConfig && { suiteEdition: NEWEST_EDITION }),
     }),
     ...firstFiles(),
-    [GUIDE, guide(languageBelow(below, here), hasConfig, layout)],
+    [posix.join(below, GUIDE), guide(languageBelow(below, here), hasConfig, layout)],
     ...(hasConfig ? [[PROJECT_FILE, projectFileText(config)] as const] : []),
   ]);
 }
@@ -102,16 +100,17 @@ The steps are in \`${SERVER_GUIDE}\` in Whitewater's package, which is usually i
 
 function placed(
   kit: Map<string, string>,
-  { ignored }: Language,
+  language: Language,
   { below, readme }: Layout,
 ): [path: string, text: string][] {
-  if (below !== '') kit.set('.gitignore', `${ignored.join('\n')}\n`);
-  return [...kit].map(([file, text]) => [
-    posix.join(below, file === 'README.md' ? readme : file),
+  if (below !== '') kit.set('.gitignore', `${language.ignored.join('\n')}\n`);
+  const fitted = [...kit].map(([file, text]): [string, string] => [
+    file === 'README.md' ? readme : file,
     file === 'tsconfig.json' && below !== ''
       ? reachingUp(text)
       : text.replaceAll('](../README.md', `](../${readme}`),
   ]);
+  return stamped(language, fitted).map(([file, text]) => [posix.join(below, file), text]);
 }
 
 /**
@@ -127,32 +126,6 @@ function reachingUp(tsconfig: string): string {
 /** What a project without an adapter has. */
 export function firstFiles(): Map<string, string> {
   return new Map([[FIRST_TEST, readFileSync(join(packageRoot(), 'adapters/first.raft'), 'utf8')]]);
-}
-
-function copies(root: string, folder: string, omitted?: RegExp): [path: string, text: string][] {
-  return readdirSync(join(root, folder), { withFileTypes: true })
-    .filter(({ name }) => !LEFT_OUT.test(name))
-    .flatMap((entry) => {
-      const path = posix.join(folder, entry.name);
-      if (omitted?.test(path)) return [];
-      if (entry.isDirectory()) return copies(root, path, omitted);
-      const text = readFileSync(join(root, path), 'utf8');
-      return [
-        [path, path.endsWith('.md') ? withoutLinksOutside(text, root, folder, omitted) : text],
-      ];
-    });
-}
-
-/** A link that leaves the project becomes the name of a file in the package. */
-function withoutLinksOutside(page: string, root: string, folder: string, omitted?: RegExp): string {
-  return page.replace(/\[([^\]]+)\]\((\.\.[^)]*)\)/g, (link, text: string, target: string) => {
-    const path = posix.join(folder, target);
-    if (!path.startsWith('..') && !omitted?.test(path)) return link;
-    const place = posix.join('adapters', basename(root), folder, target);
-    return place.startsWith(text)
-      ? `Whitewater's \`${place}\``
-      : `${text} (Whitewater's \`${place}\`)`;
-  });
 }
 
 /** The words after `whitewater` that test an adapter, in the order in which to use them. */
@@ -184,10 +157,12 @@ export function stepsBefore(
 
 function guide(language: Language, hasConfig: boolean, layout: Layout): string {
   const { programs } = language;
-  const readme = posix.join(layout.below, layout.readme);
+  const { readme } = layout;
+  const [up, where] =
+    layout.below === '' ? ['', ''] : ['../', ' Type all commands in the folder above this one.'];
   const [named, accept] = hasConfig
     ? [
-        `[${PROJECT_FILE}](${PROJECT_FILE}) names the first adapter below, so commands in this\nfolder need no \`--adapter\`. They first run its \`build\`, if it has one, and \`--watch\` follows its \`sources\`.\nIts \`edition\` keeps the meaning of your tests and the runs of \`fuzz\` when you upgrade Whitewater.\nTo use another adapter, put its commands there.\n\n`,
+        `[${PROJECT_FILE}](${up}${PROJECT_FILE}) names the first adapter below, so commands in its\nfolder need no \`--adapter\`. They first run its \`build\`, if it has one, and \`--watch\` follows its \`sources\`.\nIts \`edition\` keeps the meaning of your tests and the runs of \`fuzz\` when you upgrade Whitewater.\nTo use another adapter, put its commands there.\n\n`,
         `add \`"known": "known.json"\` to \`${PROJECT_FILE}\`.\nThen add \`--update-known\``,
       ]
     : ['', 'add `--known known.json --update-known`'];
@@ -208,18 +183,21 @@ usually in \`node_modules/whitewater\`.
 
 Run \`check-adapter\` first, because a faulty adapter looks like a faulty library. A bug in your Raft
 can fail that check too. \`run\` runs your
-own tests, such as [${FIRST_TEST}](${FIRST_TEST}). \`suite\` runs Whitewater's tests, and
+own tests, such as [${FIRST_TEST}](${up}${FIRST_TEST}). \`suite\` runs Whitewater's tests, and
 \`fuzz\` searches for bugs with random faults. If Whitewater is not on your PATH, put \`npx --no-install\`
-before \`whitewater\`.
+before \`whitewater\`.${where}
+
+After you upgrade Whitewater, \`whitewater init --update\` replaces the kit. So do not edit or format the
+files in ${language.kitFolders.map((one) => `\`${posix.join(layout.below, one)}\``).join(', ')}.
 
 ${named}${sections.join('\n')}
 ## In CI
 
 The project has two workflows for GitHub Actions. Both use the adapter in \`${programs[0].edit}\`.
 
-- [The workflow for pushes and pull requests](${PUSH_WORKFLOW}) has a fixed seed and a fixed
+- [The workflow for pushes and pull requests](${up}${PUSH_WORKFLOW}) has a fixed seed and a fixed
   number of runs, so a commit always gets the same result.
-- [The nightly workflow](${NIGHTLY_WORKFLOW}) searches with a new seed. It fails if it finds a
+- [The nightly workflow](${up}${NIGHTLY_WORKFLOW}) searches with a new seed. It fails if it finds a
   bug, which is then in its summary and artifacts. It blocks no push.
 
 Both install Whitewater from \`${packageFile()}\`, so commit that file. To create it, run

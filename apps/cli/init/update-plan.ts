@@ -1,0 +1,108 @@
+// What `init --update` would change in a kit, or why it must not.
+
+import { existsSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { statsOf } from '../../system/code/checksums.ts';
+import { UsageError } from '../../system/exit.ts';
+import { shownPath } from '../../system/files/port.ts';
+import { packageVersion } from '../../system/version.ts';
+import { holdsFiles, type InstalledKit } from './installed.ts';
+import { checksumAt, checksumOf, stamped, stampPath } from './kit.ts';
+import { languageForServer, SERVER_FOLDER } from './languages.ts';
+import { OTHER_README } from './layout.ts';
+import { packagedKit } from './packaged.ts';
+import { ALONE, projectFiles } from './project.ts';
+import { type Changes, linkOnPath } from './swap.ts';
+import { isTaken } from './write.ts';
+
+/** Errors: a `UsageError` that names files as seen from `current`. */
+export function planUpdate(kit: InstalledKit, current: string): Changes {
+  const { root, language, known } = kit;
+  const stamp = stampPath(language);
+  const has = (file: string): boolean => isTaken(join(root, file));
+  const refuse = (files: readonly string[], problem: string, ...hint: string[]): void => {
+    const names = [...new Set(files)].sort().map((file) => shownPath(join(root, file), current));
+    if (names.length > 0)
+      throw new UsageError(`nothing was updated, because ${problem}: ${names.join(', ')}`, ...hint);
+  };
+  if (has(stamp) && kit.stamp === undefined)
+    refuse([stamp], 'the kit’s stamp is damaged', 'restore it from version control, or delete it');
+  if (kit.release.localeCompare(packageVersion(), 'en', { numeric: true }) > 0)
+    refuse(
+      [stamp],
+      `the kit is newer than this Whitewater (${packageVersion()})`,
+      `install Whitewater ${kit.release} or newer`,
+    );
+
+  const fresh = freshKit(kit);
+  const present = [...known.keys()].filter(
+    (file) => has(file) && (fresh.has(file) || language.shims?.includes(file) !== true),
+  );
+  const isFresh = (file: string): boolean =>
+    fresh.has(file) && checksumAt(join(root, file)) === checksumOf(fresh.get(file) ?? '');
+  refuse(
+    [...present, ...fresh.keys()].flatMap((file) => linkOnPath(root, file) ?? []),
+    'the kit has a symbolic link',
+    'update the kit in the folder that the link leads to, or replace the link with a copy',
+  );
+  refuse(
+    [
+      ...language.kitFolders.filter((folder) => isUsersFolder(kit, folder, present)),
+      ...[...fresh.keys()]
+        .map((file) => posix.dirname(file))
+        .filter((folder) => statsOf(join(root, folder))?.isFile()),
+    ],
+    'the new kit needs a name that your own code has',
+    'rename yours, and repeat the command',
+  );
+  refuse(
+    present.filter((file) => !isReleased(kit, file) && !isFresh(file)),
+    'the kit was edited',
+    // Without its only file, the JavaScript kit of 0.5.0 would not be found again.
+    !has(language.kitFolders[0])
+      ? 'undo the edits, and repeat the command'
+      : 'undo the edits, or move those files out of the kit; then repeat the command, which writes missing files again',
+  );
+  return {
+    written: new Map([...fresh].filter(([file]) => !isFresh(file))),
+    removed: present.filter((file) => !fresh.has(file)),
+  };
+}
+
+/** Today's kit with its stamp, as `init` would write it into this project. */
+function freshKit(kit: InstalledKit): Map<string, string> {
+  const { root, language } = kit;
+  const has = (file: string): boolean => existsSync(join(root, file));
+  const isForServer = has(SERVER_FOLDER) && !language.programs.every(({ edit }) => has(edit));
+  const variant = (isForServer ? languageForServer(language) : undefined) ?? language;
+  const layout = has(OTHER_README) ? { ...ALONE, readme: OTHER_README } : ALONE;
+  const project = projectFiles(variant, process.platform, false, layout);
+  // A shim lies among the user's files, so its name alone does not make it ours.
+  const isWanted = (file: string): boolean =>
+    language.shims?.includes(file) !== true ||
+    isReleased(kit, file) ||
+    kit.stamp?.files[file] !== undefined ||
+    !has(language.kitFolders[0]);
+  const files = [...packagedKit(language)].filter(([file]) => isWanted(file));
+  return new Map(
+    stamped(
+      language,
+      files.map(([file, text]) => [file, project.get(file) ?? text]),
+    ),
+  );
+}
+
+function isReleased({ root, known }: InstalledKit, file: string): boolean {
+  return known.get(file)?.includes(checksumAt(join(root, file))) === true;
+}
+
+/** Such as a package `sockets` in a project whose kit is older than ours of that name. */
+function isUsersFolder(
+  { root, stamp }: InstalledKit,
+  folder: string,
+  present: readonly string[],
+): boolean {
+  const ours = [...present, ...Object.keys(stamp?.files ?? {})];
+  if (ours.some((file) => file.startsWith(`${folder}/`))) return false;
+  return holdsFiles(join(root, folder));
+}

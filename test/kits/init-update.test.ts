@@ -1,0 +1,264 @@
+// `whitewater init --update`, and the warning that leads to it. test/install/ builds updated projects.
+
+import { readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { describe, expect, test } from 'vitest';
+import { checkKits } from '../../apps/cli/init/check-kits.ts';
+import { checksumOf, isKitPath, type Stamp } from '../../apps/cli/init/kit.ts';
+import { languageForServer, LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { projectFiles } from '../../apps/cli/init/project.ts';
+import { packageRoot, packageVersion } from '../../apps/system/version.ts';
+import { start } from '../cli/built-command.ts';
+import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';
+import { CAN_LINK } from '../platform.ts';
+import { tier } from '../setup/tier.ts';
+import { needsUnix } from '../setup/unix.ts';
+import { oldProjects } from './old-projects.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const OLD = oldProjects();
+const STAMP = 'kit/whitewater-kit.json';
+
+const old = (language: string, release: string, kind = 'library'): Files =>
+  OLD.find((one) => one.language === language && one.release === release && one.kind === kind)!
+    .files;
+const today = (name: string): Files => Object.fromEntries(projectFiles(LANGUAGES[name]));
+const update = (folder: string, ...words: string[]) =>
+  whitewater(folder, ['init', '--update', ...words]);
+const changed = (files: Files, change: (text: string) => string): Files =>
+  Object.fromEntries(Object.entries(files).map(([file, text]) => [file, change(text)]));
+const only = (files: Files, isKept: (file: string) => boolean): Files =>
+  Object.fromEntries(Object.entries(files).filter(([file]) => isKept(file)));
+
+function filesIn(cwd: string): Files {
+  const files = globSync('**', { cwd, dot: true });
+  return Object.fromEntries(files.map((file) => [file, readFileSync(join(cwd, file), 'utf8')]));
+}
+
+function warningsIn(folder: string, adapter = 'adapter'): string {
+  const host = hostIn(folder);
+  checkKits(adapter, host);
+  return host.err.text();
+}
+
+/** Also asserts that nothing has changed. */
+async function refusal(files: Files, ...words: string[]): Promise<string> {
+  const folder = folderWith(files);
+  const { status, out, err } = await update(folder, ...words);
+  expect({ status, out }).toEqual({ status: 2, out: '' });
+  expect(filesIn(folder)).toEqual(files);
+  return err;
+}
+
+test.each(
+  OLD.filter(({ release, language }) => release !== '0.5.0' || /go|typescript/.test(language)),
+)(
+  '$language of $release gets today’s kit, also with CRLF: $kind',
+  async ({ language: name, kind, files }) => {
+    tier('slow');
+    const before = changed(files, (text) => text.replaceAll('\n', '\r\n'));
+    const folder = folderWith(before);
+    expect(await update(folder)).toMatchObject({ status: 0, err: '' });
+
+    const language = kind.startsWith('server')
+      ? languageForServer(LANGUAGES[name])!
+      : LANGUAGES[name];
+    const below = kind.endsWith('subfolder') ? 'whitewater-adapter' : '';
+    const readme = kind.endsWith('README') ? 'ADAPTER.md' : 'README.md';
+    const fresh = Object.fromEntries(projectFiles(language, 'linux', true, { below, readme }));
+    const isKit = (file: string) => isKitPath(language, file.replace('whitewater-adapter/', ''));
+    const after = filesIn(folder);
+    expect(only(after, (file) => !isKit(file))).toEqual(only(before, (file) => !isKit(file)));
+    expect(changed(only(after, isKit), (text) => text.replaceAll('\r\n', '\n'))).toEqual({
+      ...only(fresh, isKit),
+      ...('protocol.mjs' in files && {
+        'protocol.mjs': expect.stringContaining("export * from './kit/plain.mjs'") as string,
+        [STAMP]: expect.stringContaining('"protocol.mjs"') as string,
+      }),
+    });
+    expect(warningsIn(folder)).toBe('');
+  },
+);
+
+test.each(Object.keys(LANGUAGES))(
+  'a new kit for %s carries its release, and needs no update',
+  async (name) => {
+    const files = today(name);
+    const [stamp] = Object.values(only(files, (file) => file.endsWith('whitewater-kit.json')));
+    expect(JSON.parse(stamp)).toMatchObject({ release: packageVersion() });
+    expect(JSON.parse((await update(folderWith(files), '--json')).out)).toMatchObject({
+      type: 'update',
+      release: packageVersion(),
+      kits: [{ language: name, written: [], removed: [] }],
+    });
+  },
+);
+
+test('every package that the Go kit imports is part of the kit', () => {
+  const code = only(today('go'), (file) => isKitPath(LANGUAGES.go, file) && file.endsWith('.go'));
+  const imported = Object.values(code)
+    .join('')
+    .match(/(?<=^\t(\w+ )?"whitewater\/)\w+/gm)!;
+  expect(LANGUAGES.go.kitFolders).toEqual(expect.arrayContaining(imported));
+});
+
+test('a stamp vouches for files that no table knows, and the user’s files in the kit stay', async () => {
+  const files = { ...today('python'), 'kit/mine.py': 'mine', 'server/kit.py': 'mine' } as Files;
+  const theirs = { 'kit/plain.py': 'older', 'kit/gone.py': 'gone' };
+  const stamp: Stamp = {
+    kit: 'python',
+    release: '1.0.1',
+    files: changed({ ...theirs, 'raft.py': files['raft.py'] }, checksumOf),
+  };
+  const folder = folderWith({ ...files, ...theirs, [STAMP]: JSON.stringify(stamp) });
+  expect((await update(folder)).out.replace(packageVersion(), 'TODAY')).toMatchSnapshot();
+  expect(filesIn(folder)).toEqual(files);
+});
+
+describe('it stops, and changes nothing', () => {
+  test.each([
+    ['go', '0.7.0', 'protocol/run.go'],
+    ['java', '0.9.0', 'threads/README.md'],
+    ['typescript', '0.5.0', 'protocol.mjs'],
+    ['c', 'today', 'kit/serve.c'],
+  ])('at an edit in %s of %s', async (name, release, file) => {
+    const files = release === 'today' ? today(name) : old(name, release);
+    expect(await refusal({ ...files, [file]: `${files[file]}// mine\n` })).toMatchSnapshot();
+  });
+
+  test.each([
+    ['a package with the name of a new one', { 'sockets/mine.go': 'mine' }],
+    ['a file with the name of a new one', { 'protocol/own.go': 'mine' }],
+    ['a stamp that is cut off', { 'protocol/whitewater-kit.json': '{ "kit": ' }],
+    [
+      'a stamp that names a file outside the kit',
+      {
+        'protocol/whitewater-kit.json':
+          '{"kit":"go","release":"1.0.1","files":{"protocol/../main.go":""}}',
+      },
+    ],
+    [
+      'a newer kit',
+      { 'protocol/whitewater-kit.json': '{"kit":"go","release":"10.0.0","files":{}}' },
+    ],
+  ])('at %s', async (_, more) => {
+    const said = await refusal({ ...old('go', '0.6.0'), ...more });
+    expect(said.replace(packageVersion(), 'TODAY')).toMatchSnapshot();
+  });
+
+  test('if a file is where a folder belongs', async () => {
+    expect(await refusal({ ...old('python', '0.6.0'), 'kit/server': 'mine' })).toContain(
+      'your own code has: kit/server\n',
+    );
+  });
+
+  test('while another update runs', async () => {
+    const files = { ...old('python', '0.6.0'), '.whitewater-update/pid': String(process.ppid) };
+    expect(await refusal(files)).toContain(`process ${process.ppid}`);
+  });
+
+  test.each(['', 'go', 'missing', 'cobol .', '--server'])('without a kit: "%s"', async (words) => {
+    const own = { 'protocol/run.go': 'mine', 'kit/__init__.py': '', 'protocol.mjs': 'mine' };
+    expect(await refusal(own, ...words.split(' ').filter(Boolean))).toMatchSnapshot();
+  });
+
+  test('at the Rust skeleton of 0.5.0', async () => {
+    expect(await refusal(old('rust', '0.5.0'))).toMatchSnapshot();
+  });
+
+  test.runIf(CAN_LINK)('at a link', async () => {
+    const folder = folderWith(old('python', '0.6.0'));
+    renameSync(join(folder, 'kit'), join(folder, 'shared'));
+    symlinkSync('shared', join(folder, 'kit'));
+    const before = filesIn(folder);
+    expect((await update(folder)).err).toContain('symbolic link: kit\n');
+    expect(filesIn(folder)).toEqual(before);
+  });
+});
+
+test('a kit that a formatter has changed is replaced once the named files are gone', async () => {
+  const folder = folderWith(changed(old('python', '0.9.0'), (text) => `${text}\n`));
+  for (const file of (await update(folder)).err.match(/kit\/[\w.]+/g)!) rmSync(join(folder, file));
+  expect((await update(folder, 'py', '.')).status).toBe(0);
+  expect(filesIn(folder)).toMatchObject(only(today('python'), (file) => file.startsWith('kit/')));
+});
+
+describe('the warning about a server kit', () => {
+  test.each(['go', 'python', 'typescript'])('is for %s of 1.0.0, even if edited', (name) => {
+    tier('slow');
+    const files = old(name, '1.0.0', 'server');
+    for (const some of [files, changed(files, (text) => `${text}\n`)])
+      expect(warningsIn(folderWith(some))).toMatch(/^warning: .*1\.0\.0.* init --update\n$/);
+    for (const some of [old(name, '0.9.0'), today(name)])
+      expect(warningsIn(folderWith(some))).toBe('');
+    expect(warningsIn(join(packageRoot(), 'adapters', LANGUAGES[name].folder))).toBe('');
+  });
+
+  test.each(['whitewater-adapter', 'go', 'test/raft'])(
+    'has a command that updates %s',
+    async (below) => {
+      const files = Object.entries(old('python', '1.0.0', 'server'));
+      const folder = folderWith(
+        Object.fromEntries(files.map(([file, text]) => [`${below}/${file}`, text])),
+      );
+      const adapter = `./${below}/bin/not-built`;
+      const { err } = await whitewater(folder, ['check-adapter', adapter]);
+      const words = /^warning: .*: whitewater (.*)/.exec(err)![1].split(' ');
+      expect((await whitewater(folder, words)).status).toBe(0);
+      expect(warningsIn(folder, adapter)).toBe('');
+    },
+  );
+});
+
+describe('an interrupted update leaves the old kit whole', () => {
+  const files: Files = { ...old('go', '0.6.0'), 'protocol/mine.go': 'mine' };
+
+  /** Does something before a call of `node:fs`, in a real process. */
+  async function interrupted(call: string, count: number, action: string) {
+    needsUnix('signals');
+    const script = `const fs = require('fs'), real = fs.${call};
+      let count = 0;
+      fs.${call} = (...all) => {
+        if (all.slice(0, 2).join().includes('.whitewater-update') && ++count === ${count}) ${action};
+        return real(...all);
+      };`;
+    const hook = join(folderWith({ 'hook.cjs': script }), 'hook.cjs');
+    const cwd = folderWith(files);
+    const { child, ended } = start(cwd, ['init', '--update'], { NODE_OPTIONS: `-r "${hook}"` });
+    return { cwd, ...(await ended), signal: child.signalCode };
+  }
+  const kill = (signal: string) => `process.kill(process.pid, '${signal}')`;
+  const FULL = "throw Object.assign(new Error(), { code: 'ENOSPC' })";
+
+  test.each([
+    ['writeFileSync', 5, FULL, 2],
+    ['renameSync', 30, FULL, 2],
+    ['writeFileSync', 5, kill('SIGTERM'), 130],
+    ['renameSync', 30, kill('SIGINT'), 130],
+  ])('at once, at %s %i: %s', async (call, count, action, expected) => {
+    const { cwd, status } = await interrupted(call, count, action);
+    expect(status).toBe(expected);
+    expect(filesIn(cwd)).toEqual(files);
+  });
+
+  test.each([
+    ['writeFileSync', 1],
+    ['renameSync', 5],
+    ['renameSync', 30],
+    ['rmSync', 1],
+  ])('by the next command, after a kill at %s %i', async (call, count) => {
+    const { cwd, signal } = await interrupted(call, count, kill('SIGKILL'));
+    expect(signal).toBe('SIGKILL');
+    warningsIn(cwd);
+    expect(filesIn(cwd)).toEqual(files);
+  });
+
+  test('but an edit after the kill is not lost', async () => {
+    const { cwd } = await interrupted('rmSync', 1, kill('SIGKILL'));
+    writeFileSync(join(cwd, 'protocol/run.go'), 'mine');
+    expect((await update(cwd)).err).toContain('edited: protocol/run.go\n');
+    expect(filesIn(cwd)).toEqual({ ...files, 'protocol/run.go': 'mine' });
+  });
+});
