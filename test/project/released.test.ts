@@ -29,6 +29,9 @@ const CHANGES = [
   ['interface K { x: 1 }', 'interface K { x: 1; y: 1; z?: 1 }', 'K.y'],
   ['type L = 1 | 2', 'type L = 1', 'L'],
   ['const m: { x: string }[]', 'const m: { x: number }[]', 'm[].x'],
+  ['interface N { x: 1; y: 1 }', 'interface N { x: 1; y: 1; later?: 1 }'],
+  ['type O = Omit<N, "x">', 'type O = Omit<N, "x" | "later">'],
+  ['type P = Omit<N, "x">', 'type P = Omit<N, "x" | "y">', 'P.y'],
 ];
 
 function packageOf(column: number): string {

@@ -56,11 +56,12 @@ export function programOf(
 /**
  * Where a released declaration names an exported type, it gets today's, as a user's program would.
  * So a change shows at one place, and two versions of a class never have to be the same type.
+ * `words` are all that occur in the released declarations.
  */
 export function pairsOf(
   release: string,
   project: string,
-): { checker: ts.TypeChecker; pairs: Pair[] } {
+): { checker: ts.TypeChecker; pairs: Pair[]; words: ReadonlySet<string> } {
   const program = programOf([release, project], rebound(release, project));
   const checker = program.getTypeChecker();
   const today = exportsOf(program, project);
@@ -82,7 +83,13 @@ export function pairsOf(
   // What two entry points export is compared once.
   const isLast = (pair: Pair) =>
     pair === pairs.findLast(({ was, is }) => was === pair.was && is === pair.is);
-  return { checker, pairs: pairs.filter((pair) => isLast(pair) && !pair.name.endsWith(SUFFIX)) };
+  const texts = program.getSourceFiles().filter(({ fileName }) => fileName.startsWith(release));
+  const words = new Set(texts.flatMap(({ text }) => text.match(/[\w$-]+/g) ?? []));
+  return {
+    checker,
+    words,
+    pairs: pairs.filter((pair) => isLast(pair) && !pair.name.endsWith(SUFFIX)),
+  };
 }
 
 /** The files of a release, with each type renamed, and its name given to today's. */

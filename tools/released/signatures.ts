@@ -9,8 +9,8 @@ const DEPTH_MAX = 4;
 
 /** For each export `kept`, and for each part of one that no longer fits, what is wrong. */
 export function compareSignatures(release: string, project: string): Map<string, string> {
-  const { checker, pairs } = pairsOf(release, project);
-  const comparison = new Comparison(checker, release);
+  const { checker, pairs, words } = pairsOf(release, project);
+  const comparison = new Comparison(checker, release, words);
   for (const pair of pairs) comparison.compare(pair);
   for (const pair of pairs) comparison.compareAsInput(pair);
   return comparison.found;
@@ -20,10 +20,12 @@ class Comparison {
   readonly found = new Map<string, string>();
   private readonly checker: ts.TypeChecker;
   private readonly release: string;
+  private readonly words: ReadonlySet<string>;
   /** The types of parameters, and all types in them. */
   private readonly inputs = new Set<ts.Type>();
 
-  constructor(checker: ts.TypeChecker, release: string) {
+  constructor(checker: ts.TypeChecker, release: string, words: ReadonlySet<string>) {
+    this.words = words;
     this.release = release;
     this.checker = checker;
   }
@@ -152,10 +154,19 @@ class Comparison {
   private readMembers(path: string, was: ts.Type, is: ts.Type, depth: number): void {
     for (const member of was.getProperties().filter(isPublic)) {
       const now = is.getProperty(member.name);
+      if (now === undefined && this.isLater(member)) continue;
       const at = `${path}.${member.name}`;
       if (now === undefined || !isPublic(now)) this.found.set(at, 'gone');
       else this.read(at, this.typeOf(member), this.typeOf(now), depth + 1);
     }
+  }
+
+  /** A released `Omit<Options, 'a'>` is read with today's `Options`, so it can have members that the release never had. */
+  private isLater({ name, declarations }: ts.Symbol): boolean {
+    const file = declarations?.at(0)?.getSourceFile().fileName;
+    if (file === undefined || file.startsWith(this.release) || file.includes('/node_modules/'))
+      return false;
+    return !this.words.has(name);
   }
 
   /** Parameters are compared one by one, because the compiler lets those of a method get narrower. */
@@ -174,7 +185,7 @@ class Comparison {
     }
     for (const signature of before) {
       const attempts = now.map((overload) => {
-        const attempt = new Comparison(this.checker, this.release);
+        const attempt = new Comparison(this.checker, this.release, this.words);
         attempt.pass(path, signature, overload);
         if (!isClass)
           attempt.read(`${path}()`, signature.getReturnType(), overload.getReturnType(), depth + 1);
