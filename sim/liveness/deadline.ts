@@ -109,10 +109,10 @@ export class Deadline {
    * asked once, so that in older editions a run that fails anyway ends in the same tick as ever.
    */
   extendForRepair(isWorthwhile = (): boolean => true): boolean {
-    const { world, repair } = this;
-    if (repair === undefined || world.now - repair.steppedAt >= this.listenTicks) return false;
+    const steppedAt = this.repair?.lastSteadyStep(this.listenTicks);
+    if (steppedAt === undefined) return false;
     this.isRepairWorthwhile ??= isWorthwhile();
-    if (this.isRepairWorthwhile) this.at = repair.steppedAt + 2 * this.listenTicks;
+    if (this.isRepairWorthwhile) this.at = steppedAt + 2 * this.listenTicks;
     return this.isRepairWorthwhile;
   }
 

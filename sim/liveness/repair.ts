@@ -10,6 +10,7 @@
 // watch do not count, so neither do endless no-ops or the retries of a client.
 
 import type { LogIndex, Term } from '../../core/index.ts';
+import type { Endpoint } from '../common/endpoint.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Packet } from '../common/packet.ts';
 import type { Listener } from '../listener.ts';
@@ -20,14 +21,18 @@ import { longestTimeout, turnTicks } from './recovery-time.ts';
 const LEADERS_MAX = 3;
 
 export class Repair implements Listener {
-  /** The tick of the last step. */
-  steppedAt = -Infinity;
+  /** The ticks that had a step. */
+  private readonly steps: number[] = [];
+  /** The longest time for one step: a leader that lasts sends at least once in each election timeout. */
+  private readonly pace: number;
   private readonly world: World;
   /** The end of the longest log when the watch began. */
   private readonly end: LogIndex;
   /** No step counts after this tick. */
   private readonly until: number;
   private readonly records = new Map<string, number>();
+  /** Followers whose last response was a rejection. If such a log grows, it is not by a repair that works. */
+  private readonly rejecting = new Set<Endpoint>();
   private term: Term | undefined;
   private leaders = 0;
 
@@ -38,8 +43,20 @@ export class Repair implements Listener {
       checks.commands?.proposedCount ?? 0,
       ...nodes.map(({ core }) => core?.log.lastIndex ?? 0),
     );
-    // An entry takes one step back and one forward, and a leader that lasts sends once in each timeout.
-    this.until = now + 2 * this.end * (longestTimeout(nodes) + turnTicks(world));
+    this.pace = longestTimeout(nodes) + turnTicks(world);
+    // An entry takes one step back and one forward.
+    this.until = now + 2 * this.end * this.pace;
+  }
+
+  /**
+   * The tick of the last step, if the repair has kept its pace in the last `ticks`, and has gone on into
+   * their second half. A search that keeps starting over sets a record now and then, but only by luck.
+   */
+  lastSteadyStep(ticks: number): number | undefined {
+    const { now } = this.world;
+    const recent = this.steps.filter((tick) => now - tick <= ticks);
+    const last = recent.at(-1) ?? -Infinity;
+    return recent.length * this.pace >= ticks && 2 * (now - last) <= ticks ? last : undefined;
   }
 
   sent(packet: Packet): void {
@@ -47,7 +64,9 @@ export class Repair implements Listener {
       const { to, entries, prevLogIndex } = packet;
       // Some heartbeats name index 0 or the last match, wherever the probe is.
       this.note(`${entries.length > 0 ? 'probe' : 'heartbeat'} ${to}`, -prevLogIndex);
-    } else if (packet.kind === 'append-response' && packet.term === this.term && packet.success) {
+    } else if (packet.kind === 'append-response' && packet.term === this.term) {
+      if (!packet.success) return void this.rejecting.add(packet.from);
+      this.rejecting.delete(packet.from);
       this.note(`acknowledged ${packet.from}`, Math.min(packet.matchIndex, this.end));
     }
   }
@@ -60,7 +79,8 @@ export class Repair implements Listener {
       this.records.clear();
     }
     for (const { id, core } of this.world.nodes) {
-      if (core !== null) this.note(`has ${id}`, Math.min(this.copiedBy(core, leader), this.end));
+      if (core !== null && !this.rejecting.has(id))
+        this.note(`has ${id}`, Math.min(this.copiedBy(core, leader), this.end));
     }
   }
 
@@ -80,7 +100,12 @@ export class Repair implements Listener {
     const best = this.records.get(record);
     if (best !== undefined && value <= best) return;
     this.records.set(record, value);
-    if (best !== undefined && this.leaders <= LEADERS_MAX && now <= this.until)
-      this.steppedAt = now;
+    if (
+      best !== undefined &&
+      this.leaders <= LEADERS_MAX &&
+      now <= this.until &&
+      this.steps.at(-1) !== now
+    )
+      this.steps.push(now);
   }
 }
