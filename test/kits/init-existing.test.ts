@@ -1,5 +1,6 @@
 // `whitewater init` in a folder that has files of its own, and the project file that it writes.
 
+import { execFileSync } from 'node:child_process';
 import {
   existsSync,
   mkdirSync,
@@ -8,7 +9,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Addition } from '../../apps/cli/init/additions.ts';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
@@ -97,6 +98,23 @@ test.each(Object.keys(LANGUAGES))('beside any code, %s adds one folder', async (
   expect(existsSync(join(folder, LANGUAGES[name].kitFile))).toBe(false);
   expect(existsSync(`${below}-2`)).toBe(false);
 });
+
+test.each([{}, { 'package.json': '{}' }])(
+  'tsc takes each package.json that exists: %j',
+  async (own) => {
+    tier('slow');
+    const { folder } = await init('ts', { ...own, 'raft.ts': '' });
+    const words = [resolve('node_modules/typescript-7/bin/tsc'), '--showConfig'];
+    const shown = execFileSync(process.execPath, words, {
+      cwd: join(folder, 'whitewater-adapter'),
+    });
+    const { files } = JSON.parse(String(shown)) as { files: string[] };
+    expect(files.filter((file) => file.endsWith('.json'))).toEqual([
+      './package.json',
+      ...Object.keys(own).map((file) => `../${file}`),
+    ]);
+  },
+);
 
 test('without a project file, the adapter keeps the path that scripts name', async () => {
   const folder = folderWith({ 'node.py': 'mine' });

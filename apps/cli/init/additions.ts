@@ -150,8 +150,12 @@ export function linkToLibrary(folder: string, language: Language, below: string)
         : ['target_sources(adapter PRIVATE ../YOUR-FILE.c)'];
       return add('CMakeLists.txt', lines);
     }
-    default:
-      return add('src/adapter.ts', ["import { YourRaft } from '../../src/YOUR-FILE.js';"]);
+    default: {
+      const note = existsSync(join(folder, 'package.json'))
+        ? undefined
+        : 'Your code also needs a package.json, which `npm init` creates.';
+      return add('src/adapter.ts', ["import { YourRaft } from '../../src/YOUR-FILE.js';"], note);
+    }
   }
 }
 

@@ -115,12 +115,12 @@ function placed(
 
 /**
  * Lets the adapter import the sources in the folder above. Both package.json files are copied to `dist`, so that each
- * compiled file stays the kind of module that it was.
+ * compiled file stays the kind of module that it was. They are not in `files`, because the one above may be missing.
  */
 function reachingUp(tsconfig: string): string {
   return tsconfig
     .replace('"rootDir": "."', '"rootDir": ".."')
-    .replace('  "include"', '  "files": ["package.json", "../package.json"],\n$&');
+    .replace('"include": [', '$&"package.json", "../package.json", ');
 }
 
 /** What a project without an adapter has. */
