@@ -76,6 +76,13 @@ export class Requests extends Keeper {
     else requests.push(open);
   }
 
+  /** A leader has nothing to change, and confirms that as it does a read. */
+  confirming({ id, currentTerm: term, configuration }: NodeView, packet: Request): void {
+    const open = this.readsOf(id, packet.request).at(-1);
+    if (open !== undefined)
+      open.wait = { for: 'quorum', term, configuration, after: this.world.lastMessageId };
+  }
+
   answered(server: Server, response: PeerResponse): void {
     // Only answers to messages that leave after a request has arrived count for it.
     if (this.mayHaveOpen[server.id] === true) this.noteAnswer(server, response);
