@@ -1,7 +1,7 @@
 // Packets arrive: the network may still stop them, and then their receiver takes them. Every
 // delivery is one event.
 
-import type { Node } from '../core/index.ts';
+import { type Node, staleTicks } from '../core/index.ts';
 import { deliverToClient } from './clients/simulated-clients.ts';
 import { type Endpoint, isClient } from './common/endpoint.ts';
 import { hashPacket } from './common/determinism/packet-hash.ts';
@@ -11,7 +11,7 @@ import { noteDeparture } from './faults/outside-model.ts';
 import { linkKey } from './network/link.ts';
 import type { LossReason } from './network/network.ts';
 import { isSelective } from './network/packet-filter.ts';
-import { introduce, isForFormer } from './server/new-identity.ts';
+import { introduce, isForFormer, noteShield } from './server/new-identity.ts';
 import { countEvent } from './server/node-events.ts';
 import { afterCall, carryOut } from './server/output-handler.ts';
 import { serveRequest } from './server/request-handler.ts';
@@ -145,6 +145,16 @@ function take(
       for (const listener of on.readReturned) listener.readReturned(server, from, packet.request);
       world.raft.step(core, packet, out);
       break;
+    case 'fetch-response': {
+      const earlier = staleTicks(core);
+      world.raft.step(core, packet, out);
+      if (core.role.kind === 'read-only' && core.role.source === from)
+        world.checks.rules.fetched(server, core, packet, {
+          before: earlier,
+          after: staleTicks(core),
+        });
+      break;
+    }
     case 'vote-request':
       for (const listener of on.voteRequested) listener.voteRequested(server, core, packet);
       world.raft.step(core, packet, out);
@@ -191,6 +201,7 @@ function isOfAnotherCluster(world: World, server: Server, packet: Packet): boole
     return true;
   }
   if (server.options.memberAfterIndex > 0 && isForFormer(world, server, packet)) {
+    noteShield(world, server, packet);
     lose(world, packet, 'down');
     return true;
   }

@@ -26,6 +26,8 @@ export interface Settings {
   snapshotEvery: number;
   /** Entries it leaves in its log then, for followers that lag a little. */
   snapshotKeep: number;
+  /** Characters that a node adds to each snapshot, plus its id; 0 or missing for none. */
+  snapshotPadding?: number;
   /** Whether hosts do unasked what the manuals of libraries leave to them. Default true. */
   hostsHelp?: boolean;
 }

@@ -348,6 +348,12 @@ const WORLD: readonly Omit<WorldProperty, 'aliases'>[] = [
     help: 'entries that stay in the log after a snapshot',
     set: ({ settings }, { min }) => void (settings.snapshotKeep = min),
   },
+  {
+    name: 'snapshot.padding',
+    sets: 'ticks',
+    help: 'characters added to a snapshot, plus the node’s id; 0 for none',
+    set: ({ settings }, { min }) => void (settings.snapshotPadding = min),
+  },
 ];
 
 export const WORLD_PROPERTIES: readonly WorldProperty[] = WORLD.map((property) => ({

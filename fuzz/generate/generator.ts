@@ -34,6 +34,7 @@ import { goroutinePause } from './goroutine-pauses.ts';
 import { avoidsInvalidRequests, validPartOf } from './invalid-requests.ts';
 import { repairNetwork } from './network-faults.ts';
 import { repairNodes } from './node-faults.ts';
+import { earlyPeer } from './operations.ts';
 import { drawProfile, type Profile, type ProfileOverrides } from './profile.ts';
 import { statementOf, tickTo } from './statements.ts';
 import { isLeftOut, keepingOrder, profileWithin } from './within-model.ts';
@@ -281,12 +282,15 @@ export class Generator implements RandomStream {
     }
   }
 
-  /** Only a new cluster with every kind of fault gets unlike nodes. */
+  /** Only a new cluster with every kind of fault gets unlike nodes, or an early peer. */
   private firstDifferences(world: World): Step {
     const { words, from } = this.order;
     const hasEverything = words.length === 0 || words.includes('everything');
     if (from > 0 || !hasEverything || this.isBusyPhase) return null;
-    return unlikeNodes(this.context(world, streamsOf(this.seed, 'random run')('unlike nodes')));
+    const dice = streamsOf(this.seed, 'random run');
+    const unlike = unlikeNodes(this.context(world, dice('unlike nodes')));
+    const peer = earlyPeer(this.context(world, dice('early peer')));
+    return peer === null ? unlike : [unlike, peer];
   }
 
   /** Whether another fault begins before this step. That happens once in a sequence at most, where it waits. */

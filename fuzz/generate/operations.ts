@@ -81,12 +81,53 @@ export function readOnlyPeers(context: Context): Step {
   // Separately drawn operations would hardly ever chain two read-only peers, or add a peer to the
   // configuration. So one draw may do both steps.
   if (!context.world.raft.about.can.has('read-only-peers')) return attach;
-  const { peerJoinsPercent, peerChainPercent } = tuningOf(context.world);
+  const { peerJoinsPercent, peerChainPercent, peerFetchesSnapshotPercent } = tuningOf(
+    context.world,
+  );
+  if (context.dice.chance(peerFetchesSnapshotPercent))
+    return fetchedSnapshot(context, node, sources);
   if (context.dice.chance(peerJoinsPercent)) return [attach, 'tick 8', `add ${node}`, 'tick 8'];
   const next = outsiders.find((id) => id !== node);
   return next !== undefined && context.dice.chance(peerChainPercent)
     ? [attach, `attach ${next} to ${node}`]
     : attach;
+}
+
+/** Some runs begin with a peer's snapshot, because under faults two sources seldom have the same state. */
+export function earlyPeer(context: Context): Step {
+  const { dice, world } = context;
+  if (!world.raft.about.can.has('core') || !dice.chance(tuningOf(world).earlyPeerPercent))
+    return null;
+  const peer = outsidersOf(context).at(0);
+  const sources = ids(running(context)).filter((id) => id !== peer);
+  if (peer === undefined || sources.length === 0) return null;
+  return ['set snapshot.padding to 1', 'tick 40', fetchedSnapshot(context, peer, sources)];
+}
+
+/** A peer needs a snapshot. Meanwhile, its source takes newer ones, or it gets another source. */
+function fetchedSnapshot(
+  { dice, newValue }: Context,
+  peer: NodeId,
+  sources: readonly NodeId[],
+): Step {
+  const [first, second = first] = dice.take(sources, 2);
+  const compact =
+    (id: NodeId): Step =>
+    ({ world }) => {
+      const { core, isLive } = world.node(id);
+      return (
+        isLive && core !== null && core.lastApplied > 0 && `compact ${id} to ${core.lastApplied}`
+      );
+    };
+  const start = [`set ${first}.snapshotChunk to 30`, compact(first), `attach ${peer} to ${first}`];
+  if (dice.chance(50))
+    return [compact(second), start, 'tick 3', `attach ${peer} to ${second}`, 'tick 20'];
+  const load = Array.from({ length: 12 }, () => [
+    `client 1 sends ${newValue()}`,
+    'tick 4',
+    compact(first),
+  ]);
+  return [start, load];
 }
 
 export function recoveries({ dice, world }: Context): Step {

@@ -29,6 +29,10 @@ const TUNING_0_5 = {
   invalidRequestsPercent: 100,
   /** The runs in which each node begins with its own timeout, settings and term. */
   unlikeNodesPercent: NEVER,
+  /** The runs of the built-in Raft whose snapshots are larger, and differ from node to node. */
+  paddedSnapshotsPercent: NEVER,
+  /** The runs of the built-in Raft that begin with a read-only peer which needs a snapshot. */
+  earlyPeerPercent: NEVER,
   /** A run multiplies the weights of all sequences of faults by one of these factors. */
   sequenceFactors: [1],
   /** A run picks one value from each of these three lists for its `Profile`. */
@@ -44,6 +48,7 @@ const TUNING_0_5 = {
   outrunFollowerPercent: NEVER,
   peerChainPercent: NEVER,
   peerJoinsPercent: NEVER,
+  peerFetchesSnapshotPercent: NEVER,
   hastyDeparturePercent: NEVER,
   lastVoterLeavesPercent: NEVER,
   oldLeaderPercents: { catchesUp: 75, leadsAgain: 80, changesAgain: NEVER },
@@ -153,6 +158,13 @@ const TUNING_0_9: Tuning = {
 
 const TUNING_1_0: Tuning = { ...TUNING_0_9, unlikeNodesPercent: 10 };
 
+const TUNING_1_1: Tuning = {
+  ...TUNING_1_0,
+  paddedSnapshotsPercent: 25,
+  earlyPeerPercent: 3,
+  peerFetchesSnapshotPercent: 40,
+};
+
 export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.1': TUNING_0_5,
   '0.5': TUNING_0_5,
@@ -161,7 +173,7 @@ export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.8': TUNING_0_8,
   '0.9': TUNING_0_9,
   '1.0': TUNING_1_0,
-  '1.1': TUNING_1_0,
+  '1.1': TUNING_1_1,
 };
 
 export function tuningOf({ edition }: World): Tuning {

@@ -108,6 +108,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     ...timing.lines,
     ...(excludes('mixed-options') ? [] : oddOptions(dice, size, timing)),
     ...(isBeyond(spec, 'snapshots') ? [] : snapshotSettings(dice)),
+    ...(isBeyond(spec, 'snapshots') || !staged.can.has('core') ? [] : paddingSetting(dice, tuning)),
     ...clientSettings(dice),
     ...randomLines(
       profile,
@@ -283,6 +284,11 @@ function snapshotSettings(dice: Streams): string[] {
     if (dice('keep').chance(50)) lines.push(`set snapshot.keep to ${dice('kept').between(1, 4)}`);
   }
   return lines;
+}
+
+function paddingSetting(dice: Streams, tuning: Tuning): string[] {
+  if (!dice('padding').chance(tuning.paddedSnapshotsPercent)) return [];
+  return [`set snapshot.padding to ${dice('padding size').pick([1, 1, 1, 300, 5000])}`];
 }
 
 function clientSettings(dice: Streams): string[] {

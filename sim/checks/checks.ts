@@ -342,6 +342,9 @@ export class Checks implements Partial<Events> {
 
   requestEnded(ended: Ended): void {
     this.history.requestEnded(ended);
+    const { ask } = ended.operation;
+    if (ask.kind === 'change' && ended.outcome.status === 'ok')
+      this.rules.changeReported(ended, ask.change);
   }
 
   tickEnded(): void {

@@ -6,6 +6,7 @@ import type {
   ConfigurationAt,
   CoreEvent,
   Entry,
+  FetchResponse,
   LogIndex,
   NodeId,
   RequestId,
@@ -44,7 +45,7 @@ import type { EndedWait, Open } from './facts/clients/request-waits.ts';
 import type { SnapshotUse } from './facts/replication/snapshots.ts';
 import type { SentVote, TermMessage, Vote } from './facts/elections/votes.ts';
 import type { Breach } from './rule.ts';
-import type { Client } from '../../core/client/index.ts';
+import type { Client, Ended, MemberChange } from '../../core/client/index.ts';
 
 /** A crash or a failed assertion. `said`: the implementation's own words for it. */
 export interface Crash extends Pick<Breach, 'message' | 'expected' | 'observed' | 'about'> {
@@ -215,6 +216,15 @@ export interface RuleEvents {
   readConfirmedLate(server: Server, name: string, index: LogIndex): void;
   /** A leader has appended an entry at `index` because it was asked to leave a joint configuration. */
   leaveAppended(server: Server, node: NodeView, index: LogIndex): void;
+  /** A read-only peer has taken a response of its source. */
+  fetched(
+    server: Server,
+    node: NodeView,
+    response: FetchResponse,
+    staleTicks: { readonly before: number; readonly after: number },
+  ): void;
+  /** A client reports a membership change as done. */
+  changeReported(ended: Ended, change: MemberChange): void;
   /** After a recovery, a node answers a client. */
   served(response: ClientResponse): void;
   crashed(crash: Crash): void;
@@ -328,6 +338,8 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   readDropped: false,
   readConfirmedLate: false,
   leaveAppended: false,
+  fetched: false,
+  changeReported: false,
   served: false,
   crashed: false,
   overran: false,

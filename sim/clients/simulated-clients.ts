@@ -112,9 +112,15 @@ function receive(
   let patience = patienceOf(world, client);
   if (!answer.ok && answer.reason === 'not-leader' && !world.edition.distrustsHints)
     patience = { ...patience, redirects: redirectsFrom(world.nodes[from], answer.leader) };
-  if (!answer.ok && answer.reason === 'no-change') patience = { ...patience, doubtsRefusals: true };
+  if (!answer.ok && answer.reason === 'no-change' && !trustsRefusals(world))
+    patience = { ...patience, doubtsRefusals: true };
   client.receive(from, request, answer, world.now, nodesOf(world, client), patience, out);
   emptyOutbox(world, client, out);
+}
+
+/** A library may reject a change that it has passed on to its leader. */
+function trustsRefusals({ edition, raft }: World): boolean {
+  return edition.trustsRefusals === true && raft.library === undefined;
 }
 
 /** Earlier editions followed every hint. Their clients still leave a circle, but so late that other runs stay the same. */

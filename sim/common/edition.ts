@@ -140,6 +140,16 @@ export interface Edition {
   readonly hasCarefulOperator?: boolean;
   /** A wording that gains a second meaning from a membership change or a queued write is an error instead of a warning. */
   readonly rejectsUnclearGroups?: boolean;
+  /** A durable state machine of the built-in Raft can be ahead of the log on disk, or behind the snapshot. */
+  readonly storesMachinesApart?: boolean;
+  /** On a disk of the built-in Raft, `corrupt` changes any field of an entry or a snapshot. Otherwise it changes the content. */
+  readonly damagesAnyField?: boolean;
+  /** A node of the built-in Raft with a reused id also gets the messages that mean its predecessor. */
+  readonly exposesReusedIds?: boolean;
+  /** A leader of the built-in Raft confirms that it leads before it answers `no-change`. */
+  readonly confirmsNoChange?: boolean;
+  /** A client of the built-in Raft reports `no-change` if all earlier attempts were rejected. */
+  readonly trustsRefusals?: boolean;
   /** Events that a busy stretch may have beyond what its cluster and its logs explain. */
   readonly spareEvents: number;
 }
@@ -256,6 +266,11 @@ const EDITION_1_0: Edition = {
 const EDITION_1_1: Edition = {
   ...EDITION_1_0,
   name: '1.1',
+  storesMachinesApart: true,
+  damagesAnyField: true,
+  exposesReusedIds: true,
+  confirmsNoChange: true,
+  trustsRefusals: true,
   rolesPickMembers: true,
   countsJointQuorums: true,
   keepsUnknowns: true,

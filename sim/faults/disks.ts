@@ -3,6 +3,8 @@
 
 import type { LogIndex, NodeId } from '../../core/index.ts';
 import type { DamageKind } from '../server/damage.ts';
+import { drawBetween, saltOf } from '../common/determinism/random.ts';
+import { damagedEntries, damagedSnapshots } from '../server/damaged-fields.ts';
 import { damagedEntry } from '../server/disk.ts';
 import { completeDueWrites } from '../server/output-handler.ts';
 import type { Range } from '../common/latency.ts';
@@ -58,11 +60,24 @@ export function corrupt(world: World, id: NodeId, index: LogIndex): boolean {
   if (entry === undefined) return false;
   const damaged = damagedEntry(entry);
   server.disk.replaceDamaged(damaged);
+  if (stored !== undefined && damagesAnyField(world)) {
+    const { damage } = server.disk;
+    damage.entries = [...damage.entries, [index, drawOne(world, id, damagedEntries(stored))]];
+  }
   // A log that was cut off in memory may still be whole on the disk, until that write is durable.
   const { core } = server;
   if (core?.log.entryAt(index) !== undefined) world.raft.damageEntry(core, damaged);
   world.noteFault(id, `corrupt ${index}`, `its entry ${index} is damaged`);
   return true;
+}
+
+/** For a library, the host checks the disk, so another field would show nothing new. */
+function damagesAnyField({ edition, raft }: World): boolean {
+  return edition.damagesAnyField === true && raft.library === undefined;
+}
+
+function drawOne<Item>({ seed, now }: World, id: NodeId, items: readonly Item[]): Item {
+  return items[drawBetween(saltOf(seed, `damage/${id}`), now, 0, 0, items.length - 1)];
 }
 
 const DAMAGE_TEXTS = { changed: 'damaged', zeroed: 'zeroed', stale: 'replaced by stale data' };
@@ -102,6 +117,8 @@ export function corruptRecord(
     vote: () => damage.damageVote(disk, kind),
   }[record]();
   if (!isDamaged) return false;
+  if (record === 'snapshot' && kind === 'changed' && snapshot !== null && damagesAnyField(world))
+    damage.snapshot = drawOne(world, id, damagedSnapshots(snapshot));
   const code = `corrupt-${record}${kind === 'changed' ? '' : ` ${kind}`}`;
   world.noteFault(id, code, `its ${record} is ${DAMAGE_TEXTS[kind]}`);
   return true;

@@ -13,6 +13,7 @@ import {
 import { callNode } from '../call.ts';
 import { WORLD } from '../common/endpoint.ts';
 import { derivedOptions, unfollowed, Unsupported } from '../common/declared/implementation.ts';
+import { optionsOf } from '../server/new-identity.ts';
 import { askForIndex } from '../server/request-handler.ts';
 import { compactNow, snapshotNow } from '../server/snapshot-policy.ts';
 import type { World } from '../world.ts';
@@ -147,7 +148,8 @@ export function setOptions(world: World, id: NodeId, options: Partial<Options>):
   const lacking = unfollowed(before, changed, world.raft.about);
   if (server.core === null && lacking !== undefined)
     throw new Unsupported(`its \`${lacking}\` cannot change`);
-  if (server.core !== null) world.raft.setOptions(server.core, completeOptions(changed));
+  if (server.core !== null)
+    world.raft.setOptions(server.core, optionsOf(world, { options: changed }));
   Object.assign(server.options, derived, options);
   const values = Object.entries(options).map(([name, value]) => `${name} ${value}`);
   world.noteFault(id, `options ${JSON.stringify(options)}`, `is set to ${values.join(', ')}`);

@@ -23,7 +23,7 @@ import type { Range } from '../common/latency.ts';
 import type { Stored } from '../common/library.ts';
 import type { Packet } from '../common/packet.ts';
 import { Damage } from './damage.ts';
-import type { AppliedEnd } from './durable-machine.ts';
+import type { AppliedEnd, StoredMachine } from './durable-machine.ts';
 import type { StorageAccess } from '../common/library.ts';
 import { counting, ERROR_FLAGS, NO_ERRORS } from './injected-errors.ts';
 
@@ -65,6 +65,8 @@ export class Disk {
   commitIndex: LogIndex = 0;
   /** How far a durable state machine had come when its node last crashed. */
   applied: AppliedEnd | null = null;
+  /** @internal */
+  storedMachine: StoredMachine | null = null;
   /** Whether a library writes it apart from its memory, so that a snapshot may be ahead of the log. */
   isWrittenApart = false;
   /** In the order in which they were started. */
@@ -350,6 +352,7 @@ export class Disk {
     this.damagedEntries = [];
     this.state = undefined;
     this.applied = null;
+    this.storedMachine = null;
     this.wiped = true;
   }
 

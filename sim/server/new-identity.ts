@@ -1,15 +1,37 @@
 // A node that was wiped comes back under its old number. A real one would have a new name, so it must
 // not get what was meant for the old node, but it must get what is meant for the new one.
 
-import type { Node, NodeId } from '../../core/index.ts';
+import { completeOptions, type Node, type NodeId, type Options } from '../../core/index.ts';
 import { CannotContinue } from '../common/findings/gaps.ts';
 import { haveSameMembers, isMember } from '../common/majority.ts';
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 
+/** Whether the node itself must tell which messages mean its old identity. */
+function isUnshielded({ edition, raft }: World): boolean {
+  return edition.exposesReusedIds === true && raft.library === undefined;
+}
+
+/** What a node runs with. With `memberAfterIndex`, the operator has read its term from the leader. */
+export function optionsOf(world: World, { options }: Pick<Server, 'options'>): Options {
+  if (options.memberAfterIndex === 0 || !isUnshielded(world)) return completeOptions(options);
+  const memberAfterTerm = world.checker.committed.at(options.memberAfterIndex)?.term ?? 0;
+  return completeOptions({ ...options, memberAfterTerm });
+}
+
+/** The built-in Raft gets a help that no real host can give. */
+export function noteShield(world: World, { name }: Server, { from }: Packet): void {
+  if (world.raft.library !== undefined) return;
+  world.note(
+    'the simulator shields a reused id',
+    `in tick ${world.now}, it drops a message of ${world.nodes[from].name} for the ${name} that was wiped, which no real host can tell; \`edition 1.1\` turns that off`,
+  );
+}
+
 /** A sender that knows only the members from before a node was wiped means its old identity, which is gone. */
 export function isForFormer(world: World, server: Server, packet: Packet): boolean {
+  if (isUnshielded(world)) return false;
   // An answer is for the new identity, because the old one's requests are gone.
   if (packet.kind === 'fetch-request' || packet.kind.endsWith('-response')) return false;
   const sender = world.nodes[packet.from];

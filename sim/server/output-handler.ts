@@ -67,6 +67,13 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     on.called[offset].called(server, core, before);
   }
   if (out.install !== null) install(world, server, core, out.install);
+  else if (
+    library === undefined &&
+    out.write.snapshot !== null &&
+    out.write.snapshot.index > before.commitIndex &&
+    out.write.movesBase
+  )
+    replaceLog(world, server, core, out.write.snapshot);
   const changedFrom = firstChange(before, core, reportedChange(core, out));
   noteTruncation(world, server, changedFrom);
   const hasAdvanced =
@@ -115,12 +122,18 @@ function failLoad(world: World, server: Server): void {
   server.restartAt = world.now + 1;
 }
 
-/** The state machine is replaced first, and what the call changed is seen from the end of the snapshot on. */
+/** The state machine is replaced before the checks see the new log. */
 function install(world: World, server: Server, core: Node, snapshot: Snapshot): void {
-  const { before, hash } = world;
+  const { before } = world;
   if (server.applier.isSlow) answerSkippedChanges(world, server, before.commitIndex);
   restoreMachine(world, server, snapshot);
   server.applier.beginAt(snapshot.index);
+  replaceLog(world, server, core, snapshot);
+}
+
+/** What the call changed is seen from the end of the snapshot on. A durable state machine may be further. */
+function replaceLog(world: World, server: Server, core: Node, snapshot: Snapshot): void {
+  const { before, hash } = world;
   for (const listener of world.on.installed) listener.installed(server, core, snapshot, before);
   // A library that loads an old snapshot may keep its newer one.
   before.skipTo(core.snapshot ?? snapshot);

@@ -150,11 +150,39 @@ function serveChange(
   } else if (outcome.reason !== 'no-change') {
     return answer(world, server, packet, outcome);
   } else if (!isUnderWay(core.configuration, change)) {
-    return answer(world, server, packet, { ...outcome, configuration: core.configuration });
+    return answerNoChange(world, server, core, packet, outcome);
   }
   server.changes.push({ packet, change, from });
   const term = core.log.termAt(index) ?? 0;
   answer(world, server, packet, { ok: true, kind: 'accepted', index, term });
+}
+
+/** A deposed leader may find nothing to do only because it has missed a change. So this answer is a read. */
+function answerNoChange(
+  world: World,
+  server: Server,
+  core: Node,
+  packet: ClientRequest,
+  refusal: { readonly ok: false },
+): void {
+  const { configuration, log, commitIndex, currentTerm, options } = core;
+  if (world.edition.confirmsNoChange !== true || world.raft.library !== undefined)
+    return answer(world, server, packet, { ...refusal, reason: 'no-change', configuration });
+  // Without a no-op, the read would wait for the next write.
+  if (!options.noOp && log.termAt(commitIndex) !== currentTerm)
+    return answer(world, server, packet, { ok: false, reason: 'no-commit-in-term' });
+  server.unconfirmed = [...server.unconfirmed, { packet, configuration }];
+  world.checks.requests.confirming(core, packet);
+  world.raft.readIndex(core, packet.request, 'index', world.out);
+}
+
+function answerConfirmed(world: World, server: Server, { request, ok }: ReadOutcome): void {
+  const change = server.unconfirmed.find(({ packet }) => isSameRequest(packet.request, request));
+  if (change === undefined) return;
+  server.unconfirmed = server.unconfirmed.filter((other) => other !== change);
+  const { packet, configuration } = change;
+  if (ok) answer(world, server, packet, { ok: false, reason: 'no-change', configuration });
+  else redirectRead(world, server, packet);
 }
 
 /** Whether a node is a learner already that the leader is going to promote: asked again, it is still to come. */
@@ -168,7 +196,7 @@ export function takeReadOutcome(world: World, server: Server, outcome: ReadOutco
   const offset = server.reads.findIndex(
     ({ packet, readIndex }) => readIndex < 0 && isSameRequest(packet.request, outcome.request),
   );
-  if (offset < 0) return;
+  if (offset < 0) return answerConfirmed(world, server, outcome);
   const read = server.reads[offset];
   if (outcome.ok) {
     read.readIndex = outcome.readIndex;

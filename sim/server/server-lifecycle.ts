@@ -3,10 +3,11 @@
 
 import {
   AssertionFailure,
-  completeOptions,
   type DiskVerdict,
   type DurableState,
+  type LogIndex,
   type Node,
+  Output,
   type Snapshot,
 } from '../../core/index.ts';
 import { HELLO_DEFAULTS } from '../common/declared/contract.ts';
@@ -14,9 +15,17 @@ import { type Boot, CORE } from '../common/raft.ts';
 import { saltOf } from '../common/determinism/random.ts';
 import { passOver } from '../guard.ts';
 import type { World } from '../world.ts';
-import { appliedIn, keepApplied } from './durable-machine.ts';
+import {
+  appliedIn,
+  isStoredApart,
+  keepApplied,
+  type StoredMachine,
+  storedMachineOf,
+  storeMachine,
+} from './durable-machine.ts';
 import { errorsAtStart } from './failing-disk.ts';
 import { afterBoot } from './injected-errors.ts';
+import { optionsOf } from './new-identity.ts';
 import { countEvent } from './node-events.ts';
 import { reportDiscarded } from './send-reports.ts';
 import { NEVER_HELD_UP, type Server } from './server.ts';
@@ -71,16 +80,15 @@ function run(world: World, server: Server, durable: DurableState): void {
   const applied = world.raft.about.can.has('durable-state-machine')
     ? appliedIn(server, durable)
     : undefined;
+  const stored = isStoredApart(world) ? storedMachineOf(world, server) : undefined;
   // Even a restart within one tick takes time, so the clock shows no moment twice.
   server.downTicks += Math.max(world.now - server.since, server.incarnation > 1 ? 1 : 0);
   const failing = errorsAtStart(world, server);
   const core = world.raft.restoreNode(
     server.id,
-    completeOptions(server.options),
+    optionsOf(world, server),
     server.initialConfiguration,
-    applied === undefined
-      ? durable
-      : { ...durable, applied: applied.index, appliedTerm: applied.term },
+    withApplied(durable, applied?.index, stored),
     { ...bootOf(world, server), appliedMembers: applied?.members, failing },
   );
   server.core = core;
@@ -89,7 +97,8 @@ function run(world: World, server: Server, durable: DurableState): void {
   server.reason = '';
   server.roleSince = world.now;
   const { sessionsMax, machine } = world.setup;
-  if (core.snapshot === null) server.machine = new StateMachine(sessionsMax, machine);
+  if (stored !== undefined) openMachine(world, server, core, stored);
+  else if (core.snapshot === null) server.machine = new StateMachine(sessionsMax, machine);
   else restoreMachine(world, server, core.snapshot);
   if (applied !== undefined) resumeMachine(world, server, durable, applied.index);
   server.applier.beginAt(server.machine.lastApplied);
@@ -101,6 +110,31 @@ function run(world: World, server: Server, durable: DurableState): void {
     world.call(server, core, (out) => afterStart(core, out));
   if (server.applier.isSlow && server.core === core && !world.halted)
     tellLimit(world, server, core);
+}
+
+function withApplied(
+  durable: DurableState,
+  applied: LogIndex | undefined,
+  stored: StoredMachine | undefined,
+): DurableState {
+  if (stored !== undefined)
+    return { ...durable, applied: stored.machine.lastApplied, appliedTerm: stored.term };
+  if (applied === undefined) return durable;
+  const entry = durable.entries.find(({ index }) => index === applied);
+  return { ...durable, applied, appliedTerm: entry?.term ?? 0 };
+}
+
+/** Goes on with a state machine that is stored apart. Only the node can ask for the snapshot instead. */
+function openMachine(world: World, server: Server, core: Node, { machine }: StoredMachine): void {
+  server.machine = machine.copy();
+  if (machine.lastApplied === 0 && core.snapshot === null) return;
+  const what = machine.lastApplied === 0 ? 'nothing' : `entry ${machine.lastApplied}`;
+  world.remark('note', `the state machine of ${server.name} is durable, and has applied ${what}`);
+  world.noteHost('state machines are durable');
+  // This call tells the node nothing new, and gets its first output before a client can read.
+  const out = new Output();
+  world.raft.acknowledgeWrite(core, { term: 0, lastIndex: 0, lastTerm: 0 }, out);
+  if (out.install !== null) restoreMachine(world, server, out.install);
 }
 
 /** Gives a durable state machine the state that it had. */
@@ -203,6 +237,7 @@ function forgetAskers(server: Server): void {
   server.unplaced = [];
   server.changes = [];
   server.reads = [];
+  server.unconfirmed = [];
 }
 
 /** Stops a node that a recovery leaves out, and keeps it from starting with its old data. */
@@ -248,7 +283,8 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   world.noteFault(server.id, 'crash', reason === SHUT_DOWN ? 'has shut down' : text);
   for (const listener of world.on.crashing) listener.crashing(server);
   countEvent(world, server, 'node-crashed');
-  if (server.core !== null && world.setup.hasDurableMachines === true)
+  if (server.core !== null && isStoredApart(world)) storeMachine(server, server.core);
+  else if (server.core !== null && world.setup.hasDurableMachines === true)
     keepApplied(server, server.core);
   if (server.core !== null) world.raft.stopNode(server.core);
   server.termAtCrash = server.core?.currentTerm ?? server.termAtCrash;

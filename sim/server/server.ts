@@ -221,6 +221,11 @@ export class Server {
   unplaced: PendingProposal[] = [];
   changes: PendingChange[] = [];
   reads: PendingRead[] = [];
+  /** @internal Changes with nothing to do, until the node has confirmed that it leads. Replaced, never changed. */
+  unconfirmed: readonly {
+    readonly packet: ClientRequest;
+    readonly configuration: Configuration;
+  }[] = [];
   /** The generation of the cluster it belongs to: a recovery begins another. */
   generation = 0;
   /** What it is started with when its disk says nothing. */

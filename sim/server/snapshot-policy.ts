@@ -55,7 +55,9 @@ export function snapshotNow(world: World, server: Server, core: Node): boolean {
     return true;
   }
   return world.call(server, core, (out) => {
-    const state = server.machine.toText();
+    const { snapshotPadding = 0 } = world.settings;
+    const padding = snapshotPadding === 0 ? '' : ' '.repeat(snapshotPadding + server.id);
+    const state = server.machine.toText() + padding;
     const snapshot = world.raft.takeSnapshot(core, state, out);
     if (snapshot === null) return false;
     for (const listener of world.on.snapshotTaken) {

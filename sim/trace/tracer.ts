@@ -107,7 +107,9 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   lost(packet: Packet, reason: LossReason): void {
-    this.recordPacket(packet.to, 'lose', packet, reason);
+    // If the receiver runs, the node that is down is its predecessor.
+    const isForFormer = reason === 'down' && this.world.nodes[packet.to].core !== null;
+    this.recordPacket(packet.to, 'lose', packet, isForFormer ? 'former' : reason);
   }
 
   delivered(packet: Packet): void {

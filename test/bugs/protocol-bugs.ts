@@ -7,6 +7,9 @@ import { BUGS, bugIds } from './planted.ts';
 /** By feature that the protocol does not have. */
 const LEFT_OUT = {
   'read-only peers': [
+    'contact-counts-as-fresh',
+    'ro-peer-resumes-other-encoding',
+    'ro-peer-transfer-restarts',
     'ro-peer-ignores-upstream-truncation',
     'ro-peer-stuck-on-dead-or-looping-upstream',
     'ro-peer-trusts-upstream-last-index-as-commit',
@@ -20,12 +23,21 @@ const LEFT_OUT = {
   'the check of a disk': [
     'corrupt-snapshot-falls-back-silently',
     'corruption-treated-as-torn-tail',
+    'snapshot-header-unchecked',
     'stale-last-entry-accepted',
     'vote-not-covered-by-checksum',
     'zeroed-entry-ends-the-log',
     'zeroed-term-taken-for-new-disk',
   ],
-  'node numbers that are used again': ['reused-number-campaigns-by-old-members'],
+  'node numbers that are used again': [
+    'reused-number-campaigns-by-old-members',
+    'reused-id-answers-for-predecessor',
+  ],
+  'a state machine that is stored apart from the log': [
+    'applied-below-snapshot',
+    'applied-over-stale-log',
+  ],
+  'a client': ['repeated-change-reported-done'],
 };
 
 /** These also edit the simulated host, which is no part of a library. */

@@ -88,6 +88,7 @@ it('the fast and the general path raise all events, with the same details in the
   const codes = [
     ...SHOWING,
     'starts-without-entry',
+    'peer-starves',
     'two-clusters-serve',
     'crash',
     'endless-call',
@@ -147,6 +148,7 @@ it('behind an adapter, rules hear all events, and the same rules fire', () => {
   expectAllBut(
     {
       ...OF_BLACK_BOXES,
+      'the protocol has no read-only peers': ['fetched'],
       'the protocol has no recovery': ['served'],
       'the host checks the disk before the library starts': ['startsDamaged'],
     },
@@ -258,6 +260,7 @@ describe('in a search', () => {
           'leaveAppended',
           'served',
         ],
+        'no line attaches a read-only peer': ['fetched'],
         'no voter here answers in a term below its vote': ['answersBelowVote'],
         'they come at the end of a test': [
           'stalled',

@@ -100,6 +100,7 @@ export const WORLD_DEFAULTS: Readonly<Record<string, string>> = {
   'client.retry': '20',
   'snapshot.every': '0',
   'snapshot.keep': '0',
+  'snapshot.padding': '0',
 };
 
 export const LIMITS: Glossary<keyof Limits> = {

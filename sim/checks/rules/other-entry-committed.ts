@@ -21,6 +21,16 @@ export const otherEntryCommitted = rule({
     },
   },
   on: {
+    // A library has not shown its commit index yet.
+    restarted(check, server, { commitIndex }) {
+      const { chain } = check.ledger.committed;
+      if (!check.world.raft.about.can.has('core') || commitIndex >= chain.length) return;
+      if (
+        commitIndex > (server.disk.snapshot?.index ?? 0) &&
+        server.chain[commitIndex] !== chain[commitIndex]
+      )
+        check.fail(server.id, otherEntry(check, server, commitIndex));
+    },
     commitIndexChanged(check, server, { commitIndex }, before) {
       const { chain } = check.ledger.committed;
       const known = Math.min(commitIndex, chain.length - 1);

@@ -193,6 +193,29 @@ export const CLIENTS = {
   },
   'member-behind': { given: LED, bug: misreads('append-request', () => ({ leaderCommit: 0 })) },
   'peer-behind': { given: `${LED}; attach 3 to 2`, bug: ignores('fetch-response') },
+  'peer-starves': {
+    given: `${LED}; set 2.snapshotChunk to 40; compact 2 to 1`,
+    lines: 'attach 3 to 2; tick 40',
+    bug: misreads('fetch-request', () => ({ snapshotOffset: 0 })),
+  },
+  'staleness-understated': {
+    given: `${LED}; set 0.snapshotChunk to 40; compact 0 to 1`,
+    lines: 'attach 3 to 0; tick 9',
+    bug: misreads('fetch-response', () => ({ commitIndex: 0 })),
+  },
+  'change-not-committed': {
+    given: LED,
+    lines: 'remove 2; tick 30',
+    hostBug({ clients }) {
+      const set = clients.set.bind(clients);
+      clients.set = (number, client) => {
+        const receive = client.receive.bind(client);
+        client.receive = (from, request, _answer, ...rest) =>
+          receive(from, request, { ok: true, kind: 'changed', index: 2 }, ...rest);
+        return set(number, client);
+      };
+    },
+  },
   'leader-ignores-read': { given: LED, bug: dropsReads, off: ['responsiveness'] },
   'member-ignores-read': { given: LED, bug: ignores('read-request') },
   'leader-refuses-read': {

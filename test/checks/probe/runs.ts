@@ -34,7 +34,15 @@ export function search(given: string, scope: string, worlds: boolean) {
 }
 
 /** The core search numbers no messages, and no requests of operators. */
-const HIDDEN = ['id', 'request', 'checksum', 'prevLogChecksum', 'chain', 'previous'];
+const HIDDEN = [
+  'id',
+  'request',
+  'checksum',
+  'prevLogChecksum',
+  'headerChecksum',
+  'chain',
+  'previous',
+];
 const SCOPE = '9 terms, 3 commands, 9 crashes, 2 changes, 9 snapshots, partitions, 1 line';
 
 type Hearing = ReturnType<typeof hearing>;

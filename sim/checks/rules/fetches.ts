@@ -1,0 +1,84 @@
+import type { LogIndex, NodeId } from '../../../core/index.ts';
+import { rule } from '../rule.ts';
+
+/** Round trips in which a peer has got pieces of snapshots from one source, and committed nothing. */
+interface Transfer {
+  readonly source: NodeId;
+  readonly commitIndex: LogIndex;
+  /** The starts of both nodes, added up. */
+  readonly starts: number;
+  /** The characters that these round trips could carry. */
+  readonly capacity: number;
+  /** At the end of the last one: the source's clock, and the id of the newest request. */
+  readonly at: number;
+  readonly lastId: number;
+}
+
+/** For round trips that only end the transfer from an earlier source. */
+const SPARE_PIECES = 4;
+
+export const peerStarves = rule({
+  property: 'convergence',
+  code: 'peer-starves',
+  headline: 'Read-only peer never completes a snapshot',
+  evidence: 'outcome',
+  says: 'A read-only peer whose source keeps answering completes a snapshot, also under load.',
+  source: 'paper 7',
+  needs: ['read-only-peers'],
+  state: () => ({ transfers: [] as (Transfer | undefined)[] }),
+  on: {
+    fetched(check, { id, name, incarnation }, { commitIndex }, response) {
+      const { world, state } = check;
+      const { snapshot } = response;
+      const last = state.transfers.at(id);
+      // A request that left before the last piece arrived asks for that piece again.
+      if (snapshot === null || response.id <= (last?.lastId ?? 0)) return;
+      const source = world.node(response.from);
+      const { snapshotChunkSize, electionTimeoutTicksMax } = source.options;
+      const starts = incarnation + source.incarnation;
+      const goesOn =
+        last?.source === source.id &&
+        last.commitIndex === commitIndex &&
+        last.starts === starts &&
+        2 * (source.ownTicks - last.at) < electionTimeoutTicksMax;
+      const capacity = (goesOn ? last.capacity : 0) + snapshotChunkSize;
+      state.transfers[id] = {
+        source: source.id,
+        commitIndex,
+        starts,
+        capacity,
+        at: source.ownTicks,
+        lastId: world.lastMessageId,
+      };
+      if (capacity <= 2 * snapshot.size + SPARE_PIECES * snapshotChunkSize) return;
+      state.transfers[id] = undefined;
+      check.fail(id, {
+        about: { nodes: [id, source.id] },
+        message: `${name} installs no snapshot, although ${source.name} has answered often enough to send one twice`,
+        expected: `a snapshot of ${snapshot.size} characters arrives`,
+        observed: `its commit index is still ${commitIndex}`,
+      });
+    },
+  },
+});
+
+export const staleButFresh = rule({
+  property: 'confirmed-reads',
+  code: 'staleness-understated',
+  headline: 'Read-only peer understates its staleness',
+  evidence: 'act',
+  says: 'The staleness of a read-only peer that lags falls only when it gets more data.',
+  source: 'thesis 6.4',
+  needs: ['read-only-peers'],
+  on: {
+    fetched(check, { id, name }, { commitIndex }, response, { before, after }) {
+      if (after >= before || commitIndex >= response.commitIndex) return;
+      if (commitIndex > check.world.before.commitIndex) return;
+      check.fail(id, {
+        message: `${name} lowers its staleness without new data, although it has only ${commitIndex} of ${response.commitIndex} committed entries`,
+        expected: `a staleness of at least ${before}`,
+        observed: `${after}`,
+      });
+    },
+  },
+});
