@@ -155,7 +155,7 @@ function countPreVotes(node: Node, out: Output): void {
 
 /** Grants or refuses a vote. The response is sent once term and vote are durable (Figure 2). */
 export function handleVoteRequest(node: Node, request: VoteRequest, out: Output): void {
-  const refusal = checkVote(node, request);
+  const refusal = checkVote(node, request) ?? checkPromise(node, request);
   if (refusal === null) recordVote(node, request.from, out);
   else reportRefusal(request, refusal, out);
   out.messagesAfterWrite.push({
@@ -166,6 +166,17 @@ export function handleVoteRequest(node: Node, request: VoteRequest, out: Output)
     term: node.currentTerm,
     granted: refusal === null,
   });
+}
+
+/**
+ * A lease may count on a restarted node even if the node is in the candidate's term already:
+ *   1. n1 renews the lease of n0, in term 1.
+ *   2. A late response takes n1 into term 2, where it withholds its vote.
+ *   3. n1 restarts, and no longer knows why.
+ */
+function checkPromise(node: Node, request: VoteRequest): VoteRefusal | null {
+  const isBound = node.promisedTicks > 0 && !request.force;
+  return isBound && node.votedFor === NOBODY ? 'hears-leader' : null;
 }
 
 function checkVote(node: Node, request: VoteRequest): VoteRefusal | null {

@@ -31,8 +31,8 @@ export class SessionTable {
   /** By client. The least recently used one comes first. */
   private sessions = new Map<number, Session>();
   private forgotten = new Set<number>();
-  /** The most recently used client. -1 if unknown. */
-  private newest = -1;
+  /** The most recently used client. Undefined if unknown, because any number can be a client. */
+  private newest: number | undefined = undefined;
   private newestSession: Session | undefined = undefined;
 
   constructor(capacity: number) {

@@ -102,6 +102,12 @@ export interface Patience {
    * @internal
    */
   readonly doubtsRefusals?: boolean;
+  /**
+   * Whether a rejection ends a request although an earlier attempt is unanswered. A scenario asks
+   * what a node answers, and sees for itself what has taken effect.
+   * @internal
+   */
+  readonly reportsRejections?: boolean;
 }
 
 const REDIRECTS_MAX = 10;
@@ -117,7 +123,7 @@ export class Client {
   private lastSequence = 0;
   /** Redirects that it has followed since it last chose a node by itself. */
   private redirects = 0;
-  /** For a membership change: the node of each attempt that was not refused. Replaced, never changed. */
+  /** For a change or a transfer: the node of each attempt that was not refused, and `NOBODY` for those before a `retry`. Replaced, never changed. */
   private unrefused: readonly NodeId[] = [];
 
   /** `number` identifies the client's session. No other client of the cluster may ever use it. */
@@ -209,7 +215,9 @@ export class Client {
     const mayHaveActed =
       outstanding.accepted ||
       (patience.doubtsRefusals === true ? outstanding.attempts > 1 : this.unrefused.length > 0);
-    const outcome = outcomeOf(answer, outstanding, mayHaveActed);
+    let outcome = outcomeOf(answer, outstanding, mayHaveActed);
+    if (!answer.ok && mayHaveActed && patience.reportsRejections !== true)
+      outcome = inDoubt(answer, outcome);
     if (outcome === null) {
       if (!answer.ok) this.follow(outstanding, answer, from, now, patience, out);
       return;
@@ -256,6 +264,9 @@ export class Client {
     };
     this.outstanding = outstanding;
     if (this.unrefused.length > 0) this.unrefused = [];
+    const last = this.ended.at(-1);
+    const isRetry = last?.request.sequence === sequence && operation.ask.kind !== 'read';
+    if (isRetry && last.outcome.status !== 'error') this.unrefused = [NOBODY];
     this.redirects = 0;
     this.send(outstanding, now, patience, out);
   }
@@ -264,7 +275,8 @@ export class Client {
     outstanding.attempts += 1;
     outstanding.retryAt = now + patience.retry;
     const { target: to, request, operation } = outstanding;
-    if (operation.ask.kind === 'change') this.unrefused = [...this.unrefused, to];
+    if (operation.ask.kind === 'change' || operation.ask.kind === 'transfer')
+      this.unrefused = [...this.unrefused, to];
     out.requests.push({ to, request, ask: operation.ask });
   }
 
@@ -358,6 +370,17 @@ function outcomeOf(
   const isTemporary = TEMPORARY.has(reason) || (reason === 'change-in-progress' && mayBeOurs);
   if (isTemporary && operation.redirects) return null;
   return { status: 'error', reason, value: '' };
+}
+
+/**
+ * A rejection speaks only of its own attempt. An earlier one may have promoted the learner that a
+ * deposed leader now finds too far behind. So the client goes on, at worst until the outcome is unknown.
+ */
+function inDoubt(refusal: Refusal, outcome: Outcome | null): Outcome | null {
+  if (refusal.reason === 'leads-already') return { status: 'ok', value: '', staleTicks: -1 };
+  const isConclusive =
+    refusal.reason === 'no-change' || (refusal.reason === 'refused' && refusal.isFinal === true);
+  return outcome?.status === 'error' && !isConclusive ? null : outcome;
 }
 
 /**

@@ -173,14 +173,15 @@ export class CarefulOperator {
       order.isPutOff = false;
       return answer;
     }
-    // The target was elected while the request was on its way.
-    if (answer.reason === 'leads-already') return this.confirmation(order) ?? answer;
+    // The target was elected while this attempt was on its way, or a deposed leader has answered.
+    const isFinal = answer.reason !== 'no-change' && endsRequest(client, from, answer);
+    const confirmation = isFinal ? this.confirmation(order) : undefined;
+    if (confirmation !== undefined) return confirmation;
     if (answer.reason !== 'change-in-progress' && answer.reason !== 'not-caught-up') return answer;
     if (answer.reason === 'not-caught-up' && !this.mayCatchUp(order, from, answer.learner))
       return answer;
     order.isPutOff = client.outstanding?.accepted === false;
-    if (!endsRequest(client, from, answer)) return answer;
-    return this.stepsIn('not-retried', order.request) ? 'retry' : answer;
+    return isFinal && this.stepsIn('not-retried', order.request) ? 'retry' : answer;
   }
 
   /** Whether a copy of a request, which the network has delayed or duplicated, must not reach the Raft. */
@@ -319,7 +320,7 @@ export class CarefulOperator {
 function endsRequest(client: Client, from: NodeId, answer: Answer): boolean {
   if (client.outstanding === null) return false;
   const out = { requests: [], ended: [] };
-  const patience = { timeout: 1, retry: 1, pause: 1 };
+  const patience = { timeout: 1, retry: 1, pause: 1, reportsRejections: true };
   client.copy().receive(from, client.outstanding.request, answer, 0, [from], patience, out);
   return out.ended.length > 0;
 }

@@ -169,7 +169,8 @@ function isPresent({ condition }: Server): boolean {
 /** A probe never gives up, because its check has a deadline of its own. */
 function patienceOf({ settings, network }: World, { number }: Client): Patience {
   const { clientTimeout, clientRetry, diskLatency } = settings;
-  if (!isProbe(number)) return { timeout: clientTimeout, retry: clientRetry, pause: PAUSE };
+  if (!isProbe(number))
+    return { timeout: clientTimeout, retry: clientRetry, pause: PAUSE, reportsRejections: true };
   const retry = Math.max(PROBE_RETRY, REQUEST_TRIPS * (network.latency.max + diskLatency.max));
-  return { timeout: NEVER, retry, pause: PAUSE };
+  return { timeout: NEVER, retry, pause: PAUSE, reportsRejections: true };
 }

@@ -67,10 +67,10 @@ const CASES: Record<string, [string, string, string, string]> = {
   ],
   'vote-in-old-term': [
     'election',
-    '  const refusal = checkVote(node, request);',
+    '  const refusal = checkVote(node, request) ?? checkPromise(node, request);',
     `  if (request.term < node.currentTerm)
       return out.messages.push({ ...request, kind: 'vote-response', from: node.id, to: request.from, granted: true });
-    const refusal = checkVote(node, request);`,
+    const refusal = checkVote(node, request) ?? checkPromise(node, request);`,
     LATE_REQUEST,
   ],
   'vote-restarts-no-timer': [

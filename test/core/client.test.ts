@@ -1,7 +1,13 @@
 // The client library, without a cluster.
 
 import { expect, test } from 'vitest';
-import { Client, type MemberChange, type Outbox } from '../../core/client/index.ts';
+import {
+  type Ask,
+  Client,
+  type MemberChange,
+  type Outbox,
+  type Refusal,
+} from '../../core/client/index.ts';
 import { configurationOf } from '../../core/index.ts';
 
 test('attempts that are superseded together are repeated once', () => {
@@ -37,4 +43,29 @@ test.each<[MemberChange, 'redirected' | 'unanswered', string | undefined]>([
   const configuration = configurationOf([0, 1], [2], [2]);
   client.receive(1, request, { ok: false, reason: 'no-change', configuration }, 6, ...rest);
   expect(out.ended.at(0)?.outcome.status).toBe(status);
+});
+
+const PROMOTE: Ask = { kind: 'change', change: { kind: 'promote', node: 3 } };
+
+test.each<[Ask, Refusal, string | undefined]>([
+  [
+    PROMOTE,
+    { ok: false, reason: 'not-caught-up', learner: 3, matchIndex: 0, lastIndex: 2 },
+    undefined,
+  ],
+  [PROMOTE, { ok: false, reason: 'change-in-progress', index: 2 }, undefined],
+  [{ kind: 'transfer', target: 1 }, { ok: false, reason: 'leads-already' }, 'ok'],
+])('%j ends with the error %j only if no other attempt may have acted', (ask, refusal, status) => {
+  const statusAfter = (silence: number): string | undefined => {
+    const client = new Client(1);
+    const out: Outbox = { requests: [], ended: [] };
+    const rest = [[0], { timeout: 100, retry: 5, pause: 2 }, out] as const;
+    client.submit({ ask, to: 0, redirects: true }, 0);
+    for (const now of [0, silence]) client.advance(now, ...rest);
+    if (out.ended.splice(0).length > 0) client.retry(silence);
+    client.advance(silence, ...rest);
+    client.receive(0, out.requests[0].request, refusal, silence, ...rest);
+    return out.ended.at(0)?.outcome.status;
+  };
+  expect([0, 5, 100].map(statusAfter)).toEqual(['error', status, status]);
 });
