@@ -141,8 +141,11 @@ function defeat(world: World, server: Server, ticks: number, deposes: boolean): 
 function whyNoCampaign(world: World, server: Server, ticks: number): readonly string[] {
   const { name, state, roleSince } = server;
   const hasWaited = state === 'follower' && roleSince <= world.now - ticks;
+  // Some libraries ask for pre-votes as followers.
+  const wasRejected = world.nodes.some(({ voteRefusals }) => voteRefusals.has(server.id));
   if (
     !hasWaited ||
+    wasRejected ||
     world.raft.library === undefined ||
     ticks < ROUNDS * faults.electionRound(world)
   )

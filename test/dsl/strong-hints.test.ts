@@ -2,8 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { CORE } from '../../sim/index.ts';
+import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { runCase } from '../checks/case.ts';
-import { coreAdapter } from '../protocol/core-adapter.ts';
+import { answerer, coreAdapter } from '../protocol/core-adapter.ts';
+import { tier } from '../setup/tier.ts';
 import { parse, run } from './helpers.ts';
 import { fixed } from './wordings.ts';
 
@@ -50,6 +52,24 @@ test('the skip for `learner-caught-up` names a condition that runs', () => {
     run(textOf(`add 3 as learner; eventually ${condition}; promote 3`), { raft: coreAdapter() });
   expect(waitingFor('event learner-caught-up').skipped?.reason).toContain('`3 follow leader`');
   expect(waitingFor('3 follow leader').verdict).toBe('passed');
+});
+
+test('a follower whose pre-votes are rejected is no reason to accept any leader', () => {
+  tier('slow');
+  const rejecting = () => {
+    const answer = answerer();
+    return (call: Call): unknown =>
+      JSON.parse(
+        JSON.stringify(answer(call))
+          .replaceAll('"pre-candidate"', '"follower"')
+          .replaceAll('"refused":false', '"refused":true')
+          .replaceAll('"granted":true', '"granted":false'),
+      );
+  };
+  const raft = new Adapter(() => connectionTo(rejecting));
+  const { failure } = run('fail on outcome\ncluster of 3\nelect 1', { raft });
+  expect(failure?.message).toContain('n1 was not elected');
+  expect(failure?.why.join()).not.toContain('one leader');
 });
 
 describe('an event that does not come', () => {
