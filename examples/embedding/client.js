@@ -54,9 +54,12 @@ export class RemoteClient {
     return this.#ask({ kind: 'read', query: name, manner: 'index' });
   }
 
-  /** Changes the configuration, and returns when that is committed. @param {MemberChange} change */
-  change(change) {
-    return this.#ask({ kind: 'change', change });
+  /**
+   * Changes the configuration, and returns when that is committed.
+   * @param {MemberChange} change @param {number} [to] The node to ask first.
+   */
+  change(change, to) {
+    return this.#ask({ kind: 'change', change }, to);
   }
 
   close() {
@@ -64,9 +67,9 @@ export class RemoteClient {
     for (const socket of this.#sockets.values()) socket.destroy();
   }
 
-  /** @param {Ask} ask @returns {Promise<Outcome>} */
-  #ask(ask) {
-    const sequence = this.#client.submit({ ask, to: null, redirects: true }, Date.now());
+  /** @param {Ask} ask @param {number | null} to @returns {Promise<Outcome>} */
+  #ask(ask, to = null) {
+    const sequence = this.#client.submit({ ask, to, redirects: true }, Date.now());
     return new Promise((done) => {
       this.#waiting.set(sequence, done);
       this.#with((out) => this.#client.advance(Date.now(), this.#nodes, PATIENCE, out));

@@ -29,6 +29,8 @@ const nodes = nodesIn(folder);
 const statuses = await Promise.all(nodes.map((node) => ask(node, '{"kind":"status"}')));
 if (statuses.every((status) => status === null))
   fail(`no node responds in ${folder}; start one with \`node server.js ID ${folder}\``);
+const leaders = statuses.flatMap((status) => (status?.role === 'leader' ? [status] : []));
+const leader = leaders.sort((a, b) => b.term - a.term).at(0);
 const SEE = `see \`node operator.js ${folder} status\``;
 
 if (isChange && id !== null) await change(CHANGES[command], id);
@@ -39,7 +41,8 @@ else
 /** @param {(typeof CHANGES)[keyof typeof CHANGES]} words @param {number} node */
 async function change({ kind, done, needless }, node) {
   const client = new RemoteClient(folder, await openSigner());
-  const outcome = await client.change({ kind, node });
+  // After an attempt at a node that is down, the client could no longer trust a rejection.
+  const outcome = await client.change({ kind, node }, leader?.id);
   client.close();
   if (outcome.status === 'ok') return console.log(`n${node} ${done}`);
   if (outcome.status === 'unknown')
@@ -56,9 +59,7 @@ async function change({ kind, done, needless }, node) {
 }
 
 async function stepDown() {
-  const leaders = statuses.flatMap((status) => (status?.role === 'leader' ? [status] : []));
-  const leader =
-    leaders.sort((a, b) => b.term - a.term).at(0) ?? fail(`no leader responds; ${SEE}`);
+  if (leader === undefined) fail(`no leader responds; ${SEE}`);
   const before = await ask(leader.id, (await openSigner()).sign(`${OPERATOR}{"kind":"step-down"}`));
   if (before === null) fail(`n${leader.id} has not confirmed that it steps down; ${SEE}`);
   console.log(`n${leader.id} no longer leads term ${leader.term}`);

@@ -51,16 +51,16 @@ describe('three processes over TCP and files', () => {
     };
     expect(operate('status')).toContain('1 no node responds');
     const servers = await Promise.all([0, 1, 2].map((id) => start(id, folder)));
-    await kill(servers[2].child);
-    rmSync(join(folder, 'n2'), { recursive: true });
-    const again = await start(2, folder);
+    await kill(servers[0].child);
+    rmSync(join(folder, 'n0'), { recursive: true });
+    const again = await start(0, folder);
     expect(again.port).toBe(0);
-    expect(again.output).toContain(`node operator.js ${folder} remove 2`);
-    const commands = ['remove 2', 'add 2', 'promote 3', 'add 3', 'promote 3', 'add x'];
+    expect(again.output).toContain(`node operator.js ${folder} remove 0`);
+    const commands = ['remove 0', 'add 0', 'promote 3', 'add 3', 'promote 3', 'add x'];
     expect(commands.map((words) => operate(...words.split(' ')))).toMatchInlineSnapshot(`
       [
-        "0 n2 is removed",
-        "1 nothing has changed: n2 was a member before, and ids are never reused: choose a new id",
+        "0 n0 is removed",
+        "1 nothing has changed: n0 was a member before, and ids are never reused: choose a new id",
         "1 nothing has changed: n3 is not a learner",
         "0 n3 is added",
         "1 nothing has changed: n3 has not caught up with the leader",
