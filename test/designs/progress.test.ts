@@ -3,7 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import type { EditionName } from '../../sim/index.ts';
 import { outcomeOf } from '../checks/case.ts';
-import { appliesUnless, before, commitsUnless } from '../checks/exemptions/progress/edits.ts';
+import { before, commitsUnless } from '../checks/exemptions/progress/edits.ts';
+import { readBehindBacklog } from '../checks/exemptions/progress/log-reads.ts';
 import { runTrial } from '../checks/exemptions/trial.ts';
 import { sweep } from '../setup/sweep.ts';
 import { tier } from '../setup/tier.ts';
@@ -95,28 +96,7 @@ describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.0', '1.1'], 'full'
   },
 );
 
-describe('a read that goes through the log', () => {
-  const burst = Array.from({ length: 40 }, (_, at) => `client ${at + 2} sends a to 0`).join('; ');
-  async function outcome(...bugs: Edit[]): Promise<string> {
-    const withoutReads = before(
-      'switches.ts',
-      'const fixed = fixedOf(on);',
-      "can.splice(can.indexOf('reads'), 1);",
-    );
-    const lines = `cluster of 3; elect 0; tick 10; ${burst}; tick; client 1 reads x from 0; tick 200`;
-    const edits = [withoutReads, ...bugs];
-    return outcomeOf((await runTrial({ design: 'one-by-one', lines, edits }, [false]))[0]);
-  }
-
-  test('may wait for the entries before it', async () => {
-    expect(await outcome()).toBe('passed');
-  });
-
-  test('is due once its entry is committed', async () => {
-    expect(await outcome(appliesUnless('node.commit > 41'))).toBe('unanswered-read');
-  });
-
-  test('excuses no leader that stops committing', async () => {
-    expect(await outcome(commitsUnless('node.commit > 40'))).toBe('quorum-is-ready');
-  });
+test('a read that waits in the log excuses no leader that stops committing', async () => {
+  const [result] = await runTrial(readBehindBacklog(commitsUnless('node.commit > 40')), [false]);
+  expect(outcomeOf(result)).toBe('quorum-is-ready');
 });

@@ -45,7 +45,13 @@ export const unansweredCommand = rule({
 
 export const unansweredRead = rule({
   ...about('read', 'a read'),
-  exemptions: DELAYS_AND_DROPS,
+  exemptions: {
+    ...DELAYS_AND_DROPS,
+    'in-the-log': {
+      when: 'without ReadIndex, the read is an entry that is not committed yet',
+      still: 'the node answers in time after the commit',
+    },
+  },
   on: { ...owed('read'), ...unseen('read') },
 });
 

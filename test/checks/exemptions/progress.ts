@@ -1,6 +1,7 @@
 import { ANSWERS } from './progress/answers.ts';
 import { DEADLINES } from './progress/deadlines.ts';
 import { LAST_STEPS } from './progress/last-steps.ts';
+import { LOG_READS } from './progress/log-reads.ts';
 import { REQUESTS } from './progress/requests.ts';
 import { SLOW_DISK } from './progress/slow-disk.ts';
 import { SLOW_MESSAGES } from './progress/slow-messages.ts';
@@ -16,5 +17,6 @@ export const PROGRESS = {
   ...SLOW_MESSAGES,
   ...LAST_STEPS,
   ...ANSWERS,
+  ...LOG_READS,
   ...WAITING_CLIENTS,
 } satisfies SomeCases;

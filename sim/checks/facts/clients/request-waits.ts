@@ -45,6 +45,8 @@ export interface EndedWait {
   readonly for: 'nothing';
   /** The node's own clock when the wait ended. */
   readonly since: number;
+  /** Of a read in the log, whose `since` moves on until its commit: the first `since`. */
+  readonly confirmedAt?: number;
   /** What the node had waited for. */
   readonly after: string;
   readonly because: string;

@@ -134,8 +134,10 @@ export class Requests extends Keeper {
       if (core === null || bySender === undefined) continue;
       if (!this.mayHaveOpen[id]) continue;
       this.mayHaveOpen[id] = false;
-      const placed = this.isPrompt && this.world.raft.about.can.has('reads')         ? undefined
-        : new Map(server.proposals.map((one) => [one.packet, one]));
+      const placed =
+        this.isPrompt && this.world.raft.about.can.has('reads')
+          ? undefined
+          : new Map(server.proposals.map((one) => [one.packet, one]));
       for (const requests of bySender.values()) {
         this.mayHaveOpen[id] ||= requests.length > 0;
         for (const open of requests) this.look(server, core, open, placed);
@@ -195,7 +197,8 @@ export class Requests extends Keeper {
   }
 
   private look(server: Server, core: NodeView, open: Open, placed: Placed | undefined): void {
-    if (!this.isPrompt && placed && kindOf(open.packet) === 'command') locate(server, core, open, placed);
+    if (!this.isPrompt && placed && kindOf(open.packet) === 'command')
+      locate(server, core, open, placed);
     resumeForNewVoter(this.world, core, open);
     const { wait } = open;
     const { ownTicks } = server;
@@ -208,8 +211,14 @@ export class Requests extends Keeper {
       return;
     }
     // A read that goes through the log needs more than a quorum's answers: all entries before its own must be committed.
-    if (kindOf(open.packet) === 'read' && (placed?.get(open.packet)?.index ?? 0) > core.commitIndex) {
-      open.wait = { ...wait, since: ownTicks };
+    if (
+      kindOf(open.packet) === 'read' &&
+      (placed?.get(open.packet)?.index ?? 0) > core.commitIndex
+    ) {
+      const { confirmedAt = wait.since } = wait;
+      if (ownTicks - confirmedAt > server.options.electionTimeoutTicksMin)
+        this.rules.waive('unanswered-read/in-the-log');
+      open.wait = { ...wait, since: ownTicks, confirmedAt };
       return;
     }
     // Any library may apply an entry only after its write. The record of hold-ups does not say whether an entry waited.
