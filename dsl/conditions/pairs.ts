@@ -19,7 +19,7 @@ export function compareReadings(
 ): Truth {
   const { keepsUnknowns, looksIntoSnapshots } = editionOf(scope);
   if (left.isUnknown === true || right.isUnknown === true) {
-    if (isWrittenNothing(right)) return undefined;
+    if (kind === 'text' && isWrittenNothing(right)) return undefined;
     // `settledConfig is {}` asks whether a change is in progress, which a running node knows.
     const asksForChange = left.value !== undefined && isWrittenEmptySet(right);
     if (keepsUnknowns === true && !asksForChange) return undefined;
