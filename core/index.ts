@@ -49,7 +49,7 @@ export {
 } from './entry.ts';
 export { campaign, type CampaignManner, forgetLeader, setElectionTimeout } from './election.ts';
 export { acknowledgeApply, acknowledgeWrite, step, tick } from './inputs.ts';
-export { propose, type ProposalOutcome, stepDown } from './leadership.ts';
+export { propose, type ProposalOutcome, recordRequest, stepDown } from './leadership.ts';
 export { Log, LOG_START, type LogBase } from './log.ts';
 export {
   awaitsAddition,

@@ -79,6 +79,16 @@ export function propose(
   return { ok: true, index, term: node.currentTerm };
 }
 
+/** Appends an entry without an effect, which only puts a request into the sessions. */
+export function recordRequest(node: Node, request: RequestId, out: Output): ProposalOutcome {
+  const { role, leaderId } = node;
+  if (role.kind !== 'leader') return { ok: false, reason: 'not-leader', leader: leaderId };
+  const record = { kind: 'no-op', request, command: '', configuration: null } as const;
+  const index = appendOwn(node, role, record, out);
+  endCall(node, out);
+  return { ok: true, term: node.currentTerm, index };
+}
+
 /** One tick: sends a heartbeat to each peer that got no message for `heartbeatTicks`. */
 export function tickHeartbeats(node: Node, leader: Leader, out: Output): void {
   const { heartbeatTicks } = node.options;

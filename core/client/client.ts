@@ -121,6 +121,8 @@ export class Client {
   /** The node that sent the last response, or that a refusal named as the leader. */
   likelyLeader: NodeId = NOBODY;
   private lastSequence = 0;
+  /** The highest sequence number that has been sent. */
+  private lastStarted = 0;
   /** Redirects that it has followed since it last chose a node by itself. */
   private redirects = 0;
   /** For a change or a transfer: the node of each attempt that was not refused, and `NOBODY` for those before a `retry`. Replaced, never changed. */
@@ -234,6 +236,7 @@ export class Client {
     copy.ended = this.ended.slice();
     copy.likelyLeader = this.likelyLeader;
     copy.lastSequence = this.lastSequence;
+    copy.lastStarted = this.lastStarted;
     copy.redirects = this.redirects;
     copy.unrefused = this.unrefused;
     return copy;
@@ -264,9 +267,9 @@ export class Client {
     };
     this.outstanding = outstanding;
     if (this.unrefused.length > 0) this.unrefused = [];
-    const last = this.ended.at(-1);
-    const isRetry = last?.request.sequence === sequence && operation.ask.kind !== 'read';
-    if (isRetry && last.outcome.status !== 'error') this.unrefused = [NOBODY];
+    const isRetry = sequence <= this.lastStarted && operation.ask.kind !== 'read';
+    if (isRetry && this.outcomeOf(sequence)?.outcome.status !== 'error') this.unrefused = [NOBODY];
+    this.lastStarted = Math.max(this.lastStarted, sequence);
     this.redirects = 0;
     this.send(outstanding, now, patience, out);
   }
@@ -342,7 +345,8 @@ function copyOf(outstanding: Outstanding): Outstanding {
 }
 
 function nodeAfter(nodes: readonly NodeId[], node: NodeId): NodeId {
-  return nodes.find((id) => id > node) ?? nodes.at(0) ?? node;
+  const ascending = nodes.toSorted((one, other) => one - other);
+  return ascending.find((id) => id > node) ?? ascending.at(0) ?? node;
 }
 
 /** The node to ask after a refusal. `NOBODY` to wait first. */

@@ -23,6 +23,8 @@ const SESSIONS_MAX = 1000;
 export type Result = Applied | 'unknown';
 
 const DONE: Applied = { outcome: 'done', value: '' };
+/** The result of a membership change that had nothing to do. */
+const UNCHANGED: Applied = { outcome: 'mismatch', value: '' };
 
 export class Applier {
   /** The last entry that the state contains. */
@@ -114,7 +116,7 @@ export class Applier {
     // A change enters its session with its first entry, because C-new may not name the request.
     const known = this.resultOf(request);
     if (known !== undefined) return known;
-    const result = kind === 'command' ? execute() : DONE;
+    const result = kind === 'command' ? execute() : kind === 'no-op' ? UNCHANGED : DONE;
     this.sessions.record(request, responseOf(result));
     return result;
   }

@@ -11,8 +11,8 @@ import {
   type Output,
   propose,
   readIndex,
-  type ReadManner,
   type ReadOutcome,
+  recordRequest,
   type RequestId,
   type Snapshot,
   staleTicks,
@@ -28,9 +28,10 @@ export type Reply = (answer: Answer | null) => void;
 type Wait =
   | ({ readonly kind: 'command' } & Position)
   | ({ readonly kind: 'change'; readonly change: MemberChange } & Position)
+  | ({ readonly kind: 'no-change'; readonly refusal: Answer } & Position)
   | {
       readonly kind: 'read';
-      readonly answer: () => Answer;
+      readonly query: string;
       readonly sequence: number;
       index: LogIndex;
     };
@@ -79,6 +80,7 @@ export class Requests {
       if (isReplaced) return { ok: false, reason: 'superseded' };
       if (entry.index < waiting.index) return undefined;
       if (waiting.kind === 'command') return this.answerOf(result);
+      if (waiting.kind === 'no-change') return waiting.refusal;
       return changed(waiting.change, entry.configuration, entry.index);
     });
   }
@@ -87,6 +89,7 @@ export class Requests {
   installed({ index, configuration, configurationIndex }: Snapshot): void {
     this.answer((waiting) => {
       if (waiting.kind === 'read' || waiting.index > index) return undefined;
+      if (waiting.kind === 'no-change') return null;
       if (waiting.kind === 'change')
         return changed(waiting.change, configuration, configurationIndex) ?? null;
       const result = this.applier.resultOf(waiting.request);
@@ -110,7 +113,7 @@ export class Requests {
   answerReads(): void {
     const { index } = this.applier.position;
     this.answer((waiting) =>
-      waiting.kind === 'read' && waiting.index <= index ? waiting.answer() : undefined,
+      waiting.kind === 'read' && waiting.index <= index ? this.read(waiting.query, -1) : undefined,
     );
   }
 
@@ -158,26 +161,28 @@ export class Requests {
 
   private beginRead({ query, manner }: Ask & { kind: 'read' }, out: Output): Answer | Wait {
     if (manner === 'stale') return this.read(query, staleTicks(this.node) + this.applier.lagTicks);
-    return this.confirm(manner, () => this.read(query, -1), out);
-  }
-
-  /** Gives an answer once the state has every write that was acknowledged before now. */
-  private confirm(manner: ReadManner, answer: () => Answer, out: Output): Answer | Wait {
     const sequence = ++this.lastRead;
     const start = readIndex(this.node, { client: this.reader, sequence }, manner, out);
-    return start.ok ? { kind: 'read', answer, sequence, index: Infinity } : start;
+    return start.ok ? { kind: 'read', query, sequence, index: Infinity } : start;
   }
 
   private beginChange(request: RequestId, change: MemberChange, out: Output): Answer | Wait {
     const { node, applier } = this;
     const { configuration, configurationIndex: index } = node;
     // The sessions and the used ids know only the configurations that are applied.
-    if (index > applier.position.index) return { ok: false, reason: 'change-in-progress', index };
+    if (index > applier.position.index) {
+      // A new leader cannot tell yet whether its last change is long complete.
+      const isInherited = node.log.termAt(index) !== node.currentTerm;
+      return isInherited
+        ? { ok: false, reason: 'no-commit-in-term' }
+        : { ok: false, reason: 'change-in-progress', index };
+    }
     if (change.kind === 'add-then-promote' && configuration.staged.includes(change.node))
       return { kind: 'change', change, ...applier.position };
     // A late copy of a request must not undo the changes that followed it.
     const earlier = applier.resultOf(request);
     if (earlier === 'unknown') return this.answerOf(earlier);
+    if (earlier?.outcome === 'mismatch') return { ok: false, reason: 'no-change', configuration };
     if (earlier !== undefined)
       return changed(change, configuration, index) ?? this.answerOf('unknown');
     const members = membersAfter(configuration, change);
@@ -190,8 +195,12 @@ export class Requests {
     }
     const outcome = changeConfiguration(node, members, request, out);
     if (outcome.ok) return { kind: 'change', change, index: outcome.index, term: outcome.term };
-    // This is a read of the configuration: a deposed leader may never have seen the node to remove.
-    return outcome.reason === 'no-change' ? this.confirm('index', () => outcome, out) : outcome;
+    if (outcome.reason !== 'no-change') return outcome;
+    // This answer goes through the log. A deposed leader may never have seen the node to remove, and a
+    // late copy of the request must not remove that node once it has been added.
+    const recorded = recordRequest(node, request, out);
+    if (!recorded.ok) return recorded;
+    return { kind: 'no-change', refusal: outcome, index: recorded.index, term: recorded.term };
   }
 
   private read(query: string, age: number): Answer {

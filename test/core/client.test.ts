@@ -69,3 +69,33 @@ test.each<[Ask, Refusal, string | undefined]>([
   };
   expect([0, 5, 100].map(statusAfter)).toEqual(['error', status, status]);
 });
+
+test('a client tries every node, in whatever order they are listed', () => {
+  const client = new Client(1);
+  const out: Outbox = { requests: [], ended: [] };
+  client.submit({ ask: PROMOTE, to: null, redirects: true }, 0);
+  for (const now of [0, 5, 10])
+    client.advance(now, [2, 0, 1], { timeout: 100, retry: 5, pause: 2 }, out);
+  expect(out.requests.map(({ to }) => to)).toEqual([2, 0, 1]);
+});
+
+test('a retry that waited behind another request is still in doubt', () => {
+  const client = new Client(1);
+  const out: Outbox = { requests: [], ended: [] };
+  const rest = [[0], { timeout: 10, retry: 5, pause: 2 }, out] as const;
+  for (const now of [0, 10]) {
+    client.submit({ ask: { kind: 'command', command: 'a' }, to: 0, redirects: false }, now);
+    client.advance(now, ...rest);
+  }
+  client.retry(10);
+  for (const sequence of [2, 1])
+    client.receive(
+      0,
+      { client: 1, sequence },
+      { ok: false, reason: 'not-leader', leader: -1 },
+      11,
+      ...rest,
+    );
+  client.advance(20, ...rest);
+  expect(out.ended.map(({ outcome }) => outcome.status)).toEqual(['unknown', 'error', 'unknown']);
+});

@@ -222,6 +222,26 @@ describe('membership changes', () => {
     expect(cluster.tick(80).ask(add, id(1))).toMatchObject({ kind: 'changed' });
   });
 
+  it('a late copy of a request that had nothing to change changes nothing later', () => {
+    const cluster = new Hosts().tick(50);
+    const remove = change({ kind: 'remove', node: 3 });
+    expect(cluster.ask(remove, id(1))).toMatchObject({ reason: 'no-change' });
+    cluster.ask(change({ kind: 'add-learner', node: 3 }));
+    expect(cluster.ask(remove, id(1))).toMatchObject({ reason: 'no-change' });
+    expect(cluster.hosts[cluster.leader].status.configuration.learners).toEqual([3]);
+  });
+
+  it('a new leader does not take a completed change for one in progress', () => {
+    const cluster = new Hosts().tick(50);
+    cluster.ask(change({ kind: 'add-learner', node: 3 }));
+    for (const node of [0, 1, 2]) cluster.start(node);
+    cluster.wire = [];
+    while (cluster.leader < 0) cluster.tick();
+    expect(cluster.ask(change({ kind: 'remove', node: 3 }))).toMatchObject({
+      reason: 'no-commit-in-term',
+    });
+  });
+
   it('a deposed leader does not say that there is nothing to change', () => {
     const cluster = new Hosts({ options: { checkQuorum: false } }).tick(50);
     const { leader } = cluster;
