@@ -124,7 +124,9 @@ export const PARTS: Record<string, Part> = {
     }
     const { of } = user.whitewater(CAMPAIGN);
     user.gives(resumed, of('campaign')[0]?.resumed);
-    user.gives('campaign: hash', of('summary')[0]?.hash);
+    // A session that starts again has the newest edition, whose hashes may still change.
+    const isNew = of('campaign')[0]?.resumed === 0;
+    user.gives('campaign: hash', isNew ? 'starts again' : of('summary')[0]?.hash);
   },
   traces(user) {
     for (const name of user.list('.', '.trace.jsonl')) {
