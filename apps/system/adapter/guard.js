@@ -33,11 +33,12 @@ const { spawn } = isWindows ? (await import('cross-spawn')).default : processes;
 
 // See `guardEnvironment` in pipes.ts.
 const isDebugged = process.env.WHITEWATER_DEBUGGER === '1';
+const unique = join(tmpdir(), `whitewater-${process.pid}-${Math.random().toString(36).slice(2)}`);
 // A kit in a compiled language collects a traced node's output in this file, and passes it on after each call.
 // A crash leaves it there. A debugger's user must see it at once, so then there is no file.
-const printed = isDebugged
-  ? ''
-  : join(tmpdir(), `whitewater-${process.pid}-${Math.random().toString(36).slice(2)}`);
+const printed = isDebugged ? '' : unique;
+// A kit for servers makes this folder and works in it. An adapter that is killed cannot remove it.
+const scratch = `${unique}-scratch`;
 
 const [interval, grace, log, thread, program, ...parameters] = process.argv.slice(2);
 let said = '';
@@ -65,6 +66,7 @@ process.stdin.on('close', () => setTimeout(endAll, Number(grace)));
 const { WHITEWATER_ADAPTER_CERTS: certificates, ...env } = process.env;
 if (certificates !== undefined) env.NODE_EXTRA_CA_CERTS = certificates;
 env.WHITEWATER_PRINTED = printed;
+env.WHITEWATER_SCRATCH = scratch;
 // Otherwise the kit for Python would start its program again, which a debugger would not follow.
 env.PYTHONHASHSEED ??= '0';
 // Windows has no groups of processes.
@@ -136,6 +138,14 @@ function keepPrinted() {
   }
 }
 
+function removeScratch() {
+  try {
+    fs.rmSync(scratch, { recursive: true });
+  } catch {
+    // Most adapters make no such folder, or have removed it.
+  }
+}
+
 function endAll() {
   try {
     if (isWindows) endTree();
@@ -159,6 +169,7 @@ function report(how) {
   if (isBusy) return void setTimeout(report, 1, how);
   sameCore.release();
   keepPrinted();
+  removeScratch();
   const last = said.slice(-KEPT);
   try {
     fs.writeSync(
