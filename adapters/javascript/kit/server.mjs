@@ -17,8 +17,11 @@ import './server/fs.mjs';
 import './server/http-client.mjs';
 import { Leader } from './server/leader.mjs';
 import './server/limits.mjs';
+import { guardRealFiles } from './server/outside.mjs';
 import { Program } from './server/program.mjs';
 import { programFor } from './server/running.mjs';
+import './server/stores.mjs';
+import { adapterFilesOf } from './stacks.mjs';
 
 export { currentHost } from './promises.mjs';
 
@@ -71,6 +74,7 @@ export function connect(declared, start) {
     library.serve = (body, from) => network.serve(/** @type {HttpRequest} */ (body), from);
     return library;
   });
+  guardRealFiles(adapterFilesOf([]));
   return serve(adapter);
 }
 

@@ -5,14 +5,18 @@
 /** @import { Settings } from '../server.mjs' */
 
 import fs from 'node:fs';
-import { posix } from 'node:path';
-import { fail, isOfPackage, outsideNode, placeOf, systemError } from './running.mjs';
+import { posix, resolve } from 'node:path';
+import { isInAdapter, readOutside } from './outside.mjs';
+import { fail, isOfPackage, outsideNode, placeOf, shown, systemError } from './running.mjs';
 
 /**
  * Contents have one character for each byte. `real` is the path of a file that the node has not changed.
  * @typedef {{ content: string, synced: string, real?: string, isLog?: boolean }} File
  * @typedef {File | 'folder' | 'missing'} Item
  */
+
+const MOVE_AWAY =
+  'move that file away, because a node must not start with the state of an earlier run';
 
 const MEANINGS = {
   ENOENT: 'no such file or directory',
@@ -43,6 +47,8 @@ export class Disk {
   #real = new Map();
   /** The real files that the node has read. @type {Set<string>} */
   #read = new Set();
+  /** Those that it has read without `fs`. @type {Set<string>} */
+  #loaded = new Set();
   /** The paths that files were renamed from. @type {Set<string>} */
   #temporary = new Set();
   /** The file that the last writes have changed, and their number. @type {{ file?: File, count: number }} */
@@ -66,6 +72,8 @@ export class Disk {
       this.#changed.set(path, content === undefined ? size : { content, synced: content });
       if (content === '') host.log(`(${path} is empty after the crash)`);
     }
+    for (const [path, place] of readOutside)
+      host.log(`(${place} has read ${shown(path)} from the real disk)`);
   }
 
   /**
@@ -100,11 +108,10 @@ export class Disk {
     const parent = this.find(posix.dirname(path));
     if (parent !== 'folder')
       throw fileError(parent === 'missing' ? 'ENOENT' : 'ENOTDIR', syscall, path);
-    if (this.#read.has(path)) {
-      fail(
-        `${placeOf()} changes ${path}, which it has read from the real disk: move that file away, because a node must not start with the state of an earlier run`,
-      );
-    }
+    const isLoaded =
+      this.#loaded.has(path) || (readOutside.size > 0 && readOutside.has(resolve(path)));
+    if (this.#read.has(path) || (isLoaded && !isInAdapter()))
+      fail(`${placeOf()} changes ${path}, which it has read from the real disk: ${MOVE_AWAY}`);
     this.#changed.delete(path);
     if (item !== 'missing' || this.find(path) !== 'missing') this.#changed.set(path, item);
   }
@@ -122,6 +129,13 @@ export class Disk {
     };
     this.put(path, file, 'open');
     return file;
+  }
+
+  /** @param {string} path Of a real file that the node reads without `fs`, as with `require`. */
+  noteLoaded(path) {
+    if (isOfPackage(`/${path}`)) return;
+    this.#loaded.add(path);
+    this.#host.log(`(reads ${path} from the real disk)`);
   }
 
   /** @param {File} file */

@@ -5,6 +5,8 @@
 import { Buffer } from 'node:buffer';
 import fs from 'node:fs';
 import { CALLS, pathOf } from './file-calls.mjs';
+// Its functions must lie beneath those of this file.
+import './outside.mjs';
 import { redirect, refuse } from './running.mjs';
 
 /** @typedef {Parameters<typeof redirect>[1]} Functions */

@@ -7,6 +7,7 @@ import dns from 'node:dns';
 import http2 from 'node:http2';
 import net from 'node:net';
 import tls from 'node:tls';
+import v8 from 'node:v8';
 import workerThreads from 'node:worker_threads';
 import zlib from 'node:zlib';
 import { redirect, refuse } from './running.mjs';
@@ -17,6 +18,7 @@ net.Server.prototype.listen = () => refuse('a server for TCP, TLS or HTTP/2');
 dgram.Socket.prototype.bind = () => refuse('a UDP socket');
 
 const ONE_THREAD = 'a node is one thread of one process';
+export const ONLY_FS = 'the kit sees only the files of `fs`';
 const POOL = 'it runs on another thread, unlike its `Sync` form';
 
 forbid(tls, /^connect$/, 'TLS');
@@ -30,6 +32,9 @@ forbid(childProcess, /^(exec|fork|spawn)/, 'a child process', ONE_THREAD);
 forbid(childProcess.ChildProcess.prototype, /^spawn$/, 'a child process', ONE_THREAD);
 forbid(process, /^kill$/, 'a signal', ONE_THREAD);
 forbid(process, /^chdir$/, '`process.chdir`', 'all nodes have the same working directory');
+forbid(process, /^execve$/, '`process.execve`', ONE_THREAD);
+forbid(v8, /^writeHeapSnapshot$/, 'a heap snapshot', ONLY_FS);
+forbid(process.report, /^writeReport$/, 'a diagnostic report', ONLY_FS);
 forbid(workerThreads, /^Worker$/, 'a worker thread', ONE_THREAD);
 forbid(zlib, /^(gzip|gunzip|unzip|(de|in)flate(Raw)?|brotli\w+press)$/, 'asynchronous zlib', POOL);
 forbid(crypto, /^(pbkdf2|scrypt|hkdf|generateKeyPair|randomFill)$/, 'asynchronous crypto', POOL);

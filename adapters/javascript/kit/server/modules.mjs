@@ -9,9 +9,10 @@ import { shareGlobals } from './global-variables.mjs';
 import {
   fail,
   isOfPackage,
-  outsideNode,
+  loadShared,
   placeOf,
   redirect,
+  runningProgram,
   shown,
   systemError,
 } from './running.mjs';
@@ -139,8 +140,10 @@ export class Modules {
     if (file in this.#required) return this.#required[file].exports;
     if (this.#isShared(specifier)) return sharedExports(file);
     const source = sourceIn(file);
-    if (source.kind === 'json')
+    if (source.kind === 'json') {
+      runningProgram()?.disk.noteLoaded(shown(file));
       return (this.#required[file] = { exports: JSON.parse(source.text) }).exports;
+    }
     if (source.kind === 'commonjs') return this.#runCommonJs(file, source.body, parent);
     // Only Node itself can link an ES module synchronously.
     if (isOfPackage(file)) return sharedExports(file);
@@ -278,7 +281,7 @@ function resolved(specifier, parent) {
 
 /** @param {string} file */
 function sharedExports(file) {
-  return outsideNode(() => {
+  return loadShared(() => {
     const exports = requireOnce(file);
     shareGlobals();
     return exports;

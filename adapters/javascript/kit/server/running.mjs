@@ -38,6 +38,46 @@ export function outsideNode(work) {
   }
 }
 
+/** The node for which a shared package loads. @type {ReturnType<typeof runningNode>} */
+let loader;
+
+export const isLoading = () => loader !== undefined;
+
+/**
+ * Like `outsideNode`, but what is refused in the meantime ends the node.
+ * @template Result
+ * @param {() => Result} load
+ */
+export function loadShared(load) {
+  loader = runningNode();
+  try {
+    return outsideNode(load);
+  } finally {
+    loader = undefined;
+  }
+}
+
+/**
+ * Shows the arguments of a function or a class to `check` first, which may change them.
+ * @param {any} owner
+ * @param {string} name
+ * @param {(values: any[]) => void} check
+ */
+export function before(owner, name, check) {
+  if (typeof owner[name] !== 'function') return;
+  const checked = new Proxy(owner[name], {
+    apply(real, self, values) {
+      check(values);
+      return Reflect.apply(real, self, values);
+    },
+    construct(real, values, target) {
+      check(values);
+      return Reflect.construct(real, values, target);
+    },
+  });
+  Reflect.set(owner, name, checked);
+}
+
 /**
  * Replaces functions while a program runs. Names that this version of Node lacks are left out.
  * @param {any} owner
@@ -77,7 +117,7 @@ export function refuse(what, limit = 'the JavaScript kit carries only HTTP') {
  */
 export function fail(message) {
   const mistake = new Mistake(message);
-  runningNode()?.fail(mistake);
+  (runningNode() ?? loader)?.fail(mistake);
   throw mistake;
 }
 
