@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 import subprocess
@@ -314,6 +315,116 @@ class Server(Case):
         self.start(in_main(body))
         names = [message["name"] for message in self.sent]
         self.assertEqual(names, ["vote", "POST /log", "AppendEntries", "TCP data"])
+
+
+class RealData(Case):
+    def setUp(self) -> None:
+        super().setUp()
+        if (self.folder / "data").exists():
+            self.setUpClass()  # What happens outside a node lasts as long as the process.
+        (self.folder / "data").mkdir()
+        (self.folder / "data/log").write_text("real")
+        (self.folder / "site-packages").mkdir()
+
+    def tearDown(self) -> None:
+        self.assertEqual(os.listdir(self.folder / "data"), ["log"])
+        self.assertEqual((self.folder / "data/log").read_text(), "real")
+
+    def start_with_package(self, source: str, use: str = "") -> Any:
+        """The package is shared, so it loads outside the node."""
+        folder = os.path.join("site-packages", f"p{len(os.listdir(self.folder))}")
+        name = f"of_{os.path.basename(folder)}"
+        (self.folder / folder).mkdir()
+        head = "import io, os, pathlib, shutil, subprocess, sys, tempfile\n"
+        (self.folder / folder / f"{name}.py").write_text(head + textwrap.dedent(source))
+        return self.start(f"sys.path.append({folder!r}); import {name} as package\n{use}")
+
+    def test_a_configuration_is_read_by_its_relative_path_and_named(self) -> None:
+        self.start("""
+            import io, pathlib, tokenize
+            path = pathlib.Path("data/log")
+            print(open("data/log").name, path.resolve().read_text(), io.FileIO(path).read())
+            print(open(path, "r+").read(), tokenize.open(path).read(), os.path.getsize(path))
+            try: open("none")
+            except OSError as error: print(error.filename)
+        """)
+        remark = "(reads data/log from the real disk)"
+        self.assertEqual(self.printed, [remark, "data/log real b'real'", "real real 4", "none"])
+
+    def test_the_state_of_an_earlier_run_is_refused(self) -> None:
+        for line in (
+            "open('data/log').read(); open('data/log', 'w')",
+            "open('data/log').read(); os.remove('data/log')",
+            "open('data/log').read(); open('new', 'w'); os.replace('new', 'data/log')",
+            "file = open('data/log', 'r+b', 0); file.read(); file.write(b'x')",
+            "os.rename('data/log', 'old'); open('old').read()",
+        ):
+            self.assertRegex(self.start(line)["adapterError"], r"^p\d+.py:2 .*data/log.*: move")
+        answer = self.start_with_package("open('data/log').read()", "open('data/log', 'w')")
+        self.assertIn("changes data/log", answer["adapterError"])
+
+    def test_an_old_log_may_grow_until_it_is_read(self) -> None:
+        self.start("open('data/log', 'ab', 0).write(b'x')")
+        self.assertEqual(self.printed, [])
+        answer = self.start("open('data/log').read()", state=self.states[-1])
+        self.assertIn("the content of the real data/log", answer["adapterError"])
+
+    def test_a_package_cannot_remove_real_files(self) -> None:
+        for line in ("shutil.rmtree('data')", "pathlib.Path('data/log').rename('old')"):
+            answer = self.start_with_package(f"try: {line}\nexcept Exception: pass")
+            self.assertRegex(answer["adapterError"], r"^a change of the real data.* at p\d+.py:2")
+
+    def test_what_a_package_writes_goes_to_the_scratch_folder(self) -> None:
+        self.start_with_package("""
+            os.makedirs("data/cache")
+            with tempfile.NamedTemporaryFile(dir="data/cache", delete=False) as file:
+                file.write(b"new")
+            os.replace(file.name, os.path.abspath("data/new"))
+            shutil.rmtree("data/cache")
+            print(open("data/new").read())
+            unseen = "import os; os.makedirs('data', exist_ok=True); open('data/log', 'w')"
+            subprocess.run([sys.executable, "-c", unseen], check=True, stdin=subprocess.DEVNULL)
+        """)
+        self.assertEqual(self.printed, ["new"])
+
+    def test_a_server_that_the_adapter_imports_is_guarded_too(self) -> None:
+        (self.folder / "early.py").write_text("import kit.server; open('own', 'w'); import node")
+        (self.folder / "lmdb.py").touch()
+        for line in ("os.remove('data/log')", "import lmdb"):
+            (self.folder / "node.py").write_text(
+                f"import os, shelve; shelve.open('data/a').close()\n{line}"
+            )
+            done = subprocess.run(
+                [sys.executable, "early.py"],
+                cwd=self.folder,
+                env={**os.environ, "PYTHONPATH": str(Path(__file__).parents[1])},
+                capture_output=True,
+                text=True,
+                check=False,
+            )
+            self.assertIn("is not simulated, at node.py:2", done.stderr)
+        self.assertTrue((self.folder / "own").exists())
+
+    def test_sqlite_has_only_memory(self) -> None:
+        try:
+            import sqlite3
+        except ImportError:
+            self.skipTest("this Python has no SQLite")
+        head = "import sqlite3; db = sqlite3.connect(':memory:'); at = os.path.abspath('data/db'); "
+        self.start(head + "db.execute('VACUUM'); print(*db.execute('SELECT 1'))")
+        self.assertEqual(self.printed, ["(1,)"])
+        for line in (
+            "sqlite3.connect(at)",
+            "db.execute('ATTACH ? AS old', [at])",
+            "db.execute(f'VACUUM INTO {at!r}')",
+        ):
+            self.assertRegex(self.start(head + line)["adapterError"], r"SQLite.* at p\d+.py:2")
+        with contextlib.closing(sqlite3.connect(self.folder / "raft.db")) as real:
+            real.executescript("CREATE TABLE log (i); INSERT INTO log VALUES (7)")
+            use = "[_] = package.db.execute('SELECT i FROM log'); package.db.execute('DELETE FROM log')"
+            self.start_with_package("import sqlite3; db = sqlite3.connect('raft.db')", use)
+            self.assertRegex(self.printed[-1], r"^a write to the SQLite file.* at p\d+.py:3")
+            self.assertEqual(list(real.execute("SELECT i FROM log")), [(7,)])
 
 
 class PowerCuts(Case):

@@ -6,8 +6,11 @@ Whitewater's network. It is no sandbox: native code can still reach the real mac
 
 from __future__ import annotations
 
+import contextlib
+import functools
 import gc
 import os
+import sys
 from collections.abc import Callable, Collection, Mapping
 from typing import Any, cast
 
@@ -15,7 +18,7 @@ from .. import plain
 from ..errors import Misuse, Refusal, file_that_defines
 from ..messages import About, StartCall
 from ..turns import Turns
-from . import files, limits, modules, running, runtime, sockets
+from . import files, limits, modules, outside, running, runtime, scratch, sockets
 from .host import Host
 from .node import ServerNode
 from .program import Program, Settings
@@ -24,6 +27,24 @@ __all__ = ["Host", "Refusal", "connect", "current_host", "instance_of", "run"]
 
 # With so many ticks in an election timeout, a message is fast enough for a server's fixed times.
 ELECTION_TICKS = 10
+
+
+@functools.cache
+def guard_real_files() -> None:
+    running.adapter_files.update(running.calling_files())
+    outside.install()
+    modules.forbid_native_stores()
+    with contextlib.suppress(ImportError):  # Python can be built without SQLite.
+        from . import databases
+
+        databases.install()
+
+
+# An adapter's next import may be the server. But `unittest discover` imports this package too, and
+# the project's own tests must keep their files.
+MAIN_FILE = getattr(sys.modules["__main__"], "__file__", None)
+if "WHITEWATER_PRINTED" in os.environ or running.calling_files()[:1] == [MAIN_FILE]:
+    guard_real_files()
 
 
 def connect(
@@ -55,6 +76,12 @@ def connect(
         node = ServerNode(start, Program(Host(call, hello["reports"]), settings))
         return Turns(node.host, node)
 
+    if "PYTHONHASHSEED" not in os.environ:
+        scratch.remove()
+        plain.restart_with_fixed_hashes()
+    running.adapter_files.update(adapter_files)
+    guard_real_files()
+    scratch.enter()
     runtime.install()
     sockets.install()
     files.install()

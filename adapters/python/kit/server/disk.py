@@ -9,12 +9,12 @@ import itertools
 import json
 import os
 import stat
-from os import listdir as real_listdir
-from os import stat as real_stat
 from typing import Any
 
 from ..host import Host
 from ..turns import extend
+from . import scratch
+from .earlier import EarlierData
 from .running import os_error
 
 FOLDER, REMOVED = True, False
@@ -22,14 +22,17 @@ WRITES = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 
 
 class Content:
-    def __init__(self, data: bytes = b"") -> None:
+    def __init__(self, data: bytes = b"", real_key: str | None = None) -> None:
         self.data = self.synced = data
+        # The real file that has this content, until the node changes it.
+        self.real_key = real_key
 
 
 class Disk:
     def __init__(self, host: Host, power_cuts: bool) -> None:
         self.host = host
         self.power_cuts = power_cuts
+        self.earlier = EarlierData(host)
         self.stored = decoded(host.start.get("state") or "{}\n")
         self.paths: dict[str, Content | bool] = {
             path: Content(one.encode("latin-1")) if isinstance(one, str) else one
@@ -76,8 +79,9 @@ class Disk:
         if key in self.paths:
             return self.paths[key]
         if stat.S_ISREG(mode := real_mode(key)):
-            with io.FileIO(key) as file:
-                return Content(file.readall())
+            with scratch.real.open(real_path(key), "rb") as file:
+                data = file.read()
+            return Content(data, key if data else None)
         return stat.S_ISDIR(mode)
 
     def get(self, path: Any) -> Content | bool:
@@ -91,7 +95,13 @@ class Disk:
             raise os_error(errno.ENOENT, os.fspath(path))
         self.paths[key] = value
 
+    def note_change(self, key: str) -> None:
+        """Comes before a file is changed, replaced or removed."""
+        if isinstance(found := self.find(key), Content) and found.real_key:
+            self.earlier.note_change(found.real_key)
+
     def drop(self, key: str) -> None:
+        self.note_change(key)
         self.paths[key] = REMOVED
         if not real_mode(key):
             del self.paths[key]
@@ -106,10 +116,12 @@ class Disk:
                 raise os_error(errno.EISDIR, os.fspath(path))
             self.put(path, content)
             if flags & os.O_TRUNC:
+                self.note_change(key_of(path))
                 content.data = content.synced = b""
+                content.real_key = None
             self.store(content)
         number = next(self.numbers)
-        self.open_files[number] = OpenFile(self, number, content, flags)
+        self.open_files[number] = OpenFile(self, number, key_of(path), content, flags)
         return number
 
     def mkdir(self, path: Any, mode: int = 0) -> None:
@@ -122,7 +134,7 @@ class Disk:
         if self.get(path) is not FOLDER:
             raise os_error(errno.ENOTDIR, os.fspath(path))
         key = key_of(path)
-        names = dict.fromkeys(real_listdir(key) if real_mode(key) else (), True)
+        names = dict.fromkeys(scratch.real.listdir(real_path(key)) if real_mode(key) else (), True)
         for other, value in self.paths.items():
             if key_of(os.path.dirname(other)) == key:
                 names[os.path.basename(other)] = bool(value)
@@ -152,6 +164,9 @@ class Disk:
     def move(self, old: str, new: str) -> None:
         found = self.get(old)
         names = self.listdir(old) if found is FOLDER else []
+        self.note_change(new)
+        if isinstance(found, Content) and found.real_key:
+            self.earlier.inherit(new, found.real_key, found.data)
         self.put(new, found)
         for name in names:
             self.move(f"{old}/{name}", f"{new}/{name}")
@@ -164,7 +179,8 @@ class OpenFile(io.RawIOBase):
     name: Any
     mode: str
 
-    def __init__(self, disk: Disk, number: int, content: Content, flags: int) -> None:
+    def __init__(self, disk: Disk, number: int, key: str, content: Content, flags: int) -> None:
+        self.key = key
         self.disk = disk
         self.number = number
         self.content = content
@@ -172,6 +188,9 @@ class OpenFile(io.RawIOBase):
         self.offset = len(content.data) if flags & os.O_APPEND else 0
 
     def readinto(self, buffer: Any) -> int:
+        self.disk.earlier.refuse_inherited(self.key, self.content.data)
+        if self.content.real_key:
+            self.disk.earlier.note_read(self.content.real_key)
         data = self.content.data[self.offset : self.offset + len(buffer)]
         buffer[: len(data)] = data
         self.offset += len(data)
@@ -192,6 +211,10 @@ class OpenFile(io.RawIOBase):
     def change(self, data: bytes) -> None:
         if not self.writable():
             raise os_error(errno.EBADF)
+        if real_key := self.content.real_key:
+            self.disk.earlier.note_change(real_key)
+            self.disk.earlier.inherit(self.key, real_key, data[: len(self.content.data)])
+            self.content.real_key = None
         self.content.data = data
         if self.flags & (getattr(os, "O_SYNC", 0) | getattr(os, "O_DSYNC", 0)):
             self.content.synced = data
@@ -252,9 +275,10 @@ def normalized(path: str) -> str:
     return "." if whole == here else whole.removeprefix(here + os.sep).replace(os.sep, "/")
 
 
+def real_path(key: str) -> str:
+    return scratch.visible(os.path.abspath(key))
+
+
 @functools.lru_cache(1024)
 def real_mode(key: str) -> int:
-    try:
-        return real_stat(key).st_mode
-    except OSError:
-        return 0
+    return scratch.mode_of(real_path(key))

@@ -44,7 +44,7 @@ def open_file(
     flags = MODES[kind] | (os.O_RDWR if "+" in mode else 0 if kind == "r" else os.O_WRONLY)
     if isinstance(file, int):
         number = file
-    elif flags & WRITES or key_of(file) in disk.paths:
+    elif opener or flags & WRITES or key_of(file) in disk.paths:
         number = (opener or disk.open)(file, flags)
     else:
         return NotImplemented
@@ -202,14 +202,12 @@ def install() -> None:
 def install_for_system() -> None:
     """Replaces the native functions that bypass `os`."""
     if sys.platform == "win32":
-        import _winapi
         import msvcrt
 
         for name in ("exists", "isfile", "isdir"):
             replace(os.path, name, getattr(genericpath, name))
         replace(os.path, "lexists", genericpath.exists)
         replace(msvcrt, "locking", by_descriptor(ignore))
-        vars(_winapi).pop("CopyFile2", None)
     else:
         import fcntl
 

@@ -21,7 +21,8 @@ EVENTS = {
         ("socket", "__new__ bind connect sendto sendmsg", SOCKETS),
         ("socket", "getaddrinfo gethostbyname gethostbyaddr getnameinfo", SOCKETS),
         ("subprocess", "Popen", THREADS),
-        ("os", "system fork forkpty exec spawn posix_spawn kill killpg", THREADS),
+        ("os", "system fork forkpty exec spawn posix_spawn kill killpg startfile", THREADS),
+        ("_winapi", "CreateProcess", THREADS),
         ("os", "chdir link symlink mkdir remove rename rmdir truncate", FILES),
         ("os", "chmod chown utime setxattr removexattr", FILES),
         ("mmap", "__new__", FILES),
@@ -29,7 +30,7 @@ EVENTS = {
     for name in names.split()
 }
 # Packages fall back to plain Python without these native modules.
-HIDDEN = ("uvloop", "aiodns", "_dbm", "_gdbm", "dbm.sqlite3")
+HIDDEN = ("uvloop", "aiodns")
 
 
 def audit(event: str, values: tuple[Any, ...]) -> None:
@@ -37,8 +38,6 @@ def audit(event: str, values: tuple[Any, ...]) -> None:
         return
     if event in EVENTS:
         refuse(f"`{event}`", EVENTS[event])
-    if event == "sqlite3.connect" and values[0] != ":memory:":
-        refuse("SQLite", FILES)
     if event == "open" and values[2] & WRITES and values[0] not in (1, 2, os.devnull):
         refuse("a write that bypasses `open`", FILES)
 
@@ -50,6 +49,8 @@ def forbid(owner: object, name: str, what: str, limit: str) -> None:
 def install() -> None:
     forbid(threading.Thread, "start", "a thread", THREADS)
     forbid(_thread, "start_new_thread", "a thread", THREADS)
+    # multiprocessing starts its processes without an audit event.
+    forbid(sys.modules.get("_posixsubprocess"), "fork_exec", "a child process", THREADS)
     forbid(select, "select", "`select`", SOCKETS)
     forbid(os, "mkfifo", "a pipe", FILES)
     forbid(os, "mknod", "a device", FILES)

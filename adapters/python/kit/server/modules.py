@@ -19,22 +19,30 @@ from . import running
 from .running import FILES, SOCKETS
 
 # Packages whose native code would reach the real machine unseen.
-NATIVE = {
-    **dict.fromkeys(("grpc", "zmq", "pynng"), SOCKETS),
-    **dict.fromkeys(("lmdb", "plyvel", "leveldb", "rocksdb", "rocksdict"), FILES),
-}
+NATIVE_SOCKETS = ("grpc", "zmq", "pynng")
+NATIVE_STORES = ("lmdb", "plyvel", "leveldb", "rocksdb", "rocksdict", "speedict")
+# Without these, `shelve` and `dbm` fall back to plain Python.
+NATIVE_SHELVES = ("_dbm", "_gdbm", "dbm.sqlite3")
 
 fresh_packages: set[str] = set()
 # The nodes that have begun an import, innermost last.
 importers: list[Any] = []
 
 
+class StoreFinder:
+    """Unlike `Finder`, it also acts outside a node."""
+
+    def find_spec(self, name: str, path: Any, target: object = None) -> None:
+        if name in NATIVE_STORES and PathFinder.find_spec(name, path):
+            running.refuse(f"the package `{name}`", FILES)
+
+
 class Finder:
     def find_spec(self, name: str, path: Any, target: object = None) -> ModuleSpec | None:
         if not importers:
             return None
-        if name in NATIVE and PathFinder.find_spec(name, path):
-            within(importers[-1], running.refuse, f"the package `{name}`", NATIVE[name])
+        if name in NATIVE_SOCKETS and PathFinder.find_spec(name, path):
+            within(importers[-1], running.refuse, f"the package `{name}`", SOCKETS)
         others = (one.find_spec(name, path) for one in sys.meta_path if one is not self)
         spec = next(filter(None, others), None)
         if spec is None:
@@ -115,6 +123,14 @@ def refuse_shared(adapter: str) -> None:
                 f"all nodes would share the variables of `{name}`: "
                 "import it within the function that starts a node"
             )
+
+
+def forbid_native_stores() -> None:
+    hidden: dict[str, Any] = dict.fromkeys(NATIVE_SHELVES)
+    sys.modules.update(hidden)
+    for name in NATIVE_STORES:
+        sys.modules.pop(name, None)  # The adapter may have imported it before the kit.
+    sys.meta_path.insert(0, StoreFinder())
 
 
 def install(adapter_folder: str, packages: Collection[str]) -> None:

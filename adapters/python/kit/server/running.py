@@ -25,6 +25,8 @@ entered: Program | None = None
 # The same program, or None while Python loads a module that all nodes share.
 current: Program | None = None
 
+adapter_files: set[str] = set()
+
 
 def program() -> Program:
     if current is None:
@@ -54,7 +56,8 @@ def replace(owner: object, name: str, simulated: Callable[..., Any]) -> None:
         return real(*values, **named) if result is NotImplemented else result
 
     # A built-in function does not become a method when a class keeps it, and nor does a `Builtin`.
-    setattr(owner, name, Builtin(either) if isinstance(real, BuiltinFunctionType) else either)
+    is_builtin = isinstance(real, (BuiltinFunctionType, Builtin))
+    setattr(owner, name, Builtin(either) if is_builtin else either)
 
 
 class Builtin:
@@ -71,17 +74,40 @@ def ignore(*values: Any, **named: Any) -> None:
 
 
 def refuse(what: str, limit: str) -> NoReturn:
+    fail(f"{what} is not simulated, at {place()}: {limit} (see docs/connecting.md)")
+
+
+def fail(message: str) -> NoReturn:
     """Ends the call with an adapter error, even if the server catches the exception."""
-    place = place_of(traceback.walk_stack(sys._getframe()))
-    error = Misuse(f"{what} is not simulated, at {place}: {limit} (see docs/connecting.md)")
-    program().loop.fail(error)
+    error = Misuse(message)
+    if entered:
+        entered.loop.fail(error)
     raise error
+
+
+def is_of_user(file: str) -> bool:
+    return is_foreign(file) and not file.startswith("<")
+
+
+def calling_files() -> list[str]:
+    """Those of the adapter, the server and packages, innermost first."""
+    files = (frame.f_code.co_filename for frame, _ in traceback.walk_stack(sys._getframe()))
+    return list(filter(is_of_user, files))
+
+
+def is_in_adapter() -> bool:
+    """A package, such as a writer of YAML, counts as its caller."""
+    return next((one for one in calling_files() if "-packages" not in one), "") in adapter_files
+
+
+def place() -> str:
+    return place_of(traceback.walk_stack(sys._getframe()))
 
 
 def place_of(places: Iterable[tuple[FrameType, int]]) -> str:
     """The first of these lines in the server's own code, or else in a package."""
     lines = [(frame.f_code.co_filename, line) for frame, line in places]
-    lines = [(file, line) for file, line in lines if is_foreign(file) and file[0] != "<"]
+    lines = [(file, line) for file, line in lines if is_of_user(file)]
     lines.sort(key=lambda one: "-packages" in one[0])
     return f"{os.path.basename(lines[0][0])}:{lines[0][1]}" if lines else "a task of asyncio"
 
