@@ -149,7 +149,7 @@ func TestTheFoldersOfAKilledAdapterAreRemoved(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	removeOrphans(parent)
+	RemoveOrphans(parent)
 	for at, name := range names {
 		if _, err := os.Stat(filepath.Join(parent, name)); (err == nil) != (at > 0) {
 			t.Error(name, err)

@@ -44,7 +44,7 @@ func makeScratch() (path string, err error) {
 
 // makeRoot does not use os.MkdirTemp, which would draw one of the node's random numbers.
 func makeRoot(parent string) (string, error) {
-	removeOrphans(parent)
+	RemoveOrphans(parent)
 	for attempt := 0; ; attempt++ {
 		root := filepath.Join(parent, fmt.Sprintf(scratchName, os.Getpid(), attempt))
 		if err := os.Mkdir(root, 0o700); err == nil {
@@ -55,8 +55,8 @@ func makeRoot(parent string) (string, error) {
 	}
 }
 
-// removeOrphans removes what adapters have left that were killed.
-func removeOrphans(parent string) {
+// RemoveOrphans removes what adapters have left that were killed.
+func RemoveOrphans(parent string) {
 	entries, _ := os.ReadDir(parent)
 	for _, entry := range entries {
 		var pid, attempt int

@@ -80,6 +80,19 @@ func Caller() (frame Frame, ok bool) {
 	return frames[0], true
 }
 
+// OwnCaller is like Caller, but prefers the project's own code to its dependencies, and names no
+// function. It works even before this package is initialized.
+func OwnCaller() (frame Frame, ok bool) {
+	frames := userFrames()
+	if len(frames) == 0 {
+		return Frame{}, false
+	}
+	own := frames[max(0, slices.IndexFunc(frames, func(frame runtime.Frame) bool {
+		return !strings.Contains(frame.File, "@v") && !strings.Contains(frame.File, "/vendor/")
+	}))]
+	return Frame{File: own.File, Line: own.Line}, true
+}
+
 func isOfAdapter(frame runtime.Frame) bool {
 	return slices.ContainsFunc(adapterFiles, func(pattern string) bool {
 		isMatch, _ := path.Match(pattern, frame.File)

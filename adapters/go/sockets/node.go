@@ -62,6 +62,7 @@ func (s *Server) starter(copies []fileCopy) goroutines.Start {
 		runtime.SimServe(initial.ranges())
 		n.enter()
 		renewProcess()
+		logRealFiles(base.Log)
 		return n, nil
 	}
 }

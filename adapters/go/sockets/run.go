@@ -74,7 +74,11 @@ func Run(server Server) {
 		exit(fmt.Sprintf("sockets.Server.Files: %v, at %s:%d", err, path.Base(file), line))
 	}
 	about := server.about(file)
-	runtime.SimMain(func() { goroutines.Run(about, server.starter(copies)) })
+	runtime.SimMain(func() {
+		defer removeScratch()
+		allowListed(copies)
+		goroutines.Run(about, server.starter(copies))
+	})
 }
 
 func (s *Server) mistake() string {

@@ -23,12 +23,13 @@ type version struct {
 }
 
 func (v version) allEdits() []edit {
-	return append(append(slices.Clone(edits), socketEdits...), v.edits...)
+	all := append(slices.Clone(edits), socketEdits...)
+	return append(append(all, pathEdits...), v.edits...)
 }
 
 // additions are new files for the packages that their folders name.
 //
-//go:embed _runtime/*.go _net/*.go _os/*.go
+//go:embed _runtime/*.go _net/*.go _os/*.go _syscall/*.go
 var additions embed.FS
 
 // An edit replaces a text that its file has exactly once. In the new text, $ is the old one.

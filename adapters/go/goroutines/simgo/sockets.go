@@ -53,7 +53,7 @@ var socketEdits = []edit{
 	{"os/signal/signal.go", "func Notify(c chan<- os.Signal, sig ...os.Signal) {", "$ if simruntime.SimIsServer() { return }"},
 	{"os/proc.go", "func Exit(code int) {", "$ if runtime.SimIsServer() { Sim.Exit(code) }"},
 	{"os/exec.go", "argv []string, attr *ProcAttr) (*Process, error) {", `$ simRefuse("a child process")`},
-	{"os/file_posix.go", "func (f *File) read(b []byte) (n int, err error) {", "$ if f == Stdin && runtime.SimIsServer() { select {} }"},
+	{"os/file_posix.go", "func (f *File) read(b []byte) (n int, err error) {", "$ if f == Stdin && runtime.SimIsServer() { select {} }; simUseAsStore(f)"},
 
 	// Every path leads into the node's folder.
 	{"os/file_open_unix.go", "syscall.Open(path,", "syscall.Open(simPath(path),"},
@@ -70,7 +70,7 @@ var socketEdits = []edit{
 	{"os/file_unix.go", "syscall.Unlink(name)", "syscall.Unlink(simChanged(name))"},
 	{"os/file_unix.go", "syscall.Rmdir(name)", "syscall.Rmdir(simChanged(name))"},
 	{"os/path.go", "return removeAll(path)", "return removeAll(simChanged(path))"},
-	{"os/getwd.go", "func Getwd() (dir string, err error) {", `$ if runtime.SimIsServer() { return "/", nil }`},
+	{"os/getwd.go", "func Getwd() (dir string, err error) {", `$ if runtime.SimIsServer() { return "/", nil }; if syscall.SimWorkingFolder != "" { return syscall.SimWorkingFolder, nil }`},
 	{"os/file.go", "func Chdir(dir string) error {", `$ simRefuse("os.Chdir")`},
 	{"os/file_unix.go", "func Symlink(oldname, newname string) error {", `$ simRefuse("a symbolic link")`},
 }

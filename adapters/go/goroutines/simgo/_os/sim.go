@@ -8,6 +8,8 @@ import "runtime"
 var Sim interface {
 	// Path returns the real path of one of the node's files.
 	Path(name string) string
+	// UseAsStore comes before a read, or a write at an offset. No logger does either.
+	UseAsStore(file *File)
 	// Exit and Refuse do not return.
 	Exit(code int)
 	Refuse(what string)
@@ -32,5 +34,11 @@ func simChanged(name string) string {
 func simRefuse(what string) {
 	if runtime.SimIsServer() {
 		Sim.Refuse(what)
+	}
+}
+
+func simUseAsStore(f *File) {
+	if runtime.SimIsServer() {
+		Sim.UseAsStore(f)
 	}
 }

@@ -52,3 +52,19 @@ func simRootFor(address uintptr) *semaRoot {
 	}
 	return nil
 }
+
+// SimCanGrow reports whether the stack may grow. It may not within a system call, or after a fork.
+//
+//go:nosplit
+func SimCanGrow() bool {
+	gp := getg()
+	return gp == gp.m.curg && gp.syscallsp == 0 && gp.stackguard0 != stackFork
+}
+
+// SimIsOnStack reports whether an address is in the stack of this goroutine.
+//
+//go:nosplit
+func SimIsOnStack(address uintptr) bool {
+	gp := getg()
+	return gp.stack.lo <= address && address < gp.stack.hi
+}
