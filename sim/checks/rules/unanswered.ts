@@ -58,7 +58,13 @@ export const unansweredRead = rule({
 export const unansweredChange = rule({
   ...about('change', 'a membership change'),
   needs: ['changes'],
-  exemptions: DELAYS,
+  exemptions: {
+    ...DELAYS,
+    'confirms-no-change': {
+      when: 'a leader of the built-in Raft has nothing to change, and waits for a quorum to confirm that it leads',
+      still: 'the leader answers in time once a quorum has responded',
+    },
+  },
   on: {
     ...owed('change'),
     // What a change waits for is unknown only after the exemption `removed`, which has been counted

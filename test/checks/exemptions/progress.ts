@@ -2,6 +2,7 @@ import { ANSWERS } from './progress/answers.ts';
 import { DEADLINES } from './progress/deadlines.ts';
 import { LAST_STEPS } from './progress/last-steps.ts';
 import { LOG_READS } from './progress/log-reads.ts';
+import { NO_CHANGE } from './progress/no-change.ts';
 import { REQUESTS } from './progress/requests.ts';
 import { SLOW_DISK } from './progress/slow-disk.ts';
 import { SLOW_MESSAGES } from './progress/slow-messages.ts';
@@ -18,5 +19,6 @@ export const PROGRESS = {
   ...LAST_STEPS,
   ...ANSWERS,
   ...LOG_READS,
+  ...NO_CHANGE,
   ...WAITING_CLIENTS,
 } satisfies SomeCases;

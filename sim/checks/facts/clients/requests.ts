@@ -79,8 +79,9 @@ export class Requests extends Keeper {
   /** A leader has nothing to change, and confirms that as it does a read. */
   confirming({ id, currentTerm: term, configuration }: NodeView, packet: Request): void {
     const open = this.readsOf(id, packet.request).at(-1);
-    if (open !== undefined)
-      open.wait = { for: 'quorum', term, configuration, after: this.world.lastMessageId };
+    if (open === undefined) return;
+    this.rules.waive('unanswered-change/confirms-no-change');
+    open.wait = { for: 'quorum', term, configuration, after: this.world.lastMessageId };
   }
 
   answered(server: Server, response: PeerResponse): void {
