@@ -5,6 +5,7 @@ import { basename, dirname, join, resolve, sep } from 'node:path';
 import { programsIn } from '../../system/code/named-files.ts';
 import { ADAPTER_FOLDER } from '../../system/project-search.ts';
 import { packageVersion } from '../../system/version.ts';
+import { UsageError } from '../../system/exit.ts';
 import {
   checksumAt,
   type Checksums,
@@ -37,11 +38,21 @@ export function kitRoots(folder: string, adapter?: string): string[] {
   const below = namesIn(folder).filter((name) =>
     new RegExp(`^${ADAPTER_FOLDER}(-\\d+)?$`).test(name),
   );
-  const around = (adapter === undefined ? [] : programsIn(adapter)).flatMap((program) =>
+  const around = programsOf(adapter).flatMap((program) =>
     foldersAround(resolve(folder, program), folder),
   );
   const all = new Set([folder, ...below.map((name) => join(folder, name)), ...around]);
   return [...all].filter((root) => !isOriginal(root));
+}
+
+/** An invalid command is reported when the adapter starts, with its line in the project file. */
+function programsOf(adapter: string | undefined): string[] {
+  try {
+    return adapter === undefined ? [] : programsIn(adapter);
+  } catch (error) {
+    if (error instanceof UsageError) return [];
+    throw error;
+  }
 }
 
 /** Whether it is in the folder `adapters` of any copy of Whitewater. */
