@@ -43,6 +43,16 @@ it('one that drops all attempts and rejects only one of them still fails', () =>
   expect(failureOf(text, dropping)).toContain('neither answers nor rejects the command c1.1');
 });
 
+it('an acknowledgement may leave as the next write both raises the term and truncates its entries', () => {
+  const lines = [
+    'cluster of 5 with checkQuorum off, preVote off; set client.retry to 200; elect 0; tick until all follow 0',
+    'partition 0 | 1 | 2 3 4; client 1 sends a to 0; client 2 sends b to 0; tick 2',
+    'disk 1 slow 30; partition 0 1 | 2 3 4; tick until 1 has b',
+    'partition 0 | 1 2 3 4; campaign 2; tick until 1 has not b; disk 1 works; tick 40',
+  ];
+  expect(failureOf(lines.join('; '))).toBe('passed');
+});
+
 it('a late `no-change` ends the request', () => {
   expect(failureOf('cluster of 3\nelect 0\nexpect error no-change: leave joint')).toBe('passed');
 });

@@ -203,6 +203,8 @@ export class Ledger {
   configurations: ConfigurationAt[] = [];
   /** The configuration that the last recovery began with; null before. */
   survivor: ConfigurationAt | null = null;
+  /** @internal By node: the end of the log on its disk, as of its last write or start. */
+  storedIndex: (LogIndex | undefined)[] = [];
   seen = new SeenEntries();
   /** By index: the digest of the state machine that applied the entry first. */
   digests: (number | undefined)[] = [];
@@ -377,6 +379,7 @@ export class Ledger {
     this.committed = other.committed.slice();
     this.configurations = other.configurations.slice();
     this.survivor = other.survivor;
+    this.storedIndex = other.storedIndex.slice();
     this.seen = other.seen.copy();
     this.digests = other.digests.slice();
     this.effects = new Map([...other.effects].map(([client, places]) => [client, places.slice()]));

@@ -75,11 +75,11 @@ export function noteStored(checker: SafetyChecker, server: Server): void {
   const { id, disk } = server;
   const { term, votedFor, state } = disk;
   const known = checker.durable[id];
+  // One write can both raise the term and truncate the log.
+  const lastIndex = Math.max(checker.storedIndex[id] ?? 0, disk.lastIndex);
+  checker.storedIndex[id] = disk.lastIndex;
   if (known.term === term && known.votedFor === votedFor) return;
-  const left =
-    known.term < term
-      ? { term: known.term, lastIndex: disk.lastIndex, before: known.left }
-      : known.left;
+  const left = known.term < term ? { term: known.term, lastIndex, before: known.left } : known.left;
   const ownVoteTerm = votedFor === id ? term : known.ownVoteTerm;
   checker.durable[id] = { term, votedFor, state, left, ownVoteTerm };
   checker.rules.termOrVoteChanged(server, known, disk);
@@ -88,6 +88,7 @@ export function noteStored(checker: SafetyChecker, server: Server): void {
 }
 
 export function noteRestart(checker: SafetyChecker, server: Server, node: NodeView): void {
+  checker.storedIndex[server.id] = server.disk.lastIndex;
   const known = checker.durable[server.id];
   checker.rules.restarted(server, node, known);
   checker.lastVote[server.id] = { ...checker.lastVote[server.id], hasRestarted: true };
