@@ -67,7 +67,9 @@ function refusalOf(fields) {
     const isValid = [voters, learners].every((ids) => Array.isArray(ids) && ids.every(isId));
     return { ok, reason, ...(isValid && { configuration: configurationOf(voters, learners) }) };
   }
-  return ['superseded', 'session-expired', 'no-voters', 'no-commit-in-term'].includes(reason) ? { ok, reason } : null;
+  return ['superseded', 'session-expired', 'no-voters', 'no-commit-in-term'].includes(reason)
+    ? { ok, reason }
+    : null;
 }
 
 function isId(/** @type {unknown} */ value) {

@@ -56,7 +56,9 @@ function damaged(value: unknown): readonly unknown[] {
   if (typeof value === 'number') return [0, 1, 2, 30].map((bit) => value ^ (1 << bit));
   if (typeof value === 'string') return [`${value}x`];
   if (Array.isArray(value))
-    return value.flatMap((item, at) => damaged(item).map((one): unknown => value.with(at, one)));
+    return value.flatMap((item, at) =>
+      damaged(item).map((one): unknown => (value as unknown[]).with(at, one)),
+    );
   return Object.entries(value ?? {}).flatMap(([field, inner]) =>
     damaged(inner).map((one) => ({ ...(value as object), [field]: one })),
   );
