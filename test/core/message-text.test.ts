@@ -54,6 +54,8 @@ describe('messages as text', () => {
       const message = messages.find((each) => each.kind === kind)!;
       for (const field of Object.keys(message)) {
         for (const value of [undefined, {}, -1.5]) {
+          // Releases before 1.1 do not send it.
+          if (field === 'headerChecksum' && value === undefined) continue;
           const read = readMessage(JSON.stringify({ ...message, [field]: value }));
           expect(read, `${kind} with ${field} ${String(value)}`).toMatchObject({ ok: false });
           if (!read.ok && field !== 'kind') expect(read.problem).toContain(field);
