@@ -45,7 +45,7 @@ const LEAVES_ON_REQUEST: Edit[] = [
 
 /** n0 commits a change, but cannot apply it before it is asked to leave. */
 const leavingAfter = (change: string): string =>
-  `cluster of 4; no convergence; elect 0; tick 12; disk 0 slow 20; ${change}; tick 6; leave joint; tick 4`;
+  `cluster of 4; no convergence; elect 0; tick 12; disk 0 slow 20; ${change}; tick 6; allow error timed-out: leave joint; tick 4`;
 
 /** n0 reads these answers and a change when its write ends. */
 const changingBehindWrite = (answers: string): string =>

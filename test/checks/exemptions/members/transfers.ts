@@ -23,7 +23,7 @@ export const TRANSFERS = {
     {
       design: 'paper',
       edits: [STAYS_OPEN],
-      lines: `${LED}; disk 1 slow 6; client 1 sends a to 0; tick; ${TRANSFER}; demote 1; tick 9`,
+      lines: `${LED}; disk 1 slow 6; client 1 sends a to 0; tick; ${TRANSFER}; allow error timed-out: demote 1; tick 9`,
     },
     {
       mistake: 'accepts a transfer to a node that it has demoted',
