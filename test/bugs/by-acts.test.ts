@@ -8,6 +8,7 @@ import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
 
 /** Their scenarios end before a node does anything unsafe, or they only disturb or delay the cluster. */
 const ONLY_WARN: Record<string, string> = {
+  'applied-over-stale-log': 'other-entry-committed',
   'campaign-on-live-leader': 'steps-down-with-quorum',
   'campaign-with-pending-snapshot': 'learner-campaigns',
   'commit-index-regress': 'commit-falls',
