@@ -79,9 +79,12 @@ export function startNode(
   const usable = written && snapshot ? { ...durable, base: snapshot, entries: [] } : durable;
   // Where the term is a write of its own, an entry may be durable before its term.
   const enough = { ...usable, term: Math.max(term, (usable.entries.at(-1) ?? usable.base).term) };
+  // The built-in Raft refuses leases without CheckQuorum, but a library may protect them otherwise.
+  const accepted = { ...options, checkQuorum: true };
   const node = Object.assign(
-    restoreNode(id, options, joiners === 'empty' ? initial : members, enough),
+    restoreNode(id, accepted, joiners === 'empty' ? initial : members, enough),
     {
+      options,
       currentTerm: term,
       stableTerm: term,
       isMirror: true,
