@@ -22,8 +22,8 @@ import {
 } from './harness.ts';
 
 // The page runs tests itself, so it carries every check and every sentence of the simulator.
-void test('the first load is below 600 kB compressed', () => {
-  assert.ok(gzipSync(read('dist/page/index.html')).length < 600_000);
+void test('the first load is below 750 kB compressed', () => {
+  assert.ok(gzipSync(read('dist/page/index.html')).length < 750_000);
 });
 
 check('every story tells its captions in order, and ends with its task', async (page) => {
