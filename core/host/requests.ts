@@ -48,7 +48,7 @@ export class Requests {
   private readonly settings: CompleteSettings;
   private readonly waiting = new Set<Waiting>();
   /**
-   * Each start of a host names its reads anew. A client may repeat an id, and a late grant for the
+   * Each start of a host gives its reads new ids. A client may repeat an id, and a late grant for the
    * earlier read would then make the later one stale.
    */
   private readonly reader: number;

@@ -17,7 +17,7 @@ import type { Listener } from '../listener.ts';
 import type { World } from '../world.ts';
 import { longestTimeout, turnTicks } from './recovery-time.ts';
 
-/** Each leader begins its repair anew. Only so many count, or else endless elections would be progress. */
+/** Each leader begins its own repair. Only so many count, or else endless elections would be progress. */
 const LEADERS_MAX = 3;
 
 export class Repair implements Listener {

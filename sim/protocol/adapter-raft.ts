@@ -352,7 +352,7 @@ function mirrored(node: Node): MirroredNode {
   return node as MirroredNode;
 }
 
-/** Whether the host withholds a tick or an order to campaign. */
+/** Whether the host withholds a tick or a `campaign` call. */
 function holdBack(node: Node): boolean {
   if (!standsStill(node)) return false;
   mirrored(node).mirror.wasHeldBack = true;
