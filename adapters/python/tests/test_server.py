@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import json
 import os
@@ -165,6 +166,18 @@ class Server(Case):
         """)
         self.deliver()
         self.assertEqual(self.printed, ["b'aa' ('127.0.0.1', 8001)"])
+
+    def test_every_way_to_make_a_loop_gives_that_of_the_node(self) -> None:
+        ways = ["asyncio.SelectorEventLoop().run_until_complete(main())"]
+        if hasattr(asyncio, "Runner"):
+            ways.append(
+                "with asyncio.Runner(loop_factory=asyncio.SelectorEventLoop) as r: r.run(main())"
+            )
+        for way in ways:
+            self.start_both(in_main(STREAM).replace("asyncio.run(main())", way))
+            self.tick()
+            self.deliver()
+            self.assertEqual(self.printed.pop(), "b'done'")
 
     def test_nodes_share_no_variables(self) -> None:
         (self.folder / "raft").mkdir()

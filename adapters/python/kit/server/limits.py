@@ -30,7 +30,7 @@ EVENTS = {
     for name in names.split()
 }
 # Packages fall back to plain Python without these native modules.
-HIDDEN = ("uvloop", "aiodns")
+HIDDEN = ("uvloop", "zuvloop", "aiodns")
 
 
 def audit(event: str, values: tuple[Any, ...]) -> None:

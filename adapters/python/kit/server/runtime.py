@@ -16,6 +16,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from ..loop import ROUNDS_MAX
+from . import running
 from .loop import WaitsForEver, stable_hash
 from .running import THREADS, ignore, program, refuse, replace
 
@@ -86,6 +87,8 @@ def install() -> None:
     replace(signal, "signal", ignore)
     replace(atexit, "register", lambda function, *values, **named: function)
     replace(logging.FileHandler, "_open", lambda self: LogFile())
+    # `dictConfig` would close the handlers of all nodes.
+    replace(logging, "shutdown", ignore)
 
 
 def install_loop() -> None:
@@ -98,6 +101,16 @@ def install_loop() -> None:
         replace(module, "new_event_loop", lambda: program().loop)
         replace(module, "get_event_loop", lambda: program().loop)
         replace(module, "set_event_loop_policy", ignore)
+    # uvicorn makes its loop from the class. The node's loop is no instance, so `__init__` is skipped.
+    for name in ("SelectorEventLoop", "ProactorEventLoop"):
+        if kind := getattr(asyncio, name, None):
+            kind.__new__ = new_loop
+    # It would cancel the adapter's tasks too.
+    replace(getattr(asyncio, "Runner", None), "close", ignore)
+
+
+def new_loop(kind: type, *values: Any, **named: Any) -> Any:
+    return running.current.loop if running.current else object.__new__(kind)
 
 
 def install_calendar() -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import errno
 import socket
+import sys
 from collections.abc import Iterable
 from typing import Any
 
@@ -199,4 +200,8 @@ def install() -> None:
     replace(socket, "getaddrinfo", getaddrinfo)
     replace(socket, "gethostbyname", lambda host: program().network.addresses.resolve(host))
     replace(socket, "gethostname", lambda: f"n{program().host.id}")
+    # A client such as httpx would spend longer on certificates than a test takes, and TLS is refused.
+    context = getattr(sys.modules.get("ssl"), "SSLContext", None)
+    for name in ("load_verify_locations", "load_default_certs", "set_default_verify_paths"):
+        replace(context, name, ignore)
     replace(socket, "getfqdn", lambda name="": name or socket.gethostname())
