@@ -70,7 +70,7 @@ func (c *conn) Read(buffer []byte) (int, error) {
 			count := copy(buffer, *source)
 			*source = (*source)[count:]
 			return count, nil
-		case c.ignoresInput || c.peers&endsWrites != 0:
+		case c.isAtEOF():
 			return 0, io.EOF
 		case c.err != nil:
 			return 0, c.err
@@ -131,6 +131,8 @@ func (c *conn) CloseRead() error {
 	c.wake()
 	return nil
 }
+
+func (c *conn) SetLinger(int) error { return nil }
 
 func (c *conn) LocalAddr() net.Addr  { return c.addressOf(c.end) }
 func (c *conn) RemoteAddr() net.Addr { return c.addressOf(c.other()) }
@@ -273,6 +275,8 @@ func (c *conn) fail(err error) {
 	c.err, c.network.conns[c.end] = err, nil
 	c.wake()
 }
+
+func (c *conn) isAtEOF() bool { return c.ignoresInput || c.peers&endsWrites != 0 }
 
 func (c *conn) hasEnded() bool { return c.err != nil || c.peers&endsReads != 0 }
 

@@ -5,6 +5,7 @@ package sockets
 // The hooks that simgo adds to the standard library lead here.
 
 import (
+	"context"
 	"fmt"
 	"net"
 	"net/http"
@@ -12,6 +13,7 @@ import (
 	"path"
 	"runtime"
 	"syscall"
+	"time"
 
 	"whitewater/protocol"
 )
@@ -22,6 +24,9 @@ type system struct{}
 func init() {
 	net.Sim, os.Sim, http.SimTransport = system{}, system{}, ownTransport
 	syscall.SimSocket = func(domain int) {
+		if isBorrowing {
+			return
+		}
 		if domain == syscall.AF_UNIX {
 			system{}.Refuse("a Unix socket")
 		}
@@ -29,7 +34,9 @@ func init() {
 	}
 }
 
-func (system) Dial(to *net.TCPAddr) (net.SimConn, error) { return running().network.dial(to) }
+func (system) Dial(_ context.Context, _, to *net.TCPAddr) (net.SimConn, error) {
+	return running().network.dial(to)
+}
 
 func (system) Listen(at *net.TCPAddr) (net.SimListener, error) { return running().network.listen(at) }
 
@@ -37,7 +44,22 @@ func (system) Lookup(host string) ([]net.IPAddr, error) {
 	return running().network.addresses.lookup(host)
 }
 
+func (s system) WriteRaw(net.SimConn, func(uintptr) bool) error {
+	s.Refuse("a write to the descriptor of a socket")
+	return nil
+}
+
 func (system) Path(name string) string { return current.files.realPath(name) }
+
+func (system) Change(*os.File, bool) {}
+
+func (system) Changed(*os.File, bool) {}
+
+func (system) ModTime(real os.FileInfo) time.Time { return real.ModTime() }
+
+func (system) Hostname() string { return "" }
+
+func (system) Getpid() int { return syscall.Getpid() }
 
 // Exit and Refuse block for ever, because a server could recover from a panic.
 func (system) Exit(code int) {

@@ -3,15 +3,20 @@
 package net
 
 import (
+	"context"
 	"internal/poll"
 	"time"
 )
 
 // Sim takes the place of the system's network, unless it is nil.
 var Sim interface {
-	Dial(*TCPAddr) (SimConn, error)
+	Dial(ctx context.Context, from, to *TCPAddr) (SimConn, error)
 	Listen(*TCPAddr) (SimListener, error)
 	Lookup(host string) ([]IPAddr, error)
+	// Control, ReadRaw and WriteRaw are the methods of syscall.RawConn.
+	Control(f func(uintptr)) error
+	ReadRaw(c SimConn, f func(uintptr) bool) error
+	WriteRaw(c SimConn, f func(uintptr) bool) error
 	// Refuse does not return.
 	Refuse(what string)
 }
@@ -21,6 +26,7 @@ type SimConn interface {
 	Conn
 	CloseRead() error
 	CloseWrite() error
+	SetLinger(seconds int) error
 }
 
 // SimListener is beneath a TCPListener.
@@ -63,4 +69,30 @@ func simLookupHost(host string) (texts []string, err error) {
 		texts = append(texts, address.String())
 	}
 	return texts, err
+}
+
+// simDial gives the end of a context the errors of a real dial.
+func simDial(ctx context.Context, from, to *TCPAddr) (*TCPConn, error) {
+	c, err := Sim.Dial(ctx, from, to)
+	return simConn(c, mapErr(err))
+}
+
+func simLookupCNAME(host string) (string, error) {
+	if _, err := Sim.Lookup(host); err != nil {
+		return "", err
+	}
+	if host[len(host)-1] != '.' {
+		host += "."
+	}
+	return host, nil
+}
+
+// simNoRecord answers a query for anything but an address.
+func simNoRecord(name string) error { return newDNSError(errNoSuchHost, name, "") }
+
+func (r *Resolver) simLookupPort(ctx context.Context, network, service string) (int, error) {
+	if Sim != nil {
+		return lookupPortMap(network, service)
+	}
+	return r.lookupPort(ctx, network, service)
 }

@@ -2,7 +2,10 @@
 
 package os
 
-import "runtime"
+import (
+	"runtime"
+	"time"
+)
 
 // Sim is the process of a node for which runtime.SimIsServer is true.
 var Sim interface {
@@ -10,6 +13,14 @@ var Sim interface {
 	Path(name string) string
 	// UseAsStore comes before a read, or a write at an offset. No logger does either.
 	UseAsStore(file *File)
+	// Change comes before a write, a truncation or a sync of an open file, and Changed after it.
+	Change(file *File, isSync bool)
+	Changed(file *File, isSync bool)
+	// ModTime returns the time of a file by the node's clock.
+	ModTime(real FileInfo) time.Time
+	// Hostname returns "" for the real name.
+	Hostname() string
+	Getpid() int
 	// Exit and Refuse do not return.
 	Exit(code int)
 	Refuse(what string)
@@ -40,5 +51,11 @@ func simRefuse(what string) {
 func simUseAsStore(f *File) {
 	if runtime.SimIsServer() {
 		Sim.UseAsStore(f)
+	}
+}
+
+func simSetTime(modified *time.Time, info FileInfo) {
+	if runtime.SimIsServer() {
+		*modified = Sim.ModTime(info)
 	}
 }

@@ -27,8 +27,8 @@ var sim struct {
 }
 
 type simState struct {
-	// Streams of random numbers: for math/rand, for each call, and for choices within a call.
-	user, calls, choices uint64
+	// Streams of random numbers: for math/rand, for each call, for choices within a call, and for the system's source.
+	user, calls, choices, entropy uint64
 	// Maps use this number, which changes only between calls. They must not draw from a stream,
 	// because caches of the whole program make their maps in whichever node needs them first.
 	salt       uint64
@@ -54,7 +54,7 @@ func SimRun(f func()) { synctestRun(f) }
 
 // SimSeed gives the node its random numbers, and a function that takes its panics.
 func SimSeed(seed uint64, panicked func(any)) {
-	getg().bubble.sim = simState{user: simNext(&seed), calls: simNext(&seed), panicked: panicked}
+	getg().bubble.sim = simState{user: simNext(&seed), calls: simNext(&seed), entropy: simNext(&seed), panicked: panicked}
 }
 
 // SimClock lets the node's clock begin after some ticks of *tick nanoseconds each. Timers do not notice.
@@ -165,7 +165,29 @@ func simRand() uint64 {
 	if b := getg().bubble; b != nil {
 		return simNext(&b.sim.user)
 	}
+	if SimEarlyRandom != nil {
+		return SimEarlyRandom()
+	}
 	return rand()
+}
+
+// SimEarlyRandom gives the random numbers outside of nodes, unless it is nil.
+var SimEarlyRandom func() uint64
+
+// SimEntropy takes the place of the system's source of random bytes, and reports whether it has.
+func SimEntropy(bytes []byte) bool {
+	b := getg().bubble
+	if b == nil && SimEarlyRandom == nil {
+		return false
+	}
+	for i := range bytes {
+		if b == nil {
+			bytes[i] = byte(SimEarlyRandom())
+		} else {
+			bytes[i] = byte(simNext(&b.sim.entropy))
+		}
+	}
+	return true
 }
 
 func simPut(gp *g) bool {

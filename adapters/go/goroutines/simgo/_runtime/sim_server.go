@@ -10,11 +10,15 @@ type simServer struct {
 	// The goroutines that wait for a lock in those variables. The runtime's table goes by address
 	// alone, so it would mix the goroutines of all nodes.
 	waiting semaRoot
+	// See SimKeepSeeds. Without that call, owner is 0.
+	owner     uint64
+	keepsSeed func(seed uint64) bool
 }
 
 var (
 	simOtherMain func()
 	simIsInMain  bool
+	simOwners    uint64
 )
 
 // SimMain runs f: at once if main has begun, or else in the place of main.
@@ -38,6 +42,37 @@ func SimServe(variables []SimRange) { getg().bubble.sim.server = &simServer{vari
 func SimIsServer() bool {
 	b := getg().bubble
 	return b != nil && b.sim.server != nil
+}
+
+// SimKeepSeeds makes this server the owner of each generator that it seeds, if keeps accepts the
+// seed. Despite SimJitter, a generator gives its owner the numbers of its seed.
+func SimKeepSeeds(keeps func(seed uint64) bool) {
+	simOwners++
+	server := getg().bubble.sim.server
+	server.owner, server.keepsSeed = simOwners, keeps
+}
+
+// SimOwner returns the number of this node, or 0 unless it has called SimKeepSeeds.
+func SimOwner() uint64 {
+	if !SimIsServer() {
+		return 0
+	}
+	return getg().bubble.sim.server.owner
+}
+
+// SimOwnerOf returns the owner of a generator that gets these seeds now, or 0.
+func SimOwnerOf(seeds ...uint64) uint64 {
+	for _, seed := range seeds {
+		if SimOwner() == 0 || !getg().bubble.sim.server.keepsSeed(seed) {
+			return 0
+		}
+	}
+	return SimOwner()
+}
+
+// SimIgnoresSeed reports whether a generator with this owner draws from the node's numbers instead.
+func SimIgnoresSeed(owner uint64) bool {
+	return SimHasJitter() && (owner == 0 || owner != SimOwner())
 }
 
 func simRootFor(address uintptr) *semaRoot {

@@ -18,6 +18,9 @@ type SimArgument struct {
 // SimArguments has the paths of each system call, by its number.
 var SimArguments [512][]SimArgument
 
+// SimBefore sees each system call for which SimArguments is not nil.
+var SimBefore func(trap uintptr, arguments [6]uintptr)
+
 const simOpenat2 = 437
 
 //go:nosplit
@@ -66,6 +69,9 @@ func simOnStack(address uintptr) unsafe.Pointer {
 //go:noinline
 //go:norace
 func (c *simCall) run(trap uintptr) (r1, r2 uintptr, err Errno) {
+	if SimBefore != nil {
+		SimBefore(trap, c.numbers)
+	}
 	c.locate(trap)
 	a := &c.numbers
 	for i := range a {
@@ -77,6 +83,9 @@ func (c *simCall) run(trap uintptr) (r1, r2 uintptr, err Errno) {
 	r1, r2, err = RawSyscall6(trap, a[0], a[1], a[2], a[3], a[4], a[5])
 	runtime_exitsyscall()
 	runtime.KeepAlive(c)
+	if SimCalled != nil && err == 0 {
+		SimCalled(trap, a[0], a[2], a[5])
+	}
 	return
 }
 
