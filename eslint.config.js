@@ -114,10 +114,10 @@ export default defineConfig(
     },
   },
   {
-    files: ['adapters/javascript/**/server/*.mjs'],
+    files: ['adapters/javascript/**/server/*.mjs', 'fixtures/behaviours/javascript/*.cjs'],
     languageOptions: {
       globals: Object.fromEntries(
-        'fetch AbortSignal URLSearchParams setTimeout clearTimeout setInterval setImmediate'
+        'fetch Response AbortController AbortSignal URLSearchParams Buffer performance setTimeout clearTimeout setInterval clearInterval setImmediate'
           .split(' ')
           .map((name) => [name, 'readonly']),
       ),

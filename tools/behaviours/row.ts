@@ -60,3 +60,10 @@ export const row = (id: string, does: string, outcomes: string[], ...steps: Step
   outcomes,
   ...(steps.length > 0 && { steps }),
 });
+
+export const stepsOf = ({ id, steps = [id] }: Row): readonly Step[] => steps;
+
+export const rowsOf = ({ common, own }: Program): readonly Row[] => [...common, ...own];
+
+/** The result in a line that a program has printed. */
+export const resultIn = (line: string): string | undefined => /RESULT (.*);/.exec(line)?.[1];
