@@ -5,7 +5,7 @@ import { type Fault, resultIn, type Row, stepsOf } from './row.ts';
 
 /** 30 seconds. */
 const STEP_TICKS_MAX = 1000;
-/** More than a step has writes. The seeds go through all of them. */
+/** The seeds go through all of them. */
 export const CRASH_POINTS = 8;
 
 export interface Run {
@@ -30,9 +30,7 @@ export function simulate(adapter: RaftFactory, row: Row, seed: number, isShown =
       } else if ('fault' in step) {
         FAULTS[step.fault](world);
       } else {
-        faults.slowDisk(world, 0, { min: 1, max: 1 });
-        begin(world, `${step.rebootDuring} ${argument}`);
-        for (let tick = 0; tick < seed % CRASH_POINTS; tick++) world.tick();
+        runUpTo(world, `${step.rebootDuring} ${argument}`, seed % CRASH_POINTS);
         FAULTS.reboot(world);
       }
     }
@@ -62,6 +60,16 @@ const FAULTS: Record<Fault, (world: World) => unknown> = {
     restart(world, 0);
   },
 };
+
+/** Point 0 is before the command, 1 and 2 are at its first write, and the others are ticks of a slow disk. */
+function runUpTo(world: World, command: string, point: number): void {
+  if (point === 0) return;
+  if (point <= 2) faults.crashBeforeSync(world, 0);
+  else faults.slowDisk(world, 0, { min: 1, max: 1 });
+  begin(world, command);
+  const ticks = point <= 2 ? point : point - 2;
+  for (let tick = 0; tick < ticks; tick++) world.tick();
+}
 
 const eventCount = (world: World) => world.trace?.events.length ?? 0;
 

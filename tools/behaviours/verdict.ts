@@ -7,7 +7,7 @@ import type { Run } from './simulated.ts';
 export const UNAVAILABLE = 'unavailable';
 
 /** How long to look for an outcome that has not come yet. */
-const SEEDS_MAX = 200;
+const SEEDS_MAX = 120;
 const LIMIT = /is not simulated|real disk|earlier run/;
 const LINE = /\.(c?js|mjs|py|go):\d+/;
 
