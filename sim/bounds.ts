@@ -80,8 +80,10 @@ export function catchUpDeliveries({ nodes }: World): number {
   return nodes.length * (4 * Math.max(...chunks) + EVENTS_PER_PIECE * Math.max(...batches));
 }
 
-function usualEvents({ nodes, clients }: World): number {
-  return EVENTS_PER_LINK * nodes.length * (nodes.length + clients.size);
+function usualEvents({ nodes, clients, raft }: World): number {
+  return (
+    EVENTS_PER_LINK * nodes.length * (nodes.length + clients.size) * (raft.about.stepsPerTick ?? 1)
+  );
 }
 
 function catchUpEvents({ nodes }: World): number {

@@ -19,6 +19,7 @@ export const setting = statement({
   options: { 'if possible': 'does nothing if the implementation has no such setting or value' },
   example: 'setting asyncWrites is 1 on 2',
   effect: ({ name, value, nodes }, run) =>
+    name.text.toLowerCase() === 'refusesconnections' ||
     lackOfSetting(run.world.raft.about, name.text, ownValueOf(value, run))
       ? []
       : startEffect(nodes, run),

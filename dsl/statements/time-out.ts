@@ -75,10 +75,10 @@ function runAhead(world: World, server: Server): string | undefined {
   const campaign = (): string =>
     [world.voteRequests, core?.currentTerm, disk.pending.at(-1)?.term ?? disk.term].join();
   const [before, stoodBefore] = [campaign(), stands()];
-  const most = TIMEOUTS_MAX * server.options.electionTimeoutTicksMax;
-  for (let ticks = 0; ticks < most && !world.halted && server.core === core; ticks += 1) {
+  const most = TIMEOUTS_MAX * server.options.electionTimeoutTicksMax * (about.stepsPerTick ?? 1);
+  for (let steps = 0; steps < most && !world.halted && server.core === core; steps += 1) {
     const [sent, writes] = [world.lastMessageId, disk.pending.length];
-    world.tickNode(id, most - ticks);
+    world.stepNode(id, most - steps);
     if (campaign() !== before) return undefined;
     if (world.lastMessageId === sent && disk.pending.length === writes) continue;
     // Where messages do not say what they are, the role must tell, and without a role nothing can.

@@ -87,7 +87,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const delays = about?.model?.electionTimeoutTicksMin ?? 0;
   const timing = excludes('timing-faults')
     ? { ...USUAL_TIMING, shortest: delays }
-    : drawTiming(dice, isFixed && switches.fitsTimeouts === true, excludes('disk-faults'), delays);
+    : drawTiming(dice, isFixed && switches.fitsTimeouts === true, excludes('disk-faults'), about);
   const options = [
     ...learnersOption(
       dice,
@@ -216,15 +216,18 @@ const USUAL_TIMEOUT = 10;
 /**
  * Latencies and timeouts that still let elections succeed: a round trip and its disk writes fit
  * well into the shortest election timeout (5.6). With `doubles`, the longest is twice as long.
- * A timeout is at least `delays` times the longest latency.
+ * The library's model can ask for a timeout of at least so many latencies.
  */
 function drawTiming(
   dice: Streams,
   doubles: boolean,
   hasInstantDisks: boolean,
-  delays: number,
+  about: Implementation | undefined,
 ): Timing {
-  const latency = drawLatency(dice, 'latency', 20, [0, 1, 2, 4]);
+  const delays = about?.model?.electionTimeoutTicksMin ?? 0;
+  // A faster network is faster only in the last tick of a message's way.
+  const isFaster = about?.stepsPerTick !== undefined;
+  const latency = drawLatency(dice, 'latency', isFaster ? 0 : 20, [0, 1, 2, 4]);
   const diskLatency = drawLatency(dice, 'disk', hasInstantDisks ? 0 : 30, [0, 1, 3, 6]);
   const lines: string[] = [];
   if (latency.most > 0) lines.push(`set network.latency to ${latency.least}..${latency.most}`);

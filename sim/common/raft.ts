@@ -1,6 +1,7 @@
 // What the world needs from an implementation of Raft. The built-in Raft is the first one.
 
 import * as core from '../../core/index.ts';
+import type { KitChoices } from './declared/choices.ts';
 import type { Edition } from './edition.ts';
 import type { ClientRequest, OtherMessage } from './packet.ts';
 import { CAPABILITIES, type Capability, type Implementation } from './declared/implementation.ts';
@@ -12,6 +13,8 @@ type Core = typeof core;
 
 /** What a node gets when it starts, besides its disk. */
 export interface Boot {
+  /** @internal */
+  readonly choices?: KitChoices | undefined;
   /** The members that the cluster started with. */
   readonly members: core.Configuration;
   /** The commitIndex when the disk was last written. The core does without it. */

@@ -48,7 +48,28 @@ export function favour(world: World, id: NodeId, ticks: number, deposesFrom: num
     ...network.rules.filter(({ isOfElection }) => isOfElection !== true),
     ...lost.map((filter) => ({ ...rule, filter, isOfElection: true })),
   ];
+  nodes[id].isFavoured = true;
   world.lastFaultAt = now;
+}
+
+/** On a faster network, a rival could become a candidate and win within one tick. */
+export function favourInStep(world: World): void {
+  const { network, nodes, now } = world;
+  const favoured = nodes.find(({ isFavoured }) => isFavoured);
+  if (favoured === undefined || isReported(world.raft.about, 'messages')) return;
+  const rivals = nodes.filter((server) => server !== favoured);
+  const rule = {
+    action: 'drop',
+    remaining: Infinity,
+    since: now,
+    caught: 0,
+    isOfElection: true,
+  } as const;
+  const added = againstCandidates(world, favoured.id, rivals).map((filter) => ({
+    ...rule,
+    filter,
+  }));
+  network.rules = [...network.rules, ...added];
 }
 
 /** Where votes cannot be told from other messages, a rival that asks for them hears nobody but a candidate that beats it. */
@@ -68,6 +89,7 @@ function againstCandidates(world: World, id: NodeId, rivals: readonly Server[]):
 /** Ends what `favour` began. The faults of the scenario stay. */
 export function endFavour({ network, nodes, now }: World): void {
   network.rules = network.rules.filter(({ isOfElection }) => isOfElection !== true);
+  for (const server of nodes) server.isFavoured = false;
   for (const { clock } of nodes) if (now > 0 && clock.stoppedUntil === now) clock.stoppedUntil -= 1;
 }
 

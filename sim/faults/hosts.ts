@@ -114,7 +114,8 @@ export function chooseSetting(world: World, id: NodeId, name: string, value: num
   const key = name.toLowerCase();
   const others = [...server.ownSettings].filter(([other]) => other.toLowerCase() !== key);
   server.ownSettings = new Map([...others, [name, value]]);
-  world.noteFault(id, `setting ${key} ${value}`, `will start with ${name} ${value}`);
+  const verb = key === 'refusesconnections' ? 'now has' : 'will start with';
+  world.noteFault(id, `setting ${key} ${value}`, `${verb} ${name} ${value}`);
   noteSetting(world, name, value);
 }
 

@@ -1,5 +1,6 @@
 // A test can name a fault that is outside the library's model. It is carried out, and the result says so.
 
+import { choiceNamed } from '../common/declared/choices.ts';
 import {
   type Departure,
   departureText,
@@ -41,7 +42,8 @@ function noteOptions(world: World): void {
 }
 
 function optionsText({ options, ownSettings }: Server): string {
+  const settings = [...ownSettings].filter(([name]) => choiceNamed(name) === undefined);
   // `memberAfterIndex` says which node this is, and is not chosen.
-  const all = [...Object.entries({ ...options, memberAfterIndex: 0 }), ...ownSettings];
+  const all = [...Object.entries({ ...options, memberAfterIndex: 0 }), ...settings];
   return all.map(String).sort().join();
 }

@@ -105,14 +105,15 @@ export class AdapterRaft implements Raft {
     if (holdBack(node)) return;
     const { remote, mirror } = mirrored(node);
     countInput(mirror);
-    mirror.unheardTicks += 1;
+    const ticks = 1 / (this.about.stepsPerTick ?? 1);
+    mirror.unheardTicks += ticks;
     if (remote.reach('tick') === undefined) {
       askTick(this.adapter, remote);
       remote.reach('tick');
     }
     for (const delivery of remote.deliveries) ask(node, { call: 'delivered', ...delivery });
     if (remote.deliveries.length > 0) remote.deliveries = [];
-    if (!this.isFirstVersion) ageTransfer(node);
+    if (!this.isFirstVersion) ageTransfer(node, ticks);
     handOut(mirrored(node), out);
   }
 
@@ -228,7 +229,7 @@ export class AdapterRaft implements Raft {
   }
 
   setElectionTimeout(node: Node, ticks: number): void {
-    ask(node, { call: 'timeout', ticks });
+    ask(node, { call: 'timeout', ticks: ticks * (this.about.stepsPerTick ?? 1) });
   }
 
   takeSnapshot(node: Node, data: string, out: Output): Snapshot | null {
@@ -396,9 +397,9 @@ function offerOf(node: MirroredNode, data: string): Snapshot | null {
 }
 
 /** A transfer explains refusals only for as long as it may take. Source: thesis section 3.10. */
-function ageTransfer({ role, options }: Node): void {
+function ageTransfer({ role, options }: Node, ticks: number): void {
   if (role.kind !== 'leader' || role.transfer === null) return;
-  role.transfer.ticks += 1;
+  role.transfer.ticks += ticks;
   if (role.transfer.ticks > options.electionTimeoutTicksMax) role.transfer = null;
 }
 

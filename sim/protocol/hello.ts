@@ -16,6 +16,7 @@ import {
 import { AdapterFailure } from './connection.ts';
 import type { HelloAnswer } from './messages.ts';
 import { contradictionInReports } from './reports.ts';
+import { stepsPerTickOf, USUAL_TIMEOUT } from './steps.ts';
 
 /** Events that neither the status of a node nor its messages and writes show. */
 const UNREPORTED = [
@@ -82,6 +83,8 @@ export function implementationOf(hello: HelloAnswer): Implementation {
     ],
     ...(hello.protocol < 5 && { warnsOfRejectedWrites: true }),
     model: modelOf(hello),
+    ...(hello.wantsChoices === true && { hasChoices: true }),
+    ...(stepsPerTickOf(hello) > 1 && { stepsPerTick: stepsPerTickOf(hello) }),
     ...(hello.unseenSyncs !== undefined && { unseenSyncs: harmless(hello.unseenSyncs) }),
     ...(hello.places && { places: hello.places }),
     ...(operations.length > 0 && { operations }),
@@ -90,7 +93,10 @@ export function implementationOf(hello: HelloAnswer): Implementation {
 }
 
 /** A library cannot be made to wait for a sync that its adapter does not see. */
-function modelOf({ model = {}, unseenSyncs }: HelloAnswer): FaultModel {
+function modelOf(hello: HelloAnswer): FaultModel {
+  const { unseenSyncs } = hello;
+  const inTicks = stepsPerTickOf(hello) > 1 && { electionTimeoutTicksMin: USUAL_TIMEOUT };
+  const model = { ...hello.model, ...inTicks };
   if (unseenSyncs === undefined) return model;
   return { ...model, excludes: [...(model.excludes ?? []), 'disk-faults'] };
 }
@@ -175,7 +181,9 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
   );
 }
 
-function contradictionInVersion5({ protocol, can }: HelloAnswer): string | undefined {
+function contradictionInVersion5({ protocol, can, wantsChoices }: HelloAnswer): string | undefined {
+  if (protocol < 5 && wantsChoices === true)
+    return `has \`wantsChoices\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
   if (protocol >= 5 || !can.includes('start-errors')) return undefined;
   return `has \`start-errors\` in \`can\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
 }

@@ -74,6 +74,7 @@ function fieldOfVersion4(output: AdapterOutput): string | undefined {
 
 function fieldOfVersion5(output: AdapterOutput): string | undefined {
   if (has(output.own)) return 'own';
+  if (has(output.confirmed)) return 'confirmed';
   if (has(output.returned)) return 'returned';
   if (output.write?.partialState !== undefined) return 'write.partialState';
   return has(output.violations) ? 'violations' : undefined;

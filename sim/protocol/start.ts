@@ -16,6 +16,7 @@ import { Mirror, type MirroredNode } from './mirror/mirror.ts';
 import { WrittenLog } from './mirror/written-log.ts';
 import { type Past, UNBORN } from './past.ts';
 import { RemoteNode } from './remote-node.ts';
+import { optionsInSteps, stepsPerTickOf } from './steps.ts';
 import { configurationFrom, entryTo, membersOf, snapshotTo } from './translate.ts';
 
 /** `initial` has no members if the node joins. Errors: throws `Unsupported` if the adapter refuses. */
@@ -72,7 +73,10 @@ export function startNode(
     ...(pauses.length > 0 ? { pauses } : {}),
     ...(failing.length > 0 ? { failing } : {}),
     ...(wantsStacks ? { stacks: true } : {}),
-    ...(hasClock ? { clock: boot.clock ?? 0 } : {}),
+    ...(hasClock || boot.choices
+      ? { clock: (boot.clock ?? 0) * stepsPerTickOf(adapter.hello) }
+      : {}),
+    ...(boot.choices && { choices: boot.choices }),
   });
   if (refused !== undefined) throw new Unsupported(refused);
   // A log that does not lead to the snapshot is of no use, although the library has yet to remove it.
@@ -120,7 +124,7 @@ export function startNode(
 
 export function settingsOf(options: Options, { hello }: Adapter): Call<'start'>['options'] {
   const listed = SENT_IF_LISTED.filter((name) => hello.options.includes(name));
-  return {
+  return optionsInSteps(hello, {
     electionTimeoutTicksMin: options.electionTimeoutTicksMin,
     electionTimeoutTicksMax: options.electionTimeoutTicksMax,
     heartbeatTicks: options.heartbeatTicks,
@@ -129,7 +133,7 @@ export function settingsOf(options: Options, { hello }: Adapter): Call<'start'>[
     batchSizeMax: options.batchSizeMax,
     inflightMax: options.inflightMax,
     ...Object.fromEntries(listed.map((name) => [name, options[name]])),
-  };
+  });
 }
 
 /** The field `settings` of `start`, for an adapter that has declared some. */

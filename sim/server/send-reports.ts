@@ -2,7 +2,9 @@
 
 import type { Node, NodeId } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
+import type { LossReason } from '../network/network.ts';
 import type { World } from '../world.ts';
+import { reactionOfDownNode } from './choices.ts';
 import type { Server } from './server.ts';
 
 /** A server that sends a snapshot learns from the connection whether it arrived. */
@@ -13,14 +15,16 @@ export function reportSnapshot(world: World, packet: Packet, arrived: boolean): 
 }
 
 /** The network has lost a packet. Its sender learns that with its next tick, if it wants to. */
-export function reportLoss(world: World, packet: Packet): void {
+export function reportLoss(world: World, packet: Packet, reason?: LossReason): void {
   reportSnapshot(world, packet, false);
-  if (world.raft.library?.hearsOfLosses !== true || !('body' in packet && 'incarnation' in packet))
-    return;
+  const reaction = reason === 'down' ? reactionOfDownNode(world, packet) : undefined;
+  const isTold = reaction ? reaction === 'refusal' : world.raft.library?.hearsOfLosses === true;
+  if (!isTold || !('body' in packet && 'incarnation' in packet)) return;
   const sender = world.nodes[packet.from];
   // Connections end with their process, so a node never hears of what it sent before a restart.
   if (sender.core === null || packet.incarnation !== sender.incarnation) return;
   sender.lostBodies = [...sender.lostBodies, packet.body];
+  if (reaction === 'refusal') sender.refusedBodies = [...sender.refusedBodies, packet.body];
 }
 
 /**
@@ -39,10 +43,11 @@ function isLibraryRunning({ raft, nodes }: World, id: NodeId): boolean {
 
 /** Tells a node which of its messages were lost since its last tick. */
 export function tellLosses(world: World, server: Server, core: Node): void {
-  const { lostBodies } = server;
-  server.lostBodies = [];
+  const { lostBodies, refusedBodies } = server;
+  server.lostBodies = server.refusedBodies = [];
   for (const body of lostBodies) {
     if (server.core !== core || world.halted) return;
-    world.call(server, core, (out) => world.raft.library?.order(core, { call: 'lost', body }, out));
+    const lost = { call: 'lost', body, ...(refusedBodies.includes(body) && { refused: true }) };
+    world.call(server, core, (out) => world.raft.library?.order(core, lost, out));
   }
 }

@@ -15,6 +15,7 @@ import { type Boot, CORE } from '../common/raft.ts';
 import { saltOf } from '../common/determinism/random.ts';
 import { passOver } from '../guard.ts';
 import type { World } from '../world.ts';
+import { kitChoicesOf } from './choices.ts';
 import {
   appliedIn,
   isStoredApart,
@@ -174,6 +175,7 @@ function bootOf(world: World, server: Server): Boot {
     state: server.disk.state,
     isWrittenApart: server.disk.isWrittenApart,
     settings: server.ownSettings,
+    choices: kitChoicesOf(world, server),
     pauses: server.goroutines.wanted,
     edition: world.edition,
     clock: server.ownTicks + server.downTicks,
@@ -296,7 +298,7 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   server.pausedSince = -1;
   for (const { packet } of server.backlog) reportDiscarded(world, packet);
   server.backlog = [];
-  server.lostBodies = [];
+  server.lostBodies = server.refusedBodies = [];
   server.crashesBeforeSync = false;
   server.hasStorageError = false;
   server.holdUps = NEVER_HELD_UP;

@@ -179,6 +179,14 @@ export class Server {
   backlog: Travelling[] = [];
   /** The bodies of its messages that were lost since its last tick. Replaced, never changed. */
   lostBodies: readonly unknown[] = [];
+  /** @internal Those of `lostBodies` whose connection was refused. */
+  refusedBodies: readonly unknown[] = [];
+  /** @internal For a whole server on a network that duplicates: the incarnation that took each packet. */
+  takenBy: Map<Travelling['packet'], number> | null = null;
+  /** @internal Whether `elect` waits for it. */
+  isFavoured = false;
+  /** @internal The steps that its clock has yet to make in its present tick. See `stepsPerTick`. */
+  stepsLeft = 0;
   /** The first sign that its adapter reports wrongly, which any later failure mentions. */
   adapterSign: string | undefined = undefined;
   /** Crash when the next write would become durable. */
@@ -322,6 +330,7 @@ export class Server {
       options: completeOptions(options),
       core: this.core === null ? null : raft.copyNode(this.core),
       backlog: this.backlog.slice(),
+      takenBy: this.takenBy && new Map(this.takenBy),
       disk: this.disk.copy(),
       clock: { ratePercent, carry, stoppedUntil },
       machine: this.machine.copy(),

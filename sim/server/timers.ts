@@ -20,6 +20,11 @@ export function ticksDue({ now }: World, { isLive, clock }: Server): number {
 /** Gives a node one tick of its own clock. */
 export function tickCore(world: World, server: Server, core: Node): void {
   for (const listener of world.on.timerDue) listener.timerDue(server);
+  stepCore(world, server, core);
+}
+
+/** Moves a node's clock by one step, which is a whole tick unless its adapter asks for a faster network. */
+export function stepCore(world: World, server: Server, core: Node): void {
   world.before.capture(core, -1);
   world.raft.tick(core, nextElectionTimeout(server, core), world.out);
   afterTimer(world, server, core);

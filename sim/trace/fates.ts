@@ -9,6 +9,7 @@ export const FATES = {
   overflow: because('is lost', 'too much is under way on the link'),
   dropped: because('is lost', 'a rule drops it'),
   down: because('is lost', 'the node is down'),
+  closed: because('is lost', 'the node is down, and the connection is refused'),
   former: because('is lost', 'it is meant for the wiped node that had this id'),
   refused: because('is lost', 'a recovery has put the two nodes into different clusters'),
   clogged: because('waits', 'the link is clogged'),

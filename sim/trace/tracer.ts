@@ -17,9 +17,11 @@ import { propertyOf } from '../common/findings/properties.ts';
 import type { Violation } from '../common/findings/violation.ts';
 import type { Listener, WorldView } from '../listener.ts';
 import type { LossReason, Sending } from '../network/network.ts';
+import { kitChoicesOf, reactionOfDownNode } from '../server/choices.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import type { PendingRead, Server } from '../server/server.ts';
+import type { World } from '../world.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import { entryText } from '../common/text/describe-entry.ts';
 import { CallStacks } from './call-stacks.ts';
@@ -60,6 +62,9 @@ export class Tracer extends TraceLog implements Listener {
 
   started(server: Server, core: NodeView): void {
     traceStart(this, server, core, missingReports(this.world.raft.about));
+    const choices = Object.entries(kitChoicesOf(this.world as World, server) ?? {});
+    const settings = choices.map(([name, isOn]) => `${name} ${Number(isOn)}`).join(' and ');
+    if (settings !== '') this.note(server.id, 'note', `has the settings ${settings}`);
   }
 
   retired({ id, reason, condition }: Server): void {
@@ -109,7 +114,10 @@ export class Tracer extends TraceLog implements Listener {
   lost(packet: Packet, reason: LossReason): void {
     // If the receiver runs, the node that is down is its predecessor.
     const isForFormer = reason === 'down' && this.world.nodes[packet.to].core !== null;
-    this.recordPacket(packet.to, 'lose', packet, isForFormer ? 'former' : reason);
+    const isRefused =
+      reason === 'down' && reactionOfDownNode(this.world as World, packet) === 'refusal';
+    const fate = isRefused ? 'closed' : reason;
+    this.recordPacket(packet.to, 'lose', packet, isForFormer ? 'former' : fate);
   }
 
   delivered(packet: Packet): void {

@@ -69,6 +69,12 @@ static const ww_field pauses_fields[] = {
 };
 WW_TYPE(pauses);
 
+static const ww_field choices_fields[] = {
+  {"interleavesIo", true, WW_VALUE, WW_BOOLEAN, offsetof(ww_choices, interleaves_io), 0, NULL, NULL},
+  {"splitsStreams", true, WW_VALUE, WW_BOOLEAN, offsetof(ww_choices, splits_streams), 0, NULL, NULL},
+};
+WW_TYPE(choices);
+
 static const char *const failing_access_words[] = {
   "write", "read", "save", "load", NULL,
 };
@@ -230,6 +236,7 @@ static const ww_field about_fields[] = {
   {"bounds", false, WW_LIST, WW_STRUCT, offsetof(ww_about, bounds), offsetof(ww_about, bounds_count), NULL, &ww_bound_type},
   {"places", false, WW_LIST, WW_STRUCT, offsetof(ww_about, places), offsetof(ww_about, places_count), NULL, &ww_places_type},
   {"wantsClock", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_about, wants_clock), 0, NULL, NULL},
+  {"wantsChoices", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_about, wants_choices), 0, NULL, NULL},
   {"model", false, WW_POINTER, WW_STRUCT, offsetof(ww_about, model), 0, NULL, &ww_model_type},
   {"can", true, WW_VALUE, WW_WORDS, offsetof(ww_about, can), 0, capabilities_words, NULL},
   {"options", true, WW_VALUE, WW_WORDS, offsetof(ww_about, options), 0, supported_options_words, NULL},
@@ -400,6 +407,7 @@ static const ww_field output_fields[] = {
   {"committed", false, WW_LIST, WW_STRUCT, offsetof(ww_output, committed), offsetof(ww_output, committed_count), NULL, &ww_entry_type},
   {"applied", false, WW_LIST, WW_STRING, offsetof(ww_output, applied), offsetof(ww_output, applied_count), NULL, NULL},
   {"restored", false, WW_LIST, WW_STRING, offsetof(ww_output, restored), offsetof(ww_output, restored_count), NULL, NULL},
+  {"confirmed", false, WW_LIST, WW_STRING, offsetof(ww_output, confirmed), offsetof(ww_output, confirmed_count), NULL, NULL},
   {"reads", false, WW_LIST, WW_STRUCT, offsetof(ww_output, reads), offsetof(ww_output, reads_count), NULL, &ww_read_type},
   {"failed", false, WW_LIST, WW_STRUCT, offsetof(ww_output, failed), offsetof(ww_output, failed_count), NULL, &ww_failed_type},
   {"progress", false, WW_LIST, WW_STRUCT, offsetof(ww_output, progress), offsetof(ww_output, progress_count), NULL, &ww_progress_type},
@@ -459,6 +467,7 @@ static const ww_field call_fields[] = {
   {"settings", false, WW_LIST, WW_STRUCT, offsetof(ww_call, settings), offsetof(ww_call, settings_count), NULL, &ww_setting_value_type},
   {"pauses", false, WW_LIST, WW_STRUCT, offsetof(ww_call, pauses), offsetof(ww_call, pauses_count), NULL, &ww_pauses_type},
   {"clock", false, WW_VALUE, WW_INTEGER, offsetof(ww_call, clock), 0, NULL, NULL},
+  {"choices", false, WW_POINTER, WW_STRUCT, offsetof(ww_call, choices), 0, NULL, &ww_choices_type},
   {"joins", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, joins), 0, NULL, NULL},
   {"verbose", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, verbose), 0, NULL, NULL},
   {"stacks", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, stacks), 0, NULL, NULL},
@@ -475,6 +484,7 @@ static const ww_field call_fields[] = {
   {"ticks", false, WW_VALUE, WW_INTEGER, offsetof(ww_call, ticks), 0, NULL, NULL},
   {"index", false, WW_VALUE, WW_INTEGER, offsetof(ww_call, index), 0, NULL, NULL},
   {"arrived", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, arrived), 0, NULL, NULL},
+  {"refused", false, WW_VALUE, WW_BOOLEAN, offsetof(ww_call, refused), 0, NULL, NULL},
   {"limit", false, WW_VALUE, WW_INTEGER, offsetof(ww_call, limit), 0, NULL, NULL},
   {"access", false, WW_VALUE, WW_WORD, offsetof(ww_call, access), 0, access_words, NULL},
   {"when", false, WW_VALUE, WW_WORD, offsetof(ww_call, when), 0, call_when_words, NULL},

@@ -126,6 +126,14 @@ typedef struct ww_pauses {
   ww_pauses_goroutines goroutines;
 } ww_pauses;
 
+// How the node's runtime behaves. Needs `wantsChoices` and edition 1.1.
+typedef struct ww_choices {
+  // The node handles other events during asynchronous file I/O.
+  bool interleaves_io;
+  // The node reads a stream's bytes in pieces, which `seed` determines.
+  bool splits_streams;
+} ww_choices;
+
 typedef enum ww_failing_access {
   WW_FAILING_ACCESS_WRITE = 1,
   WW_FAILING_ACCESS_READ = 2,
@@ -185,7 +193,8 @@ typedef struct ww_model {
   // The allowed numbers of initial voters. Default: all.
   const int64_t *cluster_sizes;
   size_t cluster_sizes_count;
-  // The shortest election timeout with which it works if a message takes one tick.
+  // The shortest election timeout with which it works if a message takes one tick. Above 10, each
+  // tick of a test is several ticks of the adapter.
   int64_t election_timeout_ticks_min;
 } ww_model;
 
@@ -426,6 +435,9 @@ typedef struct ww_about {
   size_t places_count;
   // The library reads the time of day, so `start` should have `clock`.
   bool wants_clock;
+  // Version 5: the adapter simulates a server's sockets and files, so `start` should have
+  // `choices`.
+  bool wants_choices;
   // The library's fault model. It limits the faults of random runs, and never the rules.
   const ww_model *model;
   // Its capabilities. Tests that need others are skipped.
@@ -712,6 +724,10 @@ typedef struct ww_output {
   // follows them.
   const char *const *restored;
   size_t restored_count;
+  // Version 5: the `data` of each `propose` that the library now reports to its client as
+  // committed.
+  const char *const *confirmed;
+  size_t confirmed_count;
   // Confirmed reads, each with its ReadIndex.
   const ww_read *reads;
   size_t reads_count;
@@ -861,8 +877,11 @@ typedef struct ww_call {
   // The calls `pause` that are in effect.
   const ww_pauses *pauses;
   size_t pauses_count;
-  // What its clock shows, in ticks, with downtime. Needs `wantsClock` and edition 0.8.
+  // What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock` and edition
+  // 0.8.
   int64_t clock;
+  // How the node's runtime behaves. Needs `wantsChoices` and edition 1.1.
+  const ww_choices *choices;
   // The node is not an initial member, so it must not bootstrap.
   bool joins;
   // `log` and `view` will be shown. It must change nothing else.
@@ -897,6 +916,9 @@ typedef struct ww_call {
   int64_t index;
   // Whether the snapshot-request reached it.
   bool arrived;
+  // The receiver is down, and its machine refused the connection. Needs `choices` in `start`, but
+  // not `lost-messages`.
+  bool refused;
   // The last index that may be applied, or -1 for no limit.
   int64_t limit;
   ww_access access;

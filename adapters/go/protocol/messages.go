@@ -48,6 +48,8 @@ type About struct {
 	UnseenSyncs string `json:"unseenSyncs,omitempty"`
 	// Operations need Protocol 5. Each arrives as the call `operate`, with Name and Value.
 	Operations []Operation `json:"operations,omitempty"`
+	// WantsChoices needs Protocol 5, and asks for Call.Choices. The kit for sockets sets it.
+	WantsChoices bool `json:"wantsChoices,omitempty"`
 	// Added needs Protocol 5 too.
 	Added []Addition `json:"added,omitempty"`
 }
@@ -100,6 +102,12 @@ type Place struct {
 type Pause struct {
 	Place      string `json:"place"`
 	Goroutines string `json:"goroutines"`
+}
+
+// Choices say how a node's runtime behaves. Editions before 1.1 have none.
+type Choices struct {
+	InterleavesIo bool `json:"interleavesIo"`
+	SplitsStreams bool `json:"splitsStreams"`
 }
 
 // Failing is a call failStorage that is in effect as a node starts.
@@ -201,6 +209,8 @@ type Call struct {
 	Goroutines string         `json:"goroutines"`
 	Pauses     []Pause        `json:"pauses"`
 	Clock      *int64         `json:"clock"`
+	Choices    *Choices       `json:"choices"`
+	Refused    bool           `json:"refused"`
 	Failing    []Failing      `json:"failing"`
 	Name       string         `json:"name"`
 	Value      int            `json:"value"`
@@ -394,6 +404,7 @@ type Output struct {
 	// If About lacks "writes", the kit turns Committed into Applied.
 	Applied      []string  `json:"applied,omitempty"`
 	Restored     *[]string `json:"restored,omitempty"`
+	Confirmed    []string  `json:"confirmed,omitempty"` // It needs Protocol 5.
 	AdapterError string    `json:"adapterError,omitempty"`
 	// These need Protocol 4.
 	Stacks        []Stack        `json:"stacks,omitempty"`

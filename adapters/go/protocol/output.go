@@ -56,6 +56,7 @@ func (o *Output) add(later *Output) {
 	o.MessagesAfterWrite = append(o.MessagesAfterWrite, later.MessagesAfterWrite...)
 	o.Committed = append(o.Committed, later.Committed...)
 	o.Applied = append(o.Applied, later.Applied...)
+	o.Confirmed = append(o.Confirmed, later.Confirmed...)
 	o.Reads = append(o.Reads, later.Reads...)
 	o.Failed = append(o.Failed, later.Failed...)
 	o.Log = append(o.Log, later.Log...)
@@ -105,7 +106,7 @@ func (o *Output) hasEnded() bool { return o.Panic != "" || o.Stopped != "" || o.
 func (o *Output) isEmpty() bool {
 	return o.Status == nil && o.StatusAfterWrite == nil && o.Write == nil && !o.WantsSnapshot &&
 		o.Refused == "" && o.View == "" && !o.hasEnded() && !o.TransferAborted && o.Restored == nil &&
-		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads) == 0 &&
+		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads)+len(o.Confirmed) == 0 &&
 		len(o.Failed)+len(o.Progress)+len(o.Log)+len(o.Applied)+len(o.Stacks)+len(o.Paused) == 0 &&
 		len(o.Memory)+len(o.Raised)+len(o.Own)+len(o.Returned)+len(o.Violations) == 0 &&
 		o.StoredMembers == nil && o.ShutDown == nil

@@ -33,6 +33,7 @@ func (l line) output(o *Output) line {
 	l = list(l, `"messagesAfterWrite":[`, o.MessagesAfterWrite, line.message)
 	l = list(l, `"committed":[`, o.Committed, line.entry)
 	l = list(l, `"applied":[`, o.Applied, func(l line, command *string) line { return l.value("", command) })
+	l = list(l, `"confirmed":[`, o.Confirmed, func(l line, command *string) line { return l.value("", command) })
 	l = list(l, `"reads":[`, o.Reads, func(l line, r *Read) line { return l.value("", r) })
 	l = list(l, `"progress":[`, o.Progress, line.progress)
 	return l.text(`"refused":`, o.Refused).text(`"panic":`, o.Panic).text(`"view":`, o.View).end('}')

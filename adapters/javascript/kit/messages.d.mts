@@ -105,6 +105,14 @@ export interface Pauses {
   goroutines: 'next' | 'all' | 'none';
 }
 
+/** How the node’s runtime behaves. Needs `wantsChoices` and edition 1.1. */
+export interface Choices {
+  /** The node handles other events during asynchronous file I/O. */
+  interleavesIo: boolean;
+  /** The node reads a stream’s bytes in pieces, which `seed` determines. */
+  splitsStreams: boolean;
+}
+
 export interface Failing {
   access: 'write' | 'read' | 'save' | 'load';
   /**
@@ -151,8 +159,13 @@ export interface StartCall {
   settings?: SettingValue[];
   /** The calls `pause` that are in effect. */
   pauses?: Pauses[];
-  /** What its clock shows, in ticks, with downtime. Needs `wantsClock` and edition 0.8. */
+  /**
+   * What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock` and edition
+   * 0.8.
+   */
   clock?: number;
+  /** How the node’s runtime behaves. Needs `wantsChoices` and edition 1.1. */
+  choices?: Choices;
   /** The node is not an initial member, so it must not bootstrap. */
   joins?: boolean;
   /** `log` and `view` will be shown. It must change nothing else. */
@@ -316,6 +329,11 @@ export interface LostCall {
   node: number;
   /** The `body` of a message from this node. */
   body: unknown;
+  /**
+   * The receiver is down, and its machine refused the connection. Needs `choices` in `start`, but
+   * not `lost-messages`.
+   */
+  refused?: boolean;
 }
 
 /** Reports a peer as unreachable. The report may be wrong or late, and may reach a follower. */
@@ -424,7 +442,10 @@ export interface Model {
   excludes?: ExcludableFault[];
   /** The allowed numbers of initial voters. Default: all. */
   clusterSizes?: number[];
-  /** The shortest election timeout with which it works if a message takes one tick. */
+  /**
+   * The shortest election timeout with which it works if a message takes one tick. Above 10, each
+   * tick of a test is several ticks of the adapter.
+   */
   electionTimeoutTicksMin?: number;
 }
 
@@ -602,6 +623,11 @@ export interface About {
   places?: Places[];
   /** The library reads the time of day, so `start` should have `clock`. */
   wantsClock?: boolean;
+  /**
+   * Version 5: the adapter simulates a server’s sockets and files, so `start` should have
+   * `choices`.
+   */
+  wantsChoices?: boolean;
   /** The library’s fault model. It limits the faults of random runs, and never the rules. */
   model?: Model;
   /** Its capabilities. Tests that need others are skipped. */
@@ -864,6 +890,11 @@ export interface Output {
    * follows them.
    */
   restored?: string[];
+  /**
+   * Version 5: the `data` of each `propose` that the library now reports to its client as
+   * committed.
+   */
+  confirmed?: string[];
   /** Confirmed reads, each with its ReadIndex. */
   reads?: Read[];
   /**
@@ -957,6 +988,11 @@ export interface NodeOutput {
    * follows them.
    */
   restored?: string[];
+  /**
+   * Version 5: the `data` of each `propose` that the library now reports to its client as
+   * committed.
+   */
+  confirmed?: string[];
   /** Confirmed reads, each with its ReadIndex. */
   reads?: Read[];
   /**

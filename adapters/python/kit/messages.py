@@ -108,6 +108,13 @@ class Pauses(TypedDict):
     goroutines: Literal["next", "all", "none"]
 
 
+class Choices(TypedDict):
+    # The node handles other events during asynchronous file I/O.
+    interleavesIo: bool
+    # The node reads a stream’s bytes in pieces, which `seed` determines.
+    splitsStreams: bool
+
+
 class _Failing(TypedDict):
     access: Literal["write", "read", "save", "load"]
 
@@ -152,8 +159,11 @@ class StartCall(_StartCall, total=False):
     settings: list[SettingValue]
     # The calls `pause` that are in effect.
     pauses: list[Pauses]
-    # What its clock shows, in ticks, with downtime. Needs `wantsClock` and edition 0.8.
+    # What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock` and edition
+    # 0.8.
     clock: int
+    # How the node’s runtime behaves. Needs `wantsChoices` and edition 1.1.
+    choices: Choices
     # The node is not an initial member, so it must not bootstrap.
     joins: bool
     # `log` and `view` will be shown. It must change nothing else.
@@ -301,12 +311,18 @@ class DeliveredCall(TypedDict):
     arrived: bool
 
 
-class LostCall(TypedDict):
+class _LostCall(TypedDict):
     call: Literal["lost"]
     # The handle of the node, from `start`.
     node: int
     # The `body` of a message from this node.
     body: Any
+
+
+class LostCall(_LostCall, total=False):
+    # The receiver is down, and its machine refused the connection. Needs `choices` in `start`, but
+    # not `lost-messages`.
+    refused: bool
 
 
 class UnreachableCall(TypedDict):
@@ -413,7 +429,8 @@ class Model(TypedDict, total=False):
     excludes: list[ExcludableFault]
     # The allowed numbers of initial voters. Default: all.
     clusterSizes: list[int]
-    # The shortest election timeout with which it works if a message takes one tick.
+    # The shortest election timeout with which it works if a message takes one tick. Above 10, each
+    # tick of a test is several ticks of the adapter.
     electionTimeoutTicksMin: int
 
 
@@ -585,6 +602,9 @@ class About(_About, total=False):
     places: list[Places]
     # The library reads the time of day, so `start` should have `clock`.
     wantsClock: bool
+    # Version 5: the adapter simulates a server’s sockets and files, so `start` should have
+    # `choices`.
+    wantsChoices: bool
     # The library’s fault model. It limits the faults of random runs, and never the rules.
     model: Model
     # The library’s own settings. Tests choose them, and random runs vary them.
@@ -837,6 +857,9 @@ class Output(TypedDict, total=False):
     # If `reports` lacks `writes`: all commands in a snapshot that the library has loaded. `applied`
     # follows them.
     restored: list[str]
+    # Version 5: the `data` of each `propose` that the library now reports to its client as
+    # committed.
+    confirmed: list[str]
     # Confirmed reads, each with its ReadIndex.
     reads: list[Read]
     # Earlier calls that the library now rejects, and that never take effect. Omit those whose
@@ -913,6 +936,9 @@ class NodeOutput(_NodeOutput, total=False):
     # If `reports` lacks `writes`: all commands in a snapshot that the library has loaded. `applied`
     # follows them.
     restored: list[str]
+    # Version 5: the `data` of each `propose` that the library now reports to its client as
+    # committed.
+    confirmed: list[str]
     # Confirmed reads, each with its ReadIndex.
     reads: list[Read]
     # Earlier calls that the library now rejects, and that never take effect. Omit those whose

@@ -98,6 +98,10 @@ export interface Implementation {
   readonly design?: Design;
   /** Its own settings, besides the options that all implementations share. */
   readonly settings?: readonly OwnSetting[];
+  /** @internal Whether it is a server whose kit follows the settings of `choices.ts`. */
+  readonly hasChoices?: boolean;
+  /** @internal How many ticks of its adapter, and how many messages in a row, fit into one tick. Default 1. */
+  readonly stepsPerTick?: number;
   /** In which order a host may store the parts of one write. Default `atomic`. */
   readonly writeOrder?: WriteOrder;
   /** What its adapter reports. Default: all. */

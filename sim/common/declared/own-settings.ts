@@ -1,6 +1,7 @@
 // The settings that only one library has, and whose ranges its adapter declares.
 
 import type { Lack } from '../findings/gaps.ts';
+import { CHOICES } from './choices.ts';
 
 export interface OwnSetting {
   readonly name: string;
@@ -22,10 +23,16 @@ export type SettingValues = ReadonlyMap<string, number>;
 
 interface HasSettings {
   readonly settings?: readonly OwnSetting[];
+  readonly hasChoices?: boolean;
 }
 
-export function ownSetting({ settings = [] }: HasSettings, name: string): OwnSetting | undefined {
-  return settings.find((one) => one.name.toLowerCase() === name.toLowerCase());
+function allSettings({ settings = [], hasChoices }: HasSettings): readonly OwnSetting[] {
+  if (hasChoices !== true) return settings;
+  return [...settings, ...CHOICES.map((name) => ({ name, min: 0, max: 1, usual: 0 }))];
+}
+
+export function ownSetting(about: HasSettings, name: string): OwnSetting | undefined {
+  return allSettings(about).find((one) => one.name.toLowerCase() === name.toLowerCase());
 }
 
 /** Why an implementation cannot have this value. */
@@ -33,7 +40,7 @@ export function lackOfSetting(about: HasSettings, name: string, value: number): 
   const setting = ownSetting(about, name);
   const code = `setting-${name.toLowerCase()}`;
   if (setting === undefined) {
-    const names = about.settings?.map((one) => `\`${one.name}\``) ?? [];
+    const names = allSettings(about).map((one) => `\`${one.name}\``);
     const others = names.length === 0 ? '' : `, only ${names.join(', ')}`;
     return { code, reason: `it has no setting \`${name}\`${others}` };
   }

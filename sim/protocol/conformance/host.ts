@@ -23,6 +23,7 @@ import type {
 } from '../messages.ts';
 import { undeclaredIn } from '../reports.ts';
 import { ownSettingsOf } from '../start.ts';
+import { optionsInSteps, stepsPerTickOf } from '../steps.ts';
 import { withLookalike } from './declared/lookalikes.ts';
 import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
 import { diskAfter, EMPTY_DISK, ConformanceNode, type StoredState } from './node.ts';
@@ -48,6 +49,9 @@ const LISTED_OPTIONS: Required<Pick<Call<'start'>['options'], (typeof SENT_IF_LI
   leaseReads: false,
   leaseDriftPercent: 10,
 };
+
+/** Conformance checks are about the adapter, so they spare the server the harder choices. */
+const CHOICES = { interleavesIo: false, splitsStreams: false };
 
 /** Messages that are delivered in a tick. Some nodes answer each other without an end. */
 const DELIVERED_MAX = 200;
@@ -101,6 +105,13 @@ export class ConformanceHost {
   /** The ticks of `run` so far. */
   now = 0;
   private readonly about: { readonly reports: ReadonlySet<Report> };
+  /** The steps of all clocks together, so that no clock is ahead of this. */
+  private steps = 0;
+  private crashes = 0;
+  /** The messages in answers to `lost`. */
+  private readonly retries = new Set<SentMessage>();
+  /** The bodies of lost retries, of which each node hears after its next step. */
+  private readonly losses = new Map<ConformanceNode, unknown[]>();
   private isolated: readonly number[] = [];
   private readonly offers: AdapterSnapshot[] = [];
   private readonly wantingSnapshot = new Set<ConformanceNode>();
@@ -174,7 +185,7 @@ export class ConformanceHost {
     id: number,
     disk: Partial<StoredState> = {},
     {
-      seed = id + 1,
+      seed = this.seedOf(id),
       joins = !this.members.voters.includes(id),
       verbose = false,
       applied,
@@ -195,13 +206,14 @@ export class ConformanceHost {
       node: node.number,
       id,
       seed,
-      options: { ...this.options },
+      options: optionsInSteps(this.hello, this.options),
       members: snapshot?.members ?? this.members,
       ...(this.reports('writes') ? stored : { term: 0, vote: -1, commit: 0 }),
       ...(snapshot !== null && { snapshot }),
       entries: entries.filter(({ index }) => index > covered),
       ...(this.hello.protocol > 1 && newer),
       ...ownSettingsOf(this.hello, this.settings),
+      ...(this.hello.wantsChoices === true && { choices: CHOICES, clock: this.steps }),
     });
     if (output.refused !== undefined) {
       throw new Mismatch(
@@ -220,6 +232,11 @@ export class ConformanceHost {
     return hasFounded && this.deposesFounder ? this.depose(id, { seed, verbose }) : node;
   }
 
+  /** A server names its connections by its seed, so a restart needs a new one. */
+  private seedOf(id: number): number {
+    return id + 1 + (this.hello.wantsChoices === true ? 100 * this.crashes : 0);
+  }
+
   /** Restarts a founder as if it had crashed before its first entry as a leader. */
   private depose(id: number, starting: Starting): ConformanceNode {
     const { entries, ...disk } = this.stop(id);
@@ -232,6 +249,7 @@ export class ConformanceHost {
     const node = this.node(id);
     this.connection.call({ call: 'stop', node: node.number });
     this.nodes.delete(id);
+    this.crashes += 1;
     this.messages = this.messages.filter(({ from, to }) => from !== id && to !== id);
     return node.disk;
   }
@@ -248,18 +266,44 @@ export class ConformanceHost {
 
   /** Moves the clocks of some nodes. Returns how many ticks passed. */
   tick(ids: readonly number[], count = 1): number {
+    const perTick = stepsPerTickOf(this.hello);
+    let steps = this.step(ids, count * perTick);
+    while (steps % perTick > 0) steps += this.step(ids, 1);
+    return steps / perTick;
+  }
+
+  private step(ids: readonly number[], count: number): number {
     const nodes = ids.map((id) => this.node(id));
     const numbers = nodes.map(({ number }) => number);
     const { ticks, outputs = [] } = this.connection.call({ call: 'tick', nodes: numbers, count });
     ensure(ticks >= 1 && ticks <= count, `it made ${ticks} ticks for a \`count\` of ${count}`);
-    for (const node of nodes) node.silence += ticks;
+    for (const node of nodes) node.silence += ticks / stepsPerTickOf(this.hello);
+    this.steps += ticks;
     for (const { node: number, ...output } of outputs) {
       const node = nodes.find((one) => one.number === number);
       ensure(node !== undefined, `it answered \`tick\` for node ${number}, which was not asked`);
       this.take(node, output, 'tick');
       this.serve(node);
     }
+    for (const node of nodes) {
+      const bodies = this.losses.get(node) ?? [];
+      this.losses.delete(node);
+      for (const body of bodies) this.tellLoss(node, body);
+    }
     return ticks;
+  }
+
+  /** What a node sends because of a loss takes time to be lost, or a prompt retry would never end. */
+  private lose(message: SentMessage): void {
+    const node = this.node(message.from);
+    if (!this.retries.has(message)) this.tellLoss(node, message.body);
+    else this.losses.set(node, [...(this.losses.get(node) ?? []), message.body]);
+  }
+
+  private tellLoss({ id }: ConformanceNode, body: unknown): void {
+    const { length } = this.sent;
+    this.call(id, { call: 'lost', body });
+    for (const message of this.sent.slice(length)) this.retries.add(message);
   }
 
   /** Delivers what is under way, and what is sent because of it. */
@@ -279,7 +323,7 @@ export class ConformanceHost {
     if (arrived) this.call(to, { call: 'step', body });
     if (!this.nodes.has(from)) return;
     if (kind === 'snapshot-request') this.call(from, { call: 'delivered', to, arrived });
-    if (!arrived && this.reportsLosses) this.call(from, { call: 'lost', body });
+    if (!arrived && this.reportsLosses) this.lose(message);
   }
 
   /** Loses all messages from and to these nodes, and no others. */
@@ -299,8 +343,11 @@ export class ConformanceHost {
         (node) => !this.paused.has(node.id) && !this.isHeldBack(node),
       );
       this.now += 1;
-      if (running.length > 0) this.tick(running.map(({ id }) => id));
-      this.settle();
+      const ids = running.map(({ id }) => id);
+      for (let step = stepsPerTickOf(this.hello); step > 0; step--) {
+        if (ids.length > 0) this.step(ids, 1);
+        this.settle();
+      }
     }
   }
 
@@ -359,9 +406,15 @@ export class ConformanceHost {
   private ask(node: ConformanceNode, call: OneNodeCall): AdapterOutput {
     // People read the calls, so the number of the node comes before long parameters.
     const parameters = { call: call.call, node: node.number };
-    const output = this.connection.call(Object.assign(parameters, call));
+    const output = this.connection.call(Object.assign(parameters, this.inSteps(call)));
     this.take(node, output, call.call);
     return output;
+  }
+
+  private inSteps(call: OneNodeCall): OneNodeCall {
+    if (call.call === 'timeout') return { ...call, ticks: call.ticks * stepsPerTickOf(this.hello) };
+    if (call.call !== 'configure') return call;
+    return { ...call, options: optionsInSteps(this.hello, call.options) };
   }
 
   private take(node: ConformanceNode, output: AdapterOutput, call: Call['call']): void {

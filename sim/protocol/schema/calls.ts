@@ -94,7 +94,20 @@ export const CALLS = {
       ),
       clock: Type.Optional(
         natural(
-          'What its clock shows, in ticks, with downtime. Needs `wantsClock` and edition 0.8.',
+          'What its clock shows, in ticks, with downtime. Needs `choices`, or `wantsClock` and edition 0.8.',
+        ),
+      ),
+      choices: Type.Optional(
+        object(
+          {
+            interleavesIo: Type.Boolean({
+              description: 'The node handles other events during asynchronous file I/O.',
+            }),
+            splitsStreams: Type.Boolean({
+              description: 'The node reads a stream’s bytes in pieces, which `seed` determines.',
+            }),
+          },
+          'How the node’s runtime behaves. Needs `wantsChoices` and edition 1.1.',
         ),
       ),
       joins: flag('The node is not an initial member, so it must not bootstrap.'),
@@ -197,7 +210,13 @@ export const CALLS = {
   ),
   lost: call(
     'lost',
-    { node, body: Type.Unknown({ description: 'The `body` of a message from this node.' }) },
+    {
+      node,
+      body: Type.Unknown({ description: 'The `body` of a message from this node.' }),
+      refused: flag(
+        'The receiver is down, and its machine refused the connection. Needs `choices` in `start`, but not `lost-messages`.',
+      ),
+    },
     'Reports that a message from this node was lost, as a broken connection would.',
   ),
   unreachable: call(

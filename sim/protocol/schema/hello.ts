@@ -134,6 +134,9 @@ export const HelloAnswerSchema = object(
       ),
     ),
     wantsClock: flag('The library reads the time of day, so `start` should have `clock`.'),
+    wantsChoices: flag(
+      'Version 5: the adapter simulates a server’s sockets and files, so `start` should have `choices`.',
+    ),
     model: Type.Optional(
       object(
         {
@@ -156,9 +159,9 @@ export const HelloAnswerSchema = object(
           electionTimeoutTicksMin: Type.Optional(
             Type.Integer({
               minimum: 1,
-              maximum: 10,
+              maximum: 100,
               description:
-                'The shortest election timeout with which it works if a message takes one tick.',
+                'The shortest election timeout with which it works if a message takes one tick. Above 10, each tick of a test is several ticks of the adapter.',
             }),
           ),
         },

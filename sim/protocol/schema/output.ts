@@ -153,6 +153,12 @@ const output = {
         'If `reports` lacks `writes`: all commands in a snapshot that the library has loaded. `applied` follows them.',
     }),
   ),
+  confirmed: Type.Optional(
+    Type.Array(Type.String(), {
+      description:
+        'Version 5: the `data` of each `propose` that the library now reports to its client as committed.',
+    }),
+  ),
   reads: Type.Optional(
     Type.Array(
       object({

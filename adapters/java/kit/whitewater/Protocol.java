@@ -113,9 +113,13 @@ public final class Protocol {
     public List<Pauses> pauses;
 
     /**
-     * What its clock shows, in ticks, with downtime. Needs {@code wantsClock} and edition 0.8.
+     * What its clock shows, in ticks, with downtime. Needs {@code choices}, or {@code wantsClock}
+     * and edition 0.8.
      */
     public Integer clock;
+
+    /** How the node's runtime behaves. Needs {@code wantsChoices} and edition 1.1. */
+    public Choices choices;
 
     /** The node is not an initial member, so it must not bootstrap. */
     public Boolean joins;
@@ -168,6 +172,12 @@ public final class Protocol {
 
     /** Whether the snapshot-request reached it. */
     public Boolean arrived;
+
+    /**
+     * The receiver is down, and its machine refused the connection. Needs {@code choices} in
+     * {@code start}, but not {@code lost-messages}.
+     */
+    public Boolean refused;
 
     /** The last index that may be applied, or -1 for no limit. */
     public Long limit;
@@ -378,6 +388,9 @@ public final class Protocol {
     }
   }
 
+  /** How the node's runtime behaves. Needs {@code wantsChoices} and edition 1.1. */
+  public record Choices(boolean interleavesIo, boolean splitsStreams) {}
+
   public static final class Failing {
     public enum Access {
       @SerializedName("write") WRITE,
@@ -440,7 +453,10 @@ public final class Protocol {
     /** The allowed numbers of initial voters. Default: all. */
     public List<Integer> clusterSizes;
 
-    /** The shortest election timeout with which it works if a message takes one tick. */
+    /**
+     * The shortest election timeout with which it works if a message takes one tick. Above 10,
+     * each tick of a test is several ticks of the adapter.
+     */
     public Integer electionTimeoutTicksMin;
 
     public Model() {}
@@ -875,6 +891,12 @@ public final class Protocol {
     /** The library reads the time of day, so {@code start} should have {@code clock}. */
     public Boolean wantsClock;
 
+    /**
+     * Version 5: the adapter simulates a server's sockets and files, so {@code start} should have
+     * {@code choices}.
+     */
+    public Boolean wantsChoices;
+
     /** The library's fault model. It limits the faults of random runs, and never the rules. */
     public Model model;
 
@@ -946,6 +968,11 @@ public final class Protocol {
 
     public About wantsClock(boolean wantsClock) {
       this.wantsClock = wantsClock;
+      return this;
+    }
+
+    public About wantsChoices(boolean wantsChoices) {
+      this.wantsChoices = wantsChoices;
       return this;
     }
 
@@ -1400,6 +1427,12 @@ public final class Protocol {
      * loaded. {@code applied} follows them.
      */
     public List<String> restored;
+
+    /**
+     * Version 5: the {@code data} of each {@code propose} that the library now reports to its
+     * client as committed.
+     */
+    public List<String> confirmed;
 
     /** Confirmed reads, each with its ReadIndex. */
     public List<Read> reads;

@@ -85,6 +85,7 @@ export class Commands {
    * @param {string} command
    */
   confirmWrite(command) {
+    (this.host.out.confirmed ??= []).push(command);
     if (!this.#unreplicated.has(command)) return;
     this.host.violate(
       'success-before-commit',

@@ -62,6 +62,7 @@ class Host(host.Host):
 
     def confirm_write(self, command: str) -> None:
         """The server has told its client that the command is committed."""
+        self.out.setdefault("confirmed", []).append(command)
         if command in self.unreplicated:
             self.violate(
                 "success-before-commit",

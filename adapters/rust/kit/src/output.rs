@@ -79,6 +79,7 @@ impl Output {
         self.messages_after_write.append(&mut later.messages_after_write);
         self.committed.append(&mut later.committed);
         self.applied.append(&mut later.applied);
+        self.confirmed.append(&mut later.confirmed);
         self.reads.append(&mut later.reads);
         self.failed.append(&mut later.failed);
         self.log.append(&mut later.log);

@@ -15,7 +15,14 @@ fn each_sample_is_written_as_it_was_read() {
     let lines = include_str!("../../../samples.jsonl").lines();
     assert!(lines.clone().count() > 20);
     for line in lines {
-        let sample: Value = serde_json::from_str(line).unwrap();
+        let mut sample: Value = serde_json::from_str(line).unwrap();
+        // Only a kit for whole servers asks for these, and a new field would break patterns of `Lost`.
+        let unasked = match sample["type"].as_str().unwrap() {
+            "call" => vec!["choices", "refused"],
+            _ => vec!["wantsChoices"],
+        };
+        let fields = sample["value"].as_object_mut().unwrap();
+        fields.retain(|name, _| !unasked.contains(&name.as_str()));
         let value = &sample["value"];
         let written = match sample["type"].as_str().unwrap() {
             "call" => read_and_write::<Call>(value),

@@ -42,6 +42,9 @@ pub struct Output {
     /// these commands.
     #[serde(default, skip_serializing_if = "is_default")]
     pub restored: Option<Vec<String>>,
+    /// From protocol 5 on: the commands that the library now reports to its clients as committed.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub confirmed: Vec<String>,
     /// From protocol 4 on: the parts of a `panic` that the adapter itself has detected.
     #[serde(default, skip_serializing_if = "is_default")]
     pub diagnosis: Option<Diagnosis>,

@@ -1,0 +1,103 @@
+// What Whitewater decides for the kit of a whole server, and the faster network.
+
+import { expect, test } from 'vitest';
+import { parseFile, runTest } from '../../dsl/index.ts';
+import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
+import { partialAnswerer } from './partial-adapter.ts';
+
+const SERVER: Partial<HelloAnswer> = { wantsChoices: true, can: ['lost-messages'] };
+const FAST: Partial<HelloAnswer> = { model: { electionTimeoutTicksMin: 50 } };
+
+function run(lines: string, hello = SERVER, edition = '1.1') {
+  const calls: Call[] = [];
+  const create = () => {
+    const answer = partialAnswerer(['status']);
+    return (call: Call) => {
+      calls.push(call);
+      if (call.call === 'hello') return { ...(answer(call) as object), protocol: 5, ...hello };
+      return call.call === 'lost' ? {} : answer(call);
+    };
+  };
+  const raft = new Adapter(() => connectionTo(create));
+  const text = `edition ${edition}\n${lines.replaceAll('; ', '\n')}\nno convergence\n`;
+  const result = runTest(parseFile('test.raft', text).tests[0], { raft, trace: true });
+  expect(result.failure?.message).toBeUndefined();
+  expect(result.verdict).toBe('passed');
+  return {
+    result,
+    starts: calls.filter((call) => call.call === 'start'),
+    losses: [
+      ...new Set(
+        calls.flatMap((call) => (call.call === 'lost' ? [call.refused ? 'refused' : 'lost'] : [])),
+      ),
+    ],
+  };
+}
+
+const DOWN = 'crash 1; tick 25';
+const REFUSING = 'cluster of 2 with setting refusesConnections 1';
+
+test.each([
+  ['refuses', `${REFUSING}; ${DOWN}`, ['refused']],
+  ['is silent', `${REFUSING}; setting refusesConnections is 0 on 1; ${DOWN}`, []],
+  ['cannot refuse across a cut', `${REFUSING}; cut 1 -> 0; ${DOWN}`, []],
+  ['is not reached across a cut', `${REFUSING}; cut 0 -> 1; ${DOWN}`, ['lost']],
+])('a crashed peer %s', (_, lines, losses) => {
+  expect(run(lines).losses).toEqual(losses);
+});
+
+test('a refusal needs no `lost-messages`, and the trace shows it', () => {
+  const { losses, result } = run(`${REFUSING}; ${DOWN}; show trace`, { ...SERVER, can: [] });
+  expect(losses).toEqual(['refused']);
+  expect(JSON.stringify(result.output)).toContain('the connection is refused');
+});
+
+test('without a line, the seed decides each choice', () => {
+  const runs = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) => run(`seed ${seed}; cluster of 2; ${DOWN}`));
+  expect(new Set(runs.map(({ losses }) => losses.join()))).toEqual(new Set(['', 'refused']));
+  const drawn = runs.flatMap(({ starts }) => starts.map(({ choices }) => JSON.stringify(choices)));
+  expect(new Set(drawn).size).toBe(4);
+});
+
+test('a restart has the chosen settings, a later clock and a new seed', () => {
+  const { starts } = run(
+    'cluster of 1 with setting interleavesIo 1, setting splitsStreams 0; tick 5; setting splitsStreams is 1 on 0; crash 0; tick 3; restart 0',
+  );
+  expect(starts).toMatchObject([
+    { clock: 0, choices: { interleavesIo: true, splitsStreams: false } },
+    { clock: 8, choices: { interleavesIo: true, splitsStreams: true } },
+  ]);
+  expect(starts[1].seed).not.toBe(starts[0].seed);
+});
+
+test.each([
+  ['edition 1.0', SERVER, '1.0'],
+  ['an adapter that does not ask', { ...SERVER, wantsChoices: false }, '1.1'],
+])('%s gets no choices', (_, hello, edition) => {
+  const { starts, losses } = run(`cluster of 2; ${DOWN}`, hello, edition);
+  expect(starts[0]).not.toHaveProperty('choices');
+  expect(starts[0]).not.toHaveProperty('clock');
+  expect(losses).toEqual(['lost']);
+});
+
+test.each([
+  ['1.0', 1],
+  ['1.1', 0],
+])('in edition %s, a restarted server gets %i copies of what it took before', (edition, count) => {
+  const lines =
+    'cluster of 2; duplicate next after 4; cut 1 -> 0; time out 0; tick 2; crash 1; restart 1; tick 4';
+  const arrivals = run(lines, SERVER, edition).result.trace?.events.filter(
+    ({ kind }) => kind === 'deliver',
+  );
+  expect(arrivals).toHaveLength(1 + count);
+});
+
+test('a faster network carries a write within a tick, and timeouts keep their length', () => {
+  const lines =
+    'cluster of 3; tick 9; check no leader; elect 0; tick 2; client 1 writes x = 1 to 0; tick 1; check client 1 is answered';
+  expect(run(lines, FAST).starts[0].options).toMatchObject({
+    electionTimeoutTicksMin: 50,
+    heartbeatTicks: 10,
+  });
+  expect(() => run(lines, {})).toThrow('this is false');
+});
