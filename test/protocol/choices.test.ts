@@ -86,7 +86,7 @@ test.each([
 ])('in edition %s, a restarted server gets %i copies of what it took before', (edition, count) => {
   const lines =
     'cluster of 2; duplicate next after 4; cut 1 -> 0; time out 0; tick 2; crash 1; restart 1; tick 4';
-  const arrivals = run(lines, SERVER, edition).result.trace?.events.filter(
+  const arrivals = run(lines, SERVER, edition).result.trace?.filter(
     ({ kind }) => kind === 'deliver',
   );
   expect(arrivals).toHaveLength(1 + count);
