@@ -2,6 +2,8 @@
 
 /** What `setTimeout`, `setInterval` and `setImmediate` return. */
 export class Timer {
+  #isClosed = false;
+
   /**
    * @param {Clock} clock
    * @param {() => void} callback
@@ -19,8 +21,15 @@ export class Timer {
   }
 
   refresh() {
+    if (this.#isClosed) return this;
     this.due = this.clock.now + this.delay;
     this.clock.timers.set(this.id, this);
+    return this;
+  }
+
+  close() {
+    this.#isClosed = true;
+    this.clock.timers.delete(this.id);
     return this;
   }
 
@@ -42,6 +51,8 @@ export class Timer {
 }
 
 export class Clock {
+  /** The time of day at which the node started. */
+  origin = Date.UTC(2030, 0);
   /** Milliseconds since the node started. */
   now = 0;
   timersMade = 0;

@@ -11,8 +11,8 @@ import { Timer } from './clock.mjs';
 
 /** @typedef {import('./node.mjs').Node} Surroundings */
 
-/** The date at which every node starts. */
-const START = Date.UTC(2030, 0);
+/** Node takes a longer delay for 1 ms. */
+const DELAY_MAX = 2 ** 31 - 1;
 
 /** @type {Surroundings | undefined} */
 let current;
@@ -45,29 +45,53 @@ function replace(owners, name, simulated) {
 }
 
 // These come first, because `promisify` finds them on the functions below.
-replace([promises], 'setTimeout', (_, delay, value, options) => {
-  /** @type {AbortSignal | undefined} */
-  const signal = options?.signal;
-  return new Promise((resolve, reject) => {
-    signal?.throwIfAborted();
-    signal?.addEventListener('abort', () => reject(signal.reason), { once: true });
-    timers.setTimeout(resolve, delay, value);
-  });
+replace([promises], 'setTimeout', (node, delay, value, options) =>
+  wait(node, options?.signal, (go) => timers.setTimeout(go, delay, value)),
+);
+replace([promises], 'setImmediate', (node, value, options) =>
+  wait(node, node.choices && options?.signal, (go) => timers.setImmediate(go, value)),
+);
+replace([promises], 'setInterval', async function* (node, delay, value, options) {
+  let beats = 0;
+  /** @type {((value?: unknown) => void) | undefined} */
+  let wake;
+  const timer = timers.setInterval(() => wake?.((beats += 1)), delay);
+  try {
+    for (; ; beats--) {
+      if (beats === 0) await wait(node, options?.signal, (go) => (wake = go));
+      yield value;
+      if (options?.signal?.aborted) timers.clearInterval(timer);
+    }
+  } finally {
+    timers.clearInterval(timer);
+  }
 });
-replace([promises], 'setImmediate', (_, value) => {
-  return new Promise((resolve) => timers.setImmediate(resolve, value));
-});
+replace([promises.scheduler], 'wait', (_, delay, options) =>
+  promises.setTimeout(delay, undefined, options),
+);
+replace([promises.scheduler], 'yield', () => promises.setImmediate());
 for (const kind of ['Timeout', 'Interval']) {
-  replace([globalThis, timers], `set${kind}`, ({ clock }, callback, delay, ...values) => {
-    const whole = Math.max(1, Math.trunc(clock.delays[delay] ?? delay) || 1);
-    return new Timer(clock, () => callback(...values), whole, kind === 'Interval');
+  replace([globalThis, timers], `set${kind}`, ({ clock, choices }, callback, delay, ...values) => {
+    const asked = Math.max(1, Math.trunc(clock.delays[delay] ?? delay) || 1);
+    const whole = choices && asked > DELAY_MAX ? 1 : asked;
+    /** @type {Timer} */
+    const timer = new Timer(
+      clock,
+      () => callback.apply(choices && timer, values),
+      whole,
+      kind === 'Interval',
+    );
+    return timer;
   });
 }
 replace([globalThis, timers], 'setImmediate', ({ clock }, callback, ...values) => {
   return new Timer(clock, () => callback(...values), 0, false);
 });
 for (const name of ['clearTimeout', 'clearInterval', 'clearImmediate']) {
-  replace([globalThis, timers], name, ({ clock }, timer) => clock.timers.delete(Number(timer)));
+  replace([globalThis, timers], name, ({ clock, choices }, timer) => {
+    if (choices && timer instanceof Timer) timer.close();
+    else clock.timers.delete(Number(timer));
+  });
 }
 replace([globalThis.AbortSignal], 'timeout', (node, delay) => {
   const controller = new globalThis.AbortController();
@@ -77,11 +101,27 @@ replace([globalThis.AbortSignal], 'timeout', (node, delay) => {
   return controller.signal;
 });
 
-replace([Date], 'now', ({ clock }) => START + Math.floor(clock.now));
+replace([Date], 'now', ({ clock }) => clock.origin + Math.floor(clock.now));
 globalThis.Date = new Proxy(Date, {
+  apply: (real) => new real(real.now()).toString(),
   construct: (real, values, target) =>
     Reflect.construct(real, values.length === 0 ? [real.now()] : values, target),
 });
+const { timeOrigin } = performance;
+Object.defineProperty(performance, 'timeOrigin', {
+  get: () => current?.clock.origin ?? timeOrigin,
+  configurable: true,
+});
+const { prototype: formats } = Intl.DateTimeFormat;
+const { format, formatToParts } = Object.getOwnPropertyDescriptors(formats);
+Object.defineProperty(formats, 'format', {
+  get() {
+    return (date = Date.now()) => format.get?.call(this)(date);
+  },
+});
+formats.formatToParts = function (date = Date.now()) {
+  return formatToParts.value?.call(this, date) ?? [];
+};
 replace([performance], 'now', ({ clock }) => clock.now);
 replace([process.hrtime], 'bigint', ({ clock }) => BigInt(Math.round(clock.now * 1e6)));
 replace([process], 'hrtime', ({ clock }, [seconds, nanoseconds] = [0, 0]) => {
@@ -97,14 +137,39 @@ replace([crypto], 'randomBytes', (_, size, callback) => {
   return callback === undefined ? bytes : process.nextTick(callback, null, bytes);
 });
 replace([crypto], 'randomInt', ({ random }, ...bounds) => {
+  const callback = typeof bounds.at(-1) === 'function' ? bounds.pop() : undefined;
   const [least, above] = bounds.length === 1 ? [0, ...bounds] : bounds;
-  return least + Math.floor(random() * (above - least));
+  const value = least + Math.floor(random() * (above - least));
+  return callback === undefined ? value : process.nextTick(callback, undefined, value);
 });
 replace([crypto, globalThis.crypto], 'randomUUID', () => {
   const digits = fill(Buffer.alloc(15)).toString('hex');
   return digits.replace(/(.{8})(.{4})(.{3})(.{3})/, '$1-$2-4$3-8$4-');
 });
 syncBuiltinESMExports();
+
+/**
+ * A promise of `timers/promises`.
+ * @param {Surroundings} node
+ * @param {AbortSignal | undefined} signal
+ * @param {(go: (value?: unknown) => void) => unknown} begin
+ */
+function wait({ choices }, signal, begin) {
+  return new Promise((resolve, reject) => {
+    const abort = () => {
+      const error = new Error('The operation was aborted', { cause: signal?.reason });
+      reject(
+        choices ? Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' }) : error.cause,
+      );
+    };
+    if (signal?.aborted) return abort();
+    signal?.addEventListener('abort', abort, { once: true });
+    begin((value) => {
+      signal?.removeEventListener('abort', abort);
+      resolve(value);
+    });
+  });
+}
 
 /**
  * @template {ArrayBufferView} View

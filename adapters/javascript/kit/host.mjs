@@ -16,11 +16,15 @@ import { Storage } from './storage.mjs';
 
 /**
  * What the kit makes of a `body`. `request` names a request, and is the same in its response.
- * @typedef {{ from: number, body: unknown, request?: string, response?: string }} Envelope
+ * `pending` names one that is still being served.
+ * @typedef {{ from: number, body: unknown, request?: string, response?: string, pending?: string }} Envelope
  */
 
 /** Why a request has no response. */
 export class NoResponse extends Error {}
+
+/** The peer's process is down, and its machine says so. */
+export class ConnectionRefused extends NoResponse {}
 
 export class Host {
   /**
@@ -37,6 +41,8 @@ export class Host {
   #writes = [];
   /** @type {Map<string, (response: Envelope | NoResponse) => void>} */
   #waiting = new Map();
+  /** @type {Map<string, ReturnType<typeof timers.setTimeout>>} */
+  #timeouts = new Map();
   /**
    * What came before each `storeSync` of this call, with its write.
    * @type {Output[]}
@@ -139,10 +145,14 @@ export class Host {
     this.#noteStack('store');
     const { refused, ...before } = this.out;
     // `state` can be large, and a string needs no copy.
-    const { state, ...rest } = write;
+    const { state, partialState, ...rest } = write;
     this.#earlier.push({
       ...before,
-      write: { ...JSON.parse(JSON.stringify(rest)), ...(state !== undefined && { state }) },
+      write: {
+        ...JSON.parse(JSON.stringify(rest)),
+        ...(state !== undefined && { state }),
+        ...(partialState !== undefined && { partialState }),
+      },
     });
     this.out = refused === undefined ? {} : { refused };
   }
@@ -172,13 +182,11 @@ export class Host {
     const request = `${this.id}.${this.#start.seed}.${(this.#requests += 1)}`;
     this.post(message, { request });
     return new Promise((resolve, reject) => {
-      const giveUp = () => this.respond(request, new NoResponse('the request timed out'));
-      const timer = timeoutMilliseconds && timers.setTimeout(giveUp, timeoutMilliseconds);
       this.#waiting.set(request, (response) => {
-        timers.clearTimeout(timer);
         if (response instanceof NoResponse) reject(response);
         else resolve(response.body);
       });
+      if (timeoutMilliseconds) this.prolong(request, timeoutMilliseconds);
     });
   }
 
@@ -237,7 +245,7 @@ export class Host {
 
   /**
    * @param {Sent} message
-   * @param {{ request?: string, response?: string }} names
+   * @param {Omit<Envelope, 'from' | 'body'>} names
    */
   post(message, names) {
     this.#noteStack('send');
@@ -253,6 +261,20 @@ export class Host {
   respond(request, response) {
     this.#waiting.get(request)?.(response);
     this.#waiting.delete(request);
+    timers.clearTimeout(this.#timeouts.get(request));
+    this.#timeouts.delete(request);
+  }
+
+  /**
+   * Lets an open request time out so long from now.
+   * @param {string} request
+   * @param {number} milliseconds
+   */
+  prolong(request, milliseconds) {
+    if (!this.#waiting.has(request)) return;
+    const giveUp = () => this.respond(request, new NoResponse('the request timed out'));
+    timers.clearTimeout(this.#timeouts.get(request));
+    this.#timeouts.set(request, timers.setTimeout(giveUp, milliseconds));
   }
 
   /**

@@ -9,7 +9,7 @@ import { Clock } from './clock.mjs';
 import { answerToError, Mistake } from './errors.mjs';
 import { idle, switchTo } from './globals.mjs';
 import { Held } from './held.mjs';
-import { Host, NoResponse } from './host.mjs';
+import { ConnectionRefused, Host, NoResponse } from './host.mjs';
 import { OwnValues } from './own.mjs';
 import { listen, withPrinted } from './printed.mjs';
 import { randomFractions } from './random.mjs';
@@ -52,6 +52,11 @@ export class Node {
   onCall;
   /** May add to what follows from a call. @type {((parts: Output[]) => void) | undefined} */
   onParts;
+  /**
+   * Is called as the library begins to serve a request, and its result once that is done.
+   * @type {((request: string, from: number) => () => void) | undefined}
+   */
+  keepAlive;
   /** The reason of every `AbortSignal.timeout`. @type {Error | undefined} */
   timedOut;
   /**
@@ -73,6 +78,11 @@ export class Node {
     this.host = new Host(call, files, isReported(about, 'writes'));
     this.held = new Held(about, call);
     this.random = randomFractions(call.seed);
+    /** Only a server has them, from edition 1.1 on. Without them, a seed must run as it did in 1.0. */
+    this.choices = call.choices;
+    const fraction = randomFractions(~call.seed);
+    /** Draws an integer below `count` for the kit, and leaves the library's numbers alone. */
+    this.draw = (/** @type {number} */ count) => Math.floor(fraction() * count);
     this.isVerbose = call.verbose;
   }
 
@@ -175,7 +185,10 @@ export class Node {
       await this.receive(library, /** @type {Envelope} */ (call.body));
     } else if (call.call === 'lost') {
       const { request = '' } = /** @type {Envelope} */ (call.body);
-      host.respond(request, new NoResponse('the connection was lost'));
+      host.respond(
+        request,
+        call.refused ? new ConnectionRefused() : new NoResponse('the connection was lost'),
+      );
     } else if (call.call !== 'delivered' || 'delivered' in library) {
       const why = await methodOf(library, call.call)(call);
       if (call.call === 'operate') endOperation(host.out, call, why);
@@ -197,14 +210,18 @@ export class Node {
    * @param {Envelope} envelope
    */
   async receive(library, envelope) {
-    const { from, body, request, response } = envelope;
-    if (response !== undefined) {
+    const { from, body, request, response, pending } = envelope;
+    if (pending !== undefined) {
+      this.host.prolong(pending, Number(body));
+    } else if (response !== undefined) {
       this.host.respond(response, envelope);
     } else if (request === undefined) {
       await methodOf(library, 'receive')(body, from);
     } else if (!this.served.has(request)) {
       this.served.add(request);
+      const endKeepAlive = this.keepAlive?.(request, from);
       const message = /** @type {Served} */ (await methodOf(library, 'serve')(body, from));
+      endKeepAlive?.();
       if (message !== undefined) this.host.post({ ...message, to: from }, { response: request });
     }
   }

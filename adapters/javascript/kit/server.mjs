@@ -60,12 +60,13 @@ export function connect(declared, start) {
   const adapter = adapterFor(helloOf(about, settings), async (host, call) => {
     host.tickMilliseconds = electionMilliseconds / call.options.electionTimeoutTicksMin;
     const node = /** @type {import('./node.mjs').Node} */ (runningNode());
-    const { network } = new Program(node, call, settings);
+    const { network, io } = new Program(node, call, settings);
     const commands = new Commands(host, call.members.voters.length > 1);
     const leader = new Leader(call.id);
     node.onCall = (next) => {
       commands.note(next);
       leader.note(next);
+      io.note(next);
     };
     node.onParts = (parts) => leader.addTo(parts);
     const library = await start(commands.host, call);
@@ -114,6 +115,7 @@ function helloOf(about, { electionMilliseconds, heartbeatMilliseconds, powerCuts
   return {
     protocol: 5,
     version: 'server',
+    wantsChoices: true,
     reports: describe === undefined ? ['status'] : ['status', 'messages'],
     can: [],
     options: [],

@@ -68,6 +68,8 @@ export const PROGRAM: Program = {
     row('other-clocks', 'Compares `Date()`, `Intl` and `performance.timeOrigin` with `Date.now`.', [
       'true true true',
     ]),
+    row('zlib-stream', 'Compresses with a stream, on another thread.', ['done']),
+    row('web-crypto', 'Hashes with `crypto.subtle`, on another thread.', ['done']),
     row('random-callback', 'Calls `crypto.randomInt` with a callback.', ['5']),
   ],
   refused: [
@@ -77,6 +79,8 @@ export const PROGRAM: Program = {
     'real-earlier-run',
     'sqlite-file',
     'child-process',
+    'zlib-stream',
+    'web-crypto',
   ],
   prepare: () => ({
     native: [process.execPath, source('program.cjs')],

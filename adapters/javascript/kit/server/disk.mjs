@@ -1,17 +1,20 @@
 // A node's files. It can read the real ones, such as its configuration, but all that it changes stays
 // in memory, and goes to Whitewater as the node's `state`.
 
-/** @import { Host } from '../host.mjs' */
+/** @import { Node } from '../node.mjs' */
 /** @import { Settings } from '../server.mjs' */
 
 import fs from 'node:fs';
 import { posix, resolve } from 'node:path';
+import { imageOf, itemsIn } from './disk-image.mjs';
 import { isInAdapter, readOutside } from './outside.mjs';
+import { PowerCuts } from './power-cuts.mjs';
 import { fail, isOfPackage, outsideNode, placeOf, shown, systemError } from './running.mjs';
 
 /**
  * Contents have one character for each byte. `real` is the path of a file that the node has not changed.
- * @typedef {{ content: string, synced: string, real?: string, isLog?: boolean }} File
+ * `shortest` is the least size since the last sync, and `time` that of the last change.
+ * @typedef {{ content: string, synced: string, shortest?: number, time?: number, real?: string, isLog?: boolean }} File
  * @typedef {File | 'folder' | 'missing'} Item
  */
 
@@ -24,6 +27,7 @@ const MEANINGS = {
   EISDIR: 'illegal operation on a directory',
   ENOTDIR: 'not a directory',
   ENOTEMPTY: 'directory not empty',
+  EINVAL: 'invalid argument',
   EBADF: 'bad file descriptor',
 };
 
@@ -53,25 +57,35 @@ export class Disk {
   #temporary = new Set();
   /** The file that the last writes have changed, and their number. @type {{ file?: File, count: number }} */
   #last = { count: 0 };
+  /** @type {PowerCuts | undefined} */
+  #cuts;
+  /** Whether the stored image is older than a change that is not synced. */
+  #isStale = false;
+  #node;
   #host;
   #state;
   #settings;
 
   /**
-   * @param {Host} host
+   * @param {Node} node
    * @param {string | undefined} state
    * @param {Settings} settings
    */
-  constructor(host, state = '[]\n', settings) {
+  constructor(node, state = '[]\n', settings) {
+    const { host } = node;
+    /** Up to edition 1.0, files have no times or modes of access, and names need no sync. */
+    this.isPosix = node.choices !== undefined;
+    this.#node = node;
     this.#host = host;
     this.#state = state;
     this.#settings = settings;
-    let end = state.indexOf('\n') + 1;
-    for (const [path, size] of JSON.parse(state.slice(0, end))) {
-      const content = typeof size === 'number' ? state.slice(end, (end += size)) : undefined;
-      this.#changed.set(path, content === undefined ? size : { content, synced: content });
-      if (content === '') host.log(`(${path} is empty after the crash)`);
+    for (const { path, item, loss } of itemsIn(state)) {
+      this.#changed.set(path, item);
+      if (loss !== undefined) host.log(`(in a power cut, ${path} ${loss})`);
+      if (typeof item === 'object' && item.content === '')
+        host.log(`(${path} is empty after the crash)`);
     }
+    if (settings.powerCuts && this.isPosix) this.#cuts = new PowerCuts(this.#changed, node.draw);
     for (const [path, place] of readOutside)
       host.log(`(${place} has read ${shown(path)} from the real disk)`);
   }
@@ -86,6 +100,14 @@ export class Disk {
     const item = outsideNode(() => realItem(path));
     this.#real.set(path, item);
     return item;
+  }
+
+  /**
+   * Undefined unless the node has changed the path.
+   * @param {string} path
+   */
+  findOwn(path) {
+    return this.#changed.get(path);
   }
 
   /**
@@ -114,6 +136,7 @@ export class Disk {
       fail(`${placeOf()} changes ${path}, which it has read from the real disk: ${MOVE_AWAY}`);
     this.#changed.delete(path);
     if (item !== 'missing' || this.find(path) !== 'missing') this.#changed.set(path, item);
+    this.#cuts?.noteName(path, this.#changed.get(path));
   }
 
   /**
@@ -128,7 +151,35 @@ export class Disk {
       isLog: logFiles !== undefined && path.search(logFiles) >= 0,
     };
     this.put(path, file, 'open');
+    this.touch(file);
     return file;
+  }
+
+  /**
+   * @param {File} file
+   * @param {string} content
+   */
+  change(file, content) {
+    file.content = content;
+    file.shortest = Math.min(file.shortest ?? file.synced.length, content.length);
+    this.touch(file);
+  }
+
+  /** @param {File} file */
+  touch(file, time = Date.now()) {
+    if (this.isPosix) file.time = time;
+  }
+
+  /**
+   * @param {{ path: string, item: Item }} open
+   * @param {File} [file] As for `save`.
+   */
+  sync({ path, item }, file) {
+    const during = this.#cuts?.drawImage();
+    if (typeof item === 'string') this.#cuts?.syncFolder(path);
+    else Object.assign(item, { synced: item.content, shortest: undefined });
+    if (this.#cuts === undefined) this.save(file);
+    else this.#store(this.#cuts.drawImage(), during);
   }
 
   /** @param {string} path Of a real file that the node reads without `fs`, as with `require`. */
@@ -164,24 +215,33 @@ export class Disk {
    * @param {File} [file] The only file that has changed.
    */
   save(file) {
-    // The first line lists each path with its size or its kind. The contents follow.
-    const index = [];
-    let contents = '';
-    for (const path of [...this.#changed.keys()].sort()) {
-      const item = this.find(path);
-      if (typeof item === 'string') {
-        index.push([path, item]);
-      } else if (!item.isLog) {
-        const content = this.#settings.powerCuts ? item.synced : item.content;
-        index.push([path, content.length]);
-        contents += content;
-      }
+    const cuts = this.#cuts;
+    if (cuts !== undefined) {
+      cuts.endChange();
+      if (this.#isStale || file?.isLog) return;
+      // Nothing has to wait for changes without a sync, so one write at the end of the call has them all.
+      this.#isStale = true;
+      this.#node.atRest.push(() => this.#isStale && this.#store(cuts.drawImage()));
+      return;
     }
-    const state = `${JSON.stringify(index)}\n${contents}`;
-    if (state === this.#state) return;
-    this.#host.storeSync({ state });
-    this.#last = { file, count: file === this.#last.file ? this.#last.count + 1 : 1 };
+    const items = new Map(this.#changed);
+    for (const [path, item] of this.#settings.powerCuts ? items : [])
+      if (typeof item === 'object') items.set(path, { ...item, content: item.synced });
+    if (this.#store(imageOf(items)))
+      this.#last = { file, count: file === this.#last.file ? this.#last.count + 1 : 1 };
+  }
+
+  /**
+   * Returns whether that has taken a write.
+   * @param {string} state
+   * @param {string} partialState What a crash during the write leaves.
+   */
+  #store(state, partialState = this.#state) {
+    this.#isStale = false;
+    if (state === this.#state) return false;
+    this.#host.storeSync({ state, ...(partialState !== this.#state && { partialState }) });
     this.#state = state;
+    return true;
   }
 }
 

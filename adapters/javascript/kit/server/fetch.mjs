@@ -4,6 +4,9 @@
 
 import { Buffer } from 'node:buffer';
 import { STATUS_CODES } from 'node:http';
+import { ReadableStream } from 'node:stream/web';
+import { inspect } from 'node:util';
+import { chunksOf } from './chunks.mjs';
 import { programFor, refuse } from './running.mjs';
 
 /** @typedef {{ method: string, headers: Record<string, string>, body: string }} Sent */
@@ -95,8 +98,14 @@ async function follow(network, url, { method, headers, body }, { redirect, signa
 /** A `Response` that makes its stream only on demand, because that costs more than a whole request. */
 class Fetched {
   #response;
-  /** @type {Response | undefined} */
-  #real;
+  /** @type {ReadableStream | undefined} */
+  #stream;
+  // These hide the getters of `Response`.
+  url;
+  redirected;
+  status;
+  statusText;
+  ok;
   bodyUsed = false;
   type = 'basic';
 
@@ -119,7 +128,27 @@ class Fetched {
   }
 
   get body() {
-    return (this.#real ??= new Response(Buffer.from(this.#response.body, 'latin1'))).body;
+    return (this.#stream ??= new ReadableStream({
+      type: 'bytes',
+      start: (controller) => {
+        for (const chunk of chunksOf(this.#response.body))
+          controller.enqueue(new Uint8Array(chunk));
+        controller.close();
+      },
+    }));
+  }
+
+  async blob() {
+    return new Response(this.#take(), { headers: this.headers }).blob();
+  }
+
+  async formData() {
+    return new Response(this.#take(), { headers: this.headers }).formData();
+  }
+
+  /** That of `Response` would read its private fields. */
+  [inspect.custom]() {
+    return { ...this, headers: this.headers };
   }
 
   async text() {
@@ -148,3 +177,4 @@ class Fetched {
     return Buffer.from(this.#response.body, 'latin1');
   }
 }
+Object.setPrototypeOf(Fetched.prototype, Response.prototype);

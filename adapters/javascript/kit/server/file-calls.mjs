@@ -32,8 +32,9 @@ export const CALLS = {
     if (item !== 'missing' && flags & O_EXCL) throw fileError('EEXIST', 'open', path);
     if (flags & (WRITES | O_CREAT)) {
       if (item === 'folder') throw fileError('EISDIR', 'open', path);
-      if (item === 'missing' || item.real !== undefined) item = disk.create(path);
-      if (flags & O_TRUNC) item.content = '';
+      const mayOnlyRead = disk.isPosix && !(flags & (O_CREAT | O_TRUNC));
+      if (item === 'missing' || (item.real !== undefined && !mayOnlyRead)) item = disk.create(path);
+      if (flags & O_TRUNC) disk.change(item, '');
       disk.save(item);
     }
     disk.opened.set((disk.lastDescriptor += 1), { path, item, flags, position: 0 });
@@ -47,10 +48,7 @@ export const CALLS = {
     const open = opened(disk, descriptor, 'read');
     const { bytes, position } = rangeOf(buffer, rest);
     const start = position ?? open.position;
-    const count = bytes.write(
-      disk.contentOf(fileOf(open, 'read')).slice(start, start + bytes.length),
-      'latin1',
-    );
+    const count = bytes.write(contentOf(disk, open).slice(start, start + bytes.length), 'latin1');
     if (position === undefined) open.position += count;
     return count;
   },
@@ -65,29 +63,30 @@ export const CALLS = {
     }
     const open = opened(disk, descriptor, 'write');
     if (!(open.flags & WRITES)) throw fileError('EBADF', 'write', open.path);
-    const file = fileOf(open, 'write');
+    const file = fileToChange(disk, open, 'write');
     if (file.isLog) return bytes.length;
     const { content } = file;
     const start = open.flags & O_APPEND ? content.length : (position ?? open.position);
-    file.content =
-      resized(content, start) + bytes.toString('latin1') + content.slice(start + bytes.length);
+    disk.change(
+      file,
+      resized(content, start) + bytes.toString('latin1') + content.slice(start + bytes.length),
+    );
     if (position === undefined) open.position = start + bytes.length;
-    if (open.flags & SYNCS) file.synced = file.content;
-    disk.save(file);
+    if (open.flags & SYNCS) disk.sync(open, file);
+    else disk.save(file);
     return bytes.length;
   },
   writev: (disk, descriptor, buffers, position) =>
     CALLS.write(disk, descriptor, Buffer.concat(buffers), { position }),
   fsync(disk, descriptor) {
-    if (isOutput(descriptor)) return;
-    const { item } = opened(disk, descriptor, 'fsync');
-    if (typeof item === 'object') item.synced = item.content;
-    disk.save();
+    if (!isOutput(descriptor)) disk.sync(opened(disk, descriptor, 'fsync'));
   },
   fdatasync: (disk, descriptor) => CALLS.fsync(disk, descriptor),
   ftruncate(disk, descriptor, size = 0) {
-    const file = fileOf(opened(disk, descriptor, 'ftruncate'), 'ftruncate');
-    file.content = resized(file.content, size);
+    const open = opened(disk, descriptor, 'ftruncate');
+    if (disk.isPosix && !(open.flags & WRITES)) throw fileError('EINVAL', 'ftruncate', open.path);
+    const file = fileToChange(disk, open, 'ftruncate');
+    disk.change(file, resized(file.content, size));
     disk.save();
   },
   truncate: (disk, name, size) =>
@@ -97,25 +96,14 @@ export const CALLS = {
     const { encoding, flag = 'r' } = optionsOf(options);
     return withFile(disk, name, flag, (descriptor) => {
       const open = opened(disk, descriptor, 'read');
-      const bytes = Buffer.from(
-        disk.contentOf(fileOf(open, 'read')).slice(open.position),
-        'latin1',
-      );
+      const bytes = Buffer.from(contentOf(disk, open).slice(open.position), 'latin1');
       open.position += bytes.length;
       return encoding ? bytes.toString(encoding) : bytes;
     });
   },
   writeFile(disk, name, data, options) {
-    const { encoding, flag = 'w', flush } = optionsOf(options);
-    const { bytes } = rangeOf(typeof data === 'string' ? Buffer.from(data, encoding) : data, []);
-    // Many Rafts save the same state on every heartbeat, and writes are costly.
-    const old = flag === 'w' && !flush && typeof name === 'string' && disk.find(pathOf(name));
-    if (
-      typeof old === 'object' &&
-      old.real === undefined &&
-      old.content === bytes.toString('latin1')
-    )
-      return;
+    const { bytes, flag, flush } = writeOf(data, options);
+    if (skipsRewrite(disk, name, { bytes, flag, flush })) return;
     withFile(disk, name, flag, (descriptor) => {
       CALLS.write(disk, descriptor, bytes);
       if (flush) CALLS.fsync(disk, descriptor);
@@ -196,12 +184,46 @@ export const CALLS = {
     existing(disk, path, 'realpath');
     return outsideNode(() => (fs.existsSync(path) ? fs.realpathSync(path) : resolve(path)));
   },
-  // Files have no permissions, owners or times.
+  // Files have no permissions or owners, and only one time.
   access: (disk, name) => void existing(disk, pathOf(name), 'access'),
   chmod: (disk, name) => CALLS.access(disk, name),
   chown: (disk, name) => CALLS.access(disk, name),
-  utimes: (disk, name) => CALLS.access(disk, name),
+  fchmod: (disk, descriptor) => void opened(disk, descriptor, 'fchmod'),
+  fchown: (disk, descriptor) => void opened(disk, descriptor, 'fchown'),
+  utimes: (disk, name, ...times) =>
+    withFile(disk, name, 'r', (one) => CALLS.futimes(disk, one, ...times)),
+  futimes(disk, descriptor, _, time) {
+    const { item } = opened(disk, descriptor, 'futime');
+    if (typeof item === 'object')
+      disk.touch(item, time instanceof Date ? Number(time) : time * 1000);
+    disk.save();
+  },
 };
+
+/**
+ * The arguments of `writeFile`.
+ * @param {unknown} data
+ * @param {unknown} options
+ */
+export function writeOf(data, options, usualFlag = 'w') {
+  const { encoding, flag = usualFlag, flush } = optionsOf(options);
+  const { bytes } = rangeOf(typeof data === 'string' ? Buffer.from(data, encoding) : data, []);
+  return { bytes, flag, flush };
+}
+
+/**
+ * Many Rafts save the same state on every heartbeat, and writes are costly. So that only sets the file's time.
+ * @param {Disk} disk
+ * @param {unknown} name
+ * @param {ReturnType<typeof writeOf>} write
+ */
+export function skipsRewrite(disk, name, { bytes, flag, flush }) {
+  const old = flag === 'w' && !flush && typeof name === 'string' && disk.find(pathOf(name));
+  const isSame =
+    typeof old === 'object' && old.real === undefined && old.content === bytes.toString('latin1');
+  if (isSame) disk.touch(old);
+  return isSame;
+}
 
 /** @param {fs.PathLike} name */
 export function pathOf(name) {
@@ -241,6 +263,25 @@ function opened(disk, descriptor, syscall) {
 function fileOf({ item, path }, syscall) {
   if (typeof item === 'string') throw fileError('EISDIR', syscall, path);
   return item;
+}
+
+/** @type {(disk: Disk, open: ReturnType<typeof opened>) => string} */
+function contentOf(disk, open) {
+  if (disk.isPosix && (open.flags & WRITES) === O_WRONLY)
+    throw fileError('EBADF', 'read', open.path);
+  return disk.contentOf(fileOf(open, 'read'));
+}
+
+/**
+ * A real file gives way to an empty one, which is refused if the node has read it.
+ * @type {(disk: Disk, open: ReturnType<typeof opened>, syscall: string) => File}
+ */
+function fileToChange(disk, open, syscall) {
+  if (fileOf(open, syscall).real !== undefined) {
+    open.item = disk.create(open.path);
+    disk.save(open.item);
+  }
+  return fileOf(open, syscall);
 }
 
 /**
@@ -294,13 +335,13 @@ function remove(disk, tree) {
 
 /** @param {Item} item */
 function statsOf(item) {
-  const { content = '', real = undefined } = typeof item === 'string' ? {} : item;
+  const { content = '', real = undefined, time = 0 } = typeof item === 'string' ? {} : item;
   const size = real === undefined ? content.length : outsideNode(() => fs.statSync(real).size);
   const stats = Object.assign(Object.create(fs.Stats.prototype), {
     size,
     mode: (item === 'folder' ? S_IFDIR : S_IFREG) | 0o755,
   });
-  for (const time of ['atime', 'mtime', 'ctime', 'birthtime'])
-    Object.assign(stats, { [time]: new Date(0), [`${time}Ms`]: 0 });
+  for (const name of ['atime', 'mtime', 'ctime', 'birthtime'])
+    Object.assign(stats, { [name]: new Date(time), [`${name}Ms`]: time });
   return stats;
 }

@@ -1,10 +1,13 @@
 // Redirects `fs`, in its three forms, to the running node's disk. Streams use the form with callbacks.
 
 /** @import { Disk } from './disk.mjs' */
+/** @import { Program } from './program.mjs' */
 
 import { Buffer } from 'node:buffer';
 import fs from 'node:fs';
-import { CALLS, pathOf } from './file-calls.mjs';
+import { createInterface } from 'node:readline';
+import { parseEnv } from 'node:util';
+import { CALLS, pathOf, skipsRewrite, writeOf } from './file-calls.mjs';
 // Its functions must lie beneath those of this file.
 import './outside.mjs';
 import { redirect, refuse } from './running.mjs';
@@ -17,11 +20,11 @@ const exists = (disk, name) => Boolean(name) && disk.find(pathOf(name)) !== 'mis
 const [plain, promised] = [refusals(fs), refusals(fs.promises)];
 for (const [name, call] of Object.entries(CALLS)) {
   plain[`${name}Sync`] = ({ disk }, ...values) => call(disk, ...values);
-  promised[name] = ({ disk }, ...values) => later(disk, name, ...values);
-  plain[name] = ({ disk }, ...values) => {
+  promised[name] = (program, ...values) => later(program, name, ...values);
+  plain[name] = (program, ...values) => {
     const done = typeof values.at(-1) === 'function' ? values.pop() : () => {};
     const buffer = /^(read|writev?)$/.test(name) ? [values[1]] : [];
-    later(disk, name, ...values).then(
+    later(program, name, ...values).then(
       (result) => process.nextTick(done, null, result, ...buffer),
       (error) => process.nextTick(done, error),
     );
@@ -34,7 +37,13 @@ redirect(fs, {
 });
 redirect(fs.promises, {
   ...promised,
-  open: async ({ disk }, ...values) => handleOf(disk, await later(disk, 'open', ...values)),
+  open: async (program, ...values) => handleOf(program, await later(program, 'open', ...values)),
+});
+redirect(process, {
+  loadEnvFile({ disk }, name = '.env') {
+    const values = parseEnv(CALLS.readFile(disk, name, 'utf8'));
+    for (const [key, value] of Object.entries(values)) process.env[key] ??= value;
+  },
 });
 
 /**
@@ -49,28 +58,53 @@ function refusals(owner) {
 }
 
 /**
- * The call comes after all that does not wait for it, so a response can overtake a write.
- * @param {Disk} disk
+ * @param {Program} program
  * @param {string} name
- * @param {unknown[]} values
+ * @param {any[]} values
  */
-async function later(disk, name, ...values) {
-  await new Promise((go) => setImmediate(go));
+async function later(program, name, ...values) {
+  const { disk, io } = program;
+  await io.turn();
+  const [file, data, options] = values;
+  if (io.interleaves && /^(write|append)File$/.test(name) && typeof (file?.fd ?? file) !== 'number')
+    return writeInSteps(program, file, writeOf(data, options, name === 'writeFile' ? 'w' : 'a'));
   return CALLS[name](disk, ...values);
 }
 
 /**
+ * Node's `writeFile` is several system calls. So a reader can find the file empty, and two writers can mix
+ * their texts.
+ * @param {Program} program
+ * @param {fs.PathLike} name
+ * @param {ReturnType<typeof writeOf>} write
+ */
+async function writeInSteps({ disk, io }, name, write) {
+  if (io.isIdle && skipsRewrite(disk, name, write)) return;
+  const descriptor = CALLS.open(disk, name, write.flag);
+  await io.turn();
+  CALLS.write(disk, descriptor, write.bytes);
+  if (write.flush) CALLS.fsync(disk, descriptor);
+  CALLS.close(disk, descriptor);
+}
+
+/**
  * A `FileHandle`.
- * @param {Disk} disk
+ * @param {Program} program
  * @param {number} fd
  * @returns {{ fd: number }}
  */
-function handleOf(disk, fd) {
+function handleOf(program, fd) {
+  /** `close` waits for these. @type {Set<Promise<unknown>>} */
+  const underWay = new Set();
   /** @type {(name: string) => (...values: unknown[]) => Promise<any>} */
   const call =
     (name) =>
-    (...values) =>
-      later(disk, name, fd, ...values);
+    (...values) => {
+      const result = later(program, name, fd, ...values);
+      if (!program.io.interleaves) return result;
+      underWay.add(result);
+      return result.finally(() => underWay.delete(result));
+    };
   /** @type {Record<string, (...values: any[]) => unknown>} */
   const methods = {
     readFile: call('readFile'),
@@ -80,7 +114,13 @@ function handleOf(disk, fd) {
     stat: call('fstat'),
     sync: call('fsync'),
     datasync: call('fsync'),
-    close: async () => (disk.opened.has(fd) ? call('close')() : undefined),
+    chmod: call('fchmod'),
+    chown: call('fchown'),
+    utimes: call('futimes'),
+    async close() {
+      while (underWay.size > 0) await Promise.allSettled(underWay);
+      return program.disk.opened.has(fd) ? call('close')() : undefined;
+    },
     write: async (buffer, ...rest) => ({
       bytesWritten: await call('write')(buffer, ...rest),
       buffer,
@@ -97,6 +137,10 @@ function handleOf(disk, fd) {
     },
     createReadStream: (options) => fs.createReadStream('', { ...options, fd }),
     createWriteStream: (options) => fs.createWriteStream('', { ...options, fd }),
+    readLines: (options) =>
+      createInterface({ input: fs.createReadStream('', { ...options, fd }), crlfDelay: Infinity }),
   };
-  return { ...methods, fd };
+  for (const name of ['readv', 'readableWebStream'])
+    methods[name] = () => refuse(`\`FileHandle.${name}\``, 'use `read` or `createReadStream`');
+  return Object.assign({ fd, [Symbol.asyncDispose]: methods.close }, methods);
 }

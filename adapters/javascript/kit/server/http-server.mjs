@@ -2,8 +2,8 @@
 
 /** @import { HttpRequest, Outcome } from './network.mjs' */
 
-import { Buffer } from 'node:buffer';
 import http from 'node:http';
+import { chunksOf, feed } from './chunks.mjs';
 import { messageIn } from './http-text.mjs';
 import { programFor, refuse, systemError } from './running.mjs';
 import { ServerSocket } from './sockets.mjs';
@@ -75,8 +75,7 @@ export function respond(server, { method, path, headers, body }, remoteAddress) 
   request.httpVersion = '1.1';
   request.httpVersionMajor = request.httpVersionMinor = 1;
   request.complete = true;
-  if (body !== '') request.push(Buffer.from(body, 'latin1'));
-  request.push(null);
+  feed(request, chunksOf(body));
   const response = new http.ServerResponse(request);
   // Node reads the real clock for this header.
   response.sendDate = false;

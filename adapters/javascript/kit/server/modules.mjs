@@ -1,8 +1,9 @@
 // One node's copy of a program's modules. Packages are copied too, because many keep state, such as
 // axios's interceptors, commander's options and uuid's random bytes.
 
+import { Buffer } from 'node:buffer';
 import Module, { createRequire, isBuiltin } from 'node:module';
-import { dirname } from 'node:path';
+import { dirname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import vm from 'node:vm';
 import { shareGlobals } from './global-variables.mjs';
@@ -139,6 +140,8 @@ export class Modules {
     const file = resolved(specifier, parent);
     if (file in this.#required) return this.#required[file].exports;
     if (this.#isShared(specifier)) return sharedExports(file);
+    const own = ownJson(file);
+    if (own !== undefined) return (this.#required[file] = { exports: JSON.parse(own) }).exports;
     const source = sourceIn(file);
     if (source.kind === 'json') {
       runningProgram()?.disk.noteLoaded(shown(file));
@@ -206,7 +209,7 @@ export class Modules {
    */
   #link(specifier, parent) {
     const [file, source] = [fileOf(specifier, parent), sourceIn(parent)];
-    if (!(file instanceof Error) || source.kind !== 'module')
+    if (!(file instanceof Error) || ownFileOf(specifier, parent) || source.kind !== 'module')
       return this.#moduleOf(specifier, parent);
     const line =
       source.text.split('\n').findIndex((text) => text.split(/['"]/).includes(specifier)) + 1;
@@ -225,7 +228,8 @@ export class Modules {
     const file = resolved(specifier, parent);
     let module = this.#imported.get(file);
     if (module !== undefined) return module;
-    const source = isBuiltin(file) || this.#isShared(specifier) ? undefined : sourceIn(file);
+    const isRequired = isBuiltin(file) || this.#isShared(specifier) || file.endsWith('.json');
+    const source = isRequired ? undefined : sourceIn(file);
     module =
       source?.kind === 'module'
         ? this.#compile(file, source.text)
@@ -275,8 +279,31 @@ function mainFile() {
  */
 function resolved(specifier, parent) {
   const file = fileOf(specifier, parent);
-  if (file instanceof Error) throw systemError(Reflect.get(file, 'code'), file.message);
-  return file;
+  if (!(file instanceof Error)) return file;
+  const own = ownFileOf(specifier, parent);
+  if (own === undefined) throw systemError(Reflect.get(file, 'code'), file.message);
+  return own;
+}
+
+/**
+ * Finds a JSON file that is only on the node's disk.
+ * @param {string} specifier
+ * @param {string} parent
+ */
+function ownFileOf(specifier, parent) {
+  const name = specifier.startsWith('file:') ? fileURLToPath(specifier) : specifier;
+  if (!name.startsWith('.') && !isAbsolute(name)) return undefined;
+  const path = resolve(dirname(parent), name);
+  return [path, `${path}.json`].find((file) => ownJson(file) !== undefined);
+}
+
+/**
+ * The text of a JSON file, if the node has written it.
+ * @param {string} file
+ */
+function ownJson(file) {
+  const item = file.endsWith('.json') && runningProgram()?.disk.findOwn(shown(file));
+  return typeof item === 'object' ? Buffer.from(item.content, 'latin1').toString() : undefined;
 }
 
 /** @param {string} file */

@@ -6,6 +6,8 @@
 
 import { Buffer } from 'node:buffer';
 import { isIP } from 'node:net';
+import { Timer } from '../clock.mjs';
+import { ConnectionRefused } from '../host.mjs';
 import { respond } from './http-server.mjs';
 import { fail, systemError } from './running.mjs';
 
@@ -17,7 +19,7 @@ import { fail, systemError } from './running.mjs';
  * @typedef {HttpResponse | { error: string }} Outcome
  */
 
-/** After so many election timeouts without a response, the connection breaks. */
+/** After so many election timeouts without a sign of the peer, the connection breaks. */
 const TIMEOUTS_MAX = 10;
 const LOCAL = ['localhost', '127.0.0.1', '0.0.0.0', '::1', '[::1]', '::', '[::]'];
 
@@ -39,6 +41,7 @@ export class Network {
     this.#node = node;
     this.#settings = settings;
     this.#addresses = ids.map((id) => ({ id, ...parsed(settings.address?.(id) ?? `n${id}`) }));
+    if (node.choices) node.keepAlive = (request, from) => this.#keepAlive(request, from);
   }
 
   /**
@@ -115,7 +118,29 @@ export class Network {
     const timeout = TIMEOUTS_MAX * this.#settings.electionMilliseconds;
     const fields = this.#describe(body) ?? { name: `${body.method} ${routeOf(body)}` };
     const response = this.#node.host.request({ ...fields, to, body }, timeout);
-    return /** @type {Promise<Outcome>} */ (response.catch(() => ({ error: 'ETIMEDOUT' })));
+    return /** @type {Promise<Outcome>} */ (
+      response.catch((error) => ({
+        error: error instanceof ConnectionRefused ? 'ECONNREFUSED' : 'ETIMEDOUT',
+      }))
+    );
+  }
+
+  /**
+   * Tells the caller of a slow handler that its request is not lost: after 5 election timeouts, after 10
+   * more, after 20 more, and so on. Each message says how long to wait for the next.
+   * @param {string} pending
+   * @param {number} to
+   */
+  #keepAlive(pending, to) {
+    const { clock, host } = this.#node;
+    const margin = (TIMEOUTS_MAX / 2) * this.#settings.electionMilliseconds;
+    const remind = () => {
+      timer.delay *= 2;
+      timer.refresh();
+      host.post({ to, name: 'keep-alive', body: timer.delay + margin }, { pending });
+    };
+    const timer = new Timer(clock, remind, margin, false);
+    return () => void timer.close();
   }
 
   /**

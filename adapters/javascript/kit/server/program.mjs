@@ -10,6 +10,7 @@ import { PassThrough } from 'node:stream';
 import { Mistake } from '../errors.mjs';
 import { Disk } from './disk.mjs';
 import { shareGlobals, takeGlobals } from './global-variables.mjs';
+import { Io } from './io.mjs';
 import { Modules } from './modules.mjs';
 import { Network } from './network.mjs';
 import { placeOf, redirect, runningProgram } from './running.mjs';
@@ -31,7 +32,8 @@ export class Program {
    */
   constructor(node, call, settings) {
     this.node = node;
-    this.disk = new Disk(node.host, call.state, settings);
+    this.disk = new Disk(node, call.state, settings);
+    this.io = new Io(node);
     this.network = new Network(node, call.members.voters, settings);
     this.modules = new Modules(settings.sharedPackages);
     this.own = {
@@ -42,6 +44,8 @@ export class Program {
     };
     this.#hasEmptyDisk = call.state === undefined;
     node.clock.delays = settings.delays ?? {};
+    if (node.choices)
+      node.clock.origin += Math.ceil((call.clock ?? 0) * node.host.tickMilliseconds);
     node.program = this;
     shareGlobals();
   }

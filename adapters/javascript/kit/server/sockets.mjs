@@ -3,6 +3,7 @@
 import { Buffer } from 'node:buffer';
 import { EventEmitter } from 'node:events';
 import { Duplex } from 'node:stream';
+import { chunksOf, feed } from './chunks.mjs';
 
 export class ClientSocket extends Duplex {
   /** One character for each byte. */
@@ -46,8 +47,7 @@ export class ClientSocket extends Duplex {
 
   /** @param {string} text One character for each byte. */
   receive(text) {
-    this.push(Buffer.from(text, 'latin1'));
-    this.push(null);
+    feed(this, chunksOf(text));
   }
 }
 
