@@ -18,7 +18,7 @@ from .. import plain
 from ..errors import Misuse, Refusal, file_that_defines
 from ..messages import About, StartCall
 from ..turns import Turns
-from . import files, limits, modules, outside, running, runtime, scratch, sockets
+from . import files, limits, modules, outside, running, runtime, scratch, shelves, sockets
 from .host import Host
 from .node import ServerNode
 from .program import Program, Settings
@@ -85,6 +85,7 @@ def connect(
     runtime.install()
     sockets.install()
     files.install()
+    shelves.install()
     limits.install()
     modules.install(folder, fresh_packages)
     # The collector would close forgotten sockets and files at random moments.
@@ -135,6 +136,7 @@ def hello_of(about: Mapping[str, Any], settings: Settings, heartbeat_seconds: fl
         "version": "server",
         "reports": ["status"],
         "options": [],
+        "wantsChoices": True,
         **({} if settings.power_cuts else {"unseenSyncs": "the node's own files"}),
         **about,
         "can": sorted({*about.get("can", []), "lost-messages"}),

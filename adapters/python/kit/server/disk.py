@@ -2,30 +2,31 @@
 
 from __future__ import annotations
 
+import contextlib
 import errno
 import functools
 import io
 import itertools
-import json
 import os
 import stat
+import time
+from collections.abc import Iterator
 from typing import Any
 
-from ..host import Host
+from ..messages import Write
 from ..turns import extend
 from . import scratch
+from .content import Change, Content, changed, decoded, encoded
 from .earlier import EarlierData
+from .host import Host
+from .journal import Journal, Paths, recover
 from .running import os_error
 
 FOLDER, REMOVED = True, False
 WRITES = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 
-
-class Content:
-    def __init__(self, data: bytes = b"", real_key: str | None = None) -> None:
-        self.data = self.synced = data
-        # The real file that has this content, until the node changes it.
-        self.real_key = real_key
+# The durable files, and the unsynced changes.
+Image = tuple[dict[str, Any], dict[str, Any]]
 
 
 class Disk:
@@ -33,11 +34,23 @@ class Disk:
         self.host = host
         self.power_cuts = power_cuts
         self.earlier = EarlierData(host)
-        self.stored = decoded(host.start.get("state") or "{}\n")
-        self.paths: dict[str, Content | bool] = {
+        durable, unsynced = self.stored = decoded(host.start.get("state") or "{}\n")
+        times = unsynced.pop("times", {})
+        self.paths: Paths = {
             path: Content(one.encode("latin-1")) if isinstance(one, str) else one
-            for path, one in self.stored.items()
+            for path, one in durable.items()
         }
+        # A twin shows what is certain to survive.
+        if unsynced and not host.start.get("twin"):
+            recover(self.paths, unsynced, host.random)
+        for path, one in self.paths.items():
+            if isinstance(one, Content):
+                one.modified_ns = times.get(path, one.modified_ns)
+        # Up to edition 1.0, names need no sync, and unsynced content is always lost.
+        self.journal = Journal(self.paths) if power_cuts and host.choices else None
+        # What has survived one power cut must survive the next.
+        self.is_dirty = bool(unsynced)
+        self.transactions = 0
         self.open_files: dict[int, OpenFile] = {}
         # Far above the descriptors of real files.
         self.numbers = itertools.count(1 << 28)
@@ -61,18 +74,84 @@ class Disk:
         self.temporary.add(key)
 
     def store(self, file: Content | None = None) -> None:
+        """Follows each change. With a journal, only a sync or the end of the call makes a write."""
+        if self.journal:
+            self.journal.note_names(self.paths)
+            self.is_dirty = True
+        elif self.write():
+            self.last = file, (self.last[1] + 1 if file is self.last[0] else 1)
+
+    def flush(self) -> None:
+        """Ends a call."""
+        if self.is_dirty:
+            self.write()
+
+    def sync(self, file: Content, key: str) -> None:
+        """`file` is a blank for a folder."""
+        journal = self.journal
+        # Writes are costly, so a crash tears a temporary file only before its first rename.
+        waits = journal and key in self.temporary and file not in journal.durable.values()
+        before = self.image() if journal and not waits else None
+        file.synced, file.changes = file.data, []
+        if journal and self.find(key) is FOLDER:
+            journal.sync_folder(key)
+        if waits:
+            self.is_dirty = True
+        elif self.power_cuts:
+            self.write(before)
+
+    def sync_all(self) -> None:
+        for file in self.paths.values():
+            if isinstance(file, Content):
+                file.synced, file.changes = file.data, []
+        if self.journal:
+            self.journal.write_back(len(self.journal.renames))
+        self.write()
+
+    @contextlib.contextmanager
+    def transaction(self) -> Iterator[None]:
+        """All changes within it become durable in one write."""
+        self.transactions += 1
+        try:
+            yield
+        finally:
+            self.transactions -= 1
+            self.sync_all()
+
+    def write(self, partial: Image | None = None) -> bool:
         """Makes one blocking write, if what would survive a crash has changed."""
-        image = {
+        self.is_dirty = False
+        if self.transactions or (image := self.image()) == self.stored:
+            return False
+        self.stored = image
+        write: Write = {"state": self.state_of(image)}
+        if partial:
+            write["partialState"] = self.state_of(partial)
+        self.host.store_sync(write)
+        return True
+
+    def image(self) -> Image:
+        durable = {
             path: one
             if isinstance(one, bool)
             else (one.synced if self.power_cuts else one.data).decode("latin-1")
-            for path, one in self.paths.items()
+            for path, one in (self.journal.durable if self.journal else self.paths).items()
         }
-        if image != self.stored:
-            self.stored = image
-            state = encoded(image)
-            self.host.store_sync({"state": state})
-            self.last = file, (self.last[1] + 1 if file is self.last[0] else 1)
+        return durable, self.journal.unsynced() if self.journal else {}
+
+    def state_of(self, image: Image) -> str:
+        if not self.host.choices:
+            return encoded(*image)
+        times = {
+            key: one.modified_ns for key, one in self.paths.items() if isinstance(one, Content)
+        }
+        return encoded(image[0], {**image[1], "times": times})
+
+    def change(self, file: Content, change: Change) -> None:
+        if self.journal and change != (len(file.data), None):
+            self.journal.note_change(file, change)
+        file.data, file.modified_ns = changed(file.data, change), time.time_ns()
+        file.real_key = None
 
     def find(self, path: Any) -> Content | bool:
         key = key_of(path)
@@ -91,8 +170,8 @@ class Disk:
 
     def put(self, path: Any, value: Content | bool) -> None:
         key = key_of(path)
-        if self.find(os.path.dirname(key)) is not FOLDER:
-            raise os_error(errno.ENOENT, os.fspath(path))
+        if (folder := self.find(os.path.dirname(key))) is not FOLDER:
+            raise os_error(errno.ENOTDIR if folder else errno.ENOENT, os.fspath(path))
         self.paths[key] = value
 
     def note_change(self, key: str) -> None:
@@ -115,10 +194,11 @@ class Disk:
             if found is FOLDER:
                 raise os_error(errno.EISDIR, os.fspath(path))
             self.put(path, content)
-            if flags & os.O_TRUNC:
+            if flags & os.O_TRUNC or not found:
                 self.note_change(key_of(path))
-                content.data = content.synced = b""
-                content.real_key = None
+                self.change(content, (0, None))
+                if not self.journal:
+                    content.synced = b""
             self.store(content)
         number = next(self.numbers)
         self.open_files[number] = OpenFile(self, number, key_of(path), content, flags)
@@ -153,9 +233,11 @@ class Disk:
         self.store()
 
     def rename(self, src: Any, dst: Any) -> None:
-        self.get(src)
+        old, new = self.get(src), self.find(dst)
         if key_of(src) != key_of(dst):
-            if self.find(dst) is FOLDER and self.listdir(dst):
+            if new and (old is FOLDER) != (new is FOLDER):
+                raise os_error(errno.EISDIR if new is FOLDER else errno.ENOTDIR, os.fspath(dst))
+            if new is FOLDER and self.listdir(dst):
                 raise os_error(errno.ENOTEMPTY, os.fspath(dst))
             self.skip_temporary(key_of(src))
             self.move(key_of(src), key_of(dst))
@@ -188,6 +270,8 @@ class OpenFile(io.RawIOBase):
         self.offset = len(content.data) if flags & os.O_APPEND else 0
 
     def readinto(self, buffer: Any) -> int:
+        if not self.readable():
+            raise os_error(errno.EBADF)
         self.disk.earlier.refuse_inherited(self.key, self.content.data)
         if self.content.real_key:
             self.disk.earlier.note_read(self.content.real_key)
@@ -197,33 +281,34 @@ class OpenFile(io.RawIOBase):
         return len(data)
 
     def write(self, data: Any) -> int:
-        old, added = self.content.data, bytes(data)
-        start = len(old) if self.flags & os.O_APPEND else self.offset
-        self.offset = start + len(added)
-        self.change(old[:start].ljust(start, b"\0") + added + old[self.offset :])
-        return len(added)
+        text = bytes(data).decode("latin-1")
+        start = len(self.content.data) if self.flags & os.O_APPEND else self.offset
+        self.change((start, text))
+        self.offset = start + len(text)
+        return len(text)
 
     def truncate(self, size: int | None = None) -> int:
         size = self.offset if size is None else size
-        self.change(self.content.data[:size].ljust(size, b"\0"))
+        if size < 0:
+            raise os_error(errno.EINVAL)
+        self.change((size, None))
         return size
 
-    def change(self, data: bytes) -> None:
+    def change(self, change: Change) -> None:
         if not self.writable():
             raise os_error(errno.EBADF)
-        if real_key := self.content.real_key:
-            self.disk.earlier.note_change(real_key)
-            self.disk.earlier.inherit(self.key, real_key, data[: len(self.content.data)])
-            self.content.real_key = None
-        self.content.data = data
+        disk, file = self.disk, self.content
+        if file.real_key:
+            disk.earlier.note_change(file.real_key)
+            kept = changed(file.data, change)[: len(file.data)]
+            disk.earlier.inherit(self.key, file.real_key, kept)
+        disk.change(file, change)
+        disk.store(file)
         if self.flags & (getattr(os, "O_SYNC", 0) | getattr(os, "O_DSYNC", 0)):
-            self.content.synced = data
-        self.disk.store(self.content)
+            self.sync()
 
     def sync(self) -> None:
-        self.content.synced = self.content.data
-        if self.disk.power_cuts:
-            self.disk.store()
+        self.disk.sync(self.content, self.key)
 
     def seek(self, offset: int, whence: int = 0) -> int:
         offset += (0, self.offset, len(self.content.data))[whence]
@@ -247,21 +332,6 @@ class OpenFile(io.RawIOBase):
 
     def seekable(self) -> bool:
         return True
-
-
-def encoded(image: dict[str, Any]) -> str:
-    """The first line lists each path with its size or its kind. The contents follow."""
-    index = {path: one if isinstance(one, bool) else len(one) for path, one in image.items()}
-    contents = [one for one in image.values() if isinstance(one, str)]
-    return "".join([json.dumps(index), "\n", *contents])
-
-
-def decoded(state: str) -> dict[str, Any]:
-    end = state.index("\n") + 1
-    return {
-        path: size if isinstance(size, bool) else state[end : (end := end + size)]
-        for path, size in json.loads(state[:end]).items()
-    }
 
 
 def key_of(path: Any) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import builtins
+import errno
 import genericpath
 import glob
 import inspect
@@ -13,12 +14,14 @@ import shutil
 import stat
 import sys
 import tempfile
+import time
 from collections.abc import Callable
 from typing import Any
 
 from ..surroundings import START
-from .disk import WRITES, Content, Disk, OpenFile, key_of
-from .running import FILES, ignore, program, refuse, replace
+from .content import Content
+from .disk import FOLDER, WRITES, Disk, OpenFile, key_of
+from .running import FILES, ignore, os_error, program, refuse, replace
 
 MODES = {
     "r": 0,
@@ -50,6 +53,8 @@ def open_file(
         return NotImplemented
     if (raw := disk.open_files.get(number)) is None:
         return NotImplemented
+    if disk.paths.get(raw.key) is FOLDER:
+        raise os_error(errno.EISDIR, file)
     if not closefd:
         refuse("`closefd=False`", FILES)
     raw.name, raw.mode = file if isinstance(file, int) else os.fspath(file), mode
@@ -74,8 +79,42 @@ def open_file(
 
 def status_of(found: Content | bool) -> os.stat_result:
     kind, size = (stat.S_IFDIR, 0) if isinstance(found, bool) else (stat.S_IFREG, len(found.data))
-    times = {f"st_{one}time_ns": START * 10**9 for one in "amc"}
-    return os.stat_result((kind | 0o755, id(found), 0, 1, 0, 0, size, START, START, START), times)
+    at = START * 10**9 if isinstance(found, bool) else found.modified_ns
+    more: dict[str, float] = {"st_blksize": 4096, "st_blocks": -(-size // 512)}
+    for one in "amc":
+        more.update({f"st_{one}time_ns": at, f"st_{one}time": at / 10**9})
+    return os.stat_result((kind | 0o755, id(found), 0, 1, 0, 0, size, *[at // 10**9] * 3), more)
+
+
+def set_times(disk: Disk, path: Any, times: Any = None, *, ns: Any = None, **named: Any) -> None:
+    found = disk.open_files[path].content if path in disk.open_files else disk.get(path)
+    if isinstance(found, Content):
+        found.modified_ns = ns[1] if ns else round(times[1] * 10**9) if times else time.time_ns()
+
+
+def require_file(disk: Disk, path: Any, *values: Any, **named: Any) -> None:
+    if not isinstance(path, int):
+        disk.get(path)
+
+
+def at_offset(function: Callable[..., Any]) -> Callable[..., Any]:
+    def call(file: OpenFile, value: Any, offset: int) -> Any:
+        before = file.offset
+        file.seek(offset)
+        try:
+            return function(file, value)
+        finally:
+            file.offset = before
+
+    return call
+
+
+def write_all(file: OpenFile, buffers: Any) -> int:
+    return file.write(b"".join(buffers))
+
+
+def allocate(file: OpenFile, offset: int, size: int) -> None:
+    file.truncate(max(len(file.content.data), offset + size))
 
 
 def stat_path(disk: Disk, path: Any, follow_symlinks: bool = True) -> Any:
@@ -149,18 +188,25 @@ BY_PATH: dict[str, Callable[..., Any]] = {
     "rmdir": Disk.rmdir,
     "rename replace": Disk.rename,
     "truncate": truncate,
-    "chmod chflags utime": ignore,
+    "utime": set_times,
+    "chmod chflags": require_file,
+    "sync": Disk.sync_all,
     "listxattr": lambda *values, **named: [],
 }
 BY_DESCRIPTOR: dict[str, Callable[..., Any]] = {
     "read": OpenFile.read,
     "write": OpenFile.write,
+    "writev": write_all,
+    "pread": at_offset(OpenFile.read),
+    "pwrite": at_offset(OpenFile.write),
+    "posix_fallocate": allocate,
+    "dup dup2 readv preadv pwritev": lambda *values: refuse("this use of a descriptor", FILES),
     "lseek": OpenFile.seek,
     "ftruncate": OpenFile.truncate,
     "fsync fdatasync": OpenFile.sync,
     "fstat": lambda file: status_of(file.content),
     "close": OpenFile.close,
-    "fchmod": ignore,
+    "fchmod posix_fadvise": ignore,
 }
 
 
@@ -174,7 +220,7 @@ def by_path(function: Callable[..., Any]) -> Callable[..., Any]:
 
 
 def by_descriptor(function: Callable[..., Any]) -> Callable[..., Any]:
-    def call(fd: Any, *values: Any) -> Any:
+    def call(fd: Any, *values: Any, **named: Any) -> Any:
         file = program().disk.open_files.get(fd if isinstance(fd, int) else fd.fileno())
         return NotImplemented if file is None else function(file, *values)
 

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable
+import functools
+from collections.abc import Callable, Collection, Iterable, Mapping
+from random import Random
 from typing import Any
 
 from .. import host
@@ -15,11 +17,18 @@ class Host(host.Host):
         super().__init__(start, reports)
         # The numbers of all nodes, including this one.
         self.voters = list(start["members"]["voters"])
+        # Empty up to edition 1.0, whose runs must stay as they were.
+        self.choices: Mapping[str, object] = start.get("choices") or {}
         self.last_reported: int | None = 0
         self.has_lost_entry = False
         self.applied: set[str] = set()
         # The new commands since the last message from a peer. None of them can be committed.
         self.unreplicated: set[str] = set()
+
+    @functools.cached_property
+    def random(self) -> Random:
+        """For the kit's draws, which must not change the server's."""
+        return Random(self.start["seed"] + (1 << 31))
 
     def apply_up_to(
         self, last_applied: int, entry_at: Callable[[int], Any], command_of: Callable[[Any], Any]

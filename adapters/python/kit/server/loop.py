@@ -15,6 +15,7 @@ from .. import stacks
 from ..errors import described, foreign_frames_of, is_of_adapter
 from ..loop import ROUNDING, Loop
 from .main_thread import MainThread
+from .network import Network
 from .running import SOCKETS, THREADS, ignore, refuse
 
 
@@ -57,20 +58,22 @@ class Selector(selectors.SelectSelector):
         return key
 
     def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
-        """Buffers have no limit, so a socket can always be written."""
+        """Buffers have no limit, so a connected socket can always be written."""
         ready = []
         for number in self.readable:
             if key := self.get_map().get(number):
                 ready.append((key, selectors.EVENT_READ))
         for number in self.writers:
-            ready.append((self.get_key(number), selectors.EVENT_WRITE))
+            if number not in self.loop.dialing:
+                ready.append((self.get_key(number), selectors.EVENT_WRITE))
         self.loop.select(0 if ready else timeout)
         return ready
 
 
 class ServerLoop(BaseSelectorEventLoop, Loop):
-    def __init__(self, readable: Collection[int], delays: Mapping[float, float]) -> None:
-        super().__init__(Selector(self, readable))
+    def __init__(self, network: Network, delays: Mapping[float, float]) -> None:
+        super().__init__(Selector(self, network.readable))
+        self.dialing = network.dialing
         self.delays = delays
         self.numbers = itertools.count(1)
         self.main = MainThread(self, self.fail)

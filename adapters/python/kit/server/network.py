@@ -10,9 +10,9 @@ import itertools
 from collections import deque
 from typing import Any
 
-from ..host import Host
 from ..plain import Json
 from .addresses import Address, Addresses
+from .host import Host
 from .names import name_of
 from .running import os_error
 
@@ -20,6 +20,11 @@ FIRST_FREE_PORT, FREE_PORTS, NODES_MAX = 32768, 32768, 32
 # An idle connection is first probed after so many election timeouts. One that awaits a response is
 # probed after each, so that a call to a peer that has crashed ends.
 IDLE_TIMEOUTS = 8
+# After so many probes in a row, the peer is asked for a sign of life, and then given up.
+PROBES_QUIET, PROBES_MAX = 3, 8
+# The smallest segment that IPv4 allows TCP. No real network splits a shorter write.
+SEGMENT_BYTES = 536
+MERGE_CHANCE = 0.25
 
 
 class Inbox:
@@ -57,6 +62,14 @@ class Network:
         self.connections: dict[tuple[str, bool], Connection] = {}
         # A duplicate must not open a connection again.
         self.accepted: set[str] = set()
+        self.is_starting = True
+        # The sockets that wait for a handshake.
+        self.dialing: set[int] = set()
+        # By peer: the ports that have answered, and the tick of the first dial since its last message.
+        self.open_ports: dict[int, set[int]] = {}
+        self.silent_since: dict[int, int] = {}
+        # A segment that the server will read together with the next.
+        self.unread: Json | None = None
 
     def free_port(self) -> int:
         """Nodes can share a host, so no two choose the same port."""
@@ -64,7 +77,6 @@ class Network:
         return FIRST_FREE_PORT + number % FREE_PORTS
 
     def dial(self, inbox: Inbox, source: Address, to: Address) -> Connection:
-        """Waits for no peer: a real handshake is a tiny part of an election timeout."""
         peer = self.addresses.node_at(to)
         if peer == self.host.id and to[1] not in self.listeners:
             self.host.log(
@@ -75,8 +87,28 @@ class Network:
             self, (f"{self.host.id}.{self.life}.{inbox.number}", True), peer, inbox
         )
         connection.opening = {"source": source, "port": to[1]}
+        if self.needs_handshake(peer, to[1]):
+            connection.opening["waits"] = True
+            self.dialing.add(inbox.number)
         connection.write(b"")
         return connection
+
+    def needs_handshake(self, peer: int, port: int) -> bool:
+        """A real handshake is a tiny part of an election timeout, but here it would be a fifth.
+
+        So a dial waits only if it is in doubt: the port has never answered, or the peer has since
+        refused or been silent for an election timeout. A start cannot wait for a peer.
+        """
+        if not self.host.choices or self.is_starting or peer == self.host.id:
+            return False
+        silence = self.ticks - self.silent_since.setdefault(peer, self.ticks)
+        return port not in self.open_ports.get(peer, ()) or silence > self.timeout_ticks
+
+    def read_size(self, size: int) -> int:
+        """How many of the bytes that have arrived one read returns."""
+        if size > SEGMENT_BYTES and self.host.choices.get("splitsStreams"):
+            return self.host.random.randint(SEGMENT_BYTES, size)
+        return size
 
     def send(self, to: int, name: str, body: Json) -> None:
         body["from"] = self.host.id
@@ -96,11 +128,29 @@ class Network:
                     plain = "TCP data" if body.get("dialer") else "response"
                     message["name"] = name_of(data, plain if "dialer" in body else "datagram")
 
+    def deliver(self, body: Json) -> None:
+        """Takes a peer's message. A busy server finds two writes in one read, so some must wait."""
+        self.silent_since.pop(body.get("from", -1), None)
+        may_wait = not self.unread and body.get("at") and body["data"] and not body["end"]
+        self.receive_unread()
+        splits = self.host.choices.get("splitsStreams")
+        if may_wait and splits and self.host.random.random() < MERGE_CHANCE:
+            self.unread = body
+        else:
+            self.receive(body)
+
+    def receive_unread(self) -> None:
+        if body := self.unread:
+            self.unread = None
+            self.receive(body)
+
     def receive(self, body: Json) -> None:
         if "connection" not in body:
             self.receive_datagram(body)
             return
         name, has_dialed = key = body["connection"], not body["dialer"]
+        if "accepts" in body:  # Even if this dial has timed out, the next need not wait.
+            self.open_ports.setdefault(body["from"], set()).add(body["accepts"])
         if key in self.connections:
             self.connections[key].receive(body)
         elif "error" in body:
@@ -111,7 +161,7 @@ class Network:
             self.accepted.add(name)
             Connection(self, key, body["from"], Inbox(self)).receive(body)
         # A first segment is a duplicate here, and the response to it may be under way.
-        elif "probe" in body or (body["data"] and body["at"] > 0):
+        elif "probe" in body or (body.get("data") and body["at"] > 0):
             self.reset(key, body["from"], errno.ECONNRESET)
 
     def receive_datagram(self, body: Json) -> None:
@@ -126,11 +176,17 @@ class Network:
         error = "refused" if code == errno.ECONNREFUSED else "reset"
         self.send(peer, "TCP reset", {"connection": key[0], "dialer": key[1], "error": error})
 
-    def lose(self, body: Json) -> None:
+    def lose(self, body: Json, is_refused: bool) -> None:
         if "connection" not in body or "error" in body:
             return
         key = body["connection"], body["dialer"]
+        if is_refused:
+            self.open_ports.pop(body["to"], None)
         if connection := self.connections.get(key):
+            if is_refused or connection.inbox.number in self.dialing:
+                is_new = connection.peer_life is None
+                connection.fail(errno.ECONNREFUSED if is_new else errno.ECONNRESET)
+                return
             if "port" in body and connection.sent == 1 and not (body["data"] or body["end"]):
                 connection.sent = 0  # A real dial would still be trying.
                 return
@@ -140,7 +196,8 @@ class Network:
 
     def tick(self) -> None:
         self.ticks += 1
-        for connection in self.connections.values():
+        self.receive_unread()
+        for connection in list(self.connections.values()):
             if self.ticks >= connection.probe_at and connection.peer != self.host.id:
                 connection.probe()
 
@@ -166,6 +223,7 @@ class Connection:
         # The counts when a probe last showed that a segment is missing.
         self.stuck_at: tuple[int, int] | None = None
         self.awaits_response = False
+        self.unanswered_probes = 0
         # In ticks.
         self.heard_at = self.probe_at = 0
         self.note_heard()
@@ -189,7 +247,9 @@ class Connection:
             segment.update(self.opening)
         self.sent += 1
         self.last = segment, network.host.out
-        self.send("TCP close" if end else "TCP open", segment)
+        self.send(
+            "TCP close" if end else "TCP accept" if "accepts" in segment else "TCP open", segment
+        )
 
     def send(self, name: str, segment: Json) -> None:
         segment["connection"], segment["dialer"] = self.key
@@ -198,16 +258,24 @@ class Connection:
 
     def close(self) -> None:
         self.write(b"", "all")
+        self.network.dialing.discard(self.inbox.number)
         self.network.connections.pop(self.key, None)
 
     def receive(self, segment: Json) -> None:
         if "error" in segment:
+            if segment["error"] == "refused":
+                self.network.open_ports.get(self.peer, set()).discard(self.opening.get("port", 0))
             self.fail(errno.ECONNREFUSED if segment["error"] == "refused" else errno.ECONNRESET)
         elif self.peer_life not in (None, segment["life"]):
             # A duplicate has opened the connection again after the peer's restart.
             self.abort(errno.ECONNRESET)
         elif "probe" in segment:
+            self.unanswered_probes = 0
             self.answer_probe(*segment["probe"])
+            if "asks" in segment and not self.error:
+                self.send("TCP acknowledgement", {"alive": True})
+        elif "alive" in segment:
+            self.unanswered_probes = 0
         elif segment["at"] >= self.received:
             self.peer_life = segment["life"]
             self.early[segment["at"]] = segment
@@ -225,6 +293,10 @@ class Connection:
                 self.abort(errno.ECONNREFUSED)
                 return
             self.network.listeners[segment["port"]].put((self, tuple(segment["source"])))
+            if "waits" in segment:
+                self.opening = {"accepts": segment["port"]}
+                self.write(b"")
+        self.network.dialing.discard(self.inbox.number)
         if segment["data"]:
             self.inbox.put(segment["data"].encode("latin-1"))
         if segment["end"]:
@@ -234,7 +306,7 @@ class Connection:
             del self.network.connections[self.key]
 
     def note_heard(self) -> None:
-        self.awaits_response = False
+        self.awaits_response, self.unanswered_probes = False, 0
         self.heard_at = self.network.ticks
         self.probe_at = self.heard_at + IDLE_TIMEOUTS * self.network.timeout_ticks
 
@@ -246,7 +318,13 @@ class Connection:
         if not self.awaits_response:
             # Longer and longer waits keep forgotten connections from flooding the network.
             self.probe_at += self.network.ticks - self.heard_at
-        self.send("TCP keep-alive", {"probe": [self.sent, self.received]})
+        elif self.network.host.choices:
+            self.unanswered_probes += 1
+        if self.unanswered_probes > PROBES_MAX:
+            self.fail(errno.ETIMEDOUT)
+            return
+        asks = {"asks": True} if self.unanswered_probes > PROBES_QUIET else {}
+        self.send("TCP keep-alive", {"probe": [self.sent, self.received], **asks})
 
     def answer_probe(self, sent: int, received: int) -> None:
         """Finds a segment that a test has dropped without telling its sender."""
@@ -261,5 +339,6 @@ class Connection:
 
     def fail(self, code: int) -> None:
         self.error = code
+        self.network.dialing.discard(self.inbox.number)
         self.inbox.put(None)
         self.network.connections.pop(self.key, None)

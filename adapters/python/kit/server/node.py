@@ -40,6 +40,9 @@ class ServerNode(tasks.Node):
         async def begin(_: object, call: StartCall) -> Any:
             # Servers seed their generators from the clock, so no two start in the same instant.
             offset = call["seed"] % 9973 * 1e-6
+            if host.choices:
+                # Less than a tick, so that the clock has advanced after any downtime.
+                offset = offset % host.tick_seconds + call.get("clock", 0) * host.tick_seconds
             assert surroundings.current
             surroundings.current.clock = lambda: loop.now + offset
             library = await tasks.result_of(start(host, call))
@@ -53,6 +56,7 @@ class ServerNode(tasks.Node):
             if isinstance(error, (Misuse, Refusal)) or host.start.get("state"):
                 raise
             raise Misuse(load_failure(error)) from None
+        program.network.is_starting = False
 
     def run(self, work: Any) -> None:
         running.switch_to(self.program)
@@ -75,6 +79,7 @@ class ServerNode(tasks.Node):
 
     def output(self) -> Output:
         running.switch_to(self.program)
+        self.program.disk.flush()
         self.program.network.name_messages()
         out = super().output()
         if "status" in out:
@@ -90,12 +95,12 @@ class ServerNode(tasks.Node):
         running.switch_to(self.program)
         self.program.host.unreplicated.clear()
         self.statuses.note_message(call["body"])
-        self.program.network.receive(call["body"])
+        self.program.network.deliver(call["body"])
         self.loop.run()
 
     def lost(self, call: Any) -> None:
         running.switch_to(self.program)
-        self.program.network.lose(call["body"])
+        self.program.network.lose(call["body"], call.get("refused", False))
         self.loop.run()
 
     def release(self) -> None:

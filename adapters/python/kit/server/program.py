@@ -36,7 +36,7 @@ class Program:
         self.host = host
         self.settings = settings
         self.network = Network(host, Addresses(host.start, settings.address), timeout_ticks)
-        self.loop = ServerLoop(self.network.readable, settings.delays)
+        self.loop = ServerLoop(self.network, settings.delays)
         self.disk = Disk(host, settings.power_cuts)
         self.modules: dict[str, ModuleType] = {}
         # Globals of Python, each with the value that is not in place.

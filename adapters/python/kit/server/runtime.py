@@ -93,7 +93,8 @@ def install() -> None:
 
 def install_loop() -> None:
     wait, as_completed = asyncio.wait, asyncio.as_completed
-    replace(asyncio, "wait", lambda fs, **named: wait(in_order(fs), **named))
+    if sys.version_info < (3, 11):  # Later versions take no coroutines.
+        replace(asyncio, "wait", lambda fs, **named: wait(in_order(fs), **named))
     replace(asyncio, "as_completed", lambda fs, **named: as_completed(in_order(fs), **named))
     replace(asyncio.StreamWriter, "__hash__", stable_hash)
     replace(asyncio, "run", lambda main, **named: program().loop.run_until_complete(main))

@@ -55,7 +55,7 @@ class Socket:
     def accept(self) -> tuple[Socket, Address]:
         self.peek()
         connection, peer = self.inbox.take()
-        other = Socket(self.family)
+        other = type(self)(self.family)
         other.connection, other.inbox = connection, connection.inbox
         other.port, other.peer = self.port, peer
         return other, peer
@@ -66,6 +66,8 @@ class Socket:
         self.peer = self.route(address)
         if self.type == socket.SOCK_STREAM:
             self.connection = self.network.dial(self.inbox, self.getsockname(), self.peer)
+            if self.inbox.number in self.network.dialing:
+                raise BlockingIOError(errno.EINPROGRESS, "Operation now in progress")
 
     def connect_ex(self, address: Any) -> int:
         try:
@@ -103,6 +105,14 @@ class Socket:
             if self.connection.has_ended:
                 return b""
             raise os_error(self.connection.error)
+        items = self.inbox.items
+        while self.network.host.choices and len(items) > 1 and items[1] is not None:
+            items.popleft()
+            data += items[0]
+            items[0] = data
+        size = min(size, self.network.read_size(len(data)))
+        if flags & socket.MSG_PEEK:
+            return data[:size]
         if len(data) > size:
             self.inbox.items[0] = data[size:]
         else:
@@ -164,6 +174,8 @@ class Socket:
             refuse("multicast", SOCKETS)
 
     def getsockopt(self, level: int, option: int) -> int:
+        if (level, option) == (socket.SOL_SOCKET, socket.SO_ERROR) and self.connection:
+            return self.connection.error
         return self.type if option == socket.SO_TYPE else 0
 
     set_inheritable = ignore
