@@ -32,6 +32,7 @@ import { AppliedCommands } from './facts/replication/applied-commands.ts';
 import { SafetyChecker } from './facts/checker.ts';
 import { ClientHistory } from './facts/clients/client-history.ts';
 import { CommitStalls } from './facts/replication/commit-stalls.ts';
+import { Confirmations } from './facts/clients/confirmations.ts';
 import { Contacts } from './facts/leadership/contacts.ts';
 import { Evidence } from './facts/evidence.ts';
 import { Leaderships } from './facts/leadership/leaderships.ts';
@@ -63,6 +64,7 @@ export class Checks implements Partial<Events> {
   readonly receivers: Receivers;
   readonly reads: Reads;
   readonly offers: Offers;
+  readonly confirmations: Confirmations;
   /** The order of applied commands. Null if the log is reported. */
   readonly commands: AppliedCommands | null;
   private readonly world: World;
@@ -85,6 +87,7 @@ export class Checks implements Partial<Events> {
     this.receivers = other?.receivers.copy(world, rules) ?? new Receivers(world, rules);
     this.reads = other?.reads.copy(world, rules) ?? new Reads(world, rules);
     this.offers = other?.offers.copy() ?? new Offers();
+    this.confirmations = other?.confirmations.copy(world, rules) ?? new Confirmations(world, rules);
     this.commands = isReported(world.raft.about, 'writes')
       ? null
       : (other?.commands?.copy(world, rules) ?? new AppliedCommands(world, rules));
@@ -119,6 +122,8 @@ export class Checks implements Partial<Events> {
 
   recovered(source: Server, voters: readonly NodeId[]): void {
     this.contacts.recovered();
+    // A recovery may lose committed writes.
+    this.confirmations.open = [];
     this.checker.recovered(source, voters);
   }
 
@@ -243,6 +248,7 @@ export class Checks implements Partial<Events> {
 
   requested(server: Server, node: NodeView, request: Request): void {
     this.commands?.requested(request);
+    if (this.world.raft.library !== undefined) this.confirmations.requested(request);
     this.checker.requested(server, node, request);
     this.requests.requested(server, node, request);
     this.staleReads.requested(server, node, request);
@@ -326,7 +332,9 @@ export class Checks implements Partial<Events> {
 
   applied(server: Server, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
     this.checker.applied(server, entry, result, hadEffect);
-    if (this.world.raft.library !== undefined) this.rules.libraryApplied(entry);
+    if (this.world.raft.library === undefined) return;
+    this.rules.libraryApplied(entry);
+    this.confirmations.applied(entry);
   }
 
   readAllowed(server: Server, read: PendingRead): void {

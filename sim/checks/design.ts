@@ -27,6 +27,10 @@ export const DESIGNS = {
     has: (about: Implementation) => !isReported(about, 'writes'),
     otherwise: 'its log is known, so the rules about entries cover this',
   },
+  'opaque-messages': {
+    has: (about: Implementation) => !isReported(about, 'messages'),
+    otherwise: 'its messages are known, so the rules about votes cover this',
+  },
   'members-on-apply': {
     has: ({ membersCountOn }: Implementation) => membersCountOn === 'apply',
     otherwise: 'its configurations take effect when they are appended',

@@ -17,6 +17,7 @@ import type {
   VoteRequest,
   VoteResponse,
 } from '../../core/index.ts';
+import type { Confirmation } from './facts/clients/confirmations.ts';
 import type { Overrun } from '../bounds.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Fault } from '../common/fault.ts';
@@ -165,6 +166,8 @@ export interface RuleEvents {
   rejectedLate(server: Server, request: RequestId, why: string): void;
   /** A node of a library has applied an entry, even if a session kept it from taking effect. */
   libraryApplied(entry: Entry): void;
+  /** A write that was first proposed after a confirmation is applied before the confirmed write. */
+  confirmationOvertaken(confirmation: Confirmation, later: Entry): void;
 
   // From the other keepers of facts.
 
@@ -315,6 +318,7 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   proposed: false,
   rejectedLate: false,
   libraryApplied: false,
+  confirmationOvertaken: false,
   commandInDoubt: false,
   restoringCommands: false,
   heedsCandidate: false,

@@ -39,6 +39,8 @@ export type Notice =
   | { readonly kind: 'paused'; readonly goroutine: PausedGoroutine }
   /** A request that was accepted at first will not take effect. */
   | { readonly kind: 'failed'; readonly request: RequestId; readonly why: string }
+  /** The library has told its client that this write is committed. */
+  | { readonly kind: 'confirmed'; readonly write: Pick<Entry, 'request' | 'command'> }
   /** The host refuses a read that the library has begun under `name`, because the leader changed. */
   | { readonly kind: 'read-dropped'; readonly name: string; readonly request: RequestId }
   /** The library confirms a read for which the host no longer waits. */

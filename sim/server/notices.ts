@@ -30,6 +30,9 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
       case 'failed':
         refuseLate(world, server, core, notice);
         break;
+      case 'confirmed':
+        world.checks.confirmations.confirmed(server, notice.write);
+        break;
       case 'read-dropped':
         world.checks.rules.readDropped(server, notice.name, notice.request);
         break;
@@ -61,6 +64,7 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         endAtFormerLeader(world, core);
         break;
       case 'restored':
+        for (const entry of notice.entries) world.checks.confirmations.applied(entry);
         restoreCommands(world, server, core, notice.entries);
         break;
       case 'wrote':
@@ -68,6 +72,7 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         break;
       case 'stored-members':
       case 'covered-apply':
+        if (notice.kind === 'covered-apply') world.checks.confirmations.applied(notice.entry);
         world.checks.rules.libraryWrote(server, notice);
         break;
       case 'shut-down':

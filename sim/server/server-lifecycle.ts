@@ -84,6 +84,7 @@ function run(world: World, server: Server, durable: DurableState): void {
   const stored = isStoredApart(world) ? storedMachineOf(world, server) : undefined;
   // Even a restart within one tick takes time, so the clock shows no moment twice.
   server.downTicks += Math.max(world.now - server.since, server.incarnation > 1 ? 1 : 0);
+  server.choices = kitChoicesOf(world, server);
   const failing = errorsAtStart(world, server);
   const core = world.raft.restoreNode(
     server.id,
@@ -175,7 +176,7 @@ function bootOf(world: World, server: Server): Boot {
     state: server.disk.state,
     isWrittenApart: server.disk.isWrittenApart,
     settings: server.ownSettings,
-    choices: kitChoicesOf(world, server),
+    choices: server.choices,
     pauses: server.goroutines.wanted,
     edition: world.edition,
     clock: server.ownTicks + server.downTicks,

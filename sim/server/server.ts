@@ -17,6 +17,7 @@ import type {
   Term,
   VoteRefusal,
 } from '../../core/index.ts';
+import type { KitChoices } from '../common/declared/choices.ts';
 import { completeOptions } from '../../core/index.ts';
 import { Applier } from './applier.ts';
 import { Disk } from './disk.ts';
@@ -183,6 +184,8 @@ export class Server {
   refusedBodies: readonly unknown[] = [];
   /** @internal For a whole server on a network that duplicates: the incarnation that took each packet. */
   takenBy: Map<Travelling['packet'], number> | null = null;
+  /** @internal What its kit was told at its last start. */
+  choices: KitChoices | undefined = undefined;
   /** @internal Whether `elect` waits for it. */
   isFavoured = false;
   /** @internal The steps that its clock has yet to make in its present tick. See `stepsPerTick`. */

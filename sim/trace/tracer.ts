@@ -17,7 +17,7 @@ import { propertyOf } from '../common/findings/properties.ts';
 import type { Violation } from '../common/findings/violation.ts';
 import type { Listener, WorldView } from '../listener.ts';
 import type { LossReason, Sending } from '../network/network.ts';
-import { kitChoicesOf, reactionOfDownNode } from '../server/choices.ts';
+import { reactionOfDownNode } from '../server/choices.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import type { PendingRead, Server } from '../server/server.ts';
@@ -62,7 +62,7 @@ export class Tracer extends TraceLog implements Listener {
 
   started(server: Server, core: NodeView): void {
     traceStart(this, server, core, missingReports(this.world.raft.about));
-    const choices = Object.entries(kitChoicesOf(this.world as World, server) ?? {});
+    const choices = Object.entries(server.choices ?? {});
     const settings = choices.map(([name, isOn]) => `${name} ${Number(isOn)}`).join(' and ');
     if (settings !== '') this.note(server.id, 'note', `has the settings ${settings}`);
   }

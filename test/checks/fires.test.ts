@@ -16,6 +16,7 @@ const {
   'shutdown-hangs': hangs,
   'open-after-shutdown': leavesOpen,
   'rejected-write-applied': rejects,
+  'uncommitted-write-confirmed': confirms,
   'operation-hangs': waits,
   'failing-disk': keepsLeading,
   'stalls-under-delays': dropsVotes,
@@ -49,11 +50,14 @@ it('operation-hangs', () => {
   expect(outcomes).toEqual(['operation-hangs', 'passed']);
 });
 
-it('rejected-write-applied', () => {
-  const outcomes = [rejects, { ...rejects, adapter: UNCHANGED }].map((one) =>
+it.each([
+  ['rejected-write-applied', rejects],
+  ['uncommitted-write-confirmed', confirms],
+])('%s', (code, faulty) => {
+  const outcomes = [faulty, { ...faulty, adapter: UNCHANGED }].map((one) =>
     outcomeOf(runCase(one)),
   );
-  expect(outcomes).toEqual(['rejected-write-applied', 'passed']);
+  expect(outcomes).toEqual([code, 'passed']);
 });
 
 it.each(Object.entries(OF_THE_CORE))('%s', (code, one) => {

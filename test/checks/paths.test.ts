@@ -42,7 +42,12 @@ const OF_ADAPTERS: Absent = {
     'libraryApplied',
   ],
   ...OF_BLACK_BOXES,
-  'only an adapter tells of them': ['libraryWrote', 'readDropped', 'readConfirmedLate'],
+  'only an adapter tells of them': [
+    'libraryWrote',
+    'readDropped',
+    'readConfirmedLate',
+    'confirmationOvertaken',
+  ],
   'the core has no shutdown of its own': ['shutdownOverdue'],
   'only a library is compared with the built-in Raft': ['stalledByDelays'],
   'the core declares no operations': ['operationOverdue'],
@@ -120,6 +125,7 @@ it('behind an adapter, rules hear all events, and the same rules fire', () => {
     'operation-hangs',
     'read-outlives-leader',
     'rejected-write-applied',
+    'uncommitted-write-confirmed',
     'conflict-kept-after-snapshot',
   ] as const;
   const answering = (change: (answer: AdapterOutput) => object): Case => ({

@@ -3,6 +3,7 @@
 // rule. Any other is judged again when the node acts on it: when it sends as a leader, or applies the entry.
 
 import type { LogIndex, Message, Output } from '../../../core/index.ts';
+import { isReported } from '../../common/declared/model.ts';
 import type { Server } from '../../server/server.ts';
 import { isInBlockedCall } from '../design.ts';
 import type { Exemption } from '../waivers.ts';
@@ -62,6 +63,8 @@ export class Claim {
     const { server } = this;
     if (server === null) return 'act';
     this.isBroken = true;
+    // No message will ever show that the node acts as a leader.
+    if (this.index === 0 && !isReported(this.world.raft.about, 'messages')) return 'act';
     return this.isTrusted && this.isActedOn(server) ? 'act' : 'status';
   }
 

@@ -2,6 +2,7 @@
 // exports only rules, and imports no other file of this folder.
 
 export * from './two-leaders.ts';
+export * from './leader-adopts-term.ts';
 export * from './two-votes.ts';
 export * from './term-falls.ts';
 export * from './vote-lost.ts';
@@ -35,6 +36,7 @@ export * from './applied-commands.ts';
 export * from './states-differ.ts';
 export * from './request-applied-twice.ts';
 export * from './rejected-write-applied.ts';
+export * from './uncommitted-write-confirmed.ts';
 export * from './one-change.ts';
 export * from './joint-steps.ts';
 export * from './only-voters-campaign.ts';

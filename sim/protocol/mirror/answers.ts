@@ -95,6 +95,9 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
     if (status !== undefined) node.waitingCommit = status.commit;
   }
   takeOutcomes(node, output, node.leaderId !== leaderId, out);
+  if (output.confirmed !== undefined)
+    for (const data of output.confirmed)
+      mirror.notify({ kind: 'confirmed', write: commandFrom({ index: 1, term: 1, data }) });
   if (output.returned !== undefined)
     for (const { request, error } of output.returned)
       mirror.notify({ kind: 'returned', request, error: error && harmless(error) });

@@ -20,4 +20,16 @@ export const BLACK_BOXES = {
       },
     },
   },
+  'leader-adopts-term': {
+    reports: ['status'],
+    given: 'cluster of 3 with checkQuorum off; elect 0; tick 5; isolate 0; elect 1',
+    lines: 'heal; tick 5',
+    bug: {
+      step(node, message, out) {
+        const isNewer = 'term' in message && message.term > node.currentTerm;
+        if (isNewer && node.role.kind === 'leader') node.currentTerm = message.term;
+        else core.step(node, message, out);
+      },
+    },
+  },
 } satisfies Record<string, Case>;

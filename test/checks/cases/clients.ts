@@ -80,6 +80,15 @@ export const CLIENTS = {
     lines: 'client a; tick 20',
     adapter: rejectsFirstAttempt(),
   },
+  'uncommitted-write-confirmed': {
+    given: LED,
+    lines:
+      'isolate 0; client 1 sends a to 0; settle; campaign 1 by force; settle; client 2 sends b to 1; settle',
+    adapter(answer, call) {
+      if (call.call === 'hello') return { ...answer, protocol: 5 };
+      return call.call === 'propose' ? { ...answer, confirmed: [call.data] } : answer;
+    },
+  },
   'clients-wait': {
     given: LED,
     lines: 'client 1 sends a to 0',

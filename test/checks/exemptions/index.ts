@@ -6,6 +6,7 @@ import { MEMBERS } from './members.ts';
 import { PROGRESS } from './progress.ts';
 import { PROTOCOL } from './protocol.ts';
 import { REJECTIONS } from './rejections.ts';
+import { SERVERS } from './servers.ts';
 import type { ExemptionCases } from './trial.ts';
 
 /** The compiler asks for the cases of each exemption of each rule. */
@@ -17,4 +18,5 @@ export const EXEMPTION_CASES: Readonly<Record<ExemptionId, ExemptionCases>> = {
   ...PROGRESS,
   ...PROTOCOL,
   ...REJECTIONS,
+  ...SERVERS,
 };

@@ -1,6 +1,7 @@
 // Notes in the ledger who leads a term: by a status that is believed, or by what only leaders do.
 
 import type { Configuration, ConfigurationAt, NodeId, Term } from '../../../../core/index.ts';
+import { isReported } from '../../../common/declared/model.ts';
 import { hasMajority, isSoleVoter } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Before } from '../../../server/before.ts';
@@ -40,6 +41,8 @@ export function noteLeaderStatus(
   const { claim, rules } = checker;
   const { id } = server;
   const { currentTerm: term } = node;
+  // `leader-adopts-term` judges such a status, once the update has ended.
+  if (!isReported(checker.world.raft.about, 'messages') && hasKeptRole(node, before)) return;
   // An old leader may store a new term one line before it steps down.
   const isSuspect = before.role === 'leader' && isInBlockedCall(checker.world, server);
   if (claim.isTrusted && !isSuspect) {
@@ -59,6 +62,15 @@ export function noteLeaderStatus(
   if (!claim.end() || checker.wasElected(id, term)) return;
   addLeader(checker, id, term);
   if (election?.hasOwnVote === true) checker.unusedOwnVote[id] = term;
+}
+
+/** Whether a leader has entered a higher term as a leader, which only a sole voter can do in one call. */
+export function hasKeptRole(
+  { id, role, currentTerm, configuration }: NodeView,
+  before: Before,
+): boolean {
+  const leads = before.role === 'leader' && role.kind === 'leader';
+  return leads && currentTerm > before.term && !isSoleVoter(configuration, id);
 }
 
 /** A node sends an AppendEntries or a snapshot, or applies an entry of its own, and has not done so in this term. */

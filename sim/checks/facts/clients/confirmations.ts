@@ -1,0 +1,79 @@
+// The writes that a server has reported to its clients as committed, and that no node has applied yet.
+// A server may answer before it applies, and its log may be unknown. But a committed write comes before
+// every write that is first proposed later, so if such a write is applied first, the confirmed one is lost.
+
+import type { Entry, NodeId } from '../../../../core/index.ts';
+import type { Request } from '../../../listener.ts';
+import type { Server } from '../../../server/server.ts';
+import type { World } from '../../../world.ts';
+import type { RuleBook } from '../../rule-book.ts';
+import { Keeper } from '../keeper.ts';
+
+export type ClientWrite = Pick<Entry, 'request' | 'command'>;
+
+export interface Confirmation {
+  readonly write: ClientWrite;
+  readonly by: NodeId;
+  readonly tick: number;
+  /** How many different writes had been proposed by then. */
+  readonly proposedCount: number;
+}
+
+const APPLIED = 0;
+
+export class Confirmations extends Keeper {
+  /** Replaced, never changed. */
+  open: readonly Confirmation[] = [];
+  /** For each write: its place in the order of first proposals, from 1, or `APPLIED`. */
+  private ordinals = new Map<string, number>();
+
+  requested(packet: Request): void {
+    if (packet.kind !== 'client-request' || packet.ask.kind !== 'command') return;
+    const key = keyOf({ request: packet.request, command: packet.ask.command });
+    if (!this.ordinals.has(key)) this.ordinals.set(key, this.ordinals.size + 1);
+  }
+
+  confirmed({ id: by, generation }: Server, write: ClientWrite): void {
+    const isUnapplied = (this.ordinals.get(keyOf(write)) ?? APPLIED) !== APPLIED;
+    if (!isUnapplied || generation < this.world.generation || this.isOpen(write)) return;
+    this.open = [
+      ...this.open,
+      { write, by, tick: this.world.now, proposedCount: this.ordinals.size },
+    ];
+  }
+
+  applied(entry: Entry): void {
+    const key = keyOf(entry);
+    const ordinal = this.ordinals.get(key) ?? APPLIED;
+    if (ordinal === APPLIED) return;
+    this.ordinals.set(key, APPLIED);
+    this.close(entry);
+    for (const lost of this.open.filter(({ proposedCount }) => proposedCount < ordinal)) {
+      this.close(lost.write);
+      this.rules.confirmationOvertaken(lost, entry);
+    }
+  }
+
+  isOpen(write: ClientWrite): boolean {
+    return this.open.some((one) => isSameWrite(one.write, write));
+  }
+
+  close(write: ClientWrite): void {
+    this.open = this.open.filter((one) => !isSameWrite(one.write, write));
+  }
+
+  copy(world: World, rules: RuleBook): Confirmations {
+    const copy = new Confirmations(world, rules);
+    copy.open = this.open;
+    copy.ordinals = new Map(this.ordinals);
+    return copy;
+  }
+}
+
+export function isSameWrite(one: ClientWrite, other: ClientWrite): boolean {
+  return one.command === other.command && keyOf(one) === keyOf(other);
+}
+
+function keyOf({ request: { client, sequence }, command }: ClientWrite): string {
+  return `${client}.${sequence} ${command}`;
+}

@@ -1,0 +1,81 @@
+// A correct leader may step down like this:
+//
+//   1. term = request.term
+//   2. await save()
+//   3. role = 'follower'
+//
+// During the save, its status says that it leads the new term. So that status counts only after the save.
+
+import type { NodeId, Term } from '../../../core/index.ts';
+import { endpointName } from '../../common/endpoint.ts';
+import type { Server } from '../../server/server.ts';
+import { hasKeptRole } from '../facts/elections/leaders.ts';
+import { type Check, rule } from '../rule.ts';
+
+/** Asynchronous I/O can go on for so many ticks without a write that Whitewater sees. */
+const UNSEEN_IO_TICKS = 3;
+
+interface Update {
+  /** The term in which the node was elected. */
+  readonly from: Term;
+  /** By its own clock: when the update began, or was last seen to write. */
+  readonly activeAt: number;
+}
+
+export const leaderAdoptsTerm = rule({
+  property: 'election-safety',
+  code: 'leader-adopts-term',
+  headline: 'Leader adopts a higher term, and goes on leading',
+  evidence: 'act',
+  says: 'A leader that adopts a higher term steps down.',
+  source: 'paper 5.1',
+  reports: ['status'],
+  needs: ['opaque-messages'],
+  exemptions: {
+    'during-write': {
+      when: `a leader’s status shows a newer term during a write, or with \`interleavesIo\` up to ${UNSEEN_IO_TICKS} ticks before or after one`,
+      still: 'the node has stepped down after that',
+    },
+  },
+  state: () => ({ updates: new Map<NodeId, Update>() }),
+  on: {
+    changed(check, server, node, before) {
+      const { updates } = check.state;
+      if (hasKeptRole(node, before) && !updates.has(server.id))
+        updates.set(server.id, { from: before.term, activeAt: server.ownTicks });
+      judge(check, server);
+    },
+    tickEnded(check) {
+      for (const id of check.state.updates.keys()) judge(check, check.world.nodes[id]);
+    },
+    crashing({ state }, { id }) {
+      state.updates.delete(id);
+    },
+  },
+});
+
+function judge(
+  check: Check<{ updates: Map<NodeId, Update> }, 'during-write'>,
+  server: Server,
+): void {
+  const { world, state, ledger } = check;
+  const { id, name, core, disk, ownTicks } = server;
+  const update = state.updates.get(id);
+  if (update === undefined) return;
+  if (core?.role.kind !== 'leader') return void state.updates.delete(id);
+  const isWriting = disk.pending.length > 0 || world.out.write.needed;
+  if (isWriting) state.updates.set(id, { ...update, activeAt: ownTicks });
+  const mayWaitUnseen =
+    server.choices?.interleavesIo === true && ownTicks - update.activeAt < UNSEEN_IO_TICKS;
+  if (isWriting || mayWaitUnseen) return check.waive('during-write');
+  state.updates.delete(id);
+  const { currentTerm: term } = core;
+  const rival = ledger.leaders.get(term) ?? id;
+  const beside = rival === id ? '' : `, although ${endpointName(rival)} has won that term`;
+  check.fail(id, {
+    about: { term },
+    message: `${name}, the leader of term ${update.from}, adopts term ${term} and goes on leading${beside}`,
+    expected: `a follower in term ${term}`,
+    observed: 'its status says that it leads, and it has no write under way',
+  });
+}

@@ -1,0 +1,51 @@
+// Whitewater's clients do not see a server's own answer, so they retry a write that the server has confirmed.
+// The retry would put a lost write back. So before a node takes it, a copy shows what happens without it.
+
+import { submit } from '../clients/simulated-clients.ts';
+import { commandAsk } from '../common/command.ts';
+import { clientEndpoint, PROBES_FIRST } from '../common/endpoint.ts';
+import type { ClientRequest, Travelling } from '../common/packet.ts';
+import { clearFaults } from '../faults/clear-faults.ts';
+import { electionRound } from '../faults/election.ts';
+import type { World } from '../world.ts';
+import { patientCopy, runUntil, unlessCrashed } from './trials.ts';
+
+const ELECTION_ROUNDS = 10;
+
+export function tryWithoutRetry(world: World, { request, ask, to }: ClientRequest): void {
+  const { confirmations } = world.checks;
+  if (ask.kind !== 'command' || request.client === PROBES_FIRST) return;
+  const write = { request, command: ask.command };
+  if (!confirmations.isOpen(write)) return;
+  const copy = patientCopy(world);
+  confirmations.close(write);
+  unlessCrashed(undefined, () => {
+    endRequestsAndFaults(copy);
+    submit(copy, PROBES_FIRST, {
+      ask: commandAsk({ kind: 'value', value: 'later' }),
+      to,
+      redirects: true,
+    });
+    const end = copy.now + ELECTION_ROUNDS * electionRound(copy);
+    runUntil(copy, end, () => !copy.checks.confirmations.isOpen(write));
+  });
+  const { violation } = copy;
+  if (violation?.rule !== 'uncommitted-write-confirmed') return;
+  world.reportViolation({
+    ...violation,
+    message: `${violation.message}, unless the client retries`,
+  });
+  if (world.halted) world.failedCopy = copy;
+}
+
+function endRequestsAndFaults(world: World): void {
+  const { network, nodes, clients, now } = world;
+  const isKept = ({ packet }: Travelling): boolean => packet.kind !== 'client-request';
+  network.held = network.held.filter(isKept);
+  for (const server of nodes) server.backlog = server.backlog.filter(isKept);
+  clearFaults(world);
+  const from = [...clients.keys()].filter((client) => client !== PROBES_FIRST).map(clientEndpoint);
+  network.rules = [
+    { action: 'drop', filter: { from }, remaining: Infinity, since: now, caught: 0 },
+  ];
+}
