@@ -85,11 +85,14 @@ class Node:
         try:
             self.run(begin())
             if self.library is None:
-                raise Misuse("`start` waits for time, the disk or a peer: make that part a task")
+                raise Misuse(self.why_start_waits())
         except Exception:
             self.release()
             raise
         self.own = getattr(self.library, "own", None)
+
+    def why_start_waits(self) -> str:
+        return "`start` waits for time, the disk or a peer: make that part a task"
 
     def run(self, work: Any) -> None:
         self.loop.create_task(work)
@@ -128,7 +131,7 @@ class Node:
     def operate(self, call: Any) -> None:
         async def operate() -> None:
             with self.host.operating(call):
-                await result_of(plain.method_of(self.library, "operate")(call))
+                await self.invoke(call)
 
         self.run(operate())
 
@@ -146,12 +149,15 @@ class Node:
 
     async def do(self, call: Any) -> None:
         try:
-            await result_of(plain.method_of(self.library, call["call"])(call))
+            await self.invoke(call)
         except Refusal as refusal:
             if call is self.call:
                 self.host.out["refused"] = str(refusal)
             else:
                 self.host.fail(call, str(refusal))
+
+    async def invoke(self, call: Any) -> None:
+        await result_of(plain.method_of(self.library, call["call"])(call))
 
     async def receive(self, envelope: Any) -> None:
         body, sender, request = envelope["body"], envelope["from"], envelope.get("request")

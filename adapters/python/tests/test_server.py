@@ -254,12 +254,9 @@ class Server(Case):
 
     def test_a_limit_is_an_adapter_error_even_if_it_is_caught(self) -> None:
         for what, line in {
-            "a thread": "import threading; threading.Timer(0, print).start()",
-            "a blocking socket": "socket.create_connection(('n1', 8001))",
             "a Unix, raw or inherited socket": "socket.socket(type=socket.SOCK_RAW)",
             "`subprocess.Popen`": "import subprocess; subprocess.run([sys.executable, '-V'])",
             "a write that bypasses `open`": "import io; io.FileIO('raw', 'w')",
-            "a loop around `time.sleep`": "import time; [time.sleep(1) for _ in range(9999)]",
         }.items():
             answer = self.start(f"try: {line}\nexcept Exception: pass")
             self.assertRegex(answer["adapterError"], rf"^{what} is not simulated, at p\d+.py:2: ")

@@ -1,4 +1,4 @@
-"""The kit for a whole asyncio server, which opens its own sockets and files.
+"""The kit for a whole server, which has its own tasks or threads, sockets and files.
 
 Each node gets a fresh copy of the server's modules, files of its own, and TCP and UDP over
 Whitewater's network. It is no sandbox: native code can still reach the real machine.
@@ -18,7 +18,7 @@ from .. import plain
 from ..errors import Misuse, Refusal, file_that_defines
 from ..messages import About, StartCall
 from ..turns import Turns
-from . import files, limits, modules, outside, running, runtime, scratch, shelves, sockets
+from . import files, limits, modules, outside, running, runtime, scratch, shelves, sockets, threads
 from .host import Host
 from .node import ServerNode
 from .program import Program, Settings
@@ -84,6 +84,7 @@ def connect(
     scratch.enter()
     runtime.install()
     sockets.install()
+    threads.install()
     files.install()
     shelves.install()
     limits.install()

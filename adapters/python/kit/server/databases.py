@@ -63,6 +63,9 @@ def install() -> None:
             return real(database, *values, **named)
         if not running.current and not is_harmless(name):
             database, copied_at = copy_of(name), running.place()
+        if len(values) < 4:
+            # The node's main thread is several real threads, and `report` reads from yet another.
+            named["check_same_thread"] = False
         connection = real(database, *values, **named)
         connection.set_authorizer(functools.partial(authorize, copied_at))
         return connection

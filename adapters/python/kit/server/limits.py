@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import _thread
 import os
 import select
-import selectors
+import signal
+import stat
 import sys
-import threading
 from typing import Any
 
-from . import running
+from . import running, scheduler
 from .disk import WRITES
 from .running import FILES, SOCKETS, THREADS, refuse, replace
 
@@ -46,16 +45,25 @@ def forbid(owner: object, name: str, what: str, limit: str) -> None:
     replace(owner, name, lambda *values, **named: refuse(what, limit))
 
 
+def read(number: int, size: int) -> Any:
+    if scheduler.active and (number == 0 or stat.S_ISFIFO(os.fstat(number).st_mode)):
+        refuse("`os.read` of a pipe or of standard input", "use a queue or `socket.socketpair`")
+    return NotImplemented
+
+
 def install() -> None:
-    forbid(threading.Thread, "start", "a thread", THREADS)
-    forbid(_thread, "start_new_thread", "a thread", THREADS)
     # multiprocessing starts its processes without an audit event.
     forbid(sys.modules.get("_posixsubprocess"), "fork_exec", "a child process", THREADS)
-    forbid(select, "select", "`select`", SOCKETS)
+    for name in ("epoll", "kqueue", "devpoll"):
+        forbid(
+            select, name, f"`select.{name}`", "use `selectors`, `select.select` or `select.poll`"
+        )
+    for name in ("alarm", "setitimer", "pthread_kill", "raise_signal"):
+        forbid(signal, name, f"`signal.{name}`", "a node gets no signals")
+    forbid(getattr(sys.modules.get("ssl"), "SSLContext", None), "wrap_socket", "TLS", SOCKETS)
+    replace(os, "read", read)
     forbid(os, "mkfifo", "a pipe", FILES)
     forbid(os, "mknod", "a device", FILES)
-    for name in ("PollSelector", "EpollSelector", "KqueueSelector"):
-        forbid(getattr(selectors, name, None), "register", "a selector", SOCKETS)
     hidden: dict[str, Any] = dict.fromkeys(HIDDEN)
     sys.modules.update(hidden)
     sys.addaudithook(audit)

@@ -4,23 +4,22 @@ from __future__ import annotations
 
 import asyncio
 import itertools
+import math
 import selectors
 import socket
 import sys
 from asyncio.selector_events import BaseSelectorEventLoop
 from collections.abc import Collection, Mapping
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from .. import stacks
 from ..errors import described, foreign_frames_of, is_of_adapter
-from ..loop import ROUNDING, Loop
+from ..loop import Loop
 from .main_thread import MainThread
 from .network import Network
 from .running import SOCKETS, THREADS, ignore, refuse
-
-
-class WaitsForEver(BaseException):
-    """A blocking read of standard input, on which nothing ever arrives."""
+from .scheduler import Scheduler, lets_time_pass
 
 
 def stable_hash(self: Any) -> int:
@@ -76,30 +75,32 @@ class ServerLoop(BaseSelectorEventLoop, Loop):
         self.dialing = network.dialing
         self.delays = delays
         self.numbers = itertools.count(1)
-        self.main = MainThread(self, self.fail)
+        self.threads = Scheduler(self, network)
+        self.main = MainThread(self.threads)
         self.stopped = self.create_future()
         self.idlers: list[asyncio.Future[None]] = []
-        self.is_in_executor = False
         self.set_task_factory(lambda loop, coro, **named: Task(coro, loop=loop, **named))
 
-    def is_idle_until(self, end: float) -> bool:
-        """Whether no task, socket or timer has work before a time, as in most ticks of a follower."""
+    def next_work_at(self) -> float:
+        """When a task, socket or timer has work. In most ticks of a follower, none has."""
         inner: Any = self
         selector, timers = inner._selector, inner._scheduled
-        if inner._ready or selector.readable or selector.writers or self.idlers or self.error:
-            return False
-        return not timers or timers[0].when() > end + 2 * ROUNDING
+        if inner._ready or (selector.writers and selector.writers.keys() - self.dialing):
+            return self.now
+        for number in selector.readable:
+            if number in selector._fd_to_key:
+                return self.now
+        return timers[0]._when if timers else math.inf
 
     def run(self, seconds: float = 0) -> None:
-        if self.is_idle_until(end := self.end + seconds):
-            self.end, self.now = end, max(self.now, end)
-            return
+        self.end += seconds
+        self.threads.run()
         try:
-            super().run(seconds)
+            if self.error:
+                raise self.error
         except (SystemExit, KeyboardInterrupt, asyncio.CancelledError) as ended:
             error = RuntimeError(f"the server exits with {ended!r}")
-            first = self.error if isinstance(self.error, Exception) else None
-            raise first or error.with_traceback(ended.__traceback__) from None
+            raise error.with_traceback(ended.__traceback__) from None
 
     def fail(self, error: BaseException) -> None:
         self.error = self.error or error
@@ -112,7 +113,13 @@ class ServerLoop(BaseSelectorEventLoop, Loop):
     def select(self, timeout: float | None) -> list[Any]:
         if self.error:
             raise self.error
-        if self.idlers and timeout != 0:
+        if self.threads.is_threaded:
+            # The scheduler moves the clock, because a thread may have an earlier timer.
+            self.threads.wake_for_sockets()
+            if timeout != 0 or self.threads.ready:
+                super().stop()
+            timeout = 0
+        elif self.idlers and timeout != 0:
             self.idlers.pop().set_result(None)
             timeout = 0
         return super().select(timeout)
@@ -158,17 +165,9 @@ class ServerLoop(BaseSelectorEventLoop, Loop):
         return super().call_at(when, callback, *args, **named)
 
     def run_in_executor(self, executor: Any, func: Any, *args: Any) -> Any:  # type: ignore[override]
-        async def call() -> Any:
-            self.is_in_executor = True
-            try:
-                return func(*args)
-            except WaitsForEver:
-                pass
-            finally:
-                self.is_in_executor = False
-            return await self.create_future()
-
-        return self.create_task(call())
+        if isinstance(executor, ThreadPoolExecutor) and lets_time_pass():
+            return asyncio.wrap_future(executor.submit(func, *args), loop=self)
+        return self.create_task(self.threads.call(func, *args))
 
     async def getaddrinfo(self, host: Any, port: Any, **named: Any) -> Any:
         return socket.getaddrinfo(host, port, **named)

@@ -1,69 +1,54 @@
-"""Runs a server's main file, which blocks in a call such as `asyncio.run`.
-
-The file needs a stack of its own, so it has a thread. That thread and the kit's take turns.
-"""
+"""Runs a server's main file, which blocks in a call such as `asyncio.run` or `serve_forever`."""
 
 from __future__ import annotations
 
 import asyncio
-import threading
-from _thread import start_new_thread
 from collections.abc import Callable
 from typing import Any
 
 from ..errors import Misuse
-
-
-class Killed(BaseException):
-    """Unwinds the main file of a node that has crashed."""
+from . import scheduler
+from .scheduler import MAIN_IDENT, Scheduler, Strand
 
 
 class MainThread:
-    def __init__(
-        self, loop: asyncio.AbstractEventLoop, fail: Callable[[BaseException], None]
-    ) -> None:
-        self.loop = loop
-        self.fail = fail
-        self.ident: int | None = None
-        self.has_waited = self.is_killed = False
-        self.own_turn, self.kits_turn = threading.Semaphore(0), threading.Semaphore(0)
+    def __init__(self, threads: Scheduler) -> None:
+        self.threads = threads
+        self.strand: Strand | None = None
+        self.has_run_loop = False
+        # The thread that is in `run_forever` or `run_until_complete` of the node's loop.
+        self.runner: Strand | None = None
 
     def start(self, execute: Callable[[], None]) -> None:
-        if self.ident is not None:
+        if self.strand and not self.strand.is_done:
             raise Misuse("this node already runs a program: call `run` only once")
-        self.ident = start_new_thread(self.run, (execute,))
-        self.loop.call_soon(self.resume)
+        self.strand = Strand(self.threads, lambda: self.run(execute), MAIN_IDENT)
+        self.threads.loop.call_soon(self.strand.enter)
 
     def run(self, execute: Callable[[], None]) -> None:
-        self.own_turn.acquire()
+        """A file that ends at once may only define what the adapter starts."""
+        asyncio.set_event_loop(self.threads.loop)
+        started_at = self.threads.loop.now
         try:
-            asyncio.set_event_loop(self.loop)
             execute()
-            if self.has_waited:
-                self.fail(RuntimeError("the server has reached the end of its main file"))
-        except BaseException as error:  # noqa: BLE001
-            self.fail(error)
-        finally:
-            self.ident = None
-            self.kits_turn.release()
+        except SystemExit as ended:
+            if ended.code or not self.is_survived():
+                raise
+        if (self.has_run_loop or self.threads.loop.now > started_at) and not self.is_survived():
+            raise RuntimeError("the server has reached the end of its main file")
+
+    def is_survived(self) -> bool:
+        """A process lasts as long as any thread that is no daemon."""
+        return any(one.thread and not one.thread.daemon for one in self.threads.strands)
 
     def wait_for(self, future: asyncio.Future[Any]) -> Any:
-        if threading.get_ident() != self.ident:
+        strand = scheduler.active
+        if strand is None or self.threads.is_in_loop():
             raise RuntimeError("the event loop is already running: start a main file with `run`")
-        if not self.is_killed:
-            self.has_waited = True
-            future.add_done_callback(self.resume)
-            self.kits_turn.release()
-            self.own_turn.acquire()
-        if self.is_killed:
-            raise Killed
+        self.has_run_loop |= strand is self.strand
+        self.runner = strand
+        future.add_done_callback(strand.enter)
+        strand.rounds, strand.watch = 0, None
+        strand.park()
+        self.runner = None
         return future.result()
-
-    def resume(self, _: object = None) -> None:
-        if self.ident is not None:
-            self.own_turn.release()
-            self.kits_turn.acquire()
-
-    def kill(self) -> None:
-        self.is_killed = True
-        self.resume()

@@ -15,8 +15,8 @@ from typing import Any
 from .. import surroundings
 from ..errors import Misuse
 from ..stacks import KIT, is_foreign
-from . import running
-from .running import FILES, SOCKETS
+from . import busy_loops, running
+from .running import FILES, SOCKETS, importers
 
 # Packages whose native code would reach the real machine unseen.
 NATIVE_SOCKETS = ("grpc", "zmq", "pynng")
@@ -25,8 +25,6 @@ NATIVE_STORES = ("lmdb", "plyvel", "leveldb", "rocksdb", "rocksdict", "speedict"
 NATIVE_SHELVES = ("_dbm", "_gdbm", "dbm.sqlite3")
 
 fresh_packages: set[str] = set()
-# The nodes that have begun an import, innermost last.
-importers: list[Any] = []
 
 
 class StoreFinder:
@@ -61,13 +59,15 @@ class Loader(SourceFileLoader):
     def exec_module(self, module: ModuleType) -> None:
         node = importers[-1] if importers else (running.program(), surroundings.current)
         node[0].modules[self.name] = module
+        # The module may block as it loads, and other nodes must not wait for its real lock.
+        vars(importlib)["_bootstrap"]._module_locks.pop(self.name, None)
         within(node, exec, code_of(self.path), vars(module))
 
 
 @functools.cache
 def code_of(path: str) -> CodeType:
     with open(path, "rb") as file:
-        return compile(file.read(), path, "exec", dont_inherit=True)
+        return busy_loops.compile_watched(file.read(), path)
 
 
 def is_fresh(name: str, file: str) -> bool:

@@ -15,8 +15,9 @@ from typing import Any
 from .. import surroundings, tasks
 from ..errors import Misuse, Refusal
 from ..messages import Output, StartCall
+from ..plain import method_of
 from ..printed import printer
-from . import running
+from . import running, threads
 from .host import Host
 from .program import Program
 from .status import Statuses
@@ -45,7 +46,8 @@ class ServerNode(tasks.Node):
                 offset = offset % host.tick_seconds + call.get("clock", 0) * host.tick_seconds
             assert surroundings.current
             surroundings.current.clock = lambda: loop.now + offset
-            library = await tasks.result_of(start(host, call))
+            library = await tasks.result_of(await loop.threads.call(start, host, call))
+            loop.threads.is_starting = False
             if isinstance(library, tuple) and not hasattr(library, "propose"):
                 return SimpleNamespace(**{function.__name__: function for function in library})
             return library
@@ -57,6 +59,14 @@ class ServerNode(tasks.Node):
                 raise
             raise Misuse(load_failure(error)) from None
         program.network.is_starting = False
+
+    def why_start_waits(self) -> str:
+        if place := self.program.loop.threads.start_waits_at:
+            advice = (
+                "call that in a `threading.Thread`, or start the main file with `await run(FILE)`"
+            )
+            return f"`start` blocks at {place}: {advice}"
+        return super().why_start_waits()
 
     def run(self, work: Any) -> None:
         running.switch_to(self.program)
@@ -76,6 +86,11 @@ class ServerNode(tasks.Node):
             await super().do(call)
         except (TimeoutError, asyncio.TimeoutError, ConnectionError) as error:
             self.host.log(f"the outcome of `{call['call']}` is unknown: {error!r}")
+
+    async def invoke(self, call: Any) -> None:
+        """A plain function of the adapter gets a thread, like the handler of a request."""
+        function = method_of(self.library, call["call"])
+        await tasks.result_of(await self.program.loop.threads.call(function, call))
 
     def output(self) -> Output:
         running.switch_to(self.program)
@@ -109,7 +124,7 @@ class ServerNode(tasks.Node):
         alive.discard(self.program)
         before = printer.stream, printer.is_listening
         printer.stream, printer.is_listening = io.StringIO(), False
-        self.program.loop.main.kill()
+        threads.kill(self.program)
         if gc.get_count()[0] > (OBJECTS_MAX if alive else OBJECTS_BETWEEN_RUNS):
             # Without a loop to wait in, a bare `except` around a `sleep` would spin for ever.
             asyncio._set_running_loop(self.loop)

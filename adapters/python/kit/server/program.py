@@ -6,6 +6,7 @@ import logging
 import os
 import sys
 import tempfile
+import threading
 from collections.abc import Callable, Mapping
 from types import ModuleType
 from typing import Any, NamedTuple
@@ -19,6 +20,7 @@ from .runtime import SilentInput
 
 ADAPTER = sys.modules["__main__"]
 PATH = sys.path
+EXCEPTHOOK = threading.excepthook
 
 
 class Settings(NamedTuple):
@@ -39,6 +41,7 @@ class Program:
         self.loop = ServerLoop(self.network, settings.delays)
         self.disk = Disk(host, settings.power_cuts)
         self.modules: dict[str, ModuleType] = {}
+        self.socket_timeout: float | None = None
         # Globals of Python, each with the value that is not in place.
         self.globals: list[list[Any]] = [
             [sys, "argv", ["server"]],
@@ -46,6 +49,7 @@ class Program:
             [sys, "stdin", SilentInput()],
             [sys, "stdout", sys.stderr],
             [os, "environ", {}],
+            [threading, "excepthook", EXCEPTHOOK],
             [tempfile, "_name_sequence", None],
             [logging.root, "handlers", []],
             [logging.root, "level", logging.WARNING],

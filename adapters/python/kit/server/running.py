@@ -16,8 +16,8 @@ from ..stacks import is_foreign
 if TYPE_CHECKING:
     from .program import Program
 
-SOCKETS = "the Python kit carries only asyncio's TCP and UDP"
-THREADS = "a node is one thread of one process"
+SOCKETS = "the Python kit carries only plain TCP, UDP and unary gRPC"
+THREADS = "a node is one process"
 FILES = "a node has only plain files and folders"
 
 # The program whose modules and globals are in place.
@@ -26,6 +26,8 @@ entered: Program | None = None
 current: Program | None = None
 
 adapter_files: set[str] = set()
+# The nodes for which the running thread has begun an import, innermost last.
+importers: list[Any] = []
 
 
 def program() -> Program:

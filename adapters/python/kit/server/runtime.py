@@ -15,19 +15,17 @@ import time
 from collections.abc import Iterable
 from typing import Any
 
-from ..loop import ROUNDS_MAX
 from . import running
-from .loop import WaitsForEver, stable_hash
-from .running import THREADS, ignore, program, refuse, replace
+from .loop import stable_hash
+from .running import ignore, program, replace
+from .scheduler import blocking_strand
 
 RealDatetime = datetime.datetime
 
 
 class SilentInput(io.TextIOBase):
     def read(self, size: int | None = -1) -> Any:
-        if program().loop.is_in_executor:
-            raise WaitsForEver
-        refuse("a blocking read of standard input", THREADS)
+        blocking_strand().park()
 
     readline = read
 
@@ -59,14 +57,6 @@ class Datetime(RealDatetime, metaclass=AnyDatetime):
         return cls.now(datetime.timezone.utc).replace(tzinfo=None)
 
 
-def sleep(seconds: float) -> None:
-    """A blocking sleep takes no time, so a loop around it is a busy loop."""
-    loop = program().loop
-    loop.rounds += ROUNDS_MAX // 1000
-    if loop.rounds > ROUNDS_MAX:
-        refuse("a loop around `time.sleep`", "a Raft that polls in a busy loop cannot be simulated")
-
-
 def in_order(awaitables: Iterable[Any]) -> list[Any]:
     """asyncio would start coroutines in the order of their addresses."""
     return [asyncio.ensure_future(one) for one in dict.fromkeys(awaitables)]
@@ -83,7 +73,6 @@ def install() -> None:
     )
     replace(random, "_urandom", os.urandom)
     replace(os, "getpid", lambda: 1000 + program().host.id)
-    replace(os, "_exit", sys.exit)
     replace(signal, "signal", ignore)
     replace(atexit, "register", lambda function, *values, **named: function)
     replace(logging.FileHandler, "_open", lambda self: LogFile())
@@ -97,21 +86,16 @@ def install_loop() -> None:
         replace(asyncio, "wait", lambda fs, **named: wait(in_order(fs), **named))
     replace(asyncio, "as_completed", lambda fs, **named: as_completed(in_order(fs), **named))
     replace(asyncio.StreamWriter, "__hash__", stable_hash)
-    replace(asyncio, "run", lambda main, **named: program().loop.run_until_complete(main))
     for module in (asyncio, asyncio.events):
-        replace(module, "new_event_loop", lambda: program().loop)
-        replace(module, "get_event_loop", lambda: program().loop)
         replace(module, "set_event_loop_policy", ignore)
     # uvicorn makes its loop from the class. The node's loop is no instance, so `__init__` is skipped.
     for name in ("SelectorEventLoop", "ProactorEventLoop"):
         if kind := getattr(asyncio, name, None):
             kind.__new__ = new_loop
-    # It would cancel the adapter's tasks too.
-    replace(getattr(asyncio, "Runner", None), "close", ignore)
 
 
 def new_loop(kind: type, *values: Any, **named: Any) -> Any:
-    return running.current.loop if running.current else object.__new__(kind)
+    return asyncio.new_event_loop() if running.current else object.__new__(kind)
 
 
 def install_calendar() -> None:
@@ -127,5 +111,4 @@ def install_calendar() -> None:
         replace(time, name, lambda at=None: gmtime(time.time() if at is None else at))
     replace(time, "strftime", lambda form, at=None: strftime(form, at or time.gmtime()))
     replace(time, "ctime", lambda at=None: time.asctime(time.gmtime(at)))
-    replace(time, "sleep", sleep)
     vars(datetime)["datetime"] = Datetime

@@ -61,8 +61,6 @@ class Socket:
         return other, peer
 
     def connect(self, address: Any) -> None:
-        if self.type == socket.SOCK_STREAM:
-            self.refuse_blocking()
         self.peer = self.route(address)
         if self.type == socket.SOCK_STREAM:
             self.connection = self.network.dial(self.inbox, self.getsockname(), self.peer)
@@ -191,13 +189,8 @@ class Socket:
 
     def peek(self) -> Any:
         if not self.inbox.items:
-            self.refuse_blocking()
             raise BlockingIOError
         return self.inbox.items[0]
-
-    def refuse_blocking(self) -> None:
-        if self.timeout != 0:
-            refuse("a blocking socket", SOCKETS)
 
 
 def getaddrinfo(

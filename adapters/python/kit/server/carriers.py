@@ -1,0 +1,47 @@
+"""The real threads, which lend their stacks to the threads of nodes. They are reused."""
+
+from __future__ import annotations
+
+import sys
+import threading
+from _thread import LockType, allocate_lock, start_new_thread
+from collections.abc import Callable
+
+SPARE_MAX = 256
+
+spare: list[Carrier] = []
+
+
+def closed_gate() -> LockType:
+    """A real thread waits at its gate until another one opens it, and then waits at its own."""
+    gate = allocate_lock()
+    gate.acquire()
+    return gate
+
+
+class Carrier:
+    def __init__(self) -> None:
+        self.gate = closed_gate()
+        # Runs once the gate opens, and returns the gate that is next.
+        self.job: Callable[[], LockType] | None = None
+        start_new_thread(self.serve, ())
+
+    def serve(self) -> None:
+        # For tools such as coverage.py.
+        sys.settrace(vars(threading)["_trace_hook"])
+        sys.setprofile(vars(threading)["_profile_hook"])
+        stays = True
+        while stays:
+            self.gate.acquire()
+            assert self.job
+            next_gate = self.job()
+            self.job = None
+            if stays := len(spare) < SPARE_MAX:
+                spare.append(self)
+            next_gate.release()
+
+
+def gate_to(job: Callable[[], LockType]) -> LockType:
+    carrier = spare.pop() if spare else Carrier()
+    carrier.job = job
+    return carrier.gate
