@@ -46,7 +46,7 @@ func makeScratch() (path string, err error) {
 func makeRoot(parent string) (string, error) {
 	RemoveOrphans(parent)
 	for attempt := 0; ; attempt++ {
-		root := filepath.Join(parent, fmt.Sprintf(scratchName, os.Getpid(), attempt))
+		root := filepath.Join(parent, fmt.Sprintf(scratchName, syscall.Getpid(), attempt))
 		if err := os.Mkdir(root, 0o700); err == nil {
 			return filepath.EvalSymlinks(root)
 		} else if !errors.Is(err, fs.ErrExist) {

@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	errRefused = os.NewSyscallError("connect", syscall.ECONNREFUSED)
+	errRefused = connectError(syscall.ECONNREFUSED)
 	errReset   = syscall.ECONNRESET
 )
 
@@ -52,7 +52,9 @@ type conn struct {
 	probeAt, heardAt int // in ticks
 	awaitsResponse   bool
 	// How many segments both sides had received when a probe last showed a missing one, plus one.
-	stuckAt int
+	stuckAt          int
+	unansweredProbes int
+	discardsOnClose  bool // SetLinger(0)
 }
 
 func (c *conn) Read(buffer []byte) (int, error) {
@@ -67,13 +69,13 @@ func (c *conn) Read(buffer []byte) (int, error) {
 		case hasPassed(c.readDeadline):
 			return 0, os.ErrDeadlineExceeded
 		case len(*source) > 0 || len(buffer) == 0:
-			count := copy(buffer, *source)
+			count := copy(buffer, c.network.choices.piece(*source))
 			*source = (*source)[count:]
 			return count, nil
 		case c.isAtEOF():
 			return 0, io.EOF
 		case c.err != nil:
-			return 0, c.err
+			return 0, c.errorOf("read", c.err)
 		}
 		c.wait(c.readDeadline)
 	}
@@ -93,9 +95,9 @@ func (c *conn) Write(data []byte) (int, error) {
 		c.owesWelcome, c.unread = false, nil
 		c.abort(refuses)
 	case c.err != nil:
-		return 0, c.err
+		return 0, c.errorOf("write", c.err)
 	case c.own&endsWrites != 0:
-		return 0, syscall.EPIPE
+		return 0, c.errorOf("write", syscall.EPIPE)
 	case c.peers&endsReads != 0:
 		c.err = syscall.EPIPE // As with TCP, only the second write fails.
 	case !c.isAcceptor && c.sent == 0 && c.greeting == nil && len(data) > 0 && greetingLength(data) == len(data):
@@ -108,7 +110,18 @@ func (c *conn) Write(data []byte) (int, error) {
 	return len(data), nil
 }
 
+// errorOf gives an error code the form that the package net gives it.
+func (c *conn) errorOf(call string, err error) error {
+	if _, isCode := err.(syscall.Errno); isCode && c.network.choices.isOn {
+		return os.NewSyscallError(call, err)
+	}
+	return err
+}
+
 func (c *conn) Close() error {
+	if c.discardsOnClose && !c.hasEnded() {
+		c.abort(resets)
+	}
 	err := c.close(endsReads | endsWrites)
 	c.fail(net.ErrClosed)
 	return err
@@ -132,7 +145,10 @@ func (c *conn) CloseRead() error {
 	return nil
 }
 
-func (c *conn) SetLinger(int) error { return nil }
+func (c *conn) SetLinger(seconds int) error {
+	c.discardsOnClose = seconds == 0 && c.network.choices.isOn
+	return nil
+}
 
 func (c *conn) LocalAddr() net.Addr  { return c.addressOf(c.end) }
 func (c *conn) RemoteAddr() net.Addr { return c.addressOf(c.other()) }
@@ -153,17 +169,27 @@ func (c *conn) SetDeadline(deadline time.Time) error {
 func (c *conn) SetReadDeadline(deadline time.Time) error {
 	c.readDeadline = postponed(deadline)
 	c.wake()
-	return nil
+	return c.errorIfClosed()
 }
 
 func (c *conn) SetWriteDeadline(deadline time.Time) error {
 	c.writeDeadline = postponed(deadline)
+	return c.errorIfClosed()
+}
+
+func (c *conn) errorIfClosed() error {
+	if c.own&endsReads != 0 && c.network.choices.isOn {
+		return net.ErrClosed
+	}
 	return nil
 }
 
 func (c *conn) send(closes flags, data []byte) {
 	if !c.isAcceptor && !c.awaitsResponse {
 		c.awaitsResponse, c.probeAt = true, c.network.ticks+c.network.timeoutTicks
+	}
+	if len(data) > 0 || c.sent == 0 {
+		c.network.noteSent(c.end)
 	}
 	if c.network.extend(c.end, closes, data) {
 		return
@@ -181,6 +207,7 @@ func (c *conn) segment(f flags, data []byte) segment {
 }
 
 func (c *conn) receive(s segment) {
+	c.unansweredProbes = 0
 	if c.acceptorLife == 0 {
 		c.acceptorLife = s.acceptorLife
 	}
@@ -192,6 +219,7 @@ func (c *conn) receive(s segment) {
 		c.fail(errReset)
 	case s.flags == refuses:
 		c.fail(errRefused)
+	case s.flags == answers:
 	case s.flags == probes:
 		c.answerProbe(s)
 	case s.sent > c.received:
@@ -227,7 +255,7 @@ func (c *conn) take(s segment) {
 func (c *conn) offer() {
 	l := c.network.listeners[c.port]
 	if l == nil {
-		c.network.log("n%d has dialed port %d, where this node does not listen", c.peer(), c.port)
+		c.network.logClosedPort(c.end)
 		c.abort(refuses)
 		return
 	}
@@ -247,6 +275,10 @@ func (c *conn) probe() {
 		c.send(0, nil)
 		return
 	}
+	if c.unansweredProbes++; n.choices.isOn && c.unansweredProbes >= silentTimeouts {
+		c.fail(syscall.ETIMEDOUT)
+		return
+	}
 	// Longer and longer waits keep forgotten connections from flooding the network.
 	if !c.awaitsResponse || !c.hasWritten {
 		c.awaitsResponse, c.probeAt = false, c.probeAt+n.ticks-c.heardAt
@@ -257,6 +289,9 @@ func (c *conn) probe() {
 // answerProbe finds a segment that a test has dropped without telling its sender.
 func (c *conn) answerProbe(probe segment) {
 	if probe.sent <= c.received && probe.received >= c.sent {
+		if c.network.choices.isOn {
+			c.network.send(c.segment(answers, nil))
+		}
 		return
 	}
 	progress := c.received + probe.received + 1

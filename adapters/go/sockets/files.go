@@ -9,13 +9,17 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+
+	"whitewater/protocol"
 )
 
 // files make the node's folder both its root and its working directory.
 type files struct {
 	open      func() string
 	root      string // empty until the server uses a file
+	disk      protocol.Disk
 	isOpening bool
+	mentioned []string // see mentionRealFile
 }
 
 func (f *files) realPath(name string) string {
@@ -24,7 +28,7 @@ func (f *files) realPath(name string) string {
 	}
 	if f.root == "" {
 		f.isOpening = true
-		f.root = f.open()
+		f.root, f.disk = f.open(), protocol.ActiveDisk()
 		f.isOpening = false
 	}
 	name = path.Join("/", name)

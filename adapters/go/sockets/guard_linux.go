@@ -76,6 +76,25 @@ func watchSystemCalls() {
 	watch(265, 37, at(1, change), at(3, replace))        // linkat
 	watch(88, none, plain(0, change), plain(1, replace)) // symlink
 	watch(266, 36, plain(0, change), at(2, replace))     // symlinkat
+
+	// These have no path, and only refuseCall looks at them.
+	for _, trap := range []int{syscall.SYS_SOCKET, syscall.SYS_KILL, syscall.SYS_NANOSLEEP, syscall.SYS_CLOCK_NANOSLEEP} {
+		syscall.SimArguments[trap] = []syscall.SimArgument{}
+	}
+	syscall.SimBefore = refuseCall
+}
+
+// refuseCall also sees the calls of golang.org/x/sys/unix.
+func refuseCall(trap uintptr, arguments [6]uintptr) {
+	switch {
+	case trap == syscall.SYS_SOCKET:
+		refuseSocket(int(arguments[0]))
+	case !runtime.SimIsServer():
+	case trap == syscall.SYS_KILL && arguments[1] != 0:
+		refuse("a signal", "all nodes run in one process")
+	case (trap == syscall.SYS_NANOSLEEP || trap == syscall.SYS_CLOCK_NANOSLEEP) && current.choices.isOn:
+		refuse("a sleep by a direct system call", "a node has only the clock of the package time")
+	}
 }
 
 func pathOfDescriptor(descriptor int) string {

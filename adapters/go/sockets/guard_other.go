@@ -13,3 +13,7 @@ func allowListed([]fileCopy)       {}
 func logRealFiles(io.Writer)       {}
 func removeScratch()               {}
 func (system) UseAsStore(*os.File) {}
+
+func pathOfDescriptor(int) string { return "" }
+
+func (*node) mentionRealFile(string, string) {}

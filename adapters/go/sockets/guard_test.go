@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 )
 
 // TestMain lifts the guard from the process that plays Whitewater's part.
@@ -18,6 +19,7 @@ func TestMain(m *testing.M) {
 		syscall.SimLocate, syscall.SimWorkingFolder = nil, ""
 		must(0, os.Chdir(project))
 		removeScratch()
+		time.SimNow = nil
 	}
 	m.Run()
 }

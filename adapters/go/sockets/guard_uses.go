@@ -100,3 +100,15 @@ func (system) UseAsStore(used *os.File) {
 			shown(file.whole) + ", so open it in the adapter's Start (see docs/connecting.md)")
 	}
 }
+
+// mentionRealFile logs once that the node lacks a file of the project. That is right for the data
+// of an earlier run, and wrong for a configuration.
+func (n *node) mentionRealFile(name, own string) {
+	if !n.network.isVerbose || name == own || slices.Contains(n.files.mentioned, name) {
+		return
+	}
+	if whole := absolute(name); kindOf(whole) == syscall.S_IFREG && !exists(own) && !slices.Contains(listed, whole) {
+		n.files.mentioned = append(n.files.mentioned, name)
+		fmt.Fprintf(n.base.Log, "(%s does not see the real %s: if that is a configuration, list it in Files)\n", ownLine(), shown(whole))
+	}
+}

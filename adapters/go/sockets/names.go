@@ -26,7 +26,11 @@ func (s segment) name() string {
 	switch {
 	case s.flags&(resets|refuses) != 0:
 		return "TCP reset"
-	case s.flags&probes != 0:
+	case s.flags == knocks:
+		return "TCP SYN"
+	case s.flags == knocks|answers:
+		return "TCP SYN-ACK"
+	case s.flags&(probes|answers) != 0:
 		return "TCP keep-alive"
 	case len(s.data) == 0 && s.flags != 0:
 		return "TCP close"

@@ -61,7 +61,7 @@ func (c *conn) lendUnread(f func(uintptr) bool) (isDone bool, err error) {
 	if err := syscall.SetNonblock(pair[0], true); err != nil {
 		return false, err
 	}
-	lent, err := syscall.Write(pair[1], c.unread[:min(len(c.unread), rawBytesMax)])
+	lent, err := syscall.Write(pair[1], c.network.choices.piece(c.unread[:min(len(c.unread), rawBytesMax)]))
 	if err == nil && lent == len(c.unread) && c.isAtEOF() {
 		err = syscall.Shutdown(pair[1], syscall.SHUT_WR)
 	}

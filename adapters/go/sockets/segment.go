@@ -26,6 +26,8 @@ const (
 	probes
 	resets
 	refuses
+	knocks  // see handshake.go
+	answers // a knock or a probe
 )
 
 // An end names one side of a connection.

@@ -13,7 +13,6 @@ import (
 	"path"
 	"runtime"
 	"syscall"
-	"time"
 
 	"whitewater/protocol"
 )
@@ -22,25 +21,36 @@ import (
 type system struct{}
 
 func init() {
-	net.Sim, os.Sim, http.SimTransport = system{}, system{}, ownTransport
-	syscall.SimSocket = func(domain int) {
-		if isBorrowing {
-			return
-		}
-		if domain == syscall.AF_UNIX {
-			system{}.Refuse("a Unix socket")
-		}
+	simulateEarly() // The guard has done that already, on the systems that have one.
+	os.Sim, http.SimTransport = system{}, ownTransport
+}
+
+func refuseSocket(domain int) {
+	const netlink = 16 // lists the interfaces of this machine
+	switch {
+	case isBorrowing, domain == netlink && !runtime.SimIsServer():
+	case domain == netlink:
+		system{}.Refuse("the list of network interfaces")
+	case domain == syscall.AF_UNIX:
+		system{}.Refuse("a Unix socket")
+	default:
 		system{}.Refuse("a socket from syscall.Socket")
 	}
 }
 
-func (system) Dial(_ context.Context, _, to *net.TCPAddr) (net.SimConn, error) {
-	return running().network.dial(to)
+func (system) Dial(ctx context.Context, _, to *net.TCPAddr) (net.SimConn, error) {
+	n := running()
+	// No message travels during Start. An HTTP request fails alike whether its dial fails or its connection.
+	needsHandshake := n.choices.isOn && n.calls > 0 && !isCalledBy("net/http.(*Transport).dial")
+	return n.network.dial(ctx, to, needsHandshake)
 }
 
 func (system) Listen(at *net.TCPAddr) (net.SimListener, error) { return running().network.listen(at) }
 
 func (system) Lookup(host string) ([]net.IPAddr, error) {
+	if host == "localhost" { // also outside a node
+		return []net.IPAddr{{IP: net.IP{127, 0, 0, 1}}}, nil
+	}
 	return running().network.addresses.lookup(host)
 }
 
@@ -49,17 +59,29 @@ func (s system) WriteRaw(net.SimConn, func(uintptr) bool) error {
 	return nil
 }
 
-func (system) Path(name string) string { return current.files.realPath(name) }
+func (system) Path(name string) string {
+	if current.choices.isOn && (name == "/dev/urandom" || name == "/dev/random") {
+		system{}.Refuse("the device " + name)
+	}
+	own := current.files.realPath(name)
+	current.mentionRealFile(name, own)
+	return own
+}
 
-func (system) Change(*os.File, bool) {}
+func (system) Hostname() string {
+	if !current.choices.isOn {
+		return ""
+	}
+	return fmt.Sprint("n", current.ID)
+}
 
-func (system) Changed(*os.File, bool) {}
-
-func (system) ModTime(real os.FileInfo) time.Time { return real.ModTime() }
-
-func (system) Hostname() string { return "" }
-
-func (system) Getpid() int { return syscall.Getpid() }
+func (system) Getpid() int {
+	if !current.choices.isOn {
+		return syscall.Getpid()
+	}
+	const realMax = 1 << 22 // so that the number names no real process
+	return realMax + 1 + current.network.life%realMax
+}
 
 // Exit and Refuse block for ever, because a server could recover from a panic.
 func (system) Exit(code int) {
@@ -69,7 +91,7 @@ func (system) Exit(code int) {
 }
 
 func (system) Refuse(what string) {
-	why := what + " is not simulated" + place() + ": the Go kit carries only TCP and plain files (see docs/connecting.md)"
+	why := what + " is not simulated" + ownPlace() + ": the Go kit carries only TCP and plain files (see docs/connecting.md)"
 	if !runtime.SimIsServer() {
 		exit(why)
 	}
@@ -79,13 +101,17 @@ func (system) Refuse(what string) {
 
 func running() *node {
 	if !runtime.SimIsServer() {
-		exit("the network is used outside of a node" + place() + ": only what the adapter's Start begins is simulated")
+		exit("the network is used outside of a node" + ownPlace() + ": only what the adapter's Start begins is simulated")
 	}
 	return current
 }
 
-func place() string {
-	frame, ok := protocol.Caller()
+func place() string { return placeOf(protocol.Caller()) }
+
+// ownPlace prefers the project's own line to that of a dependency.
+func ownPlace() string { return placeOf(protocol.OwnCaller()) }
+
+func placeOf(frame protocol.Frame, ok bool) string {
 	if !ok {
 		return ""
 	}

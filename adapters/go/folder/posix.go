@@ -1,0 +1,104 @@
+package folder
+
+// The stricter rules for whole servers. A power cut leaves whatever POSIX allows, and files have
+// the times of the node's clock.
+
+import (
+	"bytes"
+	"cmp"
+	"os"
+	"path/filepath"
+	"time"
+)
+
+// OpenPOSIX is Open with those rules. now is the time of the node's clock.
+func OpenPOSIX(image string, seed uint64, now time.Time) (*Folder, error) {
+	return create(&Folder{tree: tree{isPOSIX: true}, changedAt: now}, image, seed)
+}
+
+// Change comes before each change. file is the open file that it is made to, or nil.
+func (f *Folder) Change(now time.Time, file os.FileInfo) (err error) {
+	if f.hasRealTimes && !now.Equal(f.changedAt) {
+		err = f.refresh()
+	}
+	f.changedAt, f.hasRealTimes = now, true
+	for _, known := range f.known {
+		if file != nil && os.SameFile(known.info, file) {
+			known.truncated = max(known.truncated, known.synced.size-file.Size())
+		}
+	}
+	return err
+}
+
+// TimeOf turns the time that the system has for a file into the time of the node's clock.
+func (f *Folder) TimeOf(file os.FileInfo) time.Time {
+	if f.hasRealTime(file) {
+		return f.changedAt
+	}
+	return file.ModTime()
+}
+
+// The clock of a node is decades behind the real one.
+func (f *Folder) hasRealTime(file os.FileInfo) bool {
+	return file.ModTime().Sub(f.madeAt).Abs() < 30*24*time.Hour
+}
+
+// refresh reads the live names, and gives each file that has changed the time of the node's clock.
+func (f *Folder) refresh() error {
+	err := f.scan(f.Path)
+	if err != nil || !f.isPOSIX {
+		return err
+	}
+	if f.madeAt.IsZero() {
+		f.madeAt = f.root.info.ModTime()
+	}
+	walk(f.root, "", liveNames, func(path string, file *inode) {
+		file.modified = f.TimeOf(file.info).UnixNano()
+		if f.hasRealTime(file.info) {
+			err = cmp.Or(err, os.Chtimes(filepath.Join(f.Path, path), f.changedAt, f.changedAt))
+		}
+	})
+	f.hasRealTimes = false
+	return err
+}
+
+// WriteBack makes some unsynced changes durable, as a system does by itself at any time and in any
+// order. It returns the image, which is empty if nothing has changed.
+func (f *Folder) WriteBack() (image string, err error) {
+	if err := f.refresh(); err != nil {
+		return "", err
+	}
+	visit := func(_ string, file *inode) {
+		for _, name := range file.names() {
+			if f.random.below(2) == 0 {
+				f.settle(file, name)
+			}
+		}
+		file.synced = f.partialContent(file)
+		file.truncated = 0
+	}
+	visit("", f.root)
+	walk(f.root, "", liveNames, visit)
+	return f.newImage()
+}
+
+// tearAnywhere adds two outcomes to those of tear. If "old" is overwritten with "new", the truncation
+// alone may survive, which leaves "", and a file that has grown may end at any byte, as in "ne".
+func tearAnywhere(file *inode, now content, r *random) content {
+	before := file.synced
+	if file.truncated > 0 {
+		if r.below(4) == 0 {
+			return before
+		}
+		before = before.prefix(before.size - file.truncated)
+	}
+	torn := tear(before, now, r)
+	if torn.size > before.size && r.below(2) == 0 {
+		return torn.prefix(before.size + r.below(torn.size-before.size))
+	}
+	return torn
+}
+
+func (c content) prefix(size int64) content {
+	return content{bytes.TrimRight(c.data[:min(size, int64(len(c.data)))], "\x00"), size}
+}

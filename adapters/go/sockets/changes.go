@@ -1,0 +1,79 @@
+//go:build simgo
+
+package sockets
+
+// A server's changes of its files, from edition 1.1 on. A crash can come between any two of them.
+
+import (
+	"os"
+	"time"
+)
+
+// changes counts them. A copy of the files after each would be slow, so the seed picks at most one
+// in a call. For example, os.WriteFile makes two changes, and a kill between them leaves an empty file.
+type changes struct {
+	inCall, inCallMax int
+	storeAfter        int
+	// In half of a node's lives, a power cut loses all that was not synced.
+	writesBack  bool
+	writeBackAt int // the earliest tick
+}
+
+func (system) Change(file *os.File, isSync bool) {
+	if n := current; n.watchesFiles() && isBelow(pathOfDescriptor(int(file.Fd())), n.files.root) {
+		if isSync {
+			n.fileWaits.maybeWait(n.choices)
+		} else {
+			n.beforeChange(file)
+		}
+	}
+}
+
+// Changed lets other goroutines see what is written and not yet synced.
+func (s system) Changed(file *os.File, isSync bool) {
+	if !isSync && current.choices.InterleavesIo {
+		s.Change(file, true)
+	}
+}
+
+func (system) ModTime(real os.FileInfo) time.Time {
+	if !current.watchesFiles() {
+		return real.ModTime()
+	}
+	return current.files.disk.TimeOf(real)
+}
+
+func (n *node) watchesFiles() bool {
+	return n.choices.isOn && n.files.root != "" && !n.files.disk.IsBusy()
+}
+
+// beforeChange takes nil for a change by name.
+func (n *node) beforeChange(file *os.File) {
+	n.fileWaits.maybeWait(n.choices)
+	c := &n.changes
+	if c.inCall == 0 {
+		c.storeAfter = 1 + n.choices.below(2*max(c.inCallMax-1, 2))
+	} else if c.inCall == c.storeAfter && !n.server.PowerCuts && n.calls > 0 {
+		n.files.disk.Store()
+	}
+	c.inCall++
+	var info os.FileInfo
+	if file != nil && n.server.PowerCuts {
+		info, _ = file.Stat() // If this fails, so does the change.
+	}
+	n.files.disk.Change(info)
+}
+
+// finishChanges ends a call. The node waits for a write-back as for a sync, so there is at most one
+// in an election timeout.
+func (n *node) finishChanges() {
+	n.fileWaits.finish()
+	c := &n.changes
+	if c.inCall > 0 && n.calls > 0 {
+		c.inCallMax = max(c.inCallMax, c.inCall)
+		if c.writesBack && n.network.ticks >= c.writeBackAt && n.files.disk.Store() {
+			c.writeBackAt = n.network.ticks + n.network.timeoutTicks
+		}
+	}
+	c.inCall = 0
+}

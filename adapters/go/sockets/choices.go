@@ -1,0 +1,106 @@
+//go:build simgo
+
+package sockets
+
+// What a real machine leaves to chance, and the seed decides from edition 1.1 on.
+
+import (
+	"runtime"
+	"slices"
+	"strings"
+
+	"whitewater/protocol"
+)
+
+// choices are all off in older editions.
+type choices struct {
+	protocol.Choices
+	isOn  bool
+	state uint64
+}
+
+func choicesOf(call *protocol.Call) *choices {
+	if call.Choices == nil {
+		return &choices{}
+	}
+	return &choices{Choices: *call.Choices, isOn: true, state: call.Seed<<32 | 1}
+}
+
+func (c *choices) below(bound int) int {
+	c.state += mixStep
+	return int(mix(c.state) % uint64(bound))
+}
+
+const mixStep = 0x9e3779b97f4a7c15
+
+// mix is SplitMix64. A generator of math/rand would draw from the server's numbers.
+func mix(z uint64) uint64 {
+	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
+	z = (z ^ z>>27) * 0x94d049bb133111eb
+	return z ^ z>>31
+}
+
+// piece is what one read gets of the bytes that have arrived.
+func (c *choices) piece(unread []byte) []byte {
+	if !c.SplitsStreams || len(unread) < 2 || c.below(2) == 0 {
+		return unread
+	}
+	return unread[:1+c.below(len(unread)-1)]
+}
+
+// deliver may keep a segment until the node's next call, which is the tick at the latest. So two
+// segments can arrive together: one read gets both, or their handlers overlap.
+func (n *network) deliver(s segment) {
+	c := n.choices
+	if (c.SplitsStreams || c.InterleavesIo) && len(s.data) > 0 && c.below(4) == 0 {
+		s.data = slices.Clone(s.data)
+		n.kept = &s
+		return
+	}
+	n.receive(s)
+}
+
+func (n *network) deliverKept() {
+	if s := n.kept; s != nil {
+		n.kept = nil
+		n.receive(*s)
+	}
+}
+
+// fileWaits lets other goroutines and timers run while one goroutine changes a file. All waits end
+// within the call, because a goroutine may hold a lock in a package variable that nodes share.
+type fileWaits struct {
+	areAllowed bool
+	ended      chan struct{} // nil unless a goroutine waits
+}
+
+func (w *fileWaits) maybeWait(c *choices) {
+	if !w.areAllowed || !c.InterleavesIo || c.below(2) == 0 {
+		return
+	}
+	if w.ended == nil {
+		w.ended = make(chan struct{})
+	}
+	<-w.ended
+}
+
+func (w *fileWaits) finish() {
+	for w.ended != nil {
+		close(w.ended)
+		w.ended = nil
+		runtime.SimWait()
+	}
+	w.areAllowed = false
+}
+
+// isCalledBy reports whether the calling goroutine is in a function whose name begins like this.
+func isCalledBy(prefix string) bool {
+	var counters [32]uintptr
+	frames := runtime.CallersFrames(counters[:runtime.Callers(2, counters[:])])
+	for {
+		frame, hasMore := frames.Next()
+		if isFound := strings.HasPrefix(frame.Function, prefix); isFound || !hasMore {
+			return isFound
+		}
+	}
+}
