@@ -29,7 +29,10 @@ const (
 	welcome       = "HTTP/1.0 200 Connected to Go RPC\n\n"
 )
 
-// conn is one end of a connection. Its buffers have no limit, so writes never block.
+// Writes never block. A real one would, once about so many bytes wait for the peer to read them.
+const unreadMax = 8 << 20
+
+// conn is one end of a connection.
 type conn struct {
 	network *network
 	end
@@ -103,6 +106,8 @@ func (c *conn) Write(data []byte) (int, error) {
 	case !c.isAcceptor && c.sent == 0 && c.greeting == nil && len(data) > 0 && greetingLength(data) == len(data):
 		c.greeting, c.unread = slices.Clone(data), []byte(welcome)
 		c.wake()
+	case len(data) > unreadMax && c.network.choices.isOn:
+		system{}.Refuse("a write of more than 8 MB, which would fill a real socket's buffer,")
 	case len(data) > 0:
 		c.hasWritten = true
 		c.send(0, data)

@@ -63,6 +63,10 @@ func (system) Path(name string) string {
 	if current.choices.isOn && (name == "/dev/urandom" || name == "/dev/random") {
 		system{}.Refuse("the device " + name)
 	}
+	// The search for the program would fail first, because a node's folder has none.
+	if current.choices.isOn && path.Base(path.Dir(name)) == "bin" && isCalledBy("os/exec.Command") {
+		system{}.Refuse("a child process")
+	}
 	own := current.files.realPath(name)
 	current.mentionRealFile(name, own)
 	return own
