@@ -19,9 +19,11 @@ from ..errors import Misuse, Refusal, file_that_defines
 from ..messages import About, StartCall
 from ..turns import Turns
 from . import files, limits, modules, outside, running, runtime, scratch, shelves, sockets, threads
+from .declarations import with_server
 from .host import Host
 from .node import ServerNode
 from .program import Program, Settings
+from .viewed_node import ViewedNode, ViewedTurns
 
 __all__ = ["Host", "Refusal", "connect", "current_host", "instance_of", "run"]
 
@@ -60,21 +62,25 @@ def connect(
 ) -> None:
     """Answers calls until the input ends. The kit's README explains the settings.
 
-    `about` has `name`, and any other fields of `hello`. `start` is that of `kit.tasks.serve`,
-    but may also return its functions as a tuple, such as `propose, report`.
+    `about` has `name`, the server's declarations, and any other fields of `hello`. `start` starts
+    one node, and returns the adapter's functions as a dict, a tuple or an object.
     """
     if not 0 < heartbeat_seconds < election_seconds:
         got = f"{election_seconds} and {heartbeat_seconds}"
         raise Misuse(f"election_seconds must be greater than heartbeat_seconds (got {got})")
     adapter_files = file_that_defines(start)
     folder = os.path.dirname(os.path.abspath(adapter_files[0]))
-    settings = Settings(folder, election_seconds, address, delays or {}, power_cuts)
+    about = with_server(about, address)
+    server = about.get("server", {})
+    settings = Settings(folder, election_seconds, address, delays or {}, power_cuts, server)
     hello = hello_of(about, settings, heartbeat_seconds)
 
     def start_node(call: StartCall) -> Turns:
         modules.refuse_shared(start.__module__)
-        node = ServerNode(start, Program(Host(call, hello["reports"]), settings))
-        return Turns(node.host, node)
+        program = Program(Host(call, hello["reports"]), settings)
+        if server:
+            return ViewedTurns(ViewedNode(start, program))
+        return Turns(program.host, ServerNode(start, program))
 
     if "PYTHONHASHSEED" not in os.environ:
         scratch.remove()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import errno
 import re
 import socket
@@ -14,26 +15,36 @@ from .running import os_error
 
 Address = tuple[str, int]
 
+NODES_MAX = 32
 LOCAL = "127.0.0.1"
 LOCAL_NAMES = (None, "", "localhost", LOCAL, "0.0.0.0", "::", "::1")
 NUMERIC = re.compile(r"\d+(\.\d+){3}")
 
 
 class Addresses:
-    def __init__(self, start: StartCall, address: Callable[[int], str] | None) -> None:
+    def __init__(
+        self, start: StartCall, address: Callable[[int], str] | None, may_grow: bool
+    ) -> None:
         self.id = start["id"]
         self.names: dict[Any, str] = dict.fromkeys(LOCAL_NAMES, LOCAL)
         self.exact: dict[Address, int] = {}
         self.hosts: dict[str, set[int]] = {}
         # For each node, the IP address that its peers see.
         self.ips: dict[int, str] = {}
-        for node in sorted({self.id, *start["members"]["voters"]}):
-            self.add(node, f"n{node}")
-            if address:
-                host, _, port = str(address(node)).rpartition(":")
-                if not port.isdigit() or "/" in host:
-                    raise Misuse(f'`address` must return "host:port" (got {address(node)!r})')
-                self.exact[self.add(node, host.strip("[]")), int(port)] = node
+        members = {self.id, *start["members"]["voters"]}
+        for node in sorted(members):
+            self.add_node(node, address)
+        for node in sorted({*range(NODES_MAX)} - members) if may_grow else ():
+            with contextlib.suppress(LookupError):  # The adapter may have a list.
+                self.add_node(node, address)
+
+    def add_node(self, node: int, address: Callable[[int], str] | None) -> None:
+        self.add(node, f"n{node}")
+        if address:
+            host, _, port = str(address(node)).rpartition(":")
+            if not port.isdigit() or "/" in host:
+                raise Misuse(f'`address` must return "host:port" (got {address(node)!r})')
+            self.exact[self.add(node, host.strip("[]")), int(port)] = node
 
     def add(self, node: int, host: str) -> str:
         ip = self.names.setdefault(host, host if NUMERIC.fullmatch(host) else f"192.0.2.{node + 1}")

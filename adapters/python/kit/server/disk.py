@@ -10,7 +10,7 @@ import itertools
 import os
 import stat
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from ..messages import Write
@@ -20,7 +20,7 @@ from .content import Change, Content, changed, decoded, encoded
 from .earlier import EarlierData
 from .host import Host
 from .journal import Journal, Paths, recover
-from .running import os_error
+from .running import ignore, os_error
 
 FOLDER, REMOVED = True, False
 WRITES = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
@@ -50,7 +50,8 @@ class Disk:
         self.journal = Journal(self.paths) if power_cuts and host.choices else None
         # What has survived one power cut must survive the next.
         self.is_dirty = bool(unsynced)
-        self.transactions = 0
+        self.transactions = self.changes = 0
+        self.before_write: Callable[[Write], None] = ignore
         self.open_files: dict[int, OpenFile] = {}
         # Far above the descriptors of real files.
         self.numbers = itertools.count(1 << 28)
@@ -75,6 +76,7 @@ class Disk:
 
     def store(self, file: Content | None = None) -> None:
         """Follows each change. With a journal, only a sync or the end of the call makes a write."""
+        self.changes += 1
         if self.journal:
             self.journal.note_names(self.paths)
             self.is_dirty = True
@@ -127,6 +129,7 @@ class Disk:
         write: Write = {"state": self.state_of(image)}
         if partial:
             write["partialState"] = self.state_of(partial)
+        self.before_write(write)
         self.host.store_sync(write)
         return True
 

@@ -21,6 +21,7 @@ from typing import Any
 from ..surroundings import START
 from .content import Content
 from .disk import FOLDER, WRITES, Disk, OpenFile, key_of
+from .interleaving import let_others_in
 from .running import FILES, ignore, os_error, program, refuse, replace
 
 MODES = {
@@ -48,7 +49,9 @@ def open_file(
     if isinstance(file, int):
         number = file
     elif opener or flags & WRITES or key_of(file) in disk.paths:
+        let_others_in()
         number = (opener or disk.open)(file, flags)
+        let_others_in()
     else:
         return NotImplemented
     if (raw := disk.open_files.get(number)) is None:
@@ -105,6 +108,14 @@ def at_offset(function: Callable[..., Any]) -> Callable[..., Any]:
             return function(file, value)
         finally:
             file.offset = before
+
+    return call
+
+
+def slow(function: Callable[..., Any]) -> Callable[..., Any]:
+    def call(*values: Any, **named: Any) -> Any:
+        let_others_in()
+        return function(*values, **named)
 
     return call
 
@@ -186,7 +197,7 @@ BY_PATH: dict[str, Callable[..., Any]] = {
     "scandir": Scan,
     "remove unlink": Disk.remove,
     "rmdir": Disk.rmdir,
-    "rename replace": Disk.rename,
+    "rename replace": slow(Disk.rename),
     "truncate": truncate,
     "utime": set_times,
     "chmod chflags": require_file,
@@ -203,7 +214,7 @@ BY_DESCRIPTOR: dict[str, Callable[..., Any]] = {
     "dup dup2 readv preadv pwritev": lambda *values: refuse("this use of a descriptor", FILES),
     "lseek": OpenFile.seek,
     "ftruncate": OpenFile.truncate,
-    "fsync fdatasync": OpenFile.sync,
+    "fsync fdatasync": slow(OpenFile.sync),
     "fstat": lambda file: status_of(file.content),
     "close": OpenFile.close,
     "fchmod posix_fadvise": ignore,

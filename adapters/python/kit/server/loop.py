@@ -16,9 +16,10 @@ from typing import Any
 from .. import stacks
 from ..errors import described, foreign_frames_of, is_of_adapter
 from ..loop import Loop
+from .interleaving import run_job
 from .main_thread import MainThread
 from .network import Network
-from .running import SOCKETS, THREADS, ignore, refuse
+from .running import SOCKETS, THREADS, ignore, program, refuse
 from .scheduler import Scheduler, lets_time_pass
 
 
@@ -165,6 +166,8 @@ class ServerLoop(BaseSelectorEventLoop, Loop):
         return super().call_at(when, callback, *args, **named)
 
     def run_in_executor(self, executor: Any, func: Any, *args: Any) -> Any:  # type: ignore[override]
+        if program().host.choices.get("interleavesIo"):
+            func, args = run_job, (func, *args)
         if isinstance(executor, ThreadPoolExecutor) and lets_time_pass():
             return asyncio.wrap_future(executor.submit(func, *args), loop=self)
         return self.create_task(self.threads.call(func, *args))

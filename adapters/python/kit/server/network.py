@@ -11,12 +11,12 @@ from collections import deque
 from typing import Any
 
 from ..plain import Json
-from .addresses import Address, Addresses
+from .addresses import NODES_MAX, Address, Addresses
 from .host import Host
 from .names import name_of
 from .running import os_error
 
-FIRST_FREE_PORT, FREE_PORTS, NODES_MAX = 32768, 32768, 32
+FIRST_FREE_PORT, FREE_PORTS = 32768, 32768
 # An idle connection is first probed after so many election timeouts. One that awaits a response is
 # probed after each, so that a call to a peer that has crashed ends.
 IDLE_TIMEOUTS = 8
@@ -83,11 +83,13 @@ class Network:
                 f"network: no peer has the address {to[0]}:{to[1]}, and it is closed here"
             )
             raise os_error(errno.ECONNREFUSED)
-        connection = Connection(
-            self, (f"{self.host.id}.{self.life}.{inbox.number}", True), peer, inbox
-        )
-        connection.opening = {"source": source, "port": to[1]}
-        if self.needs_handshake(peer, to[1]):
+        key = f"{self.host.id}.{self.life}.{inbox.number}", True
+        return self.open(key, peer, inbox, {"source": source, "port": to[1]})
+
+    def open(self, key: tuple[str, bool], peer: int, inbox: Inbox, opening: Json) -> Connection:
+        connection = Connection(self, key, peer, inbox)
+        connection.opening = opening
+        if self.needs_handshake(peer, opening["port"]):
             connection.opening["waits"] = True
             self.dialing.add(inbox.number)
         connection.write(b"")
@@ -119,14 +121,18 @@ class Network:
                 {"kind": "other", "to": to, "term": 0, "name": name, "body": None}, body
             )
 
-    def name_messages(self) -> None:
+    def end_call(self) -> None:
         """Call it once nothing more is written to the messages of this answer."""
         for part in (*self.host.held, self.host.out):
             for message in part.get("messages", []):
                 body: Any = message["body"]
-                if data := body.get("data"):
-                    plain = "TCP data" if body.get("dialer") else "response"
-                    message["name"] = name_of(data, plain if "dialer" in body else "datagram")
+                if body.get("data"):
+                    self.label(message)
+
+    def label(self, message: Any) -> None:
+        body = message["body"]
+        plain = "TCP data" if body.get("dialer") else "response"
+        message["name"] = name_of(body["data"], plain if "dialer" in body else "datagram")
 
     def deliver(self, body: Json) -> None:
         """Takes a peer's message. A busy server finds two writes in one read, so some must wait."""
@@ -219,7 +225,7 @@ class Connection:
         # The last segment, and the answer that it leaves with.
         self.last: tuple[Json, object] = {}, None
         self.error = 0
-        self.has_ended = False
+        self.has_ended = self.has_read_end = False
         # The counts when a probe last showed that a segment is missing.
         self.stuck_at: tuple[int, int] | None = None
         self.awaits_response = False

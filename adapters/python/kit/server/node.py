@@ -18,6 +18,7 @@ from ..messages import Output, StartCall
 from ..plain import method_of
 from ..printed import printer
 from . import running, threads
+from .declarations import NEEDS_READS
 from .host import Host
 from .program import Program
 from .status import Statuses
@@ -49,7 +50,10 @@ class ServerNode(tasks.Node):
             library = await tasks.result_of(await loop.threads.call(start, host, call))
             loop.threads.is_starting = False
             if isinstance(library, tuple) and not hasattr(library, "propose"):
-                return SimpleNamespace(**{function.__name__: function for function in library})
+                library = {function.__name__: function for function in library}
+            if type(library) is dict:
+                library = SimpleNamespace(**library)
+            self.check_functions(library)
             return library
 
         try:
@@ -59,6 +63,10 @@ class ServerNode(tasks.Node):
                 raise
             raise Misuse(load_failure(error)) from None
         program.network.is_starting = False
+
+    def check_functions(self, library: Any) -> None:
+        if hasattr(library, "view") and not hasattr(library, "propose"):
+            raise Misuse(f"`start` returns a view: {NEEDS_READS}")
 
     def why_start_waits(self) -> str:
         if place := self.program.loop.threads.start_waits_at:
@@ -92,10 +100,14 @@ class ServerNode(tasks.Node):
         function = method_of(self.library, call["call"])
         await tasks.result_of(await self.program.loop.threads.call(function, call))
 
-    def output(self) -> Output:
+    def end_call(self) -> None:
         running.switch_to(self.program)
+        self.program.interleaving.ended_at = -1
         self.program.disk.flush()
-        self.program.network.name_messages()
+        self.program.network.end_call()
+
+    def output(self) -> Output:
+        self.end_call()
         out = super().output()
         if "status" in out:
             out["status"] = self.statuses.complete(out["status"], (*self.host.held, out))

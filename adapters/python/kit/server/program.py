@@ -14,8 +14,10 @@ from typing import Any, NamedTuple
 from .addresses import Addresses
 from .disk import Disk
 from .host import Host
+from .interleaving import Interleaving
 from .loop import ServerLoop
 from .network import Network
+from .rpc_network import RpcNetwork
 from .runtime import SilentInput
 
 ADAPTER = sys.modules["__main__"]
@@ -29,6 +31,8 @@ class Settings(NamedTuple):
     address: Callable[[int], str] | None
     delays: Mapping[float, float]
     power_cuts: bool
+    # The field of `hello`. Empty unless the adapter has a view.
+    server: Mapping[str, Any]
 
 
 class Program:
@@ -37,7 +41,18 @@ class Program:
         host.tick_seconds = settings.election_seconds / timeout_ticks
         self.host = host
         self.settings = settings
-        self.network = Network(host, Addresses(host.start, settings.address), timeout_ticks)
+        server = settings.server
+        # An adapter with a view has no older runs to keep, and its twins must share its files.
+        if server and not host.choices:
+            host.choices = {"interleavesIo": False, "splitsStreams": False}
+        addresses = Addresses(host.start, settings.address, "change" in server.get("functions", ()))
+        names = [rpc["name"] for rpc in server.get("rpcs", {}).values()]
+        self.network = (
+            RpcNetwork(host, addresses, timeout_ticks, names)
+            if names
+            else Network(host, addresses, timeout_ticks)
+        )
+        self.interleaving = Interleaving()
         self.loop = ServerLoop(self.network, settings.delays)
         self.disk = Disk(host, settings.power_cuts)
         self.modules: dict[str, ModuleType] = {}

@@ -101,6 +101,7 @@ class Socket:
         data: bytes | None = self.peek()
         if data is None:
             if self.connection.has_ended:
+                self.connection.has_read_end = True
                 return b""
             raise os_error(self.connection.error)
         items = self.inbox.items
