@@ -17,7 +17,12 @@ const command = new Command('npm run behaviours --')
   .addArgument(new Argument('[programs...]').choices([...PROGRAMS.keys()]))
   .option('--only <pattern>', 'only the rows whose id matches', '')
   .addOption(new Option('--side <side>', 'only one side').choices(['kit', 'native']))
-  .option('--seeds <count>', 'the least number of seeds for a row', Number, CRASH_POINTS)
+  .option(
+    '--seeds <count>',
+    'the least number of seeds; a row with faults gets at least 8',
+    Number,
+    CRASH_POINTS,
+  )
   .option('--trace <seed>', 'only prints the events of one seed', Number)
   .parse();
 const { only, side, seeds, trace } = command.opts();
@@ -81,7 +86,8 @@ function checkKit(program: Program, commands: Commands, rows: readonly Row[], re
       console.log(simulate(adapter, row, trace, true));
       continue;
     }
-    const problem = kitProblem(program, row, seeds, (seed) => {
+    const least = row.steps === undefined ? seeds : Math.max(seeds, CRASH_POINTS);
+    const problem = kitProblem(program, row, least, (seed) => {
       const run = simulate(adapter, row, seed);
       if (run.error === undefined) lastRuns.set(row, { seed, run });
       return run;

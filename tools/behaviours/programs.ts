@@ -1,11 +1,5 @@
-import { readdirSync } from 'node:fs';
-import { basename } from 'node:path';
-import type { Program } from './row.ts';
+import { PROGRAM as go } from './programs/go.ts';
+import { PROGRAM as javascript } from './programs/javascript.ts';
+import { PROGRAM as python } from './programs/python.ts';
 
-/** By the names of their files. */
-export const PROGRAMS = new Map<string, Program>();
-for (const file of readdirSync('tools/behaviours/programs').sort()) {
-  const name = basename(file, '.ts');
-  const { PROGRAM } = (await import(`./programs/${name}.ts`)) as { PROGRAM: Program };
-  PROGRAMS.set(name, PROGRAM);
-}
+export const PROGRAMS = new Map(Object.entries({ go, javascript, python }));

@@ -23,6 +23,7 @@ import { CAPABILITIES } from '../../sim/index.ts';
 import { CAPABILITIES as DECLARED } from '../../sim/protocol/messages.ts';
 import { EXIT } from '../../apps/system/exit.ts';
 import { STORIES } from '../../apps/web/content/index.ts';
+import { BEHAVIOUR_TABLES } from './behaviours.ts';
 import * as glossary from './glossary.ts';
 import { withLinks } from './links.ts';
 import { PAGES, read } from './pages.ts';
@@ -128,6 +129,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
     ),
   ...PROTOCOL_TABLES,
   ...RULE_TABLES,
+  ...BEHAVIOUR_TABLES,
 };
 
 function statementsOf(family: string): string {
