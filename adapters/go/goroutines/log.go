@@ -36,7 +36,7 @@ func (w *logWriter) endLine() {
 	if len(line) > lineBytesMax {
 		line = strings.ToValidUTF8(line[:lineBytesMax], "") + "…"
 	}
-	line = withoutAddresses(line)
+	line = WithoutAddresses(line)
 	if w.written += len(line) + 1; w.written > logBytesMax {
 		line = "This node has logged more than 1 MB, so the rest is left out. Make the library log less."
 	}
@@ -45,5 +45,5 @@ func (w *logWriter) endLine() {
 
 var address = regexp.MustCompile(`0x[0-9a-f]{9,12}\b`)
 
-// withoutAddresses removes printed pointers, which differ from process to process.
-func withoutAddresses(text string) string { return address.ReplaceAllLiteralString(text, "0x…") }
+// WithoutAddresses removes printed pointers, which differ from process to process.
+func WithoutAddresses(text string) string { return address.ReplaceAllLiteralString(text, "0x…") }

@@ -52,6 +52,8 @@ type About struct {
 	WantsChoices bool `json:"wantsChoices,omitempty"`
 	// Added needs Protocol 5 too.
 	Added []Addition `json:"added,omitempty"`
+	// Server is set by the kit for sockets.
+	Server *Server `json:"server,omitempty"`
 }
 
 // Addition is a setting or a capability that random runs draw only from this Edition on, such as "0.9".
@@ -211,9 +213,11 @@ type Call struct {
 	Clock      *int64         `json:"clock"`
 	Choices    *Choices       `json:"choices"`
 	Refused    bool           `json:"refused"`
+	Twin       bool           `json:"twin"`
 	Failing    []Failing      `json:"failing"`
 	Name       string         `json:"name"`
 	Value      int            `json:"value"`
+	Server     *ServerCall    `json:"-"`
 }
 
 // Setting is the value of one of the library's own settings in the call start.
@@ -307,6 +311,8 @@ type Write struct {
 	DiskOnly bool      `json:"diskOnly,omitempty"`
 	// PartialState is the State that a crash during the write leaves. It needs Protocol 5.
 	PartialState string `json:"partialState,omitempty"`
+	// Digest needs About.Server. It is the same for the same files, whatever their times are.
+	Digest string `json:"digest,omitempty"`
 
 	isOfFolder bool
 }
@@ -340,6 +346,7 @@ type Message struct {
 	Body    []byte `json:"body"`
 	LogEnd  bool   `json:"logEnd,omitempty"`
 	Name    string `json:"name,omitempty"`
+	RPC     *RPC   `json:"rpc,omitempty"`
 }
 
 // Read is a confirmed ReadIndex.
@@ -423,6 +430,10 @@ type Output struct {
 	// These need Protocol 5. See Return and Violate.
 	Returned   []Returned  `json:"returned,omitempty"`
 	Violations []Violation `json:"violations,omitempty"`
+
+	// These need About.Server.
+	Raft    *Raft    `json:"raft,omitempty"`
+	Answers []Answer `json:"answers,omitempty"`
 
 	earlier []Output // what came before each StoreSync, with its write
 }

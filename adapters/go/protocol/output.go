@@ -10,12 +10,13 @@ import (
 func (o *Output) StoreSync(write Write) {
 	// The library goes on, and may change what these point to.
 	write.Entries, write.Term, write.Vote = slices.Clone(write.Entries), clone(write.Term), clone(write.Vote)
+	raft := RaftAtSync()
 	before := *o
 	before.earlier, before.Refused, before.Panic = nil, "", ""
 	if before.Write != nil {
 		panic(mixedWrites)
 	}
-	before.Write = &write
+	before.Write, before.Raft = &write, raft
 	*o = Output{earlier: append(o.earlier, before), Refused: o.Refused, Panic: o.Panic}
 }
 
@@ -57,6 +58,7 @@ func (o *Output) add(later *Output) {
 	o.Committed = append(o.Committed, later.Committed...)
 	o.Applied = append(o.Applied, later.Applied...)
 	o.Confirmed = append(o.Confirmed, later.Confirmed...)
+	o.Raft, o.Answers = cmp.Or(later.Raft, o.Raft), append(o.Answers, later.Answers...)
 	o.Reads = append(o.Reads, later.Reads...)
 	o.Failed = append(o.Failed, later.Failed...)
 	o.Log = append(o.Log, later.Log...)
@@ -109,7 +111,7 @@ func (o *Output) isEmpty() bool {
 		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads)+len(o.Confirmed) == 0 &&
 		len(o.Failed)+len(o.Progress)+len(o.Log)+len(o.Applied)+len(o.Stacks)+len(o.Paused) == 0 &&
 		len(o.Memory)+len(o.Raised)+len(o.Own)+len(o.Returned)+len(o.Violations) == 0 &&
-		o.StoredMembers == nil && o.ShutDown == nil
+		o.StoredMembers == nil && o.ShutDown == nil && o.Raft == nil && len(o.Answers) == 0
 }
 
 func clone[T any](pointer *T) *T {

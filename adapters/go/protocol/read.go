@@ -25,6 +25,12 @@ func (c *Call) read(line []byte) error {
 		return nil
 	}
 	*c = Call{}
+	if bytes.Contains(line, []byte(`"call":"request"`)) {
+		c.Server = &ServerCall{}
+		err := json.Unmarshal(line, c.Server)
+		c.Call, c.Node = "request", c.Server.Node
+		return err
+	}
 	decoder := json.NewDecoder(bytes.NewReader(line))
 	decoder.DisallowUnknownFields()
 	return decoder.Decode(c)

@@ -29,6 +29,10 @@ func (l line) output(o *Output) line {
 	if o.Write != nil {
 		l = l.write(o.Write)
 	}
+	if o.Raft != nil {
+		l = l.value(`"raft":`, o.Raft)
+	}
+	l = list(l, `"answers":[`, o.Answers, func(l line, a *Answer) line { return l.value("", a) })
 	l = list(l, `"messages":[`, o.Messages, line.message)
 	l = list(l, `"messagesAfterWrite":[`, o.MessagesAfterWrite, line.message)
 	l = list(l, `"committed":[`, o.Committed, line.entry)
@@ -51,7 +55,7 @@ func (l line) write(w *Write) line {
 		l = l.number(`"vote":`, *w.Vote)
 	}
 	return l.optional(`"truncate":`, w.Truncate).optional(`"compact":`, w.Compact).text(`"state":`, w.State).
-		text(`"partialState":`, w.PartialState).end('}')
+		text(`"partialState":`, w.PartialState).text(`"digest":`, w.Digest).end('}')
 }
 
 func (l line) message(m *Message) line {
@@ -63,6 +67,9 @@ func (l line) message(m *Message) line {
 		optional(`"commit":`, m.Commit).text(`"name":`, m.Name)
 	if m.Refused {
 		l = append(l, `"refused":true,`...)
+	}
+	if m.RPC != nil {
+		l = l.value(`"rpc":`, m.RPC)
 	}
 	if m.LogEnd {
 		l = append(l, `"logEnd":true,`...)

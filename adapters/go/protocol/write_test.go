@@ -28,6 +28,10 @@ func fillSome(v reflect.Value, random *rand.Rand) {
 	case reflect.String:
 		texts := []string{"x = 5", `"`, `\`, "\n", "ä,", "<}"}
 		v.SetString(texts[random.IntN(len(texts))])
+	case reflect.Map:
+		v.Set(reflect.ValueOf(map[string]string{"x": "5"}))
+	case reflect.Interface:
+		v.Set(reflect.ValueOf(float64(random.IntN(100))))
 	case reflect.Bool:
 		v.SetBool(true)
 	case reflect.Int:

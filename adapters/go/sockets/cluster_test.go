@@ -25,6 +25,7 @@ type cluster struct {
 	disks   [2]string
 	flying  []protocol.Message
 	results []string
+	views   []protocol.Raft
 }
 
 // A program starts a node, and returns what the node does with a command.
@@ -51,8 +52,10 @@ func newCluster(t *testing.T, start program, perNode ...any) *cluster {
 // listedFiles is Server.Files. Each adapter runs only one test.
 var listedFiles []string
 
+var editServer = func(*Server) {}
+
 func runAdapter(start program, perNode []any) {
-	Run(Server{
+	server := Server{
 		About:           protocol.About{Can: []string{"reads"}},
 		ElectionTimeout: time.Second,
 		Heartbeat:       100 * time.Millisecond,
@@ -78,7 +81,9 @@ func runAdapter(start program, perNode []any) {
 				Status: func() (string, int) { return "follower", 0 },
 			}
 		},
-	})
+	}
+	editServer(&server)
+	Run(server)
 	os.Exit(0)
 }
 
@@ -98,6 +103,10 @@ func (c *cluster) start(id int) {
 
 func (c *cluster) call(id int, call protocol.Call) {
 	call.Node, call.Nodes, call.Count = c.handles[id], c.handles[id:id+1], 1
+	c.ask(id, call)
+}
+
+func (c *cluster) ask(id int, call any) {
 	var answer struct {
 		protocol.Output
 		Outputs []protocol.Output
@@ -110,6 +119,12 @@ func (c *cluster) call(id int, call protocol.Call) {
 			if text != "" {
 				c.results = append(c.results, kind+": "+text)
 			}
+		}
+		for _, answer := range out.Answers {
+			c.results = append(c.results, answer.Value+answer.Error)
+		}
+		if out.Raft != nil {
+			c.views = append(c.views, *out.Raft)
 		}
 		for _, violation := range out.Violations {
 			c.results = append(c.results, violation.Rule)

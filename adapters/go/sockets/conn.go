@@ -46,6 +46,7 @@ type conn struct {
 	err                         error
 	readDeadline, writeDeadline time.Time
 	waiters
+	tap tap // nil unless the kit is the other end
 
 	// The dialer's greeting, or what the acceptor has not read of it. The acceptor reads nothing
 	// else before its welcome, because net/rpc discards what the HTTP server has read ahead.
@@ -190,6 +191,10 @@ func (c *conn) errorIfClosed() error {
 }
 
 func (c *conn) send(closes flags, data []byte) {
+	if c.tap != nil {
+		c.tap(data, closes != 0)
+		return
+	}
 	if !c.isAcceptor && !c.awaitsResponse {
 		c.awaitsResponse, c.probeAt = true, c.network.ticks+c.network.timeoutTicks
 	}
@@ -258,6 +263,10 @@ func (c *conn) take(s segment) {
 }
 
 func (c *conn) offer() {
+	if c.port >= streamPorts {
+		c.network.rpcs.serveStream(c)
+		return
+	}
 	l := c.network.listeners[c.port]
 	if l == nil {
 		c.network.logClosedPort(c.end)
@@ -308,6 +317,10 @@ func (c *conn) answerProbe(probe segment) {
 
 func (c *conn) abort(how flags) {
 	c.fail(errReset)
+	if c.tap != nil {
+		c.tap(nil, true)
+		return
+	}
 	c.network.send(segment{flags: how, from: c.end})
 }
 

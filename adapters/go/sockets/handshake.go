@@ -41,7 +41,8 @@ func (n *network) remotePort(peer, port int) *remotePort {
 			return p
 		}
 	}
-	p := &remotePort{peer: peer, port: port, askedAt: -1}
+	// A test that steers named RPCs expects no handshake before the first.
+	p := &remotePort{peer: peer, port: port, askedAt: -1, isOpen: len(n.rpcs.server.RPCs) > 0}
 	n.remotePorts = append(n.remotePorts, p)
 	return p
 }

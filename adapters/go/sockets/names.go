@@ -26,6 +26,8 @@ func (s segment) name() string {
 	switch {
 	case s.flags&(resets|refuses) != 0:
 		return "TCP reset"
+	case s.flags == isRPC:
+		return s.rpcName()
 	case s.flags == knocks:
 		return "TCP SYN"
 	case s.flags == knocks|answers:

@@ -39,6 +39,9 @@ func (system) ReadRaw(socket net.SimConn, f func(uintptr) bool) error {
 			return os.ErrDeadlineExceeded
 		case len(c.unread) == 0 && c.err != nil && !c.isAtEOF():
 			return c.err
+		case len(c.unread) == 0 && c.tap != nil: // grpc-go would only find that there is nothing.
+			c.wait(c.readDeadline)
+			continue
 		}
 		before := len(c.unread)
 		if isDone, err := c.lendUnread(f); isDone || err != nil {
@@ -52,14 +55,16 @@ func (system) ReadRaw(socket net.SimConn, f func(uintptr) bool) error {
 
 // lendUnread calls f with a socket that holds the unread bytes, and takes back those that f leaves.
 func (c *conn) lendUnread(f func(uintptr) bool) (isDone bool, err error) {
-	pair, err := syscall.Socketpair(syscall.AF_UNIX, syscall.SOCK_STREAM, 0)
+	pair, err := takePair()
 	if err != nil {
 		return false, err
 	}
-	defer syscall.Close(pair[0])
-	defer syscall.Close(pair[1])
-	if err := syscall.SetNonblock(pair[0], true); err != nil {
-		return false, err
+	// A tapped connection is read for each RPC, and is never shut down.
+	if c.tap != nil && !c.isAtEOF() {
+		defer func() { idlePairs = append(idlePairs, pair) }()
+	} else {
+		defer syscall.Close(pair[0])
+		defer syscall.Close(pair[1])
 	}
 	lent, err := syscall.Write(pair[1], c.network.choices.piece(c.unread[:min(len(c.unread), rawBytesMax)]))
 	if err == nil && lent == len(c.unread) && c.isAtEOF() {
@@ -72,4 +77,17 @@ func (c *conn) lendUnread(f func(uintptr) bool) (isDone bool, err error) {
 	left, _ := syscall.Read(pair[0], make([]byte, rawBytesMax)) // -1 if nothing is left
 	c.unread = c.unread[lent-max(left, 0):]
 	return isDone, nil
+}
+
+var idlePairs [][2]int
+
+func takePair() (pair [2]int, err error) {
+	if last := len(idlePairs) - 1; last >= 0 {
+		pair, idlePairs = idlePairs[last], idlePairs[:last]
+		return pair, nil
+	}
+	if pair, err = syscall.Socketpair(syscall.AF_UNIX, syscall.SOCK_STREAM, 0); err != nil {
+		return pair, err
+	}
+	return pair, syscall.SetNonblock(pair[0], true)
 }

@@ -28,6 +28,7 @@ const (
 	refuses
 	knocks  // see handshake.go
 	answers // a knock or a probe
+	isRPC   // see rpc.go
 )
 
 // An end names one side of a connection.

@@ -40,6 +40,9 @@ func refuseSocket(domain int) {
 
 func (system) Dial(ctx context.Context, _, to *net.TCPAddr) (net.SimConn, error) {
 	n := running()
+	if c := n.network.rpcs.dialGRPC(to); c != nil {
+		return c, nil
+	}
 	// No message travels during Start. An HTTP request fails alike whether its dial fails or its connection.
 	needsHandshake := n.choices.isOn && n.calls > 0 && !isCalledBy("net/http.(*Transport).dial")
 	return n.network.dial(ctx, to, needsHandshake)
