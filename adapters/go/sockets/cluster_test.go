@@ -25,7 +25,11 @@ type cluster struct {
 	disks   [2]string
 	flying  []protocol.Message
 	results []string
-	views   []protocol.Raft
+	log     []string
+	// For the next start.
+	choices   *protocol.Choices
+	isVerbose bool
+	views     []protocol.Raft
 }
 
 // A program starts a node, and returns what the node does with a command.
@@ -96,7 +100,7 @@ func (c *cluster) start(id int) {
 	c.starts++
 	c.handles[id] = c.starts
 	c.call(id, protocol.Call{
-		Call: "start", ID: id, Seed: uint64(c.starts), State: c.disks[id],
+		Call: "start", ID: id, Seed: uint64(c.starts), State: c.disks[id], Choices: c.choices, Verbose: c.isVerbose,
 		Members: protocol.Members{Voters: []int{0, 1}}, Options: protocol.Options{ElectionTimeoutTicksMin: 10},
 	})
 }
@@ -115,6 +119,7 @@ func (c *cluster) ask(id int, call any) {
 	must(0, c.answers.Decode(&answer))
 	for _, out := range append(answer.Outputs, answer.Output) {
 		c.flying, c.results = append(c.flying, out.Messages...), append(c.results, out.Applied...)
+		c.log = append(c.log, out.Log...)
 		for kind, text := range map[string]string{"panic": out.Panic, "mistake": out.AdapterError, "refused": out.Refused} {
 			if text != "" {
 				c.results = append(c.results, kind+": "+text)
