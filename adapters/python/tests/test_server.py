@@ -24,6 +24,7 @@ async def start(host, call):
 connect({"name": "test", "reports": []}, start, address=lambda id: f"localhost:{8000 + id}",
         election_seconds=1, heartbeat_seconds=0.1, delays={77: 0}, power_cuts="cuts" in sys.argv)
 """
+CHOICES = {"interleavesIo": False, "splitsStreams": False}
 HEAD = "import asyncio, os, socket, sys; me = int(sys.argv[1])\n"
 STREAM = """
     async def serve(reader, writer):
@@ -50,6 +51,7 @@ def in_main(body: str) -> str:
 
 
 class Case(unittest.TestCase):
+    adapter = ADAPTER
     arguments: tuple[str, ...] = ()
     folder: Path
     process: subprocess.Popen[str]
@@ -59,7 +61,7 @@ class Case(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         cls.addClassCleanup(folder.cleanup)
         cls.folder = Path(folder.name)
-        (cls.folder / "adapter.py").write_text(ADAPTER)
+        (cls.folder / "adapter.py").write_text(cls.adapter)
         cls.process = subprocess.Popen(
             [sys.executable, "adapter.py", *cls.arguments],
             cwd=cls.folder,
@@ -73,6 +75,7 @@ class Case(unittest.TestCase):
 
     def setUp(self) -> None:
         self.printed: list[str] = []
+        self.answers: list[Any] = []
         self.sent: list[Any] = []
         self.states: list[str] = []
 
@@ -82,6 +85,7 @@ class Case(unittest.TestCase):
         print(line, file=self.process.stdin, flush=True)
         answer = json.loads(self.process.stdout.readline())
         answer = (answer.get("outputs") or [answer])[0]
+        self.answers.append(answer)
         self.printed += answer.get("log", [])
         self.printed += [answer[name] for name in ("panic", "adapterError") if name in answer]
         self.printed += answer.get("applied", [])
@@ -134,6 +138,12 @@ class Server(Case):
         self.sent = []
         self.tick(10)
         self.deliver()
+        self.assertEqual(self.printed, ["broken"])
+
+    def test_a_call_to_a_silent_peer_times_out(self) -> None:
+        self.start(in_main(STREAM.replace("ConnectionError", "TimeoutError")), choices=CHOICES)
+        for _ in range(100):
+            self.tick()
         self.assertEqual(self.printed, ["broken"])
 
     def test_bad_addresses_give_the_errors_of_a_real_network(self) -> None:
@@ -449,6 +459,16 @@ class PowerCuts(Case):
             fcntl.fcntl(file, vars(fcntl).setdefault("F_FULLFSYNC", 51))
         """)
         self.assertEqual(self.states[-1], '{"a": 1}\n1')
+
+    def test_a_twin_has_only_what_is_synced_and_a_restart_settles_the_rest(self) -> None:
+        self.start("open('a', 'ab', 0).write(b'2')", state='{"a": 1}\n1', choices=CHOICES)
+        state, source, seen = self.states[-1], "print(open('a').read())", set()
+        for seed in range(8):
+            self.start(source, state=state, choices=CHOICES, seed=seed, twin=True)
+            self.start(source, state=state, choices=CHOICES, seed=seed)
+            self.start(source, state=self.states[-1], choices=CHOICES, seed=seed + 1)
+            seen.add(tuple(self.printed[-3:]))
+        self.assertEqual(seen, {("1", "1", "1"), ("1", "12", "12")})
 
     def test_only_synced_content_survives(self) -> None:
         self.start("file = open('a', 'wb', 0); file.write(b'1'); os.fsync(file); file.write(b'2')")
