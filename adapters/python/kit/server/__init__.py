@@ -18,7 +18,19 @@ from .. import plain
 from ..errors import Misuse, Refusal, file_that_defines
 from ..messages import About, StartCall
 from ..turns import Turns
-from . import files, limits, modules, outside, running, runtime, scratch, shelves, sockets, threads
+from . import (
+    files,
+    grpcio,
+    limits,
+    modules,
+    outside,
+    running,
+    runtime,
+    scratch,
+    shelves,
+    sockets,
+    threads,
+)
 from .declarations import with_server
 from .host import Host
 from .node import ServerNode
@@ -36,6 +48,7 @@ def guard_real_files() -> None:
     running.adapter_files.update(running.calling_files())
     outside.install()
     modules.forbid_native_stores()
+    grpcio.install()
     with contextlib.suppress(ImportError):  # Python can be built without SQLite.
         from . import databases
 

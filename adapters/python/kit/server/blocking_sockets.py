@@ -15,6 +15,8 @@ from .sockets import RealSocket, Socket
 
 DONT_WAIT, WAIT_ALL = int(getattr(socket, "MSG_DONTWAIT", 0)), int(socket.MSG_WAITALL)
 PEEK = int(socket.MSG_PEEK)
+# It separates the parts of the commands that `propose` gets.
+COMMAND_MARK = b"\x01"
 
 
 class BlockingSocket(Socket):
@@ -97,6 +99,13 @@ class BlockingSocket(Socket):
         return super().send(data, flags)
 
     def sendall(self, data: Any, flags: int = 0) -> Any:
+        if type(data) is bytes and data.startswith(b"<?xml") and COMMAND_MARK in data:
+            # Each such call would fail, which would look like a stall of the Raft.
+            running.fail(
+                f"{running.place()} sends a command as XML, which cannot hold its control "
+                "characters: in the adapter, give the server `urllib.parse.quote(command)`, "
+                "and `unquote` what it applies"
+            )
         self.send(data, flags)
 
     def sendfile(self, file: Any, offset: int = 0, count: int | None = None) -> int:

@@ -19,7 +19,7 @@ from . import busy_loops, running
 from .running import FILES, SOCKETS, importers
 
 # Packages whose native code would reach the real machine unseen.
-NATIVE_SOCKETS = ("grpc", "zmq", "pynng")
+NATIVE_SOCKETS = ("zmq", "pynng")
 NATIVE_STORES = ("lmdb", "plyvel", "leveldb", "rocksdb", "rocksdict", "speedict")
 # Without these, `shelve` and `dbm` fall back to plain Python.
 NATIVE_SHELVES = ("_dbm", "_gdbm", "dbm.sqlite3")
@@ -139,5 +139,7 @@ def install(adapter_folder: str, packages: Collection[str]) -> None:
     examples = os.path.abspath(KIT + os.pardir), adapter_folder
     sys.path[:] = [os.getcwd(), *(one for one in sys.path if os.path.abspath(one) not in examples)]
     sys.meta_path.insert(0, Finder())
-    for owner, name in ((builtins, "__import__"), (importlib, "import_module")):
+    # Native code, such as protobuf's, can import without `__import__`.
+    machinery = vars(importlib)["_bootstrap"], "_find_and_load"
+    for owner, name in ((builtins, "__import__"), (importlib, "import_module"), machinery):
         running.replace(owner, name, functools.partial(importing, getattr(owner, name)))

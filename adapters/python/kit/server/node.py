@@ -116,18 +116,24 @@ class ServerNode(tasks.Node):
     def tick(self, call: Any) -> None:
         running.switch_to(self.program)
         self.program.network.tick()
+        if self.program.calls.pending:
+            self.program.calls.tick()
         super().tick(call)
 
     def step(self, call: Any) -> None:
         running.switch_to(self.program)
         self.program.host.unreplicated.clear()
         self.statuses.note_message(call["body"])
-        self.program.network.deliver(call["body"])
+        if "grpc" in call["body"]:
+            self.program.calls.receive(call["body"])
+        else:
+            self.program.network.deliver(call["body"])
         self.loop.run()
 
     def lost(self, call: Any) -> None:
         running.switch_to(self.program)
-        self.program.network.lose(call["body"], call.get("refused", False))
+        carrier = self.program.calls if "grpc" in call["body"] else self.program.network
+        carrier.lose(call["body"], call.get("refused", False))
         self.loop.run()
 
     def release(self) -> None:

@@ -12,6 +12,7 @@ from types import ModuleType
 from typing import Any, NamedTuple
 
 from .addresses import Addresses
+from .calls import Calls
 from .disk import Disk
 from .host import Host
 from .interleaving import Interleaving
@@ -54,6 +55,7 @@ class Program:
         )
         self.interleaving = Interleaving()
         self.loop = ServerLoop(self.network, settings.delays)
+        self.calls = Calls(self.network, self.loop.threads)
         self.disk = Disk(host, settings.power_cuts)
         self.modules: dict[str, ModuleType] = {}
         self.socket_timeout: float | None = None

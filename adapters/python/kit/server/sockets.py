@@ -190,7 +190,7 @@ class Socket:
 
     def peek(self) -> Any:
         if not self.inbox.items:
-            raise BlockingIOError
+            raise os_error(errno.EAGAIN)
         return self.inbox.items[0]
 
 
