@@ -20,6 +20,7 @@ from ..messages import About, StartCall
 from ..turns import Turns
 from . import (
     files,
+    garbage,
     grpcio,
     limits,
     modules,
@@ -108,8 +109,7 @@ def connect(
     shelves.install()
     limits.install()
     modules.install(folder, fresh_packages)
-    # The collector would close forgotten sockets and files at random moments.
-    gc.disable()
+    gc.disable()  # See garbage.py.
     try:
         plain.serve(hello, start_node, adapter_files=adapter_files)
     finally:
@@ -133,10 +133,8 @@ def instance_of(kind: type) -> Any:
     """This node's newest object of one of the server's classes, even in a local variable."""
     if kind.__module__ not in running.program().modules:
         raise Misuse(f"all nodes share `{kind.__name__}`: list its package in `fresh_packages`")
-    for generation in (0, None):
-        for one in reversed(gc.get_objects(generation)):
-            if kind in type(one).__mro__:
-                return one
+    if (found := garbage.newest(kind)) is not None:
+        return found
     raise Misuse(
         f"the server has made no `{kind.__name__}` yet: "
         "if it sleeps first, skip that sleep, as with `delays={5: 0}`"

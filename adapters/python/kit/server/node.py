@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import gc
 import io
 import os
 import sys
@@ -17,7 +16,7 @@ from ..errors import Misuse, Refusal
 from ..messages import Output, StartCall
 from ..plain import method_of
 from ..printed import printer
-from . import running, threads
+from . import garbage, running, threads
 from .declarations import NEEDS_READS
 from .host import Host
 from .program import Program
@@ -36,6 +35,7 @@ class ServerNode(tasks.Node):
         self.program = program
         host, loop = program.host, program.loop
         self.statuses = Statuses(host.id)
+        garbage.set_aside()
         alive.add(program)
         running.switch_to(program)
 
@@ -143,12 +143,12 @@ class ServerNode(tasks.Node):
         before = printer.stream, printer.is_listening
         printer.stream, printer.is_listening = io.StringIO(), False
         threads.kill(self.program)
-        if gc.get_count()[0] > (OBJECTS_MAX if alive else OBJECTS_BETWEEN_RUNS):
+        if garbage.new_objects() > (OBJECTS_MAX if alive else OBJECTS_BETWEEN_RUNS):
             # Without a loop to wait in, a bare `except` around a `sleep` would spin for ever.
             asyncio._set_running_loop(self.loop)
             hook, sys.unraisablehook = sys.unraisablehook, running.ignore
             crashed.clear()
-            gc.collect()
+            garbage.collect()
             sys.unraisablehook = hook
             asyncio._set_running_loop(None)
         crashed.append(self.program)
