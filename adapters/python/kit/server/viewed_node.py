@@ -13,7 +13,7 @@ from ..errors import Misuse, Refusal, described, file_of, foreign_frames_of
 from ..messages import Output, StartCall
 from ..plain import Json
 from ..turns import Turns
-from . import running, scheduler
+from . import protobuf_fields, running, scheduler
 from .content import MORE
 from .declarations import FUNCTIONS
 from .host import Host
@@ -42,6 +42,7 @@ class ViewedNode(ServerNode):
     def __init__(self, start: Callable[[Host, StartCall], Any], program: Program) -> None:
         self.declared = program.settings.server
         program.disk.before_write = self.note_write
+        program.calls.describe = protobuf_fields.describe
         super().__init__(start, program)
 
     def check_functions(self, library: Any) -> None:
