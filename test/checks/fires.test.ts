@@ -20,6 +20,7 @@ const {
   'operation-hangs': waits,
   'failing-disk': keepsLeading,
   'stalls-under-delays': dropsVotes,
+  'rejection-restarts-timer': keepsWaiting,
   ...OF_THE_CORE
 } = CASES;
 
@@ -30,6 +31,7 @@ it('a shutdown that never returns fails, and one that leaves a request open only
 });
 
 it.each([
+  ['rejection-restarts-timer', keepsWaiting],
   ['failing-disk', keepsLeading],
   ['stalls-under-delays', dropsVotes],
 ])('%s only warns', (code, one) => {

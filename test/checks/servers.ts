@@ -1,7 +1,13 @@
 // The built-in Raft behind an adapter like that of a whole server, with changed answers.
 
 import type { Report } from '../../sim/index.ts';
-import type { AdapterOutput, Call, Status, TickAnswer } from '../../sim/protocol/messages.ts';
+import type {
+  AdapterOutput,
+  Call,
+  HelloAnswer,
+  Status,
+  TickAnswer,
+} from '../../sim/protocol/messages.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { partialAnswerer } from '../protocol/partial-adapter.ts';
 
@@ -14,7 +20,7 @@ export function server(habit: Habit, reports: readonly Report[] = ['status']): (
     const nodes = new Map<number, ReturnType<Habit>>();
     return (call) => {
       if (call.call === 'hello')
-        return { ...(answer(call) as object), protocol: 5, failOn: 'act', wantsChoices: true };
+        return { ...(answer(call) as HelloAnswer), protocol: 5, failOn: 'act', wantsChoices: true };
       if (call.call === 'lost') return {};
       if (call.call === 'start') nodes.set(call.node, habit(call.id));
       if (call.call !== 'tick') return nodes.get(call.node)!(answer(call) as AdapterOutput, call);

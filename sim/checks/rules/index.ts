@@ -48,6 +48,7 @@ export * from './answers-below-vote.ts';
 export * from './too-few-pre-votes.ts';
 export * from './candidate-stays.ts';
 export * from './patience.ts';
+export * from './rejection-restarts-timer.ts';
 export * from './read-without-quorum.ts';
 export * from './read-before-commit-in-term.ts';
 export * from './read-outlives-leader.ts';

@@ -1,6 +1,6 @@
 // The distinctions that several tables make.
 
-import type { LogIndex, Message, NodeId } from '../../../core/index.ts';
+import type { LogIndex, Message, NodeId, VoteRequest } from '../../../core/index.ts';
 import { hasHalf, hasMajority } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { PeerResponse } from '../../listener.ts';
@@ -42,6 +42,11 @@ export const TERM = axis(
     compared(input.term, node.currentTerm, ['older', 'same', 'newer']),
 );
 
+export const ANSWER = axis(
+  { accepted: 'gets an acknowledgement', rejected: 'gets a rejection' },
+  ({ input }: Step<'append-response'>) => (input.success ? 'accepted' : 'rejected'),
+);
+
 /** Whether a message's term is not over for its receiver. */
 export function isCurrent({ input, node }: Step<TermMessage['kind']>): boolean {
   return input.term >= node.currentTerm;
@@ -49,6 +54,15 @@ export function isCurrent({ input, node }: Step<TermMessage['kind']>): boolean {
 
 export function isToItsLeader({ input, node }: Step<PeerResponse['kind']>): boolean {
   return node.role.kind === 'leader' && input.term === node.currentTerm;
+}
+
+/** Whether a follower must adopt the term of a request, and reject its log. */
+export function isOutdatedCampaign(
+  request: VoteRequest,
+  { role, currentTerm, log }: NodeView,
+): boolean {
+  const isBehind = (request.lastLogTerm - log.lastTerm || request.lastLogIndex - log.lastIndex) < 0;
+  return role.kind === 'follower' && request.term > currentTerm && isBehind;
 }
 
 export const SHARES = {

@@ -3,6 +3,7 @@
 import { MESSAGE_KINDS } from '../../../core/index.ts';
 import type { Implementation } from '../../common/declared/implementation.ts';
 import { REPORTS } from '../../common/declared/model.ts';
+import { CLIENTS } from './clients.ts';
 import { ELECTIONS } from './elections.ts';
 import { MEMBERS } from './members.ts';
 import { PERSISTENCE } from './persistence.ts';
@@ -11,7 +12,7 @@ import { SNAPSHOTS } from './snapshots.ts';
 import type { StepKind } from './step.ts';
 import { casesOf, type Need, type ProtocolCase, type Table } from './table.ts';
 
-const TABLES = [...ELECTIONS, ...REPLICATION, ...SNAPSHOTS, ...PERSISTENCE, ...MEMBERS];
+const TABLES = [...ELECTIONS, ...REPLICATION, ...SNAPSHOTS, ...PERSISTENCE, ...MEMBERS, ...CLIENTS];
 
 const tablesByKind: Partial<Record<StepKind, readonly Table[]>> = {};
 

@@ -1,7 +1,7 @@
 // The cases of votes, pre-votes, election timers and TimeoutNow.
 
 import { NOBODY } from '../../../core/index.ts';
-import { compared, ROLE, shareOf, SHARES, TERM } from './axes.ts';
+import { compared, isOutdatedCampaign, ROLE, shareOf, SHARES, TERM } from './axes.ts';
 import type { Step } from './step.ts';
 import { axis, type Table, table } from './table.ts';
 
@@ -124,6 +124,17 @@ export const ELECTIONS: readonly Table[] = [
       deservesVote(step),
     sentence: [
       'A node with a free vote and no leader gets a RequestVote of its own term, with an up-to-date log',
+    ],
+  }),
+  table({
+    name: 'outdated-candidate',
+    source: 'paper Figure 2',
+    on: ['vote-request'],
+    needs: ['writes'],
+    when: ({ input, node, past }) =>
+      !node.options.preVote && isOutdatedCampaign(input, node) && past.outdatedCampaigns > 0,
+    sentence: [
+      'A follower without pre-vote gets one RequestVote of a later term after another, each with an outdated log',
     ],
   }),
   table({

@@ -3,6 +3,7 @@
 import type { Entry, LogIndex } from '../../../core/index.ts';
 import {
   acknowledgedIn,
+  ANSWER,
   compared,
   hasChangeAfter,
   isCurrent,
@@ -92,11 +93,6 @@ const NEWS = axis(
   },
   ({ input, node }: Append) =>
     compared(input.leaderCommit, node.commitIndex, ['lower', 'same', 'higher']),
-);
-
-const ANSWER = axis(
-  { accepted: 'gets an acknowledgement', rejected: 'gets a rejection' },
-  ({ input }: Response) => (input.success ? 'accepted' : 'rejected'),
 );
 
 /** Whether a response is a peer's first acknowledgement of an uncommitted entry. */
@@ -209,6 +205,23 @@ export const REPLICATION: readonly Table[] = [
     impossible: {
       'accepted/earlier-leadership': 'A follower rejects a request of an earlier term.',
     },
+  }),
+  table({
+    name: 'surplus-rejection',
+    source: 'paper 5.3',
+    on: ['append-response'],
+    needs: ['writes'],
+    when: (step) =>
+      isToItsLeader(step) &&
+      !step.input.success &&
+      (step.past.rejections[step.input.from] ?? 0) >= step.node.log.lastIndex,
+    sentence: [
+      'A leader gets more rejections in a row from a peer than its log has entries, the last for a request of',
+      axis(
+        { own: 'its own term', earlier: 'its earlier leadership' },
+        ({ input, askedIn = input.term }: Response) => (askedIn < input.term ? 'earlier' : 'own'),
+      ),
+    ],
   }),
   table({
     name: 'commit',

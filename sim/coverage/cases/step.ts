@@ -44,6 +44,10 @@ export interface Past {
   hasTicked: boolean;
   /** How often the node was elected. */
   wins: number;
+  /** The last command that the node has appended as a leader. */
+  lastWrite: { readonly index: LogIndex; readonly term: Term } | undefined;
+  /** How many of the node's latest messages, in a row, were campaigns with an outdated log. */
+  outdatedCampaigns: number;
   /** The last term in which a leader reached the node. */
   followedIn: Term;
   /** The node's ticks since it last had a reason to restart its election timer. */
@@ -52,6 +56,10 @@ export interface Past {
   votes: NodeId[];
   /** By peer: the highest index that it has acknowledged since then. */
   acknowledged: (LogIndex | undefined)[];
+  /** By peer: its rejections since then, or since its last acknowledgement. */
+  rejections: (number | undefined)[];
+  /** Whether a client's read has arrived since the node's term or role changed. */
+  wasAskedToRead: boolean;
   /** The peers that have answered during `quietTicks`. */
   heard: NodeId[];
   /** The nodes that have left the configuration during this leadership. */

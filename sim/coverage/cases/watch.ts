@@ -11,7 +11,7 @@ import type { PendingWrite } from '../../server/disk.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import type { Coverage } from '../coverage.ts';
-import { acknowledgedIn } from './axes.ts';
+import { acknowledgedIn, isOutdatedCampaign } from './axes.ts';
 import { tablesOn } from './catalogue.ts';
 import type { Input, Past, Step } from './step.ts';
 import { caseIn } from './table.ts';
@@ -75,6 +75,13 @@ export class CaseWatch implements Partial<Events> {
       const members = [...voters, ...outgoing, ...learners];
       past.removed.push(...members.filter((id) => !isMember(node.configuration, id)));
     }
+    const { lastIndex: index, lastTerm: term } = node.log;
+    if (
+      node.role.kind === 'leader' &&
+      index > before.lastIndex &&
+      node.log.entryAt(index)?.kind === 'command'
+    )
+      past.lastWrite = { index, term };
     if (before.role === node.role.kind && before.term === node.currentTerm) return;
     Object.assign(past, inNewRole());
     if (node.role.kind !== 'leader') return;
@@ -136,21 +143,39 @@ export class CaseWatch implements Partial<Events> {
       offered: 0,
       hasTicked: false,
       wins: 0,
+      lastWrite: undefined,
+      outdatedCampaigns: 0,
       followedIn: -1,
       ...inNewRole(),
     });
   }
 }
 
-function inNewRole(): Pick<Past, 'quietTicks' | 'votes' | 'acknowledged' | 'heard' | 'removed'> {
-  return { quietTicks: 0, votes: [], acknowledged: [], heard: [], removed: [] };
+function inNewRole(): Pick<
+  Past,
+  'quietTicks' | 'votes' | 'acknowledged' | 'heard' | 'removed' | 'rejections' | 'wasAskedToRead'
+> {
+  return {
+    quietTicks: 0,
+    votes: [],
+    acknowledged: [],
+    heard: [],
+    removed: [],
+    rejections: [],
+    wasAskedToRead: false,
+  };
 }
 
 function remember(past: Past, node: NodeView, packet: Packet): void {
+  if (packet.kind === 'client-request' && packet.ask.kind === 'read') past.wasAskedToRead = true;
   // A pre-vote changes nothing in its receiver, and neither does a packet of an earlier term.
   if (!('term' in packet) || packet.term < node.currentTerm || packet.kind === 'pre-vote-request')
     return;
   const { kind, from, term } = packet;
+  const isOutdated = kind === 'vote-request' && isOutdatedCampaign(packet, node);
+  past.outdatedCampaigns = isOutdated ? past.outdatedCampaigns + 1 : 0;
+  if (kind === 'append-response')
+    past.rejections[from] = packet.success ? 0 : (past.rejections[from] ?? 0) + 1;
   if (kind === 'snapshot-request' && !node.log.holds(packet.index, packet.indexTerm))
     past.received = Math.max(past.received, packet.index);
   if (kind === 'append-request')

@@ -166,4 +166,15 @@ export const ELECTIONS = {
     lines: 'transfer leadership to 1; tick 20',
     bug: ignores('timeout-now'),
   },
+  'rejection-restarts-timer': {
+    given: `${PLAIN}; elect 0; tick 5; cut 0 <-> 2; client a; tick 5; isolate 0`,
+    lines: 'clock 2 runs 400%; tick 100; no convergence',
+    adapter: (answer) => answer,
+    bug: {
+      step(node, message, out) {
+        core.step(node, message, out);
+        if (message.kind === 'vote-request') node.electionElapsed = 0;
+      },
+    },
+  },
 } satisfies Record<string, Case>;

@@ -1,0 +1,53 @@
+import type { NodeId, Term } from '../../../core/index.ts';
+import { isClient } from '../../common/endpoint.ts';
+import { mayVote } from '../../common/majority.ts';
+import { rule } from '../rule.ts';
+
+/** In longest election timeouts. Some libraries wait for a lease first, or draw from a wider range. */
+const TIMEOUTS_MAX = 4;
+
+/** A stretch in which a follower has got only vote requests, and has sent only their rejections. */
+interface Stretch {
+  /** By its own clock. */
+  readonly since: number;
+  readonly firstTerm: Term;
+}
+
+export const rejectionRestartsTimer = rule({
+  property: 'no-disruption',
+  code: 'rejection-restarts-timer',
+  headline: 'Rejected candidates put off an election',
+  evidence: 'convention',
+  says: 'A follower that rejects the candidates of later terms still times out. This only warns.',
+  source: 'paper Figure 2',
+  reports: ['status', 'messages'],
+  needs: ['adapter'],
+  state: () => ({ stretches: new Map<NodeId, Stretch>() }),
+  on: {
+    delivered({ state }, { kind, from, to }) {
+      if (kind !== 'vote-request' && !isClient(from)) state.stretches.delete(to);
+    },
+    crashing({ state }, { id }) {
+      state.stretches.delete(id);
+    },
+    sent(check, packet) {
+      const { stretches } = check.state;
+      const { from: id, to } = packet;
+      if (isClient(to)) return;
+      if (packet.kind !== 'vote-response' || packet.granted) return void stretches.delete(id);
+      const { core, name, ownTicks, options } = check.world.nodes[id];
+      if (core?.role.kind !== 'follower' || !mayVote(core.configuration, id)) return;
+      const stretch = stretches.get(id) ?? { since: ownTicks, firstTerm: packet.term };
+      stretches.set(id, stretch);
+      const ticks = ownTicks - stretch.since;
+      const terms = packet.term - stretch.firstTerm;
+      if (terms < TIMEOUTS_MAX || ticks <= TIMEOUTS_MAX * options.electionTimeoutTicksMax) return;
+      check.fail(id, {
+        onlyWarns: true,
+        message: `${name} has only rejected candidates for ${ticks} of its ticks, and has not campaigned: a later term alone must not restart its election timer`,
+        expected: 'a campaign after one election timeout',
+        observed: `it is still a follower, ${terms} terms later`,
+      });
+    },
+  },
+});

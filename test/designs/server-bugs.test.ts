@@ -1,0 +1,82 @@
+// Mistakes that are common in servers, each with the file of the suite that shows it.
+
+import { expect, test } from 'vitest';
+import { REPORTS } from '../../sim/index.ts';
+import { createDesign } from '../../tools/designs/designs.ts';
+import type { Answerer } from '../../tools/designs/raft/index.ts';
+import { inSuite, runSuite, suiteTests } from '../../tools/designs/suite.ts';
+import { outcomeOf } from '../checks/case.ts';
+import { type Habit, server } from '../checks/servers.ts';
+import { tier } from '../setup/tier.ts';
+import { type Edit, edited } from './planted.ts';
+
+tier('slow');
+
+function findings(create: () => Answerer, file: string): string[] {
+  return runSuite(create, suiteTests(new RegExp(file)).map(inSuite))
+    .map((result) => result.warnings?.at(0)?.rule ?? outcomeOf(result))
+    .filter((outcome) => outcome !== 'passed');
+}
+
+const goesBackIf = (condition: string): Edit => [
+  'replication.ts',
+  'const peer = peers.get(from);',
+  `const peer = peers.get(from);
+   if (response.refused && ${condition} && --peer.next < 1) throw new RangeError('no entry -1');`,
+];
+
+test.each<[string, string, Edit, string]>([
+  [
+    'a leader reads before its first commit',
+    'reads/rejections-before-the-first-commit',
+    ['leader.ts', 'if (node.commit < firstIndex) return;', ''],
+    'read-before-commit-in-term',
+  ],
+  [
+    'each rejection lowers nextIndex',
+    'replication/more-rejections',
+    goesBackIf('serial > 0'),
+    'crash',
+  ],
+  [
+    'a rejection of an old request lowers nextIndex',
+    'replication/more-rejections',
+    goesBackIf('serial === 0'),
+    'crash',
+  ],
+  [
+    'each later term restarts the timer',
+    'elections/later-terms-restart-no-timer',
+    ['node.ts', "if (hasChanged || role.kind !== 'follower') this", 'this'],
+    'rejection-restarts-timer',
+  ],
+])('%s', async (_, file, edit, rule) => {
+  expect(findings(await edited('hobby', [edit]), file)).toContain(rule);
+  expect(findings(() => createDesign('hobby'), file)).toEqual([]);
+});
+
+/** A leader answers the client that waits for an index. */
+function waitsByIndex(comparesEntries: boolean): Habit {
+  return () => {
+    const waiting = new Map<number, string>();
+    let role = '';
+    return (output, call) => {
+      role = output.status?.role ?? role;
+      const appended = output.write?.entries?.at(-1);
+      if (call.call === 'propose' && appended) waiting.set(appended.index, call.data);
+      if (role !== 'leader' || output.committed === undefined) return output;
+      const confirmed = output.committed
+        .filter(({ index, data }) => !comparesEntries || data === waiting.get(index))
+        .flatMap(({ index }) => waiting.get(index) ?? []);
+      return { ...output, confirmed };
+    };
+  };
+}
+
+test('a node that leads again confirms a replaced write', () => {
+  const file = 'clients/leads-again';
+  expect(findings(server(waitsByIndex(false), REPORTS), file)).toEqual([
+    'uncommitted-write-confirmed',
+  ]);
+  expect(findings(server(waitsByIndex(true), REPORTS), file)).toEqual([]);
+});
