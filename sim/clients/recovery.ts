@@ -125,7 +125,12 @@ function endChecks(world: World, why: string, fencing: readonly NodeId[]): void 
   const { rules } = world.checks;
   const voided = VOIDED_BY_RECOVERY.filter((property) => world.checker.checks(property));
   if (world.setup.machine === undefined) checkClientHistory(world);
-  for (const rule of ['stale-read', 'unexplained-answer', 'request-applied-twice'] as const)
+  for (const rule of [
+    'stale-read',
+    'unexplained-answer',
+    'request-applied-twice',
+    'change-not-committed',
+  ] as const)
     rules.waive(`${rule}/recovery`);
   // Where old members stop only on contact, the line asks for two clusters until then.
   if (

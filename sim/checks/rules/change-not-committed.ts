@@ -1,7 +1,14 @@
 import type { MemberChange } from '../../../core/client/index.ts';
-import type { Configuration, LogIndex, NodeId, RequestId } from '../../../core/index.ts';
+import type {
+  Configuration,
+  ConfigurationAt,
+  LogIndex,
+  NodeId,
+  RequestId,
+} from '../../../core/index.ts';
 import { clientEndpoint, endpointName, endpointNames } from '../../common/endpoint.ts';
 import { isJoint, isMember } from '../../common/majority.ts';
+import { excuses } from '../excuses.ts';
 import { rule } from '../rule.ts';
 
 export const changeNotCommitted = rule({
@@ -12,29 +19,31 @@ export const changeNotCommitted = rule({
   says: 'A membership change that a client reports as done is in a committed configuration.',
   source: 'paper 6',
   needs: ['own-host'],
+  exemptions: {
+    ...excuses('recovery'),
+    'deposed-leader': {
+      when: 'before edition 1.1, the host lets a deposed leader answer that nothing has to change',
+      still: 'an earlier committed configuration had the change',
+    },
+  },
   state: () => ({
     /** By request: the index of the committed configuration when it first reached a node. */
     since: new Map<string, LogIndex>(),
   }),
   on: {
-    requested({ state, ledger, world }, _server, _node, packet) {
+    requested({ state, ledger }, _server, _node, packet) {
       if (packet.kind !== 'client-request' || packet.ask.kind !== 'change') return;
-      // The host of earlier editions lets a deposed leader answer, so any configuration counts there.
-      if (world.edition.confirmsNoChange !== true || state.since.has(keyOf(packet.request))) return;
+      if (state.since.has(keyOf(packet.request))) return;
       state.since.set(keyOf(packet.request), ledger.committedConfiguration.index);
     },
     changeReported(check, { request, answeredBy }, change) {
       const { ledger, state, world } = check;
-      // The ledger has only the configurations of the newest generation.
-      if (world.generation > 0) return;
-      const since = state.since.get(keyOf(request)) ?? 0;
-      let known = ledger.configurationAt(ledger.committedIndex);
-      for (
-        ;
-        known !== undefined && known.index >= since;
-        known = ledger.configurationAt(known.index - 1)
-      )
-        if (shows(known.configuration, change)) return;
+      let known: ConfigurationAt | undefined = ledger.committedConfiguration;
+      while (known !== undefined && !shows(known.configuration, change))
+        known = ledger.configurationAt(known.index - 1);
+      if (known !== undefined && known.index >= (state.since.get(keyOf(request)) ?? 0)) return;
+      if (known !== undefined && world.edition.confirmsNoChange !== true)
+        return check.waive('deposed-leader');
       const { voters, learners } = ledger.committedConfiguration.configuration;
       const others = learners.length === 0 ? '' : `; learners: ${endpointNames(learners)}`;
       check.fail(answeredBy, {

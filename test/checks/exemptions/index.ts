@@ -6,6 +6,7 @@ import { MEMBERS } from './members.ts';
 import { PROGRESS } from './progress.ts';
 import { PROTOCOL } from './protocol.ts';
 import { REJECTIONS } from './rejections.ts';
+import { REPORTED_CHANGES } from './reported-changes.ts';
 import { SERVERS } from './servers.ts';
 import type { ExemptionCases } from './trial.ts';
 
@@ -18,5 +19,6 @@ export const EXEMPTION_CASES: Readonly<Record<ExemptionId, ExemptionCases>> = {
   ...PROGRESS,
   ...PROTOCOL,
   ...REJECTIONS,
+  ...REPORTED_CHANGES,
   ...SERVERS,
 };
