@@ -101,3 +101,10 @@ test('a faster network carries a write within a tick, and timeouts keep their le
   });
   expect(() => run(lines, {})).toThrow('this is false');
 });
+
+test.each([
+  'elect 0; check 1.leader is not 0',
+  'elect 0; client a; tick until 0 has applied a; check 1 has not applied a',
+])('on a faster network, a wait ends with its step: %s', (lines) => {
+  expect(run(`cluster of 3; ${lines}`, FAST).result.verdict).toBe('passed');
+});

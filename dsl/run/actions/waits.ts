@@ -44,12 +44,17 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
   const marks = markEvents(condition, run.world);
   const since = run.world.now;
   const { eventsBeforeAction } = run.state;
+  const holdsIn = (world: World): boolean =>
+    holds(condition, { world, variables: place.variables }, 'eventually', marks);
   return (world, notes) => {
     const scope = { world, variables: place.variables };
     const value = holds(condition, scope, 'eventually', marks);
     notes?.evaluated(place, { condition, asker: 'eventually', marks, value });
     if (value) return 'over';
-    if (world.now - since < most) return 'waiting';
+    if (world.now - since < most) {
+      world.awaited = holdsIn;
+      return 'waiting';
+    }
     const expected = outcome.textOf(condition.span, place);
     const verdict = `was still false after ${grouped(most)} ticks, from tick ${since} to tick ${world.now}`;
     const { kind } = place.statement.action;
