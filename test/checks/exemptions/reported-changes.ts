@@ -23,7 +23,7 @@ export const REPORTED_CHANGES = {
     legal: {
       given: `${LED}; isolate 0; elect 1; tick 5; add 5; tick 40; crash 1 2 3 4 5`,
       lines:
-        'drop next client-request; set client.timeout to 500; remove 5; tick 150; no convergence',
+        'drop next client-request; set client.timeout to 500; allow error no-change: remove 5; tick 150; no convergence',
       options: BEFORE_1_1,
     },
     bug: { ...LIES, options: BEFORE_1_1 },
