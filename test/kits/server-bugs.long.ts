@@ -28,6 +28,8 @@ function run(edits: Record<string, string>, scenario: string, settings = '') {
 const SAVE = `const text = JSON.stringify({ term, vote: from, log });
   await fs.promises.writeFile('vote.json', text);`;
 const grantsWith = (lines: string) => ({
+  // The adapter fails unless this ends while the node starts.
+  'fs.existsSync(file)': 'await fs.promises.stat(file).catch(() => false)',
   'function grant': 'async function grant',
   "&& (path === '/vote' ?": "&& await (path === '/vote' ?",
   'vote = from;': lines,

@@ -26,9 +26,8 @@ export class Io {
     this.#node = node;
   }
 
-  /** An adapter expects a server to have read its files when `run` resolves, so a start never waits. */
   get interleaves() {
-    return this.#node.choices?.interleavesIo === true && this.#node.call?.call !== 'start';
+    return this.#node.choices?.interleavesIo === true;
   }
 
   get isIdle() {
@@ -40,7 +39,10 @@ export class Io {
    * @returns {Promise<void>}
    */
   turn() {
-    return new Promise((go) => (this.interleaves ? this.#waiting.push(go) : setImmediate(go)));
+    if (!this.interleaves) return new Promise((go) => setImmediate(go));
+    // An adapter expects a server to have read its files when `run` resolves, so a start takes no time.
+    if (this.#node.call?.call === 'start') setImmediate(() => this.#runAny());
+    return new Promise((go) => this.#waiting.push(go));
   }
 
   /** @param {Call} call */
@@ -51,13 +53,17 @@ export class Io {
     if (call === 'step' && draw(2) === 0) atRest.push(() => this.#goOnAfter(0));
   }
 
+  #runAny() {
+    const [go] = this.#waiting.splice(this.#node.draw(this.#waiting.length), 1);
+    go();
+  }
+
   /** @param {number} delay */
   #goOnAfter(delay) {
     const { clock, draw } = this.#node;
     const runOne = () => {
       if (this.isIdle) return void (this.#hasStopped = false);
-      const [go] = this.#waiting.splice(draw(this.#waiting.length), 1);
-      go();
+      this.#runAny();
       if (this.#hasStopped || draw(CALLS_PER_STOP) > 0) this.#goOnAfter(0);
       else this.#hasStopped = true;
     };
