@@ -17,12 +17,7 @@ const command = new Command('npm run behaviours --')
   .addArgument(new Argument('[programs...]').choices([...PROGRAMS.keys()]))
   .option('--only <pattern>', 'only the rows whose id matches', '')
   .addOption(new Option('--side <side>', 'only one side').choices(['kit', 'native']))
-  .option(
-    '--seeds <count>',
-    'the least number of seeds; a row with faults gets at least 8',
-    Number,
-    CRASH_POINTS,
-  )
+  .option('--seeds <count>', 'the least number of seeds for a row', Number, CRASH_POINTS)
   .option('--trace <seed>', 'only prints the events of one seed', Number)
   .parse();
 const { only, side, seeds, trace } = command.opts();
@@ -86,7 +81,10 @@ function checkKit(program: Program, commands: Commands, rows: readonly Row[], re
       console.log(simulate(adapter, row, trace, true));
       continue;
     }
-    const least = row.steps === undefined ? seeds : Math.max(seeds, CRASH_POINTS);
+    const hasCrashPoints = row.steps?.some(
+      (step) => typeof step === 'object' && 'rebootDuring' in step,
+    );
+    const least = hasCrashPoints ? Math.max(seeds, CRASH_POINTS) : seeds;
     const problem = kitProblem(program, row, least, (seed) => {
       const run = simulate(adapter, row, seed);
       if (run.error === undefined) lastRuns.set(row, { seed, run });
@@ -115,7 +113,7 @@ async function checkNative(commands: Commands, rows: readonly Row[], report: Rep
       // A loaded machine can make any call time out.
       if (outcome === 'timeout' && !row.outcomes.includes(outcome))
         outcome = await pair.outcomeOf(row);
-      if (outcome === UNAVAILABLE) console.log(`skipped ${row.id}: this runtime is too old`);
+      if (outcome === UNAVAILABLE) console.log(`skipped ${row.id}: this runtime or build lacks it`);
       else if (!row.outcomes.includes(outcome))
         report(row, `the native run ${unexpected(outcome, row.outcomes)}`);
     } catch (error) {
