@@ -8,7 +8,7 @@ const KIT = new URL('../../adapters/javascript/kit/', import.meta.url);
 const EXAMPLE = new URL('../../fixtures/released/1.0.0/adapter/server/', import.meta.url);
 const read = (name: string): string => readFileSync(new URL(name, EXAMPLE), 'utf8');
 
-function run(edits: Record<string, string>, scenario: string, settings = '') {
+function run(edits: Record<string, string>, scenario: string, settings = '', ...flags: string[]) {
   let server = read('server.mjs');
   for (const [old, text] of Object.entries(edits)) {
     expect(server).toContain(old);
@@ -22,7 +22,7 @@ function run(edits: Record<string, string>, scenario: string, settings = '') {
     'a.raft': `edition 1.1\n${scenario}`,
   });
   const adapter = `node --experimental-vm-modules "${folder}/adapter.mjs"`;
-  return whitewater(folder, ['run', 'a.raft', '--adapter', adapter, '--no-cause']);
+  return whitewater(folder, ['run', 'a.raft', '--adapter', adapter, '--no-cause', ...flags]);
 }
 
 const SAVE = `const text = JSON.stringify({ term, vote: from, log });
@@ -41,15 +41,12 @@ tick until 0.term is 1 and 2.term is 1
 tick 1
 resume 1
 tick 6
-client 1 writes x = 1 to 0
-client 2 writes x = 2 to 2
-tick 6
 `;
 
 test('a vote that is noted only after an awaited write is given twice', async () => {
   const late = grantsWith(`${SAVE} vote = from;`);
-  const { status, out } = await run(late, rivals(1));
-  expect(out).toContain('both became leader of term 1');
+  const { status, out } = await run(late, rivals(1), '', '--json');
+  expect(out).toContain('"rule":"two-leaders"');
   expect(status).toBe(1);
   expect(await run(late, rivals(0))).toMatchObject({ status: 0 });
   expect(await run(grantsWith(`vote = from; ${SAVE}`), rivals(1))).toMatchObject({ status: 0 });
