@@ -35,3 +35,14 @@ func TestAWriteBackKeepsEachRenameWholeAndAllSyncedData(t *testing.T) {
 		}
 	}
 }
+
+func TestSyncsAreWritesEvenIfTheFolderIsNeverSynced(t *testing.T) {
+	f, err := OpenPOSIX("", 1, time.Unix(1, 0))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(f.Remove)
+	if image, err := run(f, "write a 1; sync a; write a 2; sync a"); image != "[]" {
+		t.Errorf("got %q and %v", image, err)
+	}
+}
