@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import contextlib
+import os
 import sys
 import threading
 from _thread import LockType, allocate_lock, start_new_thread
@@ -45,3 +47,11 @@ def gate_to(job: Callable[[], LockType]) -> LockType:
     carrier = spare.pop() if spare else Carrier()
     carrier.job = job
     return carrier.gate
+
+
+def install() -> None:
+    """Linux would run a woken thread at once, only for it to find that the waker has the GIL."""
+    if sys.platform == "linux":
+        with contextlib.suppress(OSError):
+            if os.sched_getscheduler(0) == os.SCHED_OTHER:
+                os.sched_setscheduler(0, os.SCHED_BATCH, os.sched_param(0))

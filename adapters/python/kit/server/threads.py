@@ -21,7 +21,17 @@ from typing import TYPE_CHECKING, Any
 
 from .. import stacks
 from ..errors import described, foreign_frames_of, is_of_adapter
-from . import blocking_sockets, busy_loops, locks, pools, running, scheduler, selecting, thread_loop
+from . import (
+    blocking_sockets,
+    busy_loops,
+    carriers,
+    locks,
+    pools,
+    running,
+    scheduler,
+    selecting,
+    thread_loop,
+)
 from .running import program, replace
 from .scheduler import MAIN_IDENT, blocking_strand, never, wait, wait_until
 
@@ -194,7 +204,7 @@ def kill(node: Program) -> None:
 def install() -> None:
     modules = (threading, time, queue, select, selectors)
     before = [dict(vars(module)) for module in modules]
-    for part in (locks, busy_loops, blocking_sockets, selecting, thread_loop):
+    for part in (carriers, locks, busy_loops, blocking_sockets, selecting, thread_loop):
         part.install()
     install_threading()
     pools.install()
