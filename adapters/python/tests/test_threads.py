@@ -107,7 +107,7 @@ class Threads(ThreadCase):
         self.assertEqual(self.output_of(source), ["0.0"])
 
     def test_a_crash_ends_every_thread(self) -> None:
-        (self.folder / "site-packages").mkdir()
+        (self.folder / "site-packages").mkdir(exist_ok=True)
         (self.folder / "site-packages/stubborn.py").write_text(
             "import time\ndef run():\n while True:\n  try: time.sleep(1)\n  except: pass"
         )
@@ -154,6 +154,31 @@ class Threads(ThreadCase):
             "threading.Timer(0.01, os._exit, [3]).start()": r"exits with SystemExit\(3\)",
         }.items():
             self.assertRegex("".join(self.output_of(line, 1)), output)
+
+    def test_a_deadlock_names_its_line(self) -> None:
+        [line] = self.output_of("lock = threading.Lock()\nwith lock, lock: pass", 40)
+        self.assertRegex(line, r"for a lock at p\d+.py:4$")
+
+    def test_a_real_thread_of_a_shared_package_stays_outside(self) -> None:
+        (self.folder / "site-packages").mkdir(exist_ok=True)
+        (self.folder / "site-packages/monitor.py").write_text(
+            "import _thread, threading, time\n"
+            "go, done = _thread.allocate_lock(), _thread.allocate_lock(); go.acquire(); done.acquire()\n"
+            "def run(): go.acquire(); time.sleep(1e-3); threading.Event().wait(1e-3); done.release()\n"
+            "threading.Thread(target=run).start()"
+        )
+        source = """
+            sys.path.append("site-packages"); import monitor
+            go(lambda: print(monitor.go.release() or monitor.done.acquire(), now()))
+        """
+        self.assertEqual(self.output_of(source), ["True 0.0"])
+
+    def test_a_command_that_xml_cannot_hold_is_no_failure_of_the_raft(self) -> None:
+        self.start("""
+            from xmlrpc.client import ServerProxy
+            def propose(call): ServerProxy("http://n1:8001").append(call["data"])
+        """)
+        self.assertIn("quote", self.call("propose", 0, data="1.1 \x01write")["adapterError"])
 
     def test_a_module_may_block_as_it_loads(self) -> None:
         (self.folder / "blocks.py").write_text("import queue; print('in'); queue.Queue().get()")
@@ -219,6 +244,7 @@ class Threads(ThreadCase):
             "TLS": "import urllib.request as r; go(lambda: r.urlopen('https://n1:8001'))",
             "`select` on a file or a pipe": "select.select([os.pipe()[0]], [], [])",
             "`os.read` of a pipe": "os.read(os.pipe()[0], 1)",
+            "a read of standard input": "asyncio.get_event_loop().call_soon(lambda: input())",
             "one more thread": "[futures.ThreadPoolExecutor().submit(input) for _ in range(2001)]",
             "a wait outside the node's threads": "report = lambda out: threading.Event().wait()",
         }.items():

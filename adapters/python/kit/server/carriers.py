@@ -6,12 +6,21 @@ import contextlib
 import os
 import sys
 import threading
-from _thread import LockType, allocate_lock, start_new_thread
+from _thread import LockType, allocate_lock, get_ident, start_new_thread
 from collections.abc import Callable
+
+from . import running
 
 SPARE_MAX = 256
 
 spare: list[Carrier] = []
+# Those of the carriers, and of the kit's own thread.
+idents = {get_ident()}
+
+
+def is_in_node() -> bool:
+    """Not in a real thread that a debugger or a shared package has started outside any node."""
+    return running.current is not None and get_ident() in idents
 
 
 def closed_gate() -> LockType:
@@ -32,6 +41,7 @@ class Carrier:
         # For tools such as coverage.py.
         sys.settrace(vars(threading)["_trace_hook"])
         sys.setprofile(vars(threading)["_profile_hook"])
+        idents.add(get_ident())
         stays = True
         while stays:
             self.gate.acquire()
@@ -41,6 +51,7 @@ class Carrier:
             if stays := len(spare) < SPARE_MAX:
                 spare.append(self)
             next_gate.release()
+        idents.remove(get_ident())
 
 
 def gate_to(job: Callable[[], LockType]) -> LockType:

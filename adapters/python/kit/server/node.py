@@ -24,6 +24,8 @@ from .status import Statuses
 
 # After so many new objects, garbage is collected between runs, or even within one.
 OBJECTS_BETWEEN_RUNS, OBJECTS_MAX = 50_000, 3_000_000
+# What `socket`, asyncio, futures, urllib, requests and grpcio raise if a call has no answer.
+NO_ANSWER = ("timeout", "Timeout", "TimeoutError", "ConnectionError", "URLError", "RpcError")
 
 alive: set[Program] = set()
 # They are kept until a collection, so that no `finally` of theirs runs as part of another node.
@@ -92,7 +94,9 @@ class ServerNode(tasks.Node):
             self.program.host.note_proposal(call["data"])
         try:
             await super().do(call)
-        except (TimeoutError, asyncio.TimeoutError, ConnectionError) as error:
+        except Exception as error:
+            if not any(kind.__name__ in NO_ANSWER for kind in type(error).__mro__):
+                raise
             self.host.log(f"the outcome of `{call['call']}` is unknown: {error!r}")
 
     async def invoke(self, call: Any) -> None:

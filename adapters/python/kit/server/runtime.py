@@ -25,6 +25,9 @@ RealDatetime = datetime.datetime
 
 class SilentInput(io.TextIOBase):
     def read(self, size: int | None = -1) -> Any:
+        if program().loop.threads.is_in_loop():
+            advice = "nothing ever arrives there, so read it in a thread or with `to_thread`"
+            running.refuse("a read of standard input in the event loop", advice)
         blocking_strand().park()
 
     readline = read

@@ -45,7 +45,9 @@ POOL_LOG = logging.getLogger("concurrent.futures")
 RealLocal = threading.local
 
 
-def sleep(seconds: float) -> None:
+def sleep(seconds: float) -> Any:
+    if not carriers.is_in_node():
+        return NotImplemented
     if not seconds >= 0:
         raise ValueError("sleep length must be non-negative")
     threads = program().loop.threads
@@ -119,7 +121,9 @@ def is_alive(thread: Any) -> bool:
     return not strand.is_done if strand else thread.ident is not None
 
 
-def get_ident() -> int:
+def get_ident() -> Any:
+    if not carriers.is_in_node():
+        return NotImplemented
     return scheduler.active.ident if scheduler.active else MAIN_IDENT
 
 

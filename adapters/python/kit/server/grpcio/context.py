@@ -157,8 +157,8 @@ class Context(grpc.ServicerContext):  # type: ignore[misc]
 
 
 class AioContext(Context):
-    """Its `abort` raises before it is awaited, so that plain handlers can use it too."""
-
+    # Whether the handler is no coroutine, and so does not await `abort`.
+    is_plain = False
     task: Any = None
 
     def interrupt(self, status: Json) -> None:
@@ -177,8 +177,11 @@ class AioContext(Context):
         return sent
 
     def abort(self, code: Any, details: str = "", trailing_metadata: Any = ()) -> Any:
-        self.trailing = packed(trailing_metadata) or self.trailing
-        super().abort(code, details or self.text or "")
+        async def abort() -> None:
+            self.trailing = packed(trailing_metadata) or self.trailing
+            Context.abort(self, code, details or self.text or "")
+
+        return abort().send(None) if self.is_plain else abort()
 
     def details(self) -> Any:
         return self.text or ""

@@ -185,6 +185,7 @@ class AioServer(Listener):
             handler = await self.intercepted(self.find_async, context)
             request, handle = context.request_for(handler), handler.unary_unary
             if not inspect.iscoroutinefunction(handle):
+                context.is_plain = True
                 handle = functools.partial(self.loop.run_in_executor, self.pool, handle)
             context.answer(handler, request, await handle(request, context))
         except asyncio.CancelledError:
