@@ -243,6 +243,13 @@ export { callNode } from './call.ts';
 export { firstChange, isOfNote, positionOf } from './server/output-handler.ts';
 export { STOPPED_AT_REMOVAL } from './server/server-lifecycle.ts';
 export type { Condition, Server } from './server/server.ts';
+export {
+  SERVER_FUNCTIONS,
+  SERVER_READS,
+  type ServerAnswer,
+  type ViewFault,
+  type WholeServer,
+} from './common/declared/whole-server.ts';
 export { type ApplyResult, StateMachine } from './server/state-machine.ts';
 export { roleText, type StateRow, stateRows } from './explain/state-rows.ts';
 export type { TraceEvent, TraceKind } from './trace/trace.ts';

@@ -75,7 +75,7 @@ export function checkPlantedFault(open: () => Connection): CheckResult {
     const answered = `even without the fault, a run failed: ${why}`;
     return { ...failed, answered, advice, run: sound };
   }
-  const hasLog = isReported(adapter.about, 'writes');
+  const hasLog = isReported(adapter.about, 'writes') && adapter.about.server === undefined;
   for (const lose of hasLog ? LOSSES : [loseState]) {
     exchanges.length = 0;
     const { verdict } = runScenario(

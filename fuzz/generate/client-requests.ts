@@ -51,9 +51,12 @@ export function reads(by: 'index' | 'lease' | 'stale'): (context: Context) => st
   };
 }
 
-/** Compare and set, mostly from the value that the key has. */
+/** Compare and set, mostly from the value that the key has. A server has none, so it gets a delete or a put instead. */
 export function cas(context: Context): string {
   const { dice, world, newValue } = context;
+  const { server } = world.raft.about;
+  if (server !== undefined)
+    return server.functions.includes('delete') ? request(context, `deletes ${key(context)}`) : writes(context);
   const name = key(context);
   const value = presumedLeader(world)?.machine.valueOf(name) ?? '';
   // The scenario may have written any text before the random run.

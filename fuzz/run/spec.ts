@@ -88,6 +88,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const timing = excludes('timing-faults')
     ? { ...USUAL_TIMING, shortest: delays }
     : drawTiming(dice, isFixed && switches.fitsTimeouts === true, excludes('disk-faults'), about);
+  const lacksLogs = about?.server !== undefined && !about.can.has('given-logs');
   const options = [
     ...learnersOption(
       dice,
@@ -96,7 +97,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     ),
     ...paperOptions(dice),
     ...sizeOptions(dice, tuning),
-    ...(excludes('crashes') || excludes('clients') ? [] : logsOption(dice, profile, size)),
+    ...(excludes('crashes') || excludes('clients') || lacksLogs ? [] : logsOption(dice, profile, size)),
     ...timing.options,
     ...hostOptions(dice, asOfEdition(staged, switches), tuning),
   ];

@@ -332,6 +332,7 @@ export class Checks implements Partial<Events> {
 
   applied(server: Server, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
     this.checker.applied(server, entry, result, hadEffect);
+    if (this.history.attempts.size > 0) this.history.attemptApplied(entry);
     if (this.world.raft.library === undefined) return;
     this.rules.libraryApplied(entry);
     this.confirmations.applied(entry);

@@ -19,6 +19,10 @@ export const DESIGNS = {
     has: ({ can }: Implementation) => !can.has('core'),
     otherwise: 'only the answers of an adapter can show this',
   },
+  view: {
+    has: ({ server }: Implementation) => server !== undefined,
+    otherwise: 'only the view of a whole server can show this',
+  },
   'own-host': {
     has: ({ can }: Implementation) => can.has('core'),
     otherwise: 'Whitewater does this itself for a library, so the library cannot break it',

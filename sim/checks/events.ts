@@ -20,6 +20,7 @@ import type {
 import type { Confirmation } from './facts/clients/confirmations.ts';
 import type { Overrun } from '../bounds.ts';
 import type { Endpoint } from '../common/endpoint.ts';
+import type { ViewFault } from '../common/declared/whole-server.ts';
 import type { Fault } from '../common/fault.ts';
 import type { CoveredApply, LogWrite, StoredMembers } from '../common/library.ts';
 import type { NodeView } from '../common/node-view.ts';
@@ -91,6 +92,8 @@ export interface RuleEvents {
   termOrVoteChanged(server: Server, before: Vote, now: Vote): void;
   /** A disk has lost this vote in its term, and what else the library stores is still as it was with that vote. */
   voteErased(server: Server, before: Vote): void;
+  /** The view of a server, or of its twin, shows a fault. */
+  viewFaulted(server: Server, fault: ViewFault): void;
   /** A node has started, and its disk had this term and vote. */
   restarted(server: Server, node: NodeView, durable: Vote): void;
   /** A node sends its vote, or counts it for itself. `first`: its first vote in that term. */
@@ -282,6 +285,7 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   tickEnded: false,
   termOrVoteChanged: true,
   voteErased: true,
+  viewFaulted: true,
   restarted: true,
   voted: true,
   votedAsCandidate: true,

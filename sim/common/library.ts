@@ -16,6 +16,7 @@ import type {
 import type { OtherMessage } from './packet.ts';
 import type { StandIns } from './stand-ins.ts';
 import type { PausedGoroutine } from './declared/places.ts';
+import type { ServerAnswer, ViewFault } from './declared/whole-server.ts';
 import type { Stack } from './findings/stack.ts';
 import type { Violation } from './findings/violation.ts';
 
@@ -75,6 +76,13 @@ export type Notice =
   | { readonly kind: 'adapter-sign'; readonly seen: string; readonly advice: string }
   /** One of the adapter's own operations has ended. */
   | { readonly kind: 'returned'; readonly request: string; readonly error: string | undefined }
+  /** A server's files have changed, but not what it would recover from them. They are on its disk at once. */
+  | { readonly kind: 'files'; readonly files: string }
+  | { readonly kind: 'view-fault'; readonly fault: ViewFault }
+  /** A server's view does not show its key-value store. */
+  | { readonly kind: 'no-store' }
+  /** A server's view or message counts only by this exemption. */
+  | { readonly kind: 'exempt'; readonly name: 'two-leaders/during-write' | 'vote-not-asked-for/earlier-term-in-reply' }
   | StoredMembers
   | CoveredApply
   /** An adapter, or a `Raft` of a program, has found a violation by itself. */
@@ -170,6 +178,8 @@ export interface Library {
   standIns?(node: Node): StandIns;
   /** The notices since this was asked last. */
   takeNotices(node: Node): readonly Notice[];
+  /** @internal What a server has answered its clients since this was asked last. */
+  takeAnswers?(node: Node): readonly ServerAnswer[];
   /** Whether the node has asked for a snapshot, and one can be taken now. */
   wantsSnapshot(node: Node): boolean;
 }

@@ -343,6 +343,12 @@ function libraryOf(adapter: Adapter, { ownNames }: Extent): Library {
       if (notices.length > 0) mirror.notices = [];
       return notices;
     },
+    takeAnswers(node) {
+      const { mirror } = mirrored(node);
+      const { served } = mirror;
+      mirror.served = [];
+      return served;
+    },
     wantsSnapshot: (node) =>
       mirrored(node).mirror.wantsSnapshot && offerOf(mirrored(node), '') !== null,
   };

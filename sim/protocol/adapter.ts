@@ -8,6 +8,7 @@ import { GuessBudget } from './guess-budget.ts';
 import { implementationOf } from './hello.ts';
 import { type Call, type HelloAnswer, PROTOCOL } from './messages.ts';
 import { KnownPast, type Past, UNBORN } from './past.ts';
+import { withViews } from './server/connection.ts';
 import { WriteHabits } from './write-habits.ts';
 
 /** Answers that are remembered are all forgotten when they take about this much memory. */
@@ -47,7 +48,7 @@ export class Adapter implements RaftFactory {
   /** Asks the adapter what it is. Errors: throws an `AdapterFailure` if it does not say. `amend` changes its answer. */
   constructor(open: () => Connection, amend = (hello: HelloAnswer) => hello) {
     this.open = open;
-    this.connection = open();
+    this.connection = withViews(open());
     this.isProcess = this.connection.received !== undefined;
     this.hello = amend(this.firstGreeting());
     this.about = this.attempt(() => implementationOf(this.hello));
@@ -165,7 +166,7 @@ export class Adapter implements RaftFactory {
       return this.attempt(greet);
     } catch (error) {
       if (!this.outlives(error)) throw error;
-      this.connection = this.open();
+      this.connection = withViews(this.open());
       return this.firstGreeting();
     }
   }
@@ -180,7 +181,7 @@ export class Adapter implements RaftFactory {
   private attempt<Answer>(make: (connection: Connection) => Answer): Answer {
     try {
       if (this.connection === null) {
-        this.connection = this.open();
+        this.connection = withViews(this.open());
         greet(this.connection);
       }
       return make(this.connection);

@@ -7,12 +7,10 @@ import { AdapterFailure, adapterFault } from './connection.ts';
 import {
   type AnswerTo,
   type Call,
-  HelloAnswerSchema,
-  OutputSchema,
   PROTOCOL,
-  TickAnswerSchema,
 } from './messages.ts';
 import { withoutNulls } from './nulls.ts';
+import { KIT_ANSWERS } from './schema/server.ts';
 
 let compiled:
   | {
@@ -25,9 +23,9 @@ let compiled:
 /** The answer, if it is one to this call. Errors: throws an `AdapterFailure` that names the field. */
 export function checkAnswer<C extends Call>({ call }: C, answer: unknown): AnswerTo<C['call']> {
   compiled ??= {
-    hello: TypeCompiler.Compile(HelloAnswerSchema),
-    tick: TypeCompiler.Compile(TickAnswerSchema),
-    other: TypeCompiler.Compile(OutputSchema),
+    hello: TypeCompiler.Compile(KIT_ANSWERS.hello),
+    tick: TypeCompiler.Compile(KIT_ANSWERS.tick),
+    other: TypeCompiler.Compile(KIT_ANSWERS.other),
   };
   // It would pass for an empty output.
   if (isPromise(answer)) throw needsProcess(call);

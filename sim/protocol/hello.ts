@@ -16,6 +16,7 @@ import {
 import { AdapterFailure } from './connection.ts';
 import type { HelloAnswer } from './messages.ts';
 import { contradictionInReports } from './reports.ts';
+import { serverIn, wholeServerOf } from './server/hello.ts';
 import { stepsPerTickOf, USUAL_TIMEOUT } from './steps.ts';
 
 /** Events that neither the status of a node nor its messages and writes show. */
@@ -49,6 +50,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
   const { configuration } = contract;
   const design = designIn(contract, hello.fixed?.noOp === true ? 'no-op' : 'command');
   const fixed = fixedOptions(hello);
+  const server = serverIn(hello);
   return {
     name,
     version,
@@ -86,6 +88,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
     ...(hello.wantsChoices === true && { hasChoices: true }),
     ...(stepsPerTickOf(hello) > 1 && { stepsPerTick: stepsPerTickOf(hello) }),
     ...(hello.unseenSyncs !== undefined && { unseenSyncs: harmless(hello.unseenSyncs) }),
+    ...(server && { server: wholeServerOf(server) }),
     ...(hello.places && { places: hello.places }),
     ...(operations.length > 0 && { operations }),
     ...(added.length > 0 && { added }),
@@ -101,11 +104,12 @@ function modelOf(hello: HelloAnswer): FaultModel {
   return { ...model, excludes: [...(model.excludes ?? []), 'disk-faults'] };
 }
 
-function fixedOptions({ protocol, options, fixed }: HelloAnswer): Implementation['fixed'] {
+function fixedOptions(hello: HelloAnswer): Implementation['fixed'] {
+  const { protocol, options, fixed } = hello;
   const { noOp, jointConsensus, ...defaults } = HELLO_DEFAULTS.fixed;
   const all = {
     noOp,
-    leaseReads: false,
+    leaseReads: serverIn(hello)?.reads === 'lease',
     ...defaults,
     // Version 1 cannot say whether a change of one voter is joint.
     ...(protocol === 1 ? {} : { jointConsensus }),
@@ -116,10 +120,11 @@ function fixedOptions({ protocol, options, fixed }: HelloAnswer): Implementation
 }
 
 function capabilitiesOf(
-  { can, options, reports }: HelloAnswer,
+  hello: HelloAnswer,
   contract: Contract,
   fixed: Implementation['fixed'],
 ): ReadonlySet<Capability> {
+  const { can, options, reports } = hello;
   const all = new Set<Capability>(can.filter((capability) => capability !== 'lost-messages'));
   if (fixed.preVote !== false) all.add('pre-vote');
   if (fixed.checkQuorum !== false) all.add('check-quorum');
@@ -131,7 +136,8 @@ function capabilitiesOf(
   if (fixed.noOp !== false) all.add('no-op');
   if (contract.configuration === 'append') all.add('members-on-append');
   if (contract.terms !== 'mapped') all.add('plain-terms');
-  if (contract.firstEntry !== 'members' && (reports?.includes('writes') ?? true))
+  const takesLogs = serverIn(hello)?.functions.includes('save') ?? reports?.includes('writes');
+  if (contract.firstEntry !== 'members' && takesLogs !== false)
     all.add('given-logs');
   if (contract.firstLeader !== 'founder') all.add('first-election');
   if (contract.ids !== 'never-reused') all.add('reused-ids');
@@ -193,7 +199,7 @@ function contradictionInUnseenSyncs(hello: HelloAnswer): string | undefined {
   if (unseenSyncs === undefined) return undefined;
   if (protocol < 5)
     return `has \`unseenSyncs\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
-  if (reports?.includes('writes') ?? true)
+  if ((reports?.includes('writes') ?? true) && serverIn(hello) === undefined)
     return 'has `unseenSyncs`, but its `reports` include `writes`: leave out one of them';
   if (unseenSyncs.trim() !== '') return undefined;
   return 'has an empty `unseenSyncs`: name what makes those syncs, such as "RocksDB", or leave it out';

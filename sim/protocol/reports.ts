@@ -3,6 +3,7 @@
 
 import { type Implementation, isReported, type Report, reportFor, REPORTS } from '../index.ts';
 import type { AdapterOutput, HelloAnswer } from './messages.ts';
+import { serverIn } from './server/hello.ts';
 
 const VERSION_3_FIELDS = ['applied', 'restored', 'adapterError'] as const;
 const LOG_FIELDS = ['committed', 'progress', 'wantsSnapshot', 'memory', 'storedMembers'] as const;
@@ -28,9 +29,10 @@ export function contradictionInReports({
 /** A field that the adapter has not declared, as the end of a sentence about the answer. */
 export function undeclaredIn(
   output: AdapterOutput,
-  { protocol, can }: HelloAnswer,
+  hello: HelloAnswer,
   about: Pick<Implementation, 'reports'>,
 ): string | undefined {
+  const { protocol, can } = hello;
   const { applied, restored, adapterError } = output;
   const newer = protocol < 4 ? fieldOfVersion4(output) : undefined;
   if (newer !== undefined)
@@ -47,7 +49,7 @@ export function undeclaredIn(
     if (isReported(about, 'writes') && (has(applied) || restored !== undefined))
       return `has \`${has(applied) ? 'applied' : 'restored'}\`, but its \`reports\` include \`writes\`: report entries in \`committed\` and snapshots in \`write\`, or leave \`writes\` out of \`reports\``;
   }
-  if (isReported(about, 'writes') && output.write?.partialState !== undefined)
+  if (isReported(about, 'writes') && output.write?.partialState !== undefined && !serverIn(hello))
     return 'has `write.partialState`, but its `reports` include `writes`: declare `writeOrder` instead, or leave `writes` out of `reports`';
   if (!isReported(about, 'status') && (output.status ?? output.statusAfterWrite) !== undefined)
     return undeclared('a `status`', 'status', 'leave the status out');

@@ -40,15 +40,19 @@ export function outlivesConnection(world: World, server: Server, packet: Packet)
   return false;
 }
 
-/** Before edition 1.1, only a line turns them on. */
-function hasChoices({ raft, edition }: World, { ownSettings }: Server): boolean {
-  if (raft.about.hasChoices !== true) return false;
-  return edition.drawsChoices === true || [...ownSettings.keys()].some(choiceNamed);
+/** Unless the seed draws them, only a line turns them on. */
+function hasChoices(world: World, { ownSettings }: Server): boolean {
+  if (world.raft.about.hasChoices !== true) return false;
+  return areDrawn(world) || [...ownSettings.keys()].some(choiceNamed);
 }
 
-function isChosen({ seed, edition }: World, server: Server, name: Choice): boolean {
+/** No earlier release had adapters with a view, so older editions have no runs of those to keep. */
+function areDrawn({ edition, raft }: World): boolean {
+  return edition.drawsChoices === true || raft.about.server !== undefined;
+}
+
+function isChosen(world: World, server: Server, name: Choice): boolean {
   const isDrawn =
-    edition.drawsChoices === true &&
-    drawChance(saltOf(seed, `${name}/${server.id}`), server.incarnation, 0, 50);
+    areDrawn(world) && drawChance(saltOf(world.seed, `${name}/${server.id}`), server.incarnation, 0, 50);
   return valueOfSetting({ name, min: 0, max: 1, usual: Number(isDrawn) }, server.ownSettings) === 1;
 }

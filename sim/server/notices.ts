@@ -13,6 +13,12 @@ import { refuseLate } from './request-handler.ts';
 import { crashNode, STOPPED_AT_REMOVAL } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
 
+const NO_STORE = {
+  kind: 'unchecked',
+  code: 'server/no-store',
+  text: 'the values on followers and in snapshots: add `store` to the adapter’s view',
+} as const;
+
 export function takeNotices(world: World, server: Server, core: Node, library: Library): void {
   for (const notice of library.takeNotices(core)) {
     switch (notice.kind) {
@@ -88,6 +94,18 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         break;
       case 'adapter-sign':
         server.adapterSign ??= `check the adapter first: in tick ${world.now}, ${notice.seen}; ${notice.advice}`;
+        break;
+      case 'files':
+        server.disk.state = notice.files;
+        break;
+      case 'view-fault':
+        world.checks.rules.viewFaulted(server, notice.fault);
+        break;
+      case 'no-store':
+        world.noteGap(NO_STORE);
+        break;
+      case 'exempt':
+        world.checks.rules.waive(notice.name);
         break;
       case 'stopped':
         return stop(world, server, notice);

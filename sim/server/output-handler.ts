@@ -30,6 +30,7 @@ import {
   answerSkippedChanges,
   takeReadOutcome,
 } from './request-handler.ts';
+import { takeServerAnswers } from './server-answers.ts';
 import { crashNode, restoreMachine, retire } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
 import { isSnapshotWanted } from './snapshot-policy.ts';
@@ -98,6 +99,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
   // A library may have changed its log only in memory.
   if (library !== undefined) {
     out.clear();
+    takeServerAnswers(world, server, core);
     keepWritesFailing(world, server);
     if (server.core !== core) return;
   }
@@ -190,6 +192,7 @@ export function carryOut(world: World, server: Server, core: Node): void {
   for (let offset = 0; offset < out.reads.count; offset++) {
     takeReadOutcome(world, server, out.reads.items[offset]);
   }
+  if (server.unplaced.length > 0) takeServerAnswers(world, server, core);
   for (let offset = 0; offset < out.events.count; offset++) {
     const event = out.events.items[offset];
     rememberEvent(server, event, world.now);

@@ -27,6 +27,7 @@ import { byHost } from '../common/stand-ins.ts';
 import { send } from '../send.ts';
 import { hasLeft } from './active-configurations.ts';
 import { introduce } from './new-identity.ts';
+import { askServer } from './server-answers.ts';
 import type { PendingProposal, PendingRead, Server } from './server.ts';
 import type { ApplyResult } from './state-machine.ts';
 import type { World } from '../world.ts';
@@ -38,6 +39,7 @@ export function serveRequest(
   core: Node,
   packet: ClientRequest,
 ): void {
+  if (world.raft.about.server !== undefined && askServer(world, server, core, packet)) return;
   const { ask } = packet;
   switch (ask.kind) {
     case 'command':
@@ -277,7 +279,7 @@ export function answerApplied(
   entry: Entry,
   result: ApplyResult,
 ): void {
-  if (server.unplaced.length > 0) place(server, entry);
+  if (server.unplaced.length > 0 && world.raft.about.server === undefined) place(server, entry);
   if (server.proposals.length > 0) answerDecided(world, server, entry, result);
   if (entry.kind === 'configuration') answerConfiguration(world, server, entry);
 }

@@ -11,7 +11,7 @@ import { Storage } from './storage.mjs';
 
 /**
  * Without `messages` in `reports`, a message needs only `to` and `body`.
- * @typedef {Pick<Message, 'to' | 'body'> & Partial<Message>} Sent
+ * @typedef {Pick<Message, 'to' | 'body'> & Partial<Message> & { rpc?: object }} Sent
  */
 
 /**
@@ -50,6 +50,8 @@ export class Host {
   #earlier = [];
   /** @type {'store' | 'storeSync' | undefined} */
   #wayToWrite;
+  /** May add to the answer that a `storeSync` ends. @type {((out: Output) => void) | undefined} */
+  beforeWrite;
   #requests = 0;
   #start;
   #adapterFiles;
@@ -143,6 +145,7 @@ export class Host {
   storeSync(write) {
     this.#writesWith('storeSync');
     this.#noteStack('store');
+    this.beforeWrite?.(this.out);
     const { refused, ...before } = this.out;
     // `state` can be large, and a string needs no copy.
     const { state, partialState, ...rest } = write;
@@ -251,7 +254,8 @@ export class Host {
     this.#noteStack('send');
     // It is copied now, because the library may change its objects before the answer is written.
     const body = JSON.parse(JSON.stringify({ from: this.id, ...names, body: message.body }));
-    (this.out.messages ??= []).push({ kind: 'other', term: 0, ...message, body });
+    const rpc = message.rpc && { rpc: { id: names.request ?? names.response, ...message.rpc } };
+    (this.out.messages ??= []).push({ kind: 'other', term: 0, ...message, ...rpc, body });
   }
 
   /**

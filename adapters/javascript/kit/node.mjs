@@ -52,6 +52,8 @@ export class Node {
   onCall;
   /** May add to what follows from a call. @type {((parts: Output[]) => void) | undefined} */
   onParts;
+  /** May change an answer as it leaves. @type {((out: Output) => void) | undefined} */
+  onAnswer;
   /**
    * Is called as the library begins to serve a request, and its result once that is done.
    * @type {((request: string, from: number) => () => void) | undefined}
@@ -91,6 +93,7 @@ export class Node {
     if (this.failure !== undefined) return {};
     listen(this.isVerbose);
     const out = await this.held.answer(call, (next) => this.run(next));
+    this.onAnswer?.(out);
     return withPrinted(this.own.addTo(this.reported.news(fitted(out, this.about))));
   }
 

@@ -5,6 +5,7 @@
 /** @import { About, Message, StartCall } from './messages.mjs' */
 /** @import { Library } from './promises.mjs' */
 /** @import { ServerHost } from './server/commands.mjs' */
+/** @import { Declared, Viewed } from './server/view.mjs' */
 /** @import { HttpRequest } from './server/network.mjs' */
 
 import { adapterFor, serve } from './promises.mjs';
@@ -21,6 +22,7 @@ import { guardRealFiles } from './server/outside.mjs';
 import { Program } from './server/program.mjs';
 import { programFor } from './server/running.mjs';
 import './server/stores.mjs';
+import { Viewer, withView } from './server/view.mjs';
 import { adapterFilesOf } from './stacks.mjs';
 
 export { currentHost } from './promises.mjs';
@@ -32,6 +34,8 @@ export { currentHost } from './promises.mjs';
  * @property {(id: number) => string} [address] Such as `localhost:8001`. Node 1 is also the host `n1`.
  * @property {Record<number, number>} [delays] With `{ 100: 900 }`, each timer of 100 ms takes 900.
  * @property {boolean} [powerCuts] A crash loses what was not synced.
+ * @property {boolean} [hasView] The kit sets this and the next.
+ * @property {boolean} [changesMembers] Nodes may join later, and need addresses.
  * @property {RegExp} [logFiles] Paths of files that nothing reads. What is written to them is dropped.
  * @property {string[]} [sharedPackages] Packages without a node's state, to load only once.
  * @property {(path: string, request: any, response?: any) => Partial<Message> | undefined} [describe]
@@ -43,12 +47,15 @@ const ELECTION_TICKS = 10;
 
 /**
  * Runs the adapter of a server, until its input ends.
- * @param {Settings & Pick<About, 'name'> & Partial<About>} declared Settings, and fields of `hello`.
- * @param {(host: ServerHost, call: StartCall) => Promise<Library>} start Starts one node with `run`.
+ * @param {Settings & Declared} declared Settings, and fields of `hello`.
+ * @param {(host: ServerHost, call: StartCall) => Promise<Library | Viewed>} start Starts one node with `run`.
  */
 export function connect(declared, start) {
   const { electionMilliseconds, heartbeatMilliseconds, address, describe, ...rest } = declared;
-  const { powerCuts, logFiles, sharedPackages, delays, ...about } = rest;
+  const { powerCuts, logFiles, sharedPackages, delays, ...others } = rest;
+  const about = withView(others, address);
+  const changesMembers = declared.can?.includes('change');
+  const hasView = 'server' in about;
   if (!(heartbeatMilliseconds > 0 && electionMilliseconds > heartbeatMilliseconds)) {
     const got = `${electionMilliseconds} and ${heartbeatMilliseconds}`;
     throw new Mistake(
@@ -56,7 +63,7 @@ export function connect(declared, start) {
     );
   }
   const times = { electionMilliseconds, heartbeatMilliseconds, delays };
-  const settings = { ...times, address, describe, powerCuts, logFiles, sharedPackages };
+  const settings = { ...times, address, describe, powerCuts, logFiles, sharedPackages, hasView, changesMembers };
   const adapter = adapterFor(helloOf(about, settings), async (host, call) => {
     host.tickMilliseconds = electionMilliseconds / call.options.electionTimeoutTicksMin;
     const node = /** @type {import('./node.mjs').Node} */ (runningNode());
@@ -69,9 +76,12 @@ export function connect(declared, start) {
       io.note(next);
     };
     node.onParts = (parts) => leader.addTo(parts);
-    const library = await start(commands.host, call);
-    if (typeof library !== 'object')
-      throw new Mistake('the function for `connect` must return an object with `propose`');
+    const started = await start(commands.host, call);
+    if (typeof started !== 'object')
+      throw new Mistake(`the function for \`connect\` must return an object with \`${hasView ? 'view' : 'propose'}\``);
+    if (!hasView && 'view' in started && !('propose' in started))
+      throw new Mistake("an adapter with `view` must declare `reads`: 'quorum', 'lease', 'log' or 'local'");
+    const library = /** @type {Library} */ (hasView ? new Viewer(node, /** @type {Viewed} */ (started)) : started);
     library.serve = (body, from) => network.serve(/** @type {HttpRequest} */ (body), from);
     return library;
   });

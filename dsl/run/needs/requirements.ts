@@ -34,6 +34,7 @@ import { nodeIndex } from '../../syntax/vocabulary.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { reportsNeeded } from './reports-needed.ts';
 import { type ClusterSetup, clusterSetup } from '../setup.ts';
+import { lackOfReads, serverLackOf } from './server-lacks.ts';
 import { stageLackOfAction, stageLackOfTest } from './stage-lacks.ts';
 
 type Edition = World['edition'];
@@ -82,6 +83,7 @@ export function* lacksFor(
       ...missing(needs).map((lack) => withAdvice(lack, action)),
       withPortableWait(lackOfTerms(action, about), statements, offset),
       lackOfOperations(action, about),
+      serverLackOf(action, about) ?? lackOfReads(action, about),
       ...missing(assumptions[offset]),
     ]);
   }
@@ -215,6 +217,7 @@ export function lackForWritten(
   return (
     stageLackOfAction(action, about, mayBeDown) ??
     lackOfOperations(action, about) ??
+    serverLackOf(action, about) ??
     lackOf(mayBeDown ? needs.filter((need) => need !== 'changing-options') : needs, about)
   );
 }

@@ -58,7 +58,13 @@ export const voteNotAskedFor = rule({
   says: 'A vote answers a request of its term.',
   source: 'paper Figure 2',
   reports: ['status', 'messages'],
-  exemptions: { winner: WINNER },
+  exemptions: {
+    winner: WINNER,
+    'earlier-term-in-reply': {
+      when: 'a server has adopted the term of an RPC, but its reply has an earlier term',
+      still: 'the reply binds the node in the term of its request',
+    },
+  },
   on: {
     granted(check, server, grant) {
       if (grant.isPre || grant.requests.length > 0) return;

@@ -82,6 +82,7 @@ export * from './members-behind.ts';
 export * from './wrong-answers.ts';
 export * from './change-not-committed.ts';
 export * from './two-clusters-serve.ts';
+export * from './server-views.ts';
 export * from './crash.ts';
 export * from './endless-log.ts';
 export * from './endless-work.ts';

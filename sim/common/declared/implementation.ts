@@ -9,6 +9,7 @@ import type { OwnOperation } from './own-operations.ts';
 import type { OwnSetting } from './own-settings.ts';
 import type { Place } from './places.ts';
 import type { Panic } from '../findings/stack.ts';
+import type { WholeServer } from './whole-server.ts';
 import type { Stage } from './stage.ts';
 import type { EvidenceKind, RuleWaiver } from '../findings/strictness.ts';
 
@@ -114,6 +115,8 @@ export interface Implementation {
   readonly model?: FaultModel;
   /** What makes syncs that its adapter cannot see. Each write is then durable at once. */
   readonly unseenSyncs?: string;
+  /** @internal Only for a server whose adapter gives a view. */
+  readonly server?: WholeServer;
   /** How far it is tested in one run. The user says that, and not the adapter. Default: everything. */
   readonly stage?: Stage;
   /** Where a test can pause its goroutines. */

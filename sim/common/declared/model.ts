@@ -52,7 +52,7 @@ export function readsThroughLog(about: Implementation, edition: Edition): boolea
   if (about.can.has('reads')) return false;
   // No run of an older edition has a stage.
   if (edition.fallsBackToLogReads === true || about.stage !== undefined) return true;
-  return !isReported(about, 'writes');
+  return !isReported(about, 'writes') || about.server !== undefined;
 }
 
 /** What each report shows, as it reads in "does not report …". */

@@ -5,6 +5,7 @@ import { fails, findRule, type Stage as RaftStage } from '../../index.ts';
 import { AdapterFailure, type Connection } from '../connection.ts';
 import { implementationOf } from '../hello.ts';
 import { type AnswerTo, type Call, type HelloAnswer, PROTOCOL } from '../messages.ts';
+import { withViews } from '../server/connection.ts';
 import type { ConformanceCheck } from './check.ts';
 import { DECLARED_LOG } from './declared/log.ts';
 import { DECLARED_ELECTIONS } from './declared/elections.ts';
@@ -72,12 +73,13 @@ export const CONFORMANCE_CHECKS: readonly ConformanceCheck[] = [
  * time pass, which must not change any answer. `open` starts the adapter once more.
  */
 export function* checkConformance(
-  connection: Connection,
+  adapter: Connection,
   text = '',
   pause: (milliseconds: number) => void = () => undefined,
   open?: () => Connection,
   stage?: RaftStage,
 ): Generator<ConformanceResult> {
+  const connection = withViews(adapter);
   const hello = connection.call({ call: 'hello', protocol: PROTOCOL });
   // The last digit of a node's number is its id, so that people can read the calls.
   let starts = 0;
@@ -125,7 +127,7 @@ export function* checkConformance(
         ignoresWrites: hello.unseenSyncs !== undefined,
         pause,
         inNewProcess(run) {
-          const other = open?.();
+          const other = open && withViews(open());
           if (other === undefined) return;
           try {
             other.call({ call: 'hello', protocol: PROTOCOL });

@@ -4,6 +4,7 @@ import type { LogIndex, Message, Output } from '../../../core/index.ts';
 import { harmless, isInFormerName } from '../../index.ts';
 import { isFormerSoleVoter } from '../former-names.ts';
 import type { AdapterEntry, AdapterMessage, AdapterOutput } from '../messages.ts';
+import type { DerivedOutput } from '../server/output.ts';
 import { configurationFrom, entryFrom, readRequest } from '../translate.ts';
 import { checkComplete, checkFields } from './declared.ts';
 import { adoptMembers, rememberMembers, takeStoredMembers } from './members.ts';
@@ -31,7 +32,7 @@ export function handOut(node: MirroredNode, out: Output, taken?: Message): void 
   noteResponses(node, out, taken);
 }
 
-function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
+function take(node: MirroredNode, answer: DerivedOutput, out: Output): void {
   const { mirror } = node;
   checkFields(node, answer);
   const output = mirror.hasLog ? answer : withoutLog(answer);
@@ -43,6 +44,8 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
   const status = statusAfterWrite ?? output.status;
   if (panic !== undefined) throw failureOfPanic(node, panic, output);
   takeWords(node, output);
+  if (answer.notices !== undefined) for (const notice of answer.notices) mirror.notify(notice);
+  if (answer.served !== undefined) mirror.served = [...mirror.served, ...answer.served];
   if (output.violations !== undefined) takeViolations(node, output.violations);
   if (output.raised !== undefined)
     for (const { access } of output.raised) mirror.notify({ kind: 'raised', access });
@@ -77,7 +80,7 @@ function take(node: MirroredNode, answer: AdapterOutput, out: Output): void {
     watchTerm(node, write);
     const { term = node.currentTerm, vote = node.votedFor, state = mirror.stored.state } = write;
     mirror.stored = mirror.hasLog
-      ? { currentTerm: term, votedFor: vote, state }
+      ? { currentTerm: term, votedFor: vote, state, partialState: write.partialState }
       : { ...mirror.stored, state, partialState: write.partialState };
   }
   takeProgress(node, output.progress);

@@ -9,7 +9,7 @@ import {
   type Node,
   type Output,
 } from '../../../core/index.ts';
-import { isReported, type Notice, type StandIns, type Stored } from '../../index.ts';
+import { isReported, type Notice, type ServerAnswer, type StandIns, type Stored } from '../../index.ts';
 import type { Adapter } from '../adapter.ts';
 import type { AdapterEntry, AdapterOutput } from '../messages.ts';
 import type { RemoteNode } from '../remote-node.ts';
@@ -86,6 +86,7 @@ export class Mirror {
   /** Only within a call: a request whose answer is handed out at the end. See first-call.ts. */
   postponed: { readonly out: Output; readonly request: Message } | null = null;
   notices: readonly Notice[] = [];
+  served: readonly ServerAnswer[] = [];
   /** The values that it has reported in `own`, by name. */
   own: ReadonlyMap<string, string> = NO_VALUES;
   unheardTicks = 0;

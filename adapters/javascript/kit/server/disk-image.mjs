@@ -4,6 +4,8 @@
 /** @import { File } from './disk.mjs' */
 /** @typedef {Pick<File, 'content' | 'time' | 'isLog'> | 'folder' | 'missing'} Stored */
 
+import { createHash } from 'node:crypto';
+
 /**
  * @param {Map<string, Stored>} items
  * @param {Map<string, string>} [losses] By path, a sentence for the trace.
@@ -32,4 +34,13 @@ export function* itemsIn(image) {
     const content = typeof size === 'number' ? image.slice(end, (end += size)) : undefined;
     yield { path, item: content === undefined ? size : { content, synced: content, time }, loss };
   }
+}
+
+/** The same for images that differ only in their times. @param {string} image */
+export function digestOf(image) {
+  const end = image.indexOf('\n');
+  /** @type {unknown[][]} */
+  const index = JSON.parse(image.slice(0, end));
+  const sizes = JSON.stringify(index.map((entry) => entry.slice(0, 2)));
+  return createHash('sha1').update(sizes).update(image.slice(end)).digest('base64');
 }

@@ -6,7 +6,7 @@
 
 import fs from 'node:fs';
 import { posix, resolve } from 'node:path';
-import { imageOf, itemsIn } from './disk-image.mjs';
+import { digestOf, imageOf, itemsIn } from './disk-image.mjs';
 import { isInAdapter, readOutside } from './outside.mjs';
 import { PowerCuts } from './power-cuts.mjs';
 import { fail, isOfPackage, outsideNode, placeOf, shown, systemError } from './running.mjs';
@@ -179,7 +179,8 @@ export class Disk {
     if (typeof item === 'string') this.#cuts?.syncFolder(path);
     else Object.assign(item, { synced: item.content, shortest: undefined });
     if (this.#cuts === undefined) this.save(file);
-    else this.#store(this.#cuts.drawImage(), during);
+    // A twin must not find what only luck has saved, so with a view only a crash during the sync can leave that.
+    else this.#store(this.#settings.hasView ? this.#cuts.syncedImage() : this.#cuts.drawImage(), during);
   }
 
   /** @param {string} path Of a real file that the node reads without `fs`, as with `require`. */
@@ -218,7 +219,7 @@ export class Disk {
     const cuts = this.#cuts;
     if (cuts !== undefined) {
       cuts.endChange();
-      if (this.#isStale || file?.isLog) return;
+      if (this.#isStale || file?.isLog || this.#settings.hasView) return;
       // Nothing has to wait for changes without a sync, so one write at the end of the call has them all.
       this.#isStale = true;
       this.#node.atRest.push(() => this.#isStale && this.#store(cuts.drawImage()));
@@ -239,7 +240,8 @@ export class Disk {
   #store(state, partialState = this.#state) {
     this.#isStale = false;
     if (state === this.#state) return false;
-    this.#host.storeSync({ state, ...(partialState !== this.#state && { partialState }) });
+    const digest = this.#settings.hasView && { digest: digestOf(state) };
+    this.#host.storeSync({ state, ...digest, ...(partialState !== this.#state && { partialState }) });
     this.#state = state;
     return true;
   }

@@ -22,6 +22,8 @@ import { fail, systemError } from './running.mjs';
 /** After so many election timeouts without a sign of the peer, the connection breaks. */
 const TIMEOUTS_MAX = 10;
 const LOCAL = ['localhost', '127.0.0.1', '0.0.0.0', '::1', '[::1]', '::', '[::]'];
+/** Every start of a node needs all addresses. @type {Map<string, { host: string, port: number }>} */
+const PARSED = new Map();
 
 export class Network {
   /** By port. @type {Map<number, Server>} */
@@ -89,7 +91,7 @@ export class Network {
     const fields =
       'error' in body || body.status >= 500 ? undefined : this.#describe(request, body);
     const name = `${'error' in body ? body.error : body.status} ${routeOf(request)}`;
-    return { ...(fields ?? { name }), body };
+    return { ...(fields ?? { name }), ...('error' in body ? {} : this.#rpcOf(request, body)), body };
   }
 
   /** Call it as a request begins, and its result if the caller gives up. */
@@ -117,7 +119,7 @@ export class Network {
   #request(to, body) {
     const timeout = TIMEOUTS_MAX * this.#settings.electionMilliseconds;
     const fields = this.#describe(body) ?? { name: `${body.method} ${routeOf(body)}` };
-    const response = this.#node.host.request({ ...fields, to, body }, timeout);
+    const response = this.#node.host.request({ ...fields, ...this.#rpcOf(body), to, body }, timeout);
     return /** @type {Promise<Outcome>} */ (
       response.catch((error) => ({
         error: error instanceof ConnectionRefused ? 'ECONNREFUSED' : 'ETIMEDOUT',
@@ -166,6 +168,20 @@ export class Network {
   }
 
   /**
+   * What Whitewater needs to read a request or its response as one of Raft's messages.
+   * @param {HttpRequest} request
+   * @param {HttpResponse} [response]
+   */
+  #rpcOf(request, response) {
+    if (!this.#settings.hasView) return {};
+    const [name, query = ''] = request.path.split('?');
+    if (response !== undefined)
+      return { rpc: { name, fields: response.body, response: true, failed: response.status >= 400 } };
+    if (/^\s*[{[]/.test(request.body)) return { rpc: { name, fields: request.body } };
+    return { rpc: { name, fields: JSON.stringify(Object.fromEntries(new URLSearchParams(request.body || query))) } };
+  }
+
+  /**
    * @param {HttpRequest} request
    * @param {HttpResponse} [response]
    */
@@ -187,6 +203,8 @@ const hostOf = (hostname) => (LOCAL.includes(hostname) ? 'localhost' : hostname.
 
 /** @param {string} address */
 function parsed(address) {
+  const known = PARSED.get(address);
+  if (known !== undefined) return known;
   const url = `http://${String(address).replace(/^http:\/\//, '')}`;
   if (typeof address !== 'string' || !URL.canParse(url)) {
     fail(
@@ -194,7 +212,9 @@ function parsed(address) {
     );
   }
   const { hostname, port } = new URL(url);
-  return { host: hostOf(hostname), port: Number(port || 80) };
+  const parts = { host: hostOf(hostname), port: Number(port || 80) };
+  PARSED.set(address, parts);
+  return parts;
 }
 
 /** @param {Content} content */

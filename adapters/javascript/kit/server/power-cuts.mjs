@@ -55,6 +55,15 @@ export class PowerCuts {
     apply(this.#journal.splice(0, last + 1), this.#durable);
   }
 
+  /** What every cut leaves at least. */
+  syncedImage() {
+    /** @type {Map<string, Stored>} */
+    const left = new Map(this.#durable);
+    for (const [path, file] of this.#durable)
+      if (typeof file === 'object') left.set(path, { ...file, content: file.synced });
+    return imageOf(left);
+  }
+
   /** One of the images that a cut could leave now. */
   drawImage() {
     const kept = this.#draw(this.#journal.length + 1);

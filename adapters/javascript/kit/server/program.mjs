@@ -14,6 +14,7 @@ import { Io } from './io.mjs';
 import { Modules } from './modules.mjs';
 import { Network } from './network.mjs';
 import { placeOf, redirect, runningProgram } from './running.mjs';
+import { IDS, lookUp } from './view.mjs';
 
 export class Program {
   /** Has the listeners of `process.on`. */
@@ -34,7 +35,9 @@ export class Program {
     this.node = node;
     this.disk = new Disk(node, call.state, settings);
     this.io = new Io(node);
-    this.network = new Network(node, call.members.voters, settings);
+    const { address = String } = settings;
+    const ids = settings.changesMembers ? IDS.filter((id) => id === call.id || lookUp(address, id) !== undefined) : call.members.voters;
+    this.network = new Network(node, ids, settings);
     this.modules = new Modules(settings.sharedPackages);
     this.own = {
       env: new Proxy({}, { set: (env, name, value) => Reflect.set(env, name, String(value)) }),

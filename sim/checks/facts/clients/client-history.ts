@@ -1,7 +1,7 @@
 // What clients asked for and what they were answered, as a history that can be checked.
 
 import type { Ask, Ended } from '../../../../core/client/index.ts';
-import { type LogIndex, NOBODY } from '../../../../core/index.ts';
+import { type Entry, type LogIndex, NOBODY, type RequestId } from '../../../../core/index.ts';
 import { decodeCommand, itemText } from '../../../common/command.ts';
 import { clientName, endpointName, requestName } from '../../../common/endpoint.ts';
 import { checkGap } from '../../../common/findings/gaps.ts';
@@ -19,6 +19,7 @@ import type { Listener } from '../../../listener.ts';
 import type { World } from '../../../world.ts';
 import type { Breach } from '../../rule.ts';
 import { type Asked, staleRead } from '../harm.ts';
+import { withServerSemantics } from './server-history.ts';
 
 /** Steps that checking one test may take. If it needs more, the report says so. */
 const STEPS_MAX = 2_000_000;
@@ -52,6 +53,8 @@ export class ClientHistory implements Listener {
   records: HistoryRecord[] = [];
   /** By client: when the request under way was first sent. */
   sendings = new Map<number, FirstSending>();
+  /** By the name of a write: how often a server's handler has taken it, and where it was applied. */
+  attempts = new Map<string, { readonly taken: number; readonly indexes: readonly LogIndex[] }>();
   /** Sendings and endings so far. */
   private count = 0;
   private readonly world: World;
@@ -69,6 +72,19 @@ export class ClientHistory implements Listener {
       committedIndex: checker.committedIndex,
       answers: evidence.answers,
     });
+  }
+
+  attempted(request: RequestId): void {
+    const name = requestName(request);
+    const { taken = 0, indexes = [] } = this.attempts.get(name) ?? {};
+    this.attempts.set(name, { taken: taken + 1, indexes });
+  }
+
+  attemptApplied({ request, index }: Entry): void {
+    const name = requestName(request);
+    const known = this.attempts.get(name);
+    if (known?.indexes.includes(index) === false)
+      this.attempts.set(name, { ...known, indexes: [...known.indexes, index] });
   }
 
   requestEnded(ended: Ended): void {
@@ -90,6 +106,7 @@ export class ClientHistory implements Listener {
     const copy = new ClientHistory(world);
     copy.records = this.records.slice();
     copy.sendings = new Map(this.sendings);
+    copy.attempts = new Map(this.attempts);
     copy.count = this.count;
     return copy;
   }
@@ -108,7 +125,7 @@ export function askedOf(world: World): readonly Asked[] {
     const earlier = all.get(key);
     all.set(key, earlier === undefined ? asked : merged(earlier, asked));
   }
-  return [...all.values(), ...openOf(world)];
+  return withServerSemantics(world, [...all.values(), ...openOf(world)]);
 }
 
 /**

@@ -83,7 +83,9 @@ export function noteStored(checker: SafetyChecker, server: Server): void {
   const ownVoteTerm = votedFor === id ? term : known.ownVoteTerm;
   checker.durable[id] = { term, votedFor, state, left, ownVoteTerm };
   checker.rules.termOrVoteChanged(server, known, disk);
-  if (term === known.term && votedFor === NOBODY && state === known.state)
+  // A server's `state` is all of its files, so a change of that stores nothing in the vote's place.
+  const hasNoSubstitute = state === known.state || checker.world.raft.about.server !== undefined;
+  if (term === known.term && votedFor === NOBODY && hasNoSubstitute)
     checker.rules.voteErased(server, known);
 }
 

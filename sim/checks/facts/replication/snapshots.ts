@@ -45,6 +45,8 @@ export class Snapshots extends Keeper {
   }
 
   private compare(server: Server, snapshot: Snapshot, verb: SnapshotUse['verb']): void {
+    // Whitewater derives the snapshots of a server. `store-differs` checks the real ones.
+    if (this.world.raft.about.server !== undefined) return;
     this.rules.usesSnapshot(server, snapshot, {
       verb,
       taken: this.taken.get(snapshot.index) ?? [],

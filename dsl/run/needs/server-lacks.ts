@@ -1,0 +1,36 @@
+// The requests that a whole server cannot answer. Whitewater does not answer them in its place.
+
+import type { Implementation, Lack, WholeServer } from '../../../sim/index.ts';
+import type { Action } from '../../syntax/ast.ts';
+
+export function serverLackOf(action: Action, { server }: Implementation): Lack | undefined {
+  return server && lackOf(action, server);
+}
+
+/** A written test expects linearizable reads. A random run takes local reads too, and leaves them out of its history. */
+export function lackOfReads(action: Action, about: Implementation): Lack | undefined {
+  if ('statement' in action) return lackOfReads(action.statement.action, about);
+  if (about.server?.reads !== 'local' || action.kind !== 'clientReads' || action.how?.kind === 'stale') return undefined;
+  return { code: 'server-reads', reason: 'it reads locally, so a read may be stale' };
+}
+
+function lackOf(action: Action, server: WholeServer): Lack | undefined {
+  if ('statement' in action) return lackOf(action.statement.action, server);
+  switch (action.kind) {
+    case 'clientAppends':
+    case 'clientCas':
+    case 'retryReads':
+      return { code: 'server-requests', reason: 'a server gets only puts, gets and deletes' };
+    case 'clientReads':
+      if (action.how?.kind !== 'stale' || server.reads === 'local') return undefined;
+      return { code: 'server-stale-reads', reason: 'it has no stale reads' };
+    case 'clientDeletes':
+      if (server.functions.includes('delete')) return undefined;
+      return { code: 'server-deletes', reason: 'its adapter has no function `delete`' };
+    case 'clientRetries':
+      if (server.sessions) return undefined;
+      return { code: 'server-sessions', reason: 'its adapter declares no `sessions`' };
+    default:
+      return undefined;
+  }
+}

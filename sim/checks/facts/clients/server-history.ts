@@ -1,0 +1,33 @@
+// What the history of a whole server means, given what its adapter declares.
+
+import { requestName } from '../../../common/endpoint.ts';
+import type { World } from '../../../world.ts';
+import type { Asked } from '../harm.ts';
+
+/**
+ * A local read may be stale. And without sessions, each attempt at a write is an operation of its own:
+ *
+ * 1. c1 sends `x = 1` to n0, hears nothing, and sends it again.
+ * 2. The second attempt succeeds, and c2 then writes `x = 2`.
+ * 3. The first attempt arrives late, and x is 1 again.
+ */
+export function withServerSemantics(world: World, all: readonly Asked[]): readonly Asked[] {
+  const { server } = world.raft.about;
+  if (server === undefined) return all;
+  return all.flatMap((asked) => {
+    const { operation, request } = asked;
+    if (operation.call.kind === 'read')
+      return server.reads === 'local' ? { ...asked, operation: { ...operation, stale: true } } : asked;
+    const { taken = 0, indexes = [] } = world.history.attempts.get(requestName(request)) ?? {};
+    // The entry of a delete does not show its request.
+    const logged = operation.call.kind === 'delete' ? Infinity : indexes.length;
+    const effects = Math.min(taken, logged, server.sessions ? 1 : Infinity);
+    const others = Math.max(0, operation.outcome === 'fail' ? effects : effects - 1);
+    return [asked, ...Array.from({ length: others }, () => unanswered(asked))];
+  });
+}
+
+function unanswered(asked: Asked): Asked {
+  const operation = { ...asked.operation, outcome: 'unknown', returnedAt: Infinity, result: null } as const;
+  return { ...asked, operation, answer: null };
+}

@@ -1,0 +1,48 @@
+// What only the view of a whole server can show. sim/protocol/server/ finds these faults as it reads the views.
+
+import type { ViewFault } from '../../common/declared/whole-server.ts';
+import type { Server } from '../../server/server.ts';
+import { type Check, rule } from '../rule.ts';
+
+export const cannotRecover = rule({
+  property: 'durable-promises',
+  code: 'cannot-recover',
+  headline: 'A crash would damage the stored state',
+  evidence: 'act',
+  says: 'After each change of its files, a server could start from them, with its term and its committed entries.',
+  source: 'thesis 3.8',
+  reports: [],
+  needs: ['view'],
+  on: { viewFaulted: reporterOf('cannot-recover') },
+});
+
+export const storeDiffers = rule({
+  property: 'state-machine-safety',
+  code: 'store-differs',
+  headline: 'Store differs from the applied log',
+  evidence: 'act',
+  says: 'A server’s key-value store has the values that its applied entries and its snapshot amount to.',
+  source: 'paper 2',
+  reports: [],
+  needs: ['view'],
+  on: { viewFaulted: reporterOf('store-differs') },
+});
+
+export const snapshotFitsNoLog = rule({
+  property: 'snapshot-integrity',
+  code: 'snapshot-fits-no-log',
+  headline: 'Snapshot that fits no log',
+  evidence: 'act',
+  says: 'The index and the term of a server’s snapshot are those of an entry that it had, or that its sender had.',
+  source: 'paper 7',
+  reports: [],
+  needs: ['view'],
+  on: { viewFaulted: reporterOf('snapshot-fits-no-log') },
+});
+
+function reporterOf(code: ViewFault['rule']) {
+  return (check: Check, { id, name }: Server, fault: ViewFault): void => {
+    const { fact, message, expected, observed } = fault;
+    if (fault.rule === code) check.fail(id, { facts: [fact], message: `${name} ${message}`, expected, observed });
+  };
+}

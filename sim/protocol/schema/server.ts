@@ -1,0 +1,153 @@
+// What the kit of a whole server adds to the protocol. Whitewater derives the usual answers from it: see ../server/.
+
+import { type Static, Type } from '@sinclair/typebox';
+import { SERVER_FUNCTIONS, SERVER_READS } from '../../index.ts';
+import { HelloAnswerSchema } from './hello.ts';
+import { MessageSchema, OutputSchema, TickAnswerSchema } from './output.ts';
+import { flag, natural, object, text } from './parts.ts';
+
+const index = (description: string) => Type.Integer({ minimum: -1, description });
+const oneOf = <const Word extends string>(words: readonly Word[], description: string) =>
+  Type.Unsafe<Word>(
+    Type.Union(
+      words.map((word: string) => Type.Literal(word)),
+      { description },
+    ),
+  );
+
+/** Each of `fields` is a name in the paper, and its value is the server's name for that field. */
+function rpc(description: string, ...fields: readonly string[]) {
+  const names = ['term', 'replyTerm', ...fields].map(
+    (field) => [field, Type.Optional(Type.String())] as const,
+  );
+  const name = text('The end of its path or method.');
+  return Type.Optional(
+    Type.Unsafe<RpcNames>(object({ name, ...Object.fromEntries(names) }, description)),
+  );
+}
+
+export type RpcNames = { readonly name: string } & Readonly<Record<string, string | undefined>>;
+
+const VOTE = ['lastLogIndex', 'lastLogTerm', 'voteGranted'];
+
+export const ServerSchema = object(
+  {
+    reads: oneOf(SERVER_READS, 'How the server reads.'),
+    functions: Type.Array(oneOf(SERVER_FUNCTIONS, 'An `op` of the call `request`.'), {
+      description: 'What the adapter can do besides `put` and `get`.',
+    }),
+    sessions: flag('The server applies a repeated request only once.'),
+    inMemory: flag('The server stores nothing, so no node restarts.'),
+    firstIndex: Type.Optional(
+      Type.Integer({ minimum: 0, maximum: 1, description: 'The index of its first entry. Default 1.' }),
+    ),
+    ids: Type.Array(Type.Array(Type.String()), {
+      description: 'For each node, the texts by which a view may name it.',
+    }),
+    rpcs: Type.Optional(
+      object(
+        {
+          vote: rpc('RequestVote.', ...VOTE),
+          preVote: rpc('PreVote.', ...VOTE),
+          append: rpc('AppendEntries.', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit', 'success'),
+          snapshot: rpc('InstallSnapshot.', 'lastIncludedIndex', 'lastIncludedTerm'),
+          timeoutNow: rpc('TimeoutNow.'),
+        },
+        'The names of its RPCs, and of their fields where these differ from the paper.',
+      ),
+    ),
+  },
+  'The adapter gives a view of a server.',
+);
+
+const ItemSchema = object({
+  term: index('Its term.'),
+  value: Type.Optional(text('Any text that contains the value of a put.')),
+  deletes: Type.Optional(text('The key of a delete.')),
+  members: Type.Optional(Type.Array(Type.String(), { description: 'The voters after a change.' })),
+  adds: Type.Optional(text('The voter that a change adds.')),
+  removes: Type.Optional(text('The voter that a change removes.')),
+});
+
+export const ViewSchema = object(
+  {
+    role: text('It contains `leader`, `candidate` or `follower`, in any case.'),
+    term: natural('The current term.'),
+    vote: text('One of `ids`, or empty.'),
+    commit: index('The commit index.'),
+    applied: Type.Optional(index('The last applied index. Default: the commit index.')),
+    snapshotIndex: Type.Optional(index('The last index in the snapshot.')),
+    snapshotTerm: Type.Optional(index('The term of that entry.')),
+    logStart: Type.Optional(index('The index of the log’s first item. Default: the one after the snapshot.')),
+    kept: natural('How many items of the previous view’s log stay.'),
+    log: Type.Array(ItemSchema, { description: 'The items after those.' }),
+    store: Type.Optional(
+      Type.Record(Type.String(), Type.String(), { description: 'All keys and values, if they have changed.' }),
+    ),
+  },
+  'The node at the end of the answer, with the server’s own indexes. Omit it if nothing has changed.',
+);
+
+export const RpcSchema = object(
+  {
+    id: text('The same in a request and its response.'),
+    name: text('The path or method.'),
+    fields: text('Its content, as JSON.'),
+    response: flag('It is a response.'),
+    failed: flag('Its status is an error, so it may lack the named fields.'),
+  },
+  'What a message is, if it is a whole request or response.',
+);
+
+const messages = Type.Optional(
+  Type.Array(object({ ...MessageSchema.properties, rpc: Type.Optional(RpcSchema) })),
+);
+
+const output = {
+  ...OutputSchema.properties,
+  messages,
+  messagesAfterWrite: messages,
+  write: Type.Optional(
+    object({
+      ...OutputSchema.properties.write.properties,
+      digest: Type.Optional(text('The same for all states in which a twin finds the same files.')),
+    }),
+  ),
+  raft: Type.Optional(ViewSchema),
+  answers: Type.Optional(
+    Type.Array(
+      object({
+        request: text('That of the call `request`.'),
+        value: Type.Optional(text('What a `get` has found.')),
+        error: Type.Optional(text('Why the server has not confirmed it.')),
+      }),
+    ),
+  ),
+};
+
+export const KIT_ANSWERS = {
+  hello: object({ ...HelloAnswerSchema.properties, server: Type.Optional(ServerSchema) }),
+  other: object(output),
+  tick: object({
+    ...TickAnswerSchema.properties,
+    outputs: Type.Optional(Type.Array(object({ node: natural('Which node.'), ...output }))),
+  }),
+};
+
+export type ServerHello = Static<typeof ServerSchema>;
+export type KitHello = Static<typeof KIT_ANSWERS.hello>;
+export type KitOutput = Static<typeof KIT_ANSWERS.other>;
+export type KitWrite = NonNullable<KitOutput['write']>;
+export type KitView = Static<typeof ViewSchema>;
+export type KitItem = Static<typeof ItemSchema>;
+export type KitRpc = Static<typeof RpcSchema>;
+
+/** What the call `request` asks of the adapter's functions. */
+export type Operation =
+  | { op: 'put'; key: string; value: string; client: number; sequence: number }
+  | { op: 'delete'; key: string; client: number; sequence: number }
+  | { op: 'get'; key: string }
+  | { op: 'snapshot' }
+  | { op: 'save'; term: number; log: { term: number; key?: string; value?: string }[] }
+  | { op: 'change'; voters: number[]; id: number; adds: boolean }
+  | { op: 'transfer'; id: number };

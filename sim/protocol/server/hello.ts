@@ -1,0 +1,46 @@
+// What the declarations of a server with a view amount to.
+
+import type { WholeServer } from '../../index.ts';
+import { AdapterFailure } from '../connection.ts';
+import type { Capability, HelloAnswer } from '../messages.ts';
+import type { KitHello, ServerHello } from '../schema/server.ts';
+
+const CAPABILITY_OF: Partial<Record<ServerHello['functions'][number], Capability>> = {
+  snapshot: 'snapshots',
+  change: 'changes',
+  transfer: 'transfer',
+};
+
+export function serverIn(hello: HelloAnswer): ServerHello | undefined {
+  return (hello as KitHello).server;
+}
+
+export function wholeServerOf(server: ServerHello): WholeServer {
+  const { reads, functions, sessions = false, inMemory = false } = server;
+  return { reads, functions, sessions, inMemory };
+}
+
+/** Errors: throws an `AdapterFailure` if the declarations contradict each other. */
+export function derivedHello(hello: HelloAnswer, server: ServerHello): HelloAnswer {
+  const { reads, functions, inMemory = false, rpcs = {} } = server;
+  const hasRpcs = Object.keys(rpcs).length > 0;
+  if (hasRpcs && (rpcs.vote === undefined || rpcs.append === undefined))
+    throw new AdapterFailure('unclear', 'the adapter’s `rpcs` must name both `vote` and `append`, or nothing');
+  const can = [...hello.can, ...functions.flatMap((name) => CAPABILITY_OF[name] ?? [])];
+  if (reads === 'quorum' || reads === 'lease') can.push('reads');
+  return {
+    ...hello,
+    reports: hasRpcs ? ['status', 'messages', 'writes'] : ['status', 'writes'],
+    can,
+    contract: {
+      configuration: 'append',
+      applies: 'during-write',
+      ...(can.includes('snapshots') && { snapshots: 'library' }),
+      ...hello.contract,
+    },
+    ...(inMemory && {
+      unseenSyncs: "the node's own files",
+      model: { ...hello.model, excludes: [...(hello.model?.excludes ?? []), 'crashes'] },
+    }),
+  };
+}

@@ -1,0 +1,58 @@
+// The log of a view as a history, and the difference between two logs as a write.
+
+import type { AdapterOutput } from '../messages.ts';
+import type { History } from './history.ts';
+import type { View } from './views.ts';
+
+export type LogChange = NonNullable<AdapterOutput['write']>;
+
+/** In memory or on disk. `last` starts with `snapshot`, whose index is 0 if there is no snapshot. */
+export interface Log {
+  readonly last: History;
+  readonly snapshot: History;
+  /** The server has removed the entries up to this index. */
+  readonly compacted: number;
+}
+
+/** Undefined if none of the `known` histories has the entries before the view's log. The first that has them counts. */
+export function logOf(view: View, known: readonly History[]): Log | undefined {
+  const { snapshotIndex, snapshotTerm, logStart, items } = view;
+  const compacted = Math.max(0, logStart - 1);
+  const hidden = Math.max(snapshotIndex, compacted);
+  for (const history of known) {
+    let last = history.upTo(hidden);
+    const snapshot = last?.upTo(snapshotIndex);
+    if (last === undefined || snapshot === undefined) continue;
+    if (snapshotIndex > 0 && snapshot.term !== (snapshotTerm ?? snapshot.term)) continue;
+    const reusable = history.after(hidden);
+    for (const item of items.slice(hidden + 1 - logStart))
+      last = last.extended(item, reusable.at(last.index - hidden));
+    return { last, snapshot, compacted };
+  }
+  return undefined;
+}
+
+/** The entries or the truncation that lead from one history to another; undefined if they are the same. */
+export function entriesBetween(before: History, now: History): LogChange | undefined {
+  const agreed = now.agreedIndex(before);
+  if (agreed < now.index) return { entries: now.after(agreed).map(({ entry }) => entry) };
+  return agreed < before.index ? { truncate: agreed + 1 } : undefined;
+}
+
+/** The snapshot of a log replaces all that the node had. */
+export function installationOf({ snapshot, last }: Log): LogChange {
+  return { snapshot: snapshot.toSnapshot(), ...entriesBetween(snapshot, last) };
+}
+
+/** Empty if both logs are the same. */
+export function writeBetween(before: Log, now: Log): LogChange {
+  const { snapshot, compacted } = now;
+  const hasOtherSnapshot = snapshot.index !== before.snapshot.index && snapshot.index > 0;
+  if (hasOtherSnapshot && (snapshot.index < before.snapshot.index || !before.last.startsWith(snapshot)))
+    return installationOf(now);
+  return {
+    ...(hasOtherSnapshot && { snapshot: snapshot.toSnapshot(), keepsLog: true }),
+    ...entriesBetween(before.last, now.last),
+    ...(compacted > before.compacted && { compact: compacted }),
+  };
+}

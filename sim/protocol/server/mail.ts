@@ -1,0 +1,77 @@
+// The messages that one node sends and receives.
+
+import type { AdapterMessage } from '../messages.ts';
+import type { KitOutput, ServerHello } from '../schema/server.ts';
+import type { History } from './history.ts';
+import type { Memory } from './memory.ts';
+import { type DerivedOutput, notify } from './output.ts';
+import { describeRequest, describeResponse, type Description } from './rpcs.ts';
+
+type KitMessage = NonNullable<KitOutput['messages']>[number];
+
+/** What travels beside the kit's `body`. The server sees none of it. */
+export interface Envelope {
+  readonly body: unknown;
+  readonly from: number;
+  readonly history?: History | undefined;
+  /** The term in which its sender claims to lead. */
+  readonly leads?: number | undefined;
+  readonly request?: { readonly id: string; readonly description: Description } | undefined;
+}
+
+export class Mail {
+  private readonly id: number;
+  private readonly server: ServerHello;
+  private readonly memory: Memory;
+  /** The named requests that it has yet to answer, by their sender and id. */
+  private readonly unanswered = new Map<string, Description>();
+
+  constructor(id: number, server: ServerHello, memory: Memory) {
+    this.id = id;
+    this.server = server;
+    this.memory = memory;
+  }
+
+  /** Returns the kit's body. */
+  receive({ body, from, history, leads, request }: Envelope): unknown {
+    if (history !== undefined) this.memory.hear(history);
+    if (request !== undefined) this.unanswered.set(`${from} ${request.id}`, request.description);
+    const { kind, index = 0, entries = 0 } = request?.description ?? {};
+    if (leads !== undefined) this.memory.hearLeader(from, leads, kind === 'append-request' ? index + entries : 0);
+    return body;
+  }
+
+  /** Undefined if the adapter has not named the message. `term` is that in the node's latest view. */
+  describe({ rpc, to }: KitMessage, term: number, out: DerivedOutput): Description | undefined {
+    if (rpc === undefined) return undefined;
+    if (rpc.response !== true) return describeRequest(rpc, this.server);
+    const key = `${to} ${rpc.id}`;
+    const request = this.unanswered.get(key);
+    if (request === undefined) return undefined;
+    this.unanswered.delete(key);
+    const response = describeResponse(rpc, request, term, this.server);
+    if (response === undefined || response.term >= request.term || term < request.term) return response;
+    // The handler filled in its reply before it adopted the request's term. The caller gets that reply
+    // unchanged, and knows from its call which term it belongs to. So the checks hold the node to that term.
+    notify(out, { kind: 'exempt', name: 'vote-not-asked-for/earlier-term-in-reply' });
+    return { ...response, term: request.term };
+  }
+
+  /** Call it once the memory has the view that came with the message. */
+  send({ rpc, ...message }: KitMessage, description: Description | undefined): AdapterMessage {
+    const { status, log } = this.memory;
+    const isOfLeader =
+      description === undefined
+        ? status?.role === 'leader' && rpc?.response !== true
+        : description.kind === 'append-request' || description.kind === 'snapshot-request';
+    const isNamedRequest = description !== undefined && rpc !== undefined && rpc.response !== true;
+    const body: Envelope = {
+      body: message.body,
+      from: this.id,
+      history: isOfLeader || description === undefined ? log.last : undefined,
+      leads: isOfLeader ? (description ?? status)?.term : undefined,
+      request: isNamedRequest ? { id: rpc.id, description } : undefined,
+    };
+    return description === undefined ? { ...message, body } : { ...description, to: message.to, body };
+  }
+}

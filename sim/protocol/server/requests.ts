@@ -1,0 +1,59 @@
+// The calls of clients and operators as calls of the adapter's functions, and the server's answers to them.
+
+import { harmless } from '../../index.ts';
+import type { Call } from '../messages.ts';
+import type { KitOutput, Operation } from '../schema/server.ts';
+import { readRequest } from '../translate.ts';
+import type { Memory } from './memory.ts';
+import type { DerivedOutput } from './output.ts';
+import { operationOf, PLAIN_KEY, scenarioValue } from './values.ts';
+
+export type RequestCall = Call<'propose' | 'read' | 'change' | 'transfer' | 'snapshot'>;
+export type KitAnswer = NonNullable<KitOutput['answers']>[number];
+
+export interface OpenRequest {
+  readonly call: RequestCall;
+  readonly operation: Operation;
+  /** The node's commit index when the request arrived. */
+  readonly commit: number;
+}
+
+/** A text says why the server is not asked. */
+export function operationFor(call: RequestCall, memory: Memory): Operation | string {
+  switch (call.call) {
+    case 'propose':
+      return operationOf(call.data);
+    case 'read':
+      return { op: 'get', key: PLAIN_KEY };
+    case 'snapshot':
+      return { op: 'snapshot' };
+    case 'transfer':
+      return { op: 'transfer', id: call.to };
+    case 'change': {
+      const { voters } = call.members;
+      const current = memory.log.last.voters;
+      const changed = [...voters, ...current].filter((id) => voters.includes(id) !== current.includes(id));
+      if (changed.length !== 1) return 'the adapter’s `change` adds or removes exactly one voter';
+      return { op: 'change', voters, id: changed[0], adds: voters.includes(changed[0]) };
+    }
+  }
+}
+
+export function addAnswer(
+  { call, operation, commit: earlierCommit }: OpenRequest,
+  answer: KitAnswer,
+  { log, status, applied }: Memory,
+  out: DerivedOutput,
+): void {
+  const error = answer.error === undefined ? undefined : harmless(answer.error, 300);
+  if (call.call === 'read') {
+    if (error === undefined) (out.reads ??= []).push({ request: call.request, index: applied });
+    else (out.failed ??= []).push({ call: 'read', request: call.request, why: error });
+  }
+  if (call.call !== 'propose') return;
+  const own = log.last.after(earlierCommit).find(({ entry }) => entry.data === call.data);
+  const { index, term } = own ?? log.last.upTo(Math.max(status?.commit ?? 0, applied)) ?? log.last;
+  const value = operation.op === 'get' ? scenarioValue(operation.key, answer.value ?? '') : '';
+  (out.served ??= []).push({ request: readRequest(call.data), error, value, index, term });
+  if (operation.op === 'put' && error === undefined) (out.confirmed ??= []).push(call.data);
+}

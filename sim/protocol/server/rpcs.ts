@@ -1,0 +1,156 @@
+// The RPCs that an adapter has named, as Raft's messages.
+
+import { harmless } from '../../index.ts';
+import { type AdapterFailure, adapterFault } from '../connection.ts';
+import type { AdapterMessage } from '../messages.ts';
+import type { KitRpc, RpcNames, ServerHello } from '../schema/server.ts';
+import { shiftOf } from './views.ts';
+
+export type Description = Omit<AdapterMessage, 'to' | 'body'>;
+type RpcKind = keyof NonNullable<ServerHello['rpcs']>;
+
+/** `preVote` comes before `vote`, because its name may end with that of `vote`. */
+const KINDS: readonly RpcKind[] = ['append', 'preVote', 'vote', 'snapshot', 'timeoutNow'];
+
+/** Undefined if the adapter has not named the RPC. Errors: throws an `AdapterFailure` if a field is missing. */
+export function describeRequest(rpc: KitRpc, server: ServerHello): Description | undefined {
+  const fields = fieldsOf(rpc, server);
+  if (fields === undefined) return undefined;
+  const term = fields.number('term');
+  const index = (name: string): number => fields.number(name) + shiftOf(server);
+  // Before the first entry, servers write 0 or -1 for the index and for the term.
+  const position = (prefix: string) => {
+    const [at, logTerm] = [index(`${prefix}Index`), fields.number(`${prefix}Term`)];
+    return at <= 0 ? { index: 0, logTerm: 0 } : { index: at, logTerm: Math.max(0, logTerm) };
+  };
+  switch (fields.kind) {
+    case 'vote':
+      return { kind: 'vote-request', term, ...position('lastLog') };
+    case 'preVote':
+      return { kind: 'pre-vote-request', term, ...position('lastLog') };
+    case 'snapshot':
+      return { kind: 'snapshot-request', term, ...position('lastIncluded') };
+    case 'timeoutNow':
+      return { kind: 'timeout-now', term };
+    case 'append': {
+      const sentinels = index('prevLogIndex') < 0 ? 1 : 0;
+      const entries = Math.max(0, fields.count('entries') - sentinels);
+      const commit = Math.max(0, index('leaderCommit'));
+      return { kind: 'append-request', term, ...position('prevLog'), entries, commit };
+    }
+  }
+}
+
+/** As `describeRequest`. A response whose term is optional and missing has the term of its node, `ownTerm`. */
+export function describeResponse(
+  rpc: KitRpc,
+  request: Description,
+  ownTerm: number,
+  server: ServerHello,
+): Description | undefined {
+  const fields = fieldsOf(rpc, server);
+  if (fields === undefined || fields.kind === 'timeoutNow') return undefined;
+  if (rpc.failed === true && !fields.has('replyTerm')) return undefined;
+  const term = fields.number('replyTerm', ownTerm);
+  const { index = 0, entries = 0 } = request;
+  switch (fields.kind) {
+    case 'vote':
+      return { kind: 'vote-response', term, refused: !fields.flag('voteGranted') };
+    case 'preVote':
+      return { kind: 'pre-vote-response', term, refused: !fields.flag('voteGranted') };
+    case 'snapshot':
+      return { kind: 'snapshot-response', term, refused: term > request.term, index };
+    case 'append': {
+      const refused = !fields.flag('success');
+      return { kind: 'append-response', term, refused, index: refused ? index : index + entries };
+    }
+  }
+}
+
+function fieldsOf(rpc: KitRpc, { rpcs = {} }: ServerHello): Fields | undefined {
+  const name = rpc.name.toLowerCase();
+  for (const kind of KINDS) {
+    const names = rpcs[kind];
+    if (names !== undefined && name.endsWith(names.name.toLowerCase())) return new Fields(rpc, kind, names);
+  }
+  return undefined;
+}
+
+/** A name in `rpcs`: `args.logLength-1?` is a nested field, less 1, which may be missing. */
+const NAME = /^(.*?)([+-]\d+)?(\?)?$/;
+
+/** The content of a request or response, by the paper's names. */
+class Fields {
+  readonly kind: RpcKind;
+  private readonly rpc: KitRpc;
+  private readonly names: RpcNames;
+  private readonly content: unknown;
+
+  constructor(rpc: KitRpc, kind: RpcKind, names: RpcNames) {
+    this.rpc = rpc;
+    this.kind = kind;
+    this.names = names;
+    try {
+      this.content = JSON.parse(rpc.fields);
+    } catch {
+      this.content = undefined;
+    }
+  }
+
+  has(field: string): boolean {
+    return this.find(field).value !== undefined;
+  }
+
+  number(field: string, ifMissing = 0): number {
+    const { value, offset } = this.required(field);
+    const number = typeof value === 'string' ? Number(value) : (value ?? ifMissing);
+    if (typeof number === 'number' && Number.isInteger(number)) return number + offset;
+    throw this.fault(field, `has no whole number in \`${this.nameOf(field)}\``);
+  }
+
+  flag(field: string): boolean {
+    const value = this.required(field).value ?? false;
+    if (typeof value === 'boolean' || value === 0 || value === 1) return Boolean(value);
+    throw this.fault(field, `has neither true nor false in \`${this.nameOf(field)}\``);
+  }
+
+  /** Some servers send one entry instead of a list. */
+  count(field: string): number {
+    const value = this.required(field).value ?? [];
+    if (typeof value === 'object') return Array.isArray(value) ? value.length : 1;
+    throw this.fault(field, `has no list in \`${this.nameOf(field)}\``);
+  }
+
+  private nameOf(field: string): string {
+    return this.names[field] ?? (field === 'replyTerm' ? this.nameOf('term') : field);
+  }
+
+  private find(field: string): { value: unknown; offset: number; isOptional: boolean } {
+    const [, path = '', offset = '0', mark] = NAME.exec(this.nameOf(field)) ?? [];
+    const value = path.split('.').reduce(memberOf, this.content);
+    return { value, offset: Number(offset), isOptional: mark === '?' };
+  }
+
+  private required(field: string): { value: unknown; offset: number } {
+    const found = this.find(field);
+    if (found.value !== undefined || found.isOptional) return found;
+    throw this.fault(field, `has no field \`${this.nameOf(field)}\``);
+  }
+
+  private fault(field: string, problem: string): AdapterFailure {
+    const { name, response, fields } = this.rpc;
+    return adapterFault(
+      `a ${response === true ? 'response' : 'request'} of ${harmless(name, 80)} ${problem}, but is ${harmless(fields, 300)}: in the adapter’s \`rpcs.${this.kind}\`, write \`${field}: "NAME"\` with the server’s name for it, or "NAME?" if the server omits it when it is zero`,
+    );
+  }
+}
+
+/** `prev_log_index` and `PrevLogIndex` are both `prevLogIndex`. */
+function memberOf(owner: unknown, name: string): unknown {
+  if (typeof owner !== 'object' || owner === null) return undefined;
+  if (Object.hasOwn(owner, name)) return Reflect.get(owner, name);
+  const plain = (text: string): string => text.replaceAll(/[_-]/g, '').toLowerCase();
+  const wanted = plain(name);
+  const key = Object.keys(owner).find((one) => plain(one) === wanted);
+  return key === undefined ? undefined : Reflect.get(owner, key);
+}

@@ -1,0 +1,69 @@
+// Whitewater's commands as the keys and values of a server, and back.
+//
+// A value names its own key and request, so any log entry or answer shows which write it is, however the
+// server encodes commands. `client 3 writes x = foo`, as that client's request 17, stores `_foo_x_c3r17_`
+// under `x`. Other characters than letters and digits are escaped, because servers put values into
+// URLs, and split commands at spaces, colons and commas.
+
+import { decodeCommand, encodeCommand, isReadCommand, readCommand } from '../../index.ts';
+import type { Operation } from '../schema/server.ts';
+import { commandData, readRequest } from '../translate.ts';
+
+/** The key of a command that has none, as in `client foo`. No escaped key looks like this. */
+export const PLAIN_KEY = 'no-key';
+
+const VALUE = /_([A-Za-z\d-]*)_([A-Za-z\d-]*)_c(\d+)r(\d+)_/;
+
+export type ClientOperation = Extract<Operation, { op: 'put' | 'get' | 'delete' }>;
+
+/** `data` is that of the call `propose`, or of an entry. */
+export function operationOf(data: string): ClientOperation {
+  const { client, sequence } = readRequest(data);
+  const text = data.slice(data.indexOf(' ') + 1);
+  if (isReadCommand(text)) return { op: 'get', key: escaped(text.slice(readCommand('').length)) };
+  const command = decodeCommand(text);
+  if (command.kind === 'delete') return { op: 'delete', key: escaped(command.key), client, sequence };
+  const key = command.kind === 'write' ? escaped(command.key) : PLAIN_KEY;
+  const value = escaped(command.kind === 'write' ? command.value : text);
+  return { op: 'put', key, value: `_${value}_${key}_c${client}r${sequence}_`, client, sequence };
+}
+
+/** The `data` of the put whose value is somewhere in a text. */
+export function putIn(text: string): string | undefined {
+  const found = VALUE.exec(text);
+  if (found === null) return undefined;
+  const [, value, key, client, sequence] = found;
+  const command =
+    key === PLAIN_KEY
+      ? unescaped(value)
+      : encodeCommand({ kind: 'write', key: unescaped(key), value: unescaped(value) });
+  return commandData({ client: Number(client), sequence: Number(sequence) }, command);
+}
+
+/** The `data` of a delete. It has no value, so its entry does not show its request. */
+export function deleteOf(key: string): string {
+  const command = encodeCommand({ kind: 'delete', key: unescaped(key) });
+  return commandData({ client: 0, sequence: 0 }, command);
+}
+
+/**
+ * What a server has under a key, as the scenario names it. Anything but a value that was put there
+ * is described, so that it equals no value of the scenario.
+ */
+export function scenarioValue(key: string, stored: string): string {
+  if (stored === '') return '';
+  const found = VALUE.exec(stored);
+  if (found?.[0] !== stored) return `${stored.slice(0, 200)} (never written)`;
+  const value = unescaped(found[1]);
+  return found[2] === key ? value : `${value} (a value of ${unescaped(found[2])})`;
+}
+
+function escaped(text: string): string {
+  return text.replaceAll(/[^A-Za-z\d]/g, (one) => `-${one.charCodeAt(0).toString(16)}-`);
+}
+
+export function unescaped(text: string): string {
+  return text.replaceAll(/-([\da-f]+)-/g, (_, code: string) =>
+    String.fromCharCode(Number.parseInt(code, 16)),
+  );
+}

@@ -1,0 +1,77 @@
+// Requests that a whole server answers itself. The host only carries them to its handlers, and its answers back.
+
+import type { Answer } from '../../core/client/index.ts';
+import type { Node } from '../../core/index.ts';
+import { readCommand } from '../common/command.ts';
+import type { ServerAnswer } from '../common/declared/whole-server.ts';
+import { requestName } from '../common/endpoint.ts';
+import { type ClientRequest, isSameRequest } from '../common/packet.ts';
+import { UNPLACED } from '../common/raft.ts';
+import { namedByHost } from '../common/stand-ins.ts';
+import { send } from '../send.ts';
+import type { World } from '../world.ts';
+import type { Server } from './server.ts';
+
+/** Gives a write or a read to the server. Returns false for any other request. */
+export function askServer(world: World, server: Server, core: Node, packet: ClientRequest): boolean {
+  const { ask, request } = packet;
+  if (ask.kind !== 'command' && ask.kind !== 'read') return false;
+  if (ask.kind === 'read' && core.options.leaseReads)
+    for (const listener of world.on.leaseUsed) listener.leaseUsed(server);
+  const ledTerm = core.role.kind === 'leader' ? core.currentTerm : 0;
+  const command = ask.kind === 'read' ? readCommand(ask.query) : ask.command;
+  const outcome = world.raft.propose(core, command, request, world.out);
+  if (outcome.ok) {
+    if (ask.kind === 'command') world.history.attempted(request);
+    server.acceptedAt = world.now;
+    server.unplaced.push({ packet, index: UNPLACED, term: ledTerm });
+  } else respond(world, packet, outcome);
+  return true;
+}
+
+/** Call it once the checks have seen what the call has committed. */
+export function takeServerAnswers(world: World, server: Server, core: Node): void {
+  if (world.raft.about.server === undefined) return;
+  for (const served of world.raft.library?.takeAnswers?.(core) ?? []) takeAnswer(world, server, served);
+}
+
+function takeAnswer(world: World, server: Server, served: ServerAnswer): void {
+  const { request, error, value, index, term } = served;
+  const { core, unplaced } = server;
+  const offset = unplaced.findIndex(({ packet }) => isSameRequest(packet.request, request));
+  if (offset < 0 || core === null) return;
+  const [{ packet, term: ledTerm }] = unplaced.splice(offset, 1);
+  const { ask } = packet;
+  if (error !== undefined) return passError(world, core, packet, error);
+  if (ask.kind !== 'read') {
+    const result = { outcome: 'done', value: '' } as const;
+    return respond(world, packet, { ok: true, kind: 'applied', result, index, term });
+  }
+  // The rules for ReadIndex concern a leader. Any other node may have forwarded the read, so only its value counts.
+  if (world.raft.about.can.has('reads') && core.role.kind === 'leader' && core.currentTerm === ledTerm) {
+    const manner = core.options.leaseReads ? 'lease' : 'index';
+    for (const listener of world.on.readAllowed)
+      listener.readAllowed(server, { packet, query: ask.query, manner, readIndex: index });
+  }
+  respond(world, packet, { ok: true, kind: 'read', value, index, staleTicks: -1 });
+}
+
+/**
+ * After a late error, a write may still take effect. A client that follows redirects tries again. Any other would
+ * take the error for a rejection, so it gets none, and times out with an unknown outcome.
+ */
+function passError(world: World, { id, role, leaderId }: Node, packet: ClientRequest, why: string): void {
+  const outstanding = world.clients.get(packet.request.client)?.outstanding;
+  const refusal = { ok: false, reason: 'refused', why } as const;
+  if (packet.ask.kind === 'read' || outstanding?.operation.redirects === true) {
+    const redirect = { ok: false, reason: 'not-leader', leader: leaderId } as const;
+    return respond(world, packet, role.kind === 'leader' ? refusal : namedByHost(redirect, why));
+  }
+  world.trace?.note(id, 'note', `does not confirm ${requestName(packet.request)}: ${why}`);
+  if (outstanding && isSameRequest(outstanding.request, packet.request))
+    outstanding.refused = { by: id, answer: refusal };
+}
+
+function respond(world: World, { from, to, id, request }: ClientRequest, answer: Answer): void {
+  send(world, { kind: 'client-response', from: to, to: from, id, request, answer });
+}
