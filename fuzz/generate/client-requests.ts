@@ -56,7 +56,9 @@ export function cas(context: Context): string {
   const { dice, world, newValue } = context;
   const { server } = world.raft.about;
   if (server !== undefined)
-    return server.functions.includes('delete') ? request(context, `deletes ${key(context)}`) : writes(context);
+    return server.functions.includes('delete')
+      ? request(context, `deletes ${key(context)}`)
+      : writes(context);
   const name = key(context);
   const value = presumedLeader(world)?.machine.valueOf(name) ?? '';
   // The scenario may have written any text before the random run.

@@ -97,7 +97,9 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     ),
     ...paperOptions(dice),
     ...sizeOptions(dice, tuning),
-    ...(excludes('crashes') || excludes('clients') || lacksLogs ? [] : logsOption(dice, profile, size)),
+    ...(excludes('crashes') || excludes('clients') || lacksLogs
+      ? []
+      : logsOption(dice, profile, size)),
     ...timing.options,
     ...hostOptions(dice, asOfEdition(staged, switches), tuning),
   ];

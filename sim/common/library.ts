@@ -82,7 +82,10 @@ export type Notice =
   /** A server's view does not show its key-value store. */
   | { readonly kind: 'no-store' }
   /** A server's view or message counts only by this exemption. */
-  | { readonly kind: 'exempt'; readonly name: 'two-leaders/during-write' | 'vote-not-asked-for/earlier-term-in-reply' }
+  | {
+      readonly kind: 'exempt';
+      readonly name: 'two-leaders/during-write' | 'vote-not-asked-for/earlier-term-in-reply';
+    }
   | StoredMembers
   | CoveredApply
   /** An adapter, or a `Raft` of a program, has found a violation by itself. */

@@ -4,11 +4,7 @@ import type { TSchema } from '@sinclair/typebox';
 import { type TypeCheck, TypeCompiler } from '@sinclair/typebox/compiler';
 import { ValueErrorType } from '@sinclair/typebox/errors';
 import { AdapterFailure, adapterFault } from './connection.ts';
-import {
-  type AnswerTo,
-  type Call,
-  PROTOCOL,
-} from './messages.ts';
+import { type AnswerTo, type Call, PROTOCOL } from './messages.ts';
 import { withoutNulls } from './nulls.ts';
 import { KIT_ANSWERS } from './schema/server.ts';
 

@@ -137,8 +137,7 @@ function capabilitiesOf(
   if (contract.configuration === 'append') all.add('members-on-append');
   if (contract.terms !== 'mapped') all.add('plain-terms');
   const takesLogs = serverIn(hello)?.functions.includes('save') ?? reports?.includes('writes');
-  if (contract.firstEntry !== 'members' && takesLogs !== false)
-    all.add('given-logs');
+  if (contract.firstEntry !== 'members' && takesLogs !== false) all.add('given-logs');
   if (contract.firstLeader !== 'founder') all.add('first-election');
   if (contract.ids !== 'never-reused') all.add('reused-ids');
   if (contract.demotions !== 'impossible' && all.has('learners')) all.add('demotions');

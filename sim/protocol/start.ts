@@ -43,7 +43,8 @@ export function startNode(
   const hasClock = adapter.hello.wantsClock === true && boot.edition?.keepsClocks === true;
   const covered = snapshot?.index ?? 0;
   const written = boot.isWrittenApart === true ? WrittenLog.apartFromSnapshot(durable) : undefined;
-  const isWhole = snapshots === 'library' || written !== undefined || adapter.about.server !== undefined;
+  const isWhole =
+    snapshots === 'library' || written !== undefined || adapter.about.server !== undefined;
   const kept = isWhole ? entries : entries.filter(({ index }) => index > covered);
   extent.addNodes(members);
   extent.addNodes({ voters: [id] });

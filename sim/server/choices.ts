@@ -53,6 +53,7 @@ function areDrawn({ edition, raft }: World): boolean {
 
 function isChosen(world: World, server: Server, name: Choice): boolean {
   const isDrawn =
-    areDrawn(world) && drawChance(saltOf(world.seed, `${name}/${server.id}`), server.incarnation, 0, 50);
+    areDrawn(world) &&
+    drawChance(saltOf(world.seed, `${name}/${server.id}`), server.incarnation, 0, 50);
   return valueOfSetting({ name, min: 0, max: 1, usual: Number(isDrawn) }, server.ownSettings) === 1;
 }

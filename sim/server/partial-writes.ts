@@ -68,5 +68,7 @@ export function splitWrite(disk: Disk, kept: WriteParts): void {
     lastIndex: changesLog ? agreed : disk.lastIndex,
     waiting: [],
   };
-  disk.pending = [first, { ...write, entries: write.entries.slice(kept.entries) }, ...later];
+  const rest = { ...write, entries: write.entries.slice(kept.entries) };
+  // Files that are stored whole cannot be torn any more.
+  disk.pending = [first, hasVote ? { ...rest, partialState: undefined } : rest, ...later];
 }

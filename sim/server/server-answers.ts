@@ -13,7 +13,12 @@ import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 
 /** Gives a write or a read to the server. Returns false for any other request. */
-export function askServer(world: World, server: Server, core: Node, packet: ClientRequest): boolean {
+export function askServer(
+  world: World,
+  server: Server,
+  core: Node,
+  packet: ClientRequest,
+): boolean {
   const { ask, request } = packet;
   if (ask.kind !== 'command' && ask.kind !== 'read') return false;
   if (ask.kind === 'read' && core.options.leaseReads)
@@ -32,7 +37,8 @@ export function askServer(world: World, server: Server, core: Node, packet: Clie
 /** Call it once the checks have seen what the call has committed. */
 export function takeServerAnswers(world: World, server: Server, core: Node): void {
   if (world.raft.about.server === undefined) return;
-  for (const served of world.raft.library?.takeAnswers?.(core) ?? []) takeAnswer(world, server, served);
+  for (const served of world.raft.library?.takeAnswers?.(core) ?? [])
+    takeAnswer(world, server, served);
 }
 
 function takeAnswer(world: World, server: Server, served: ServerAnswer): void {
@@ -48,7 +54,11 @@ function takeAnswer(world: World, server: Server, served: ServerAnswer): void {
     return respond(world, packet, { ok: true, kind: 'applied', result, index, term });
   }
   // The rules for ReadIndex concern a leader. Any other node may have forwarded the read, so only its value counts.
-  if (world.raft.about.can.has('reads') && core.role.kind === 'leader' && core.currentTerm === ledTerm) {
+  if (
+    world.raft.about.can.has('reads') &&
+    core.role.kind === 'leader' &&
+    core.currentTerm === ledTerm
+  ) {
     const manner = core.options.leaseReads ? 'lease' : 'index';
     for (const listener of world.on.readAllowed)
       listener.readAllowed(server, { packet, query: ask.query, manner, readIndex: index });
@@ -60,7 +70,12 @@ function takeAnswer(world: World, server: Server, served: ServerAnswer): void {
  * After a late error, a write may still take effect. A client that follows redirects tries again. Any other would
  * take the error for a rejection, so it gets none, and times out with an unknown outcome.
  */
-function passError(world: World, { id, role, leaderId }: Node, packet: ClientRequest, why: string): void {
+function passError(
+  world: World,
+  { id, role, leaderId }: Node,
+  packet: ClientRequest,
+  why: string,
+): void {
   const outstanding = world.clients.get(packet.request.client)?.outstanding;
   const refusal = { ok: false, reason: 'refused', why } as const;
   if (packet.ask.kind === 'read' || outstanding?.operation.redirects === true) {

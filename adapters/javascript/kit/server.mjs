@@ -63,7 +63,16 @@ export function connect(declared, start) {
     );
   }
   const times = { electionMilliseconds, heartbeatMilliseconds, delays };
-  const settings = { ...times, address, describe, powerCuts, logFiles, sharedPackages, hasView, changesMembers };
+  const settings = {
+    ...times,
+    address,
+    describe,
+    powerCuts,
+    logFiles,
+    sharedPackages,
+    hasView,
+    changesMembers,
+  };
   const adapter = adapterFor(helloOf(about, settings), async (host, call) => {
     host.tickMilliseconds = electionMilliseconds / call.options.electionTimeoutTicksMin;
     const node = /** @type {import('./node.mjs').Node} */ (runningNode());
@@ -78,10 +87,16 @@ export function connect(declared, start) {
     node.onParts = (parts) => leader.addTo(parts);
     const started = await start(commands.host, call);
     if (typeof started !== 'object')
-      throw new Mistake(`the function for \`connect\` must return an object with \`${hasView ? 'view' : 'propose'}\``);
+      throw new Mistake(
+        `the function for \`connect\` must return an object with \`${hasView ? 'view' : 'propose'}\``,
+      );
     if (!hasView && 'view' in started && !('propose' in started))
-      throw new Mistake("an adapter with `view` must declare `reads`: 'quorum', 'lease', 'log' or 'local'");
-    const library = /** @type {Library} */ (hasView ? new Viewer(node, /** @type {Viewed} */ (started)) : started);
+      throw new Mistake(
+        "an adapter with `view` must declare `reads`: 'quorum', 'lease', 'log' or 'local'",
+      );
+    const library = /** @type {Library} */ (
+      hasView ? new Viewer(node, /** @type {Viewed} */ (started)) : started
+    );
     library.serve = (body, from) => network.serve(/** @type {HttpRequest} */ (body), from);
     return library;
   });

@@ -34,7 +34,7 @@ import { nodeIndex } from '../../syntax/vocabulary.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { reportsNeeded } from './reports-needed.ts';
 import { type ClusterSetup, clusterSetup } from '../setup.ts';
-import { lackOfReads, serverLackOf } from './server-lacks.ts';
+import { lackOfReads, OWN_MACHINE, serverLackOf } from './server-lacks.ts';
 import { stageLackOfAction, stageLackOfTest } from './stage-lacks.ts';
 
 type Edition = World['edition'];
@@ -248,6 +248,7 @@ function lackOfSetup(setup: ClusterSetup, about: Implementation, scales = true):
   return (
     lackOf(learners > 0 ? ['learners'] : [], about) ??
     lackOfOption(options, about, scales) ??
+    (about.server && setup.sessionsMax !== undefined ? OWN_MACHINE : undefined) ??
     stageLack(about, logs.length > 0 ? 'restarts' : undefined) ??
     lackOf(logs.length > 0 ? ['given-logs'] : [], about) ??
     lackOf(setup.hasDurableMachines === true ? ['durable-state-machine'] : [], about) ??

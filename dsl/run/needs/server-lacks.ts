@@ -3,6 +3,11 @@
 import type { Implementation, Lack, WholeServer } from '../../../sim/index.ts';
 import type { Action } from '../../syntax/ast.ts';
 
+export const OWN_MACHINE: Lack = {
+  code: 'server-machine',
+  reason: 'a test cannot control the state machine of a server',
+};
+
 export function serverLackOf(action: Action, { server }: Implementation): Lack | undefined {
   return server && lackOf(action, server);
 }
@@ -10,7 +15,12 @@ export function serverLackOf(action: Action, { server }: Implementation): Lack |
 /** A written test expects linearizable reads. A random run takes local reads too, and leaves them out of its history. */
 export function lackOfReads(action: Action, about: Implementation): Lack | undefined {
   if ('statement' in action) return lackOfReads(action.statement.action, about);
-  if (about.server?.reads !== 'local' || action.kind !== 'clientReads' || action.how?.kind === 'stale') return undefined;
+  if (
+    about.server?.reads !== 'local' ||
+    action.kind !== 'clientReads' ||
+    action.how?.kind === 'stale'
+  )
+    return undefined;
   return { code: 'server-reads', reason: 'it reads locally, so a read may be stale' };
 }
 
@@ -21,6 +31,10 @@ function lackOf(action: Action, server: WholeServer): Lack | undefined {
     case 'clientCas':
     case 'retryReads':
       return { code: 'server-requests', reason: 'a server gets only puts, gets and deletes' };
+    case 'pauseApply':
+    case 'applyNext':
+    case 'applyLags':
+      return OWN_MACHINE;
     case 'clientReads':
       if (action.how?.kind !== 'stale' || server.reads === 'local') return undefined;
       return { code: 'server-stale-reads', reason: 'it has no stale reads' };

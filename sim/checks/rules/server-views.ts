@@ -43,6 +43,7 @@ export const snapshotFitsNoLog = rule({
 function reporterOf(code: ViewFault['rule']) {
   return (check: Check, { id, name }: Server, fault: ViewFault): void => {
     const { fact, message, expected, observed } = fault;
-    if (fault.rule === code) check.fail(id, { facts: [fact], message: `${name} ${message}`, expected, observed });
+    if (fault.rule === code)
+      check.fail(id, { facts: [fact], message: `${name} ${message}`, expected, observed });
   };
 }

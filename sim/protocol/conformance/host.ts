@@ -22,6 +22,7 @@ import type {
   SENT_IF_LISTED,
 } from '../messages.ts';
 import { undeclaredIn } from '../reports.ts';
+import { serverIn } from '../server/hello.ts';
 import { ownSettingsOf } from '../start.ts';
 import { optionsInSteps, stepsPerTickOf } from '../steps.ts';
 import { withLookalike } from './declared/lookalikes.ts';
@@ -448,6 +449,8 @@ export class ConformanceHost {
   }
 
   private ensureOffered({ id }: ConformanceNode, written: AdapterSnapshot): void {
+    // A server takes its own snapshots.
+    if (serverIn(this.hello) !== undefined) return;
     const offer = this.offers.find(({ index }) => index === written.index);
     const wrote = `n${id} wrote the snapshot ${shown(written)}`;
     ensure(offer !== undefined, `${wrote}, but no node was given one up to that index`);

@@ -9,7 +9,13 @@ import {
   type Node,
   type Output,
 } from '../../../core/index.ts';
-import { isReported, type Notice, type ServerAnswer, type StandIns, type Stored } from '../../index.ts';
+import {
+  isReported,
+  type Notice,
+  type ServerAnswer,
+  type StandIns,
+  type Stored,
+} from '../../index.ts';
 import type { Adapter } from '../adapter.ts';
 import type { AdapterEntry, AdapterOutput } from '../messages.ts';
 import type { RemoteNode } from '../remote-node.ts';

@@ -39,7 +39,11 @@ export const ServerSchema = object(
     sessions: flag('The server applies a repeated request only once.'),
     inMemory: flag('The server stores nothing, so no node restarts.'),
     firstIndex: Type.Optional(
-      Type.Integer({ minimum: 0, maximum: 1, description: 'The index of its first entry. Default 1.' }),
+      Type.Integer({
+        minimum: 0,
+        maximum: 1,
+        description: 'The index of its first entry. Default 1.',
+      }),
     ),
     ids: Type.Array(Type.Array(Type.String()), {
       description: 'For each node, the texts by which a view may name it.',
@@ -49,7 +53,14 @@ export const ServerSchema = object(
         {
           vote: rpc('RequestVote.', ...VOTE),
           preVote: rpc('PreVote.', ...VOTE),
-          append: rpc('AppendEntries.', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit', 'success'),
+          append: rpc(
+            'AppendEntries.',
+            'prevLogIndex',
+            'prevLogTerm',
+            'entries',
+            'leaderCommit',
+            'success',
+          ),
           snapshot: rpc('InstallSnapshot.', 'lastIncludedIndex', 'lastIncludedTerm'),
           timeoutNow: rpc('TimeoutNow.'),
         },
@@ -78,11 +89,15 @@ export const ViewSchema = object(
     applied: Type.Optional(index('The last applied index. Default: the commit index.')),
     snapshotIndex: Type.Optional(index('The last index in the snapshot.')),
     snapshotTerm: Type.Optional(index('The term of that entry.')),
-    logStart: Type.Optional(index('The index of the log’s first item. Default: the one after the snapshot.')),
+    logStart: Type.Optional(
+      index('The index of the log’s first item. Default: the one after the snapshot.'),
+    ),
     kept: natural('How many items of the previous view’s log stay.'),
     log: Type.Array(ItemSchema, { description: 'The items after those.' }),
     store: Type.Optional(
-      Type.Record(Type.String(), Type.String(), { description: 'All keys and values, if they have changed.' }),
+      Type.Record(Type.String(), Type.String(), {
+        description: 'All keys and values, if they have changed.',
+      }),
     ),
   },
   'The node at the end of the answer, with the server’s own indexes. Omit it if nothing has changed.',

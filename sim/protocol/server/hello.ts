@@ -25,7 +25,10 @@ export function derivedHello(hello: HelloAnswer, server: ServerHello): HelloAnsw
   const { reads, functions, inMemory = false, rpcs = {} } = server;
   const hasRpcs = Object.keys(rpcs).length > 0;
   if (hasRpcs && (rpcs.vote === undefined || rpcs.append === undefined))
-    throw new AdapterFailure('unclear', 'the adapter’s `rpcs` must name both `vote` and `append`, or nothing');
+    throw new AdapterFailure(
+      'unclear',
+      'the adapter’s `rpcs` must name both `vote` and `append`, or nothing',
+    );
   const can = [...hello.can, ...functions.flatMap((name) => CAPABILITY_OF[name] ?? [])];
   if (reads === 'quorum' || reads === 'lease') can.push('reads');
   return {

@@ -42,7 +42,11 @@ export class History {
     this.semantics = semantics;
   }
 
-  static beginning(voters: readonly number[], semantics: Semantics, snapshot?: AdapterSnapshot): History {
+  static beginning(
+    voters: readonly number[],
+    semantics: Semantics,
+    snapshot?: AdapterSnapshot,
+  ): History {
     const { index = 0, term = 0 } = snapshot ?? {};
     const history = new History({ index, term }, voters, semantics);
     if (snapshot === undefined) return history;
@@ -81,7 +85,8 @@ export class History {
   /** The known histories that end after an index, shortest first. */
   after(index: number): History[] {
     const all: History[] = this.index > index ? [this] : [];
-    for (let one = this.previous; one !== undefined && one.index > index; one = one.previous) all.push(one);
+    for (let one = this.previous; one !== undefined && one.index > index; one = one.previous)
+      all.push(one);
     return all.reverse();
   }
 

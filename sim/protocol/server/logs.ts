@@ -48,7 +48,10 @@ export function installationOf({ snapshot, last }: Log): LogChange {
 export function writeBetween(before: Log, now: Log): LogChange {
   const { snapshot, compacted } = now;
   const hasOtherSnapshot = snapshot.index !== before.snapshot.index && snapshot.index > 0;
-  if (hasOtherSnapshot && (snapshot.index < before.snapshot.index || !before.last.startsWith(snapshot)))
+  if (
+    hasOtherSnapshot &&
+    (snapshot.index < before.snapshot.index || !before.last.startsWith(snapshot))
+  )
     return installationOf(now);
   return {
     ...(hasOtherSnapshot && { snapshot: snapshot.toSnapshot(), keepsLog: true }),

@@ -37,7 +37,8 @@ export class Mail {
     if (history !== undefined) this.memory.hear(history);
     if (request !== undefined) this.unanswered.set(`${from} ${request.id}`, request.description);
     const { kind, index = 0, entries = 0 } = request?.description ?? {};
-    if (leads !== undefined) this.memory.hearLeader(from, leads, kind === 'append-request' ? index + entries : 0);
+    if (leads !== undefined)
+      this.memory.hearLeader(from, leads, kind === 'append-request' ? index + entries : 0);
     return body;
   }
 
@@ -50,7 +51,8 @@ export class Mail {
     if (request === undefined) return undefined;
     this.unanswered.delete(key);
     const response = describeResponse(rpc, request, term, this.server);
-    if (response === undefined || response.term >= request.term || term < request.term) return response;
+    if (response === undefined || response.term >= request.term || term < request.term)
+      return response;
     // The handler filled in its reply before it adopted the request's term. The caller gets that reply
     // unchanged, and knows from its call which term it belongs to. So the checks hold the node to that term.
     notify(out, { kind: 'exempt', name: 'vote-not-asked-for/earlier-term-in-reply' });
@@ -72,6 +74,8 @@ export class Mail {
       leads: isOfLeader ? (description ?? status)?.term : undefined,
       request: isNamedRequest ? { id: rpc.id, description } : undefined,
     };
-    return description === undefined ? { ...message, body } : { ...description, to: message.to, body };
+    return description === undefined
+      ? { ...message, body }
+      : { ...description, to: message.to, body };
   }
 }

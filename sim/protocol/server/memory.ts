@@ -36,7 +36,8 @@ export class Memory {
     const base = History.beginning(members.voters, semantics, snapshot);
     let last = base;
     for (const { index, term, data, members: changed } of entries) {
-      if (index > base.index) last = last.extended({ term, data, voters: changed && (() => changed.voters) });
+      if (index > base.index)
+        last = last.extended({ term, data, voters: changed && (() => changed.voters) });
     }
     const compacted = (entries.at(0)?.index ?? base.index + 1) - 1;
     this.log = { last, snapshot: base, compacted };
@@ -96,7 +97,10 @@ export class Memory {
     const { snapshot, compacted } = this.log;
     const isNew = snapshot.index > this.reported.snapshot;
     if (snapshot.index > index || (!isNew && compacted <= this.reported.compacted)) return;
-    (out.memory ??= []).push({ ...(isNew && { taken: snapshot.toSnapshot() }), compact: compacted });
+    (out.memory ??= []).push({
+      ...(isNew && { taken: snapshot.toSnapshot() }),
+      compact: compacted,
+    });
     this.reported = { snapshot: snapshot.index, compacted };
   }
 
@@ -139,8 +143,11 @@ export class Memory {
   private isCompacting(view: View, log: Log): boolean {
     if (this.view === undefined) return false;
     const hasLostApplied = log.last.agreedIndex(this.log.last) < (view.applied ?? view.commit);
-    const isCut = view.logStart === this.view.logStart && view.items.length < this.view.items.length;
-    return isShifted(this.view, view) || (isCut && hasLostApplied) || log.compacted > log.snapshot.index;
+    const isCut =
+      view.logStart === this.view.logStart && view.items.length < this.view.items.length;
+    return (
+      isShifted(this.view, view) || (isCut && hasLostApplied) || log.compacted > log.snapshot.index
+    );
   }
 
   /** Whether a snapshot comes from another node, and is not made of entries that this one had or has just got. */

@@ -32,7 +32,9 @@ export function operationFor(call: RequestCall, memory: Memory): Operation | str
     case 'change': {
       const { voters } = call.members;
       const current = memory.log.last.voters;
-      const changed = [...voters, ...current].filter((id) => voters.includes(id) !== current.includes(id));
+      const changed = [...voters, ...current].filter(
+        (id) => voters.includes(id) !== current.includes(id),
+      );
       if (changed.length !== 1) return 'the adapter’s `change` adds or removes exactly one voter';
       return { op: 'change', voters, id: changed[0], adds: voters.includes(changed[0]) };
     }

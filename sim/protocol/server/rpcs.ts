@@ -71,7 +71,8 @@ function fieldsOf(rpc: KitRpc, { rpcs = {} }: ServerHello): Fields | undefined {
   const name = rpc.name.toLowerCase();
   for (const kind of KINDS) {
     const names = rpcs[kind];
-    if (names !== undefined && name.endsWith(names.name.toLowerCase())) return new Fields(rpc, kind, names);
+    if (names !== undefined && name.endsWith(names.name.toLowerCase()))
+      return new Fields(rpc, kind, names);
   }
   return undefined;
 }

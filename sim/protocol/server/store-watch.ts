@@ -14,7 +14,8 @@ export class StoreWatch {
   private readonly lastIndexAtStart: number;
   /** The last view that had a correct store. */
   private correct: View | undefined;
-  private wrong: { readonly key: string; readonly value: string; readonly since: number } | undefined;
+  private wrong:
+    { readonly key: string; readonly value: string; readonly since: number } | undefined;
   private hasFailed = false;
 
   constructor(memory: Memory, electionTicks: number) {
@@ -37,12 +38,14 @@ export class StoreWatch {
     }
     const [key, [expected]] = found;
     const value = valueOf(key);
-    if (this.wrong?.key !== key || this.wrong.value !== value) this.wrong = { key, value, since: tick };
+    if (this.wrong?.key !== key || this.wrong.value !== value)
+      this.wrong = { key, value, since: tick };
     const patience = this.electionTicks * (view.applied === undefined ? 2 : 0.25);
     if (tick - this.wrong.since < patience) return;
     this.hasFailed = true;
     const name = key === PLAIN_KEY ? 'the last command' : unescaped(key);
-    const shown = (stored: string): string => harmless(scenarioValue(key, stored), 100) || 'missing';
+    const shown = (stored: string): string =>
+      harmless(scenarioValue(key, stored), 100) || 'missing';
     addFault(out, {
       rule: 'store-differs',
       fact: value === '' ? 'missing' : 'other-value',

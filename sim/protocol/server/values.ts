@@ -5,6 +5,7 @@
 // under `x`. Other characters than letters and digits are escaped, because servers put values into
 // URLs, and split commands at spaces, colons and commas.
 
+import { NO_REQUEST } from '../../../core/index.ts';
 import { decodeCommand, encodeCommand, isReadCommand, readCommand } from '../../index.ts';
 import type { Operation } from '../schema/server.ts';
 import { commandData, readRequest } from '../translate.ts';
@@ -12,7 +13,7 @@ import { commandData, readRequest } from '../translate.ts';
 /** The key of a command that has none, as in `client foo`. No escaped key looks like this. */
 export const PLAIN_KEY = 'no-key';
 
-const VALUE = /_([A-Za-z\d-]*)_([A-Za-z\d-]*)_c(\d+)r(\d+)_/;
+const VALUE = /_([A-Za-z\d-]*)_([A-Za-z\d-]*)_c(-?\d+)r(\d+)_/;
 
 export type ClientOperation = Extract<Operation, { op: 'put' | 'get' | 'delete' }>;
 
@@ -22,7 +23,8 @@ export function operationOf(data: string): ClientOperation {
   const text = data.slice(data.indexOf(' ') + 1);
   if (isReadCommand(text)) return { op: 'get', key: escaped(text.slice(readCommand('').length)) };
   const command = decodeCommand(text);
-  if (command.kind === 'delete') return { op: 'delete', key: escaped(command.key), client, sequence };
+  if (command.kind === 'delete')
+    return { op: 'delete', key: escaped(command.key), client, sequence };
   const key = command.kind === 'write' ? escaped(command.key) : PLAIN_KEY;
   const value = escaped(command.kind === 'write' ? command.value : text);
   return { op: 'put', key, value: `_${value}_${key}_c${client}r${sequence}_`, client, sequence };
@@ -43,7 +45,7 @@ export function putIn(text: string): string | undefined {
 /** The `data` of a delete. It has no value, so its entry does not show its request. */
 export function deleteOf(key: string): string {
   const command = encodeCommand({ kind: 'delete', key: unescaped(key) });
-  return commandData({ client: 0, sequence: 0 }, command);
+  return commandData(NO_REQUEST, command);
 }
 
 /**

@@ -42,7 +42,8 @@ export function readView(given: KitView, previous: View | undefined, server: Ser
   const snapshotIndex = isInitial ? 0 : shifted(given.snapshotIndex ?? -1);
   const earlier = previous?.items ?? [];
   const added = log.map((item) => contentOf(item, server));
-  const hasNoVote = NO_VOTE.has(vote.toLowerCase()) && !server.ids.some((ids) => ids.includes(vote));
+  const hasNoVote =
+    NO_VOTE.has(vote.toLowerCase()) && !server.ids.some((ids) => ids.includes(vote));
   return {
     role: roleOf(given.role),
     term,
@@ -52,7 +53,10 @@ export function readView(given: KitView, previous: View | undefined, server: Ser
     snapshotIndex,
     snapshotTerm,
     logStart: given.logStart === undefined ? snapshotIndex + 1 : given.logStart + shift,
-    items: kept === earlier.length && added.length === 0 ? earlier : [...earlier.slice(0, kept), ...added],
+    items:
+      kept === earlier.length && added.length === 0
+        ? earlier
+        : [...earlier.slice(0, kept), ...added],
     store: given.store ?? previous?.store,
   };
 }
@@ -88,7 +92,10 @@ function nodeOf(text: string, field: string, { ids }: ServerHello): number {
   );
 }
 
-function contentOf({ term, value, deletes, members, adds, removes }: KitItem, server: ServerHello): Content {
+function contentOf(
+  { term, value, deletes, members, adds, removes }: KitItem,
+  server: ServerHello,
+): Content {
   if (members !== undefined && members.length > 0) {
     const voters = members.map((member) => nodeOf(member, 'members', server));
     return { term, voters: () => voters };

@@ -180,7 +180,11 @@ export class Disk {
     else Object.assign(item, { synced: item.content, shortest: undefined });
     if (this.#cuts === undefined) this.save(file);
     // A twin must not find what only luck has saved, so with a view only a crash during the sync can leave that.
-    else this.#store(this.#settings.hasView ? this.#cuts.syncedImage() : this.#cuts.drawImage(), during);
+    else
+      this.#store(
+        this.#settings.hasView ? this.#cuts.syncedImage() : this.#cuts.drawImage(),
+        during,
+      );
   }
 
   /** @param {string} path Of a real file that the node reads without `fs`, as with `require`. */
@@ -241,7 +245,11 @@ export class Disk {
     this.#isStale = false;
     if (state === this.#state) return false;
     const digest = this.#settings.hasView && { digest: digestOf(state) };
-    this.#host.storeSync({ state, ...digest, ...(partialState !== this.#state && { partialState }) });
+    this.#host.storeSync({
+      state,
+      ...digest,
+      ...(partialState !== this.#state && { partialState }),
+    });
     this.#state = state;
     return true;
   }

@@ -91,7 +91,11 @@ export class Network {
     const fields =
       'error' in body || body.status >= 500 ? undefined : this.#describe(request, body);
     const name = `${'error' in body ? body.error : body.status} ${routeOf(request)}`;
-    return { ...(fields ?? { name }), ...('error' in body ? {} : this.#rpcOf(request, body)), body };
+    return {
+      ...(fields ?? { name }),
+      ...('error' in body ? {} : this.#rpcOf(request, body)),
+      body,
+    };
   }
 
   /** Call it as a request begins, and its result if the caller gives up. */
@@ -119,7 +123,10 @@ export class Network {
   #request(to, body) {
     const timeout = TIMEOUTS_MAX * this.#settings.electionMilliseconds;
     const fields = this.#describe(body) ?? { name: `${body.method} ${routeOf(body)}` };
-    const response = this.#node.host.request({ ...fields, ...this.#rpcOf(body), to, body }, timeout);
+    const response = this.#node.host.request(
+      { ...fields, ...this.#rpcOf(body), to, body },
+      timeout,
+    );
     return /** @type {Promise<Outcome>} */ (
       response.catch((error) => ({
         error: error instanceof ConnectionRefused ? 'ECONNREFUSED' : 'ETIMEDOUT',
@@ -176,9 +183,16 @@ export class Network {
     if (!this.#settings.hasView) return {};
     const [name, query = ''] = request.path.split('?');
     if (response !== undefined)
-      return { rpc: { name, fields: response.body, response: true, failed: response.status >= 400 } };
+      return {
+        rpc: { name, fields: response.body, response: true, failed: response.status >= 400 },
+      };
     if (/^\s*[{[]/.test(request.body)) return { rpc: { name, fields: request.body } };
-    return { rpc: { name, fields: JSON.stringify(Object.fromEntries(new URLSearchParams(request.body || query))) } };
+    return {
+      rpc: {
+        name,
+        fields: JSON.stringify(Object.fromEntries(new URLSearchParams(request.body || query))),
+      },
+    };
   }
 
   /**

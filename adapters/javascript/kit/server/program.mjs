@@ -36,7 +36,9 @@ export class Program {
     this.disk = new Disk(node, call.state, settings);
     this.io = new Io(node);
     const { address = String } = settings;
-    const ids = settings.changesMembers ? IDS.filter((id) => id === call.id || lookUp(address, id) !== undefined) : call.members.voters;
+    const ids = settings.changesMembers
+      ? IDS.filter((id) => id === call.id || lookUp(address, id) !== undefined)
+      : call.members.voters;
     this.network = new Network(node, ids, settings);
     this.modules = new Modules(settings.sharedPackages);
     this.own = {

@@ -68,12 +68,27 @@ const REQUIRED = ['role', 'term', 'vote', 'log', 'commit'];
  * @returns {Pick<About, 'name'> & Partial<About> & { server?: object }}
  */
 export function withView(declared, address) {
-  const { reads, sessions, inMemory, firstIndex, id: nameOf, rpcs = {}, can = [], ...about } = declared;
+  const {
+    reads,
+    sessions,
+    inMemory,
+    firstIndex,
+    id: nameOf,
+    rpcs = {},
+    can = [],
+    ...about
+  } = declared;
   if (reads === undefined) return { ...about, can: /** @type {About['can']} */ (can) };
   /** @param {number} id */
-  const namesOf = (id) => (nameOf ? [lookUp(nameOf, id)] : [id, `n${id}`, address && lookUp(address, id)]);
-  const named = Object.entries(rpcs).map(([kind, rpc]) => [kind, typeof rpc === 'string' ? { name: rpc } : rpc]);
-  const ids = IDS.map((id) => namesOf(id).flatMap((name) => (name === undefined ? [] : String(name))));
+  const namesOf = (id) =>
+    nameOf ? [lookUp(nameOf, id)] : [id, `n${id}`, address && lookUp(address, id)];
+  const named = Object.entries(rpcs).map(([kind, rpc]) => [
+    kind,
+    typeof rpc === 'string' ? { name: rpc } : rpc,
+  ]);
+  const ids = IDS.map((id) =>
+    namesOf(id).flatMap((name) => (name === undefined ? [] : String(name))),
+  );
   const server = { reads, sessions, inMemory, firstIndex, functions: can, ids };
   return { ...about, reports: [], server: { ...server, rpcs: Object.fromEntries(named) } };
 }
@@ -137,7 +152,11 @@ export class Viewer {
       answer = { request, value: op === 'get' ? textOf(result) : undefined };
     } catch (error) {
       const isAccident = error instanceof TypeError || error instanceof ReferenceError;
-      if (error instanceof Mistake || (isAccident && !error.cause && 'adapterError' in answerToError(error, this.#node.files, 5))) throw error;
+      if (
+        error instanceof Mistake ||
+        (isAccident && !error.cause && 'adapterError' in answerToError(error, this.#node.files, 5))
+      )
+        throw error;
       answer = { request, error: error instanceof Error ? error.message : (textOf(error) ?? '') };
     }
     const out = /** @type {{ answers?: object[] }} */ (this.#node.host.out);
@@ -169,7 +188,10 @@ export class Viewer {
   #itemOf(item) {
     if (item === null || item === undefined) return { term: 0 };
     /** @type {Item} */
-    const { term, value, deletes, members, adds, removes } = this.#viewed.entry?.(item) ?? { term: item.term, value: item };
+    const { term, value, deletes, members, adds, removes } = this.#viewed.entry?.(item) ?? {
+      term: item.term,
+      value: item,
+    };
     if (!Number.isInteger(term))
       throw new Mistake(`the log has the item ${textOf(item)}: \`entry\` must return its \`term\``);
     return {
@@ -191,7 +213,8 @@ export class Viewer {
     const before = this.#sent;
     const { state, log, store } = (this.#sent = /** @type {Reading} */ (out.raft));
     let kept = 0;
-    while (kept < log.length && kept < before.log.length && isSame(log[kept], before.log[kept])) kept++;
+    while (kept < log.length && kept < before.log.length && isSame(log[kept], before.log[kept]))
+      kept++;
     const hasSameLog = kept === log.length && kept === before.log.length;
     const news = store === undefined || store === before.store ? undefined : JSON.parse(store);
     if (hasSameLog && news === undefined && isSame(state, before.state)) delete out.raft;
@@ -208,10 +231,12 @@ function checked(view) {
     throw new Mistake(`\`view\` must return \`${missing}\`, but has only: ${names.join(', ')}`);
   if (unknown !== undefined)
     throw new Mistake(`\`view\` returns \`${unknown}\`, which is none of: ${FIELDS.join(', ')}`);
-  if (!Array.isArray(view.log)) throw new Mistake(`\`log\` in \`view\` is no array, but ${textOf(view.log)}`);
+  if (!Array.isArray(view.log))
+    throw new Mistake(`\`log\` in \`view\` is no array, but ${textOf(view.log)}`);
   for (const name of NUMBERS) {
     const value = Reflect.get(view, name) ?? (REQUIRED.includes(name) ? undefined : 0);
-    if (!Number.isInteger(value)) throw new Mistake(`\`${name}\` in \`view\` is no whole number, but ${value}`);
+    if (!Number.isInteger(value))
+      throw new Mistake(`\`${name}\` in \`view\` is no whole number, but ${value}`);
   }
   return view;
 }

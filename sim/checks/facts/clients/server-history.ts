@@ -17,7 +17,9 @@ export function withServerSemantics(world: World, all: readonly Asked[]): readon
   return all.flatMap((asked) => {
     const { operation, request } = asked;
     if (operation.call.kind === 'read')
-      return server.reads === 'local' ? { ...asked, operation: { ...operation, stale: true } } : asked;
+      return server.reads === 'local'
+        ? { ...asked, operation: { ...operation, stale: true } }
+        : asked;
     const { taken = 0, indexes = [] } = world.history.attempts.get(requestName(request)) ?? {};
     // The entry of a delete does not show its request.
     const logged = operation.call.kind === 'delete' ? Infinity : indexes.length;
@@ -28,6 +30,11 @@ export function withServerSemantics(world: World, all: readonly Asked[]): readon
 }
 
 function unanswered(asked: Asked): Asked {
-  const operation = { ...asked.operation, outcome: 'unknown', returnedAt: Infinity, result: null } as const;
+  const operation = {
+    ...asked.operation,
+    outcome: 'unknown',
+    returnedAt: Infinity,
+    result: null,
+  } as const;
   return { ...asked, operation, answer: null };
 }

@@ -4,6 +4,7 @@
 import { HELLO_DEFAULTS } from '../../../index.ts';
 import { contractOf } from '../../hello.ts';
 import type { HelloAnswer } from '../../messages.ts';
+import { serverIn } from '../../server/hello.ts';
 import type { ConformanceCheck } from '../check.ts';
 import type { ConformanceHost } from '../host.ts';
 import { Mismatch, shown } from '../mismatch.ts';
@@ -37,6 +38,8 @@ export function declaration<Field extends keyof Fields>(
     section: 'the-answer-to-hello',
     ...rest,
     concerns: (hello) =>
+      // A server has its own state machine and snapshots, so its adapter declares neither of these.
+      !(serverIn(hello) !== undefined && (field === 'applies' || field === 'snapshots')) &&
       !hello.options.some((option) => option === field) &&
       (hello.protocol > 1 || OF_VERSION_1.includes(field) || field in statedIn(hello)),
     run(cluster, newCluster) {
