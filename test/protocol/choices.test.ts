@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
+import { ConformanceHost } from '../../sim/protocol/conformance/host.ts';
 import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { partialAnswerer } from './partial-adapter.ts';
 
@@ -107,4 +108,21 @@ test.each([
   'elect 0; client a; tick until 0 has applied a; check 1 has not applied a',
 ])('on a faster network, a wait ends with its step: %s', (lines) => {
   expect(run(`cluster of 3; ${lines}`, FAST).result.verdict).toBe('passed');
+});
+
+test('in a conformance check, a node that retries at once loses one message per tick', () => {
+  const hello: HelloAnswer = {
+    protocol: 5,
+    name: 'retries',
+    version: '1',
+    reports: [],
+    can: ['lost-messages'],
+    options: [],
+  };
+  const messages = [{ kind: 'other', to: 1, term: 0, body: '' }];
+  const call = (one: Call) => (one.call === 'tick' ? { ticks: 1 } : { messages });
+  const host = new ConformanceHost({ call } as never, hello, { voters: [0, 1] }, (id) => id);
+  host.start(0);
+  host.run(5);
+  expect(host.sent).toHaveLength(6);
 });
