@@ -49,7 +49,7 @@ func (r *rpcs) dialGRPC(to *net.TCPAddr) *conn {
 func (r *rpcs) beginGRPC(s *http2Stream, h headers) {
 	peer, port, method := s.link.conn.acceptor, s.link.conn.port, *h.find(":path")
 	if timeout := h.find("grpc-timeout"); timeout != nil && peer != r.network.id {
-		if left := r.deadlines.postpone(parseTimeout(*timeout)); left > 0 {
+		if left := r.deadlines.postpone(parseTimeout(*timeout), target{peer, method}); left > 0 {
 			*timeout = fmt.Sprint(left.Milliseconds()+1, "m")
 		}
 	}
@@ -59,12 +59,9 @@ func (r *rpcs) beginGRPC(s *http2Stream, h headers) {
 		return
 	}
 	var request []byte
-	var sent *pendingRPC
 	s.take = func(p part) {
-		if p.kind == frameReset {
-			r.forget(sent)
-		} else if request = p.appendTo(request); p.isLast {
-			sent = r.call(peer, port, grpcMessage(method, request, signature.request), func(response []byte, err error) {
+		if request = p.appendTo(request); p.isLast && p.kind != frameReset {
+			r.call(peer, port, grpcMessage(method, request, signature.request), func(response []byte, err error) {
 				if err != nil {
 					s.send(unavailable(err))
 					return

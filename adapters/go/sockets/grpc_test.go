@@ -97,8 +97,8 @@ func unaryCaller(host *Host) func(string) any {
 		defer cancel()
 		switch text {
 		case "stop":
-			server.GracefulStop()
-			return "stopped"
+			go server.GracefulStop()
+			return "stopping"
 		case "large":
 			return callUnary(metadata.AppendToOutgoingContext(ctx, "large", strings.Repeat("h", 5000)), client, strings.Repeat("x", 1<<20))
 		case "huge":
@@ -128,7 +128,7 @@ func TestGRPCKeepsStatusesAndLimits(t *testing.T) {
 	c := newCluster(t, unaryCaller)
 	c.do(0, "fail").hop().hop().expect("FailedPrecondition desc = not the leader: ü, details: 1")
 	c.do(0, "huge").hop().hop().expect("ResourceExhausted")
-	c.do(0, "slow").hop().do(1, "stop").tick(30).expect("call 2 true", "stopped")
+	c.do(0, "slow").hop().do(1, "stop").tick(30).expect("stopping", "call 2 true")
 	c.do(0, "small").hop().hop().expect("Unavailable desc = connection error: connect: connection refused")
 	c.do(0, "tls").expect("mistake: gRPC with TLS")
 }

@@ -38,13 +38,13 @@ func (c httpCarrier) RoundTrip(request *http.Request) (*http.Response, error) {
 		ctx, cancel = context.WithTimeout(ctx, timeout)
 		defer cancel()
 	}
-	c.deadlines.postponeOf(ctx)
+	c.deadlines.postponeOf(ctx, target{peer, message.method})
 	var wire []byte
 	done := make(chan error, 1)
-	defer c.forget(c.call(peer, at.Port, message, func(response []byte, err error) {
+	c.call(peer, at.Port, message, func(response []byte, err error) {
 		wire = response
 		done <- err
-	}))
+	})
 	select {
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
@@ -60,11 +60,11 @@ func (c httpCarrier) RoundTrip(request *http.Request) (*http.Response, error) {
 }
 
 // peerAt returns no address unless the URL is that of a named RPC at another node.
-func (c httpCarrier) peerAt(target *url.URL) (int, *net.TCPAddr) {
-	if !c.isNamed(target.Path) {
+func (c httpCarrier) peerAt(to *url.URL) (int, *net.TCPAddr) {
+	if !c.isNamed(to.Path) {
 		return 0, nil
 	}
-	at, err := net.ResolveTCPAddr("tcp", net.JoinHostPort(target.Hostname(), cmp.Or(target.Port(), "80")))
+	at, err := net.ResolveTCPAddr("tcp", net.JoinHostPort(to.Hostname(), cmp.Or(to.Port(), "80")))
 	if err != nil {
 		return 0, nil
 	}

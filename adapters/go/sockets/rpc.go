@@ -57,6 +57,8 @@ type rpcMessage struct {
 
 type pendingRPC struct {
 	end
+	method string
+	sentAt time.Time
 	endsAt int // in ticks
 	done   func(response []byte, err error)
 }
@@ -67,34 +69,29 @@ type servedRPC struct {
 }
 
 func newRPCs(n *network, s *Server) *rpcs {
-	hop := s.ElectionTimeout / 10
-	if model := s.About.Model; model != nil && model.ElectionTimeoutTicksMin > 10 {
-		hop = s.ElectionTimeout / time.Duration(model.ElectionTimeoutTicksMin)
-	}
 	return &rpcs{
 		network: n, server: s, served: map[end]bool{}, lives: map[int]int{},
-		deadlines: deadlines{lengthMin: deadlineHopsMin * hop},
+		deadlines: newDeadlines(s),
 		grpcLinks: map[route]*http2Link{}, httpLinks: map[route][]*httpLink{},
 	}
 }
 
-// call sends a request. done must not block.
-func (r *rpcs) call(peer, port int, request rpcMessage, done func([]byte, error)) *pendingRPC {
+// call sends a request. done is called once, even if the caller has given up, and must not block.
+func (r *rpcs) call(peer, port int, request rpcMessage, done func([]byte, error)) {
 	// Raft's own RPCs may arrive twice. A forwarded write may not, even if its receiver restarts in between.
 	life := 0
 	if !r.isNamed(request.method) {
 		life = r.lives[peer]
 	}
-	return r.callLife(peer, port, life, request, done)
+	r.callLife(peer, port, life, request, done)
 }
 
 // callLife sends a request that only this life of the peer serves, or any if life is 0.
-func (r *rpcs) callLife(peer, port, life int, request rpcMessage, done func([]byte, error)) *pendingRPC {
+func (r *rpcs) callLife(peer, port, life int, request rpcMessage, done func([]byte, error)) {
 	n := r.network
-	p := &pendingRPC{n.newEnd(peer, port), n.ticks + rpcTimeouts*n.timeoutTicks, done}
+	p := &pendingRPC{n.newEnd(peer, port), request.method, time.Now(), n.ticks + rpcTimeouts*n.timeoutTicks, done}
 	r.pending = append(r.pending, p)
 	r.send(segment{flags: isRPC, from: p.end, acceptorLife: life}, request)
-	return p
 }
 
 func (r *rpcs) respond(call *servedRPC, response rpcMessage) {
@@ -180,14 +177,12 @@ func (r *rpcs) tick() {
 func (r *rpcs) finish(call end, response []byte, err error) {
 	if at := slices.IndexFunc(r.pending, func(p *pendingRPC) bool { return p.end == call }); at >= 0 {
 		p := r.pending[at]
-		r.forget(p)
+		r.pending = slices.Delete(r.pending, at, at+1)
+		if err == nil {
+			r.deadlines.noteResponse(target{p.acceptor, p.method}, time.Since(p.sentAt))
+		}
 		p.done(response, err)
 	}
-}
-
-// forget is for a caller that has given up. The peer does not learn of it, and may still serve the call.
-func (r *rpcs) forget(p *pendingRPC) {
-	r.pending = slices.DeleteFunc(r.pending, func(other *pendingRPC) bool { return other == p })
 }
 
 func (r *rpcs) isNamed(method string) bool {

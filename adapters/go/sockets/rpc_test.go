@@ -136,8 +136,14 @@ func TestNamedRPCOverHTTP(t *testing.T) {
 	c.get(0, "/vote?term=4").expectRPC(`{"term":"4"}`).lose().expect("connection reset")
 	c.get(0, "/vote?slow").hop().expectFlying().tick(2).expectRPC("mine").hop().expect("409{")
 	c.get(0, "/vote?abort").hop().hop().expect("connection reset")
-	c.get(0, "/vote").take()
-	c.tick(6).expect("deadline exceeded")
+	// A late response lengthens the next deadlines, for a while.
+	for _, result := range []string{"deadline exceeded", "200{", "deadline exceeded"} {
+		held := c.get(0, "/vote").take()
+		c.tick(8).flying = held
+		if c.hop().hop().expect(result); result == "200{" {
+			c.tick(70)
+		}
+	}
 	c.get(0, "/other").expectFlying("POST /other").hop().hop().expect("200{")
 }
 
