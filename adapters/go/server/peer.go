@@ -6,6 +6,11 @@ import (
 	"time"
 )
 
+func servePeers(r *Raft) {
+	check(rpc.Register(r))
+	rpc.HandleHTTP()
+}
+
 // peer keeps a connection to another node, and dials again after an error.
 type peer struct {
 	address string
@@ -14,13 +19,13 @@ type peer struct {
 }
 
 // call reports whether the reply has come.
-func (p *peer) call(method string, request Request, reply *Reply) bool {
+func (p *peer) call(method string, request any, reply *Reply) bool {
 	client := p.connect()
 	if client == nil {
 		return false
 	}
 	defer time.AfterFunc(2*electionTimeout, func() { p.disconnect(client) }).Stop()
-	if client.Call(method, request, reply) != nil {
+	if client.Call("Raft."+method, request, reply) != nil {
 		p.disconnect(client)
 		return false
 	}
