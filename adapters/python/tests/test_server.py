@@ -462,13 +462,16 @@ class PowerCuts(Case):
 
     def test_a_twin_has_only_what_is_synced_and_a_restart_settles_the_rest(self) -> None:
         self.start("open('a', 'ab', 0).write(b'2')", state='{"a": 1}\n1', choices=CHOICES)
+        self.assertEqual(self.printed.pop(), "(a is not durable until it is synced)")
         state, source, seen = self.states[-1], "print(open('a').read())", set()
         for seed in range(8):
             self.start(source, state=state, choices=CHOICES, seed=seed, twin=True)
             self.start(source, state=state, choices=CHOICES, seed=seed)
             self.start(source, state=self.states[-1], choices=CHOICES, seed=seed + 1)
-            seen.add(tuple(self.printed[-3:]))
-        self.assertEqual(seen, {("1", "1", "1"), ("1", "12", "12")})
+            seen.add(tuple(self.printed))
+            self.printed.clear()
+        remark = "(in a power cut, a has lost content that was not synced)"
+        self.assertEqual(seen, {("1", remark, "1", "1"), ("1", "12", "12")})
 
     def test_only_synced_content_survives(self) -> None:
         self.start("file = open('a', 'wb', 0); file.write(b'1'); os.fsync(file); file.write(b'2')")

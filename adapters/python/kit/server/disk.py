@@ -42,7 +42,8 @@ class Disk:
         }
         # A twin shows what is certain to survive.
         if unsynced and not host.start.get("twin"):
-            recover(self.paths, unsynced, host.random)
+            for path, loss in recover(self.paths, unsynced, host.random).items():
+                host.log(f"(in a power cut, {path} has lost {loss})")
         for path, one in self.paths.items():
             if isinstance(one, Content):
                 one.modified_ns = times.get(path, one.modified_ns)
@@ -86,6 +87,8 @@ class Disk:
     def flush(self) -> None:
         """Ends a call."""
         if self.is_dirty:
+            for path, part in self.journal.at_risk().items() if self.journal else ():
+                self.host.log(f"({path} is not durable until {part} is synced)")
             self.write()
 
     def sync(self, file: Content, key: str) -> None:

@@ -55,6 +55,14 @@ class Journal:
         for _ in range(count):
             rename(self.durable, self.renames.pop(0))
 
+    def at_risk(self) -> dict[str, str]:
+        """For each file that a power cut could change, what lacks a sync."""
+        return {
+            key: "it" if one.changes else "its folder"
+            for key, one in self.latest.items()
+            if isinstance(one, Content) and (one.changes or self.durable.get(key) is not one)
+        }
+
     def unsynced(self) -> dict[str, Any]:
         """For `recover`. Files are numbered, first the durable ones and then those in `new`."""
         files = [one for one in self.durable.values() if isinstance(one, Content)]
@@ -75,8 +83,9 @@ class Journal:
         )
 
 
-def recover(paths: Paths, unsynced: Mapping[str, Any], random: Random) -> None:
-    """Adds to the durable files what has survived by chance."""
+def recover(paths: Paths, unsynced: Mapping[str, Any], random: Random) -> dict[str, str]:
+    """Adds to the durable files what has survived by chance. Returns what each path has lost."""
+    damaged = []
     files = [one for one in paths.values() if isinstance(one, Content)]
     files += [Content(one.encode("latin-1")) for one in unsynced["new"]]
     for file, changes in zip(files, unsynced["changes"]):
@@ -86,8 +95,15 @@ def recover(paths: Paths, unsynced: Mapping[str, Any], random: Random) -> None:
             kept[-1] = at, text[: random.randrange(1, len(text))]
         for change in kept:
             file.data = file.synced = changed(file.data, change)
-    for names in some_of(unsynced["renames"], random):
+        if kept != changes:
+            damaged.append(file)
+    renames = some_of(unsynced["renames"], random)
+    for names in renames:
         rename(paths, {key: files[one] if type(one) is int else one for key, one in names.items()})
+    losses = {key: "content that was not synced" for key, one in paths.items() if one in damaged}
+    for names in unsynced["renames"][len(renames) :]:
+        losses.update(dict.fromkeys(names, "a change, because its folder was not synced"))
+    return losses
 
 
 def some_of(changes: list[Any], random: Random) -> list[Any]:
