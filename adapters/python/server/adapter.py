@@ -10,33 +10,51 @@ def address(node: int) -> str:
 
 
 async def start(host: Host, call: Any) -> Any:
-    # Like `python server.py ID ADDRESS…`. The result is this node's copy of the module.
-    server = await run("server.py", host.id, *map(address, host.voters))
+    server = await run("server.py", host.id, *map(address, host.voters))  # `python server.py …`
     raft = instance_of(server.Raft)
 
-    async def propose(call: Any) -> None:
-        if raft.role != "leader":  # Refuse only a command that can never take effect.
-            raise Refusal("not the leader")
-        if "error" not in await raft.handle({"type": "set", "key": "k", "value": call["data"]}):
-            host.confirm_write(call["data"])
+    def view() -> Any:
+        return {
+            "role": raft.role,
+            "term": raft.term,
+            "vote": raft.vote,
+            "log": raft.log,
+            "commit": raft.commit_index,
+            "snapshotIndex": raft.snapshot["index"],
+            "snapshotTerm": raft.snapshot["term"],
+            "store": raft.values,
+        }
 
-    async def read(call: Any) -> None:
-        response = await raft.handle({"type": "get", "key": "k"})
-        if "error" in response:
+    def entry(item: Any) -> Any:
+        return {"term": item["term"], "value": item.get("value"), "deletes": item.get("deletes")}
+
+    async def ask(path: str, **request: str) -> Any:
+        response = await raft.handle(path, request)
+        if "error" in response:  # Raise unless the server confirms.
             raise Refusal(response["error"])
-        host.confirm_read(call["request"])
+        return response["value"] if path == "/get" else None
 
-    def report(out: Any) -> None:
-        host.apply_up_to(
-            raft.last_applied,
-            lambda index: raft.log[index],  # The first index is 1.
-            lambda entry: entry["command"] and entry["command"]["value"],
-        )
-        out["status"] = {"role": raft.role, "term": raft.term, "leader": raft.leader}
+    def save(term: int, log: Any) -> None:  # For tests that begin with given logs.
+        raft.term, raft.log = term, log
+        raft.save()
 
-    return propose, read, report
+    return {
+        "view": view,
+        "entry": entry,
+        "put": lambda key, value: ask("/put", key=key, value=value),
+        "get": lambda key: ask("/get", key=key),
+        "delete": lambda key: ask("/delete", key=key),
+        "snapshot": raft.take_snapshot,
+        "save": save,
+    }
 
 
-# `noOp`: whether a new leader appends an empty entry. The election timeout is the shortest one.
-about = {"name": "example", "can": ["reads"], "fixed": {"noOp": True}}
-connect(about, start, address=address, election_seconds=0.3, heartbeat_seconds=0.1)
+about = {
+    "name": "example",
+    "reads": "log",  # Or "quorum", "lease" or "local".
+    "can": ["delete", "snapshot", "save"],
+    "fixed": {"noOp": True},  # Whether a new leader appends an empty entry.
+    "rpcs": {"vote": "/vote", "append": "/append", "snapshot": "/snapshot"},
+}
+# The election timeout is the shortest one. Turn power cuts off if your server never calls `fsync`.
+connect(about, start, address=address, election_seconds=0.3, heartbeat_seconds=0.1, power_cuts=True)
