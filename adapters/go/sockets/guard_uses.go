@@ -64,8 +64,9 @@ func allowListed(copies []fileCopy) {
 		listed = append(listed, absolute(file.name))
 		copyToScratch(absolute(file.name))
 	}
+	program, _ := os.Executable() // The package protobuf reads it.
 	for _, file := range realReads.all() {
-		if !slices.Contains(listed, file.whole) {
+		if !slices.Contains(listed, file.whole) && file.whole != program {
 			remarks = append(remarks, fmt.Sprintf("(%s has read %s from the real disk)", file.line, shown(file.whole)))
 		}
 	}
