@@ -5,6 +5,7 @@ import { Buffer } from 'node:buffer';
 import Module, { createRequire, isBuiltin } from 'node:module';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
 import vm from 'node:vm';
 import { shareGlobals } from './global-variables.mjs';
 import {
@@ -34,6 +35,12 @@ const SHARED = [
   ],
   ...['graceful-fs', 'reflect-metadata', 'source-map-support'],
 ];
+
+// V8 keeps each copy of a module in one bucket of its cache, so every start would be slower than the one before.
+setFlagsFromString('--no-compilation-cache');
+
+/** By file: the code that V8 has compiled for an ES module. @type {Map<string, Buffer>} */
+const COMPILED = new Map();
 
 const requireOnce = createRequire(import.meta.url);
 
@@ -252,11 +259,15 @@ export class Modules {
       expose: (/** @type {Function | undefined} */ scope) => this.#scopes.set(file, scope),
     };
     try {
-      return new vm.SourceTextModule(text, {
+      const module = new vm.SourceTextModule(text, {
+        cachedData: COMPILED.get(file),
         identifier: file,
         initializeImportMeta: (empty) => Object.assign(empty, meta),
         importModuleDynamically: (specifier) => this.import(specifier, file),
       });
+      if (!COMPILED.has(file))
+        COMPILED.set(file, Reflect.get(module, 'createCachedData').call(module));
+      return module;
     } catch (error) {
       return failToCompile(file, error);
     }
