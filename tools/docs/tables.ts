@@ -41,6 +41,9 @@ const SHARED_OPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>>
 };
 
 const TABLES: Readonly<Record<string, () => string>> = {
+  'server adapter in JavaScript': () => listing('js', 'adapters/javascript/server/adapter.mjs'),
+  'server adapter in Go': () => listing('go', 'adapters/go/server/adapter.go'),
+  'server adapter in Python': () => listing('python', 'adapters/python/server/adapter.py'),
   statements: () =>
     [
       table(
@@ -188,6 +191,10 @@ function documented(file: string, member: RegExp): Readonly<Record<string, strin
   const pattern = new RegExp(String.raw`^ {2}/\*\* (.+?) \*/\n {2}${member.source}`, 'gm');
   const members = [...readFileSync(file, 'utf8').matchAll(pattern)];
   return Object.fromEntries(members.map(([, comment = '', name = '']) => [name, comment]));
+}
+
+function listing(language: string, file: string): string {
+  return ['```' + language, readFileSync(file, 'utf8').trimEnd(), '```'].join('\n');
 }
 
 function words(head: string, meaning: string, of: Readonly<Record<string, string>>): string {
