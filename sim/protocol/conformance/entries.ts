@@ -1,6 +1,7 @@
 // Conformance checks about the log: commands, writes, and what a node has after a restart.
 
 import type { AdapterEntry } from '../messages.ts';
+import { serverIn } from '../server/hello.ts';
 import {
   type ConformanceCheck,
   ensureApplied,
@@ -32,6 +33,8 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     name: 'a command for a follower',
     required: 'a follower answers `refused`, or later `failed`, and does not pass the command on',
     section: 'refusals',
+    // A server answers its clients itself, so it may pass their requests on.
+    concerns: (hello) => serverIn(hello) === undefined,
     reports: ['status'],
     voters: 'any',
     run: withLeader((cluster, leader, [follower]) => {

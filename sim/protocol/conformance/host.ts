@@ -115,6 +115,8 @@ export class ConformanceHost {
   private readonly losses = new Map<ConformanceNode, unknown[]>();
   private isolated: readonly number[] = [];
   private readonly offers: AdapterSnapshot[] = [];
+  /** The commands that any node has applied, by their index. */
+  private readonly commands = new Map<number, string>();
   private readonly wantingSnapshot = new Set<ConformanceNode>();
   private readonly connection: Pick<Connection, 'call'>;
   private readonly takeNumber: (id: number) => number;
@@ -193,7 +195,12 @@ export class ConformanceHost {
     }: Starting = {},
   ): ConformanceNode {
     if (Object.keys(disk).length > 0) this.require('restarts');
-    const node = new ConformanceNode(id, this.takeNumber(id), { ...EMPTY_DISK, ...disk });
+    const node = new ConformanceNode(
+      id,
+      this.takeNumber(id),
+      { ...EMPTY_DISK, ...disk },
+      (snapshot) => this.commandsIn(snapshot),
+    );
     const { snapshot, entries, state, ...stored } = node.disk;
     const covered = this.leavesSnapshotsToLibrary ? 0 : (snapshot?.index ?? 0);
     const newer = {
@@ -431,6 +438,8 @@ export class ConformanceHost {
     ensure(undeclared === undefined, `an answer of n${node.id} ${undeclared ?? ''}`);
     for (const snapshot of [write.snapshot, write.taken])
       if (snapshot !== undefined) this.ensureOffered(node, snapshot);
+    for (const { index, kind, data = '' } of output.committed ?? [])
+      if (kind === undefined) this.commands.set(index, data);
     if (wantsSnapshot) this.wantingSnapshot.add(node);
     this.send(node.id, node.take(output, call));
   }
@@ -446,6 +455,12 @@ export class ConformanceHost {
       this.messages.push(sent);
       this.sent.push(sent);
     }
+  }
+
+  /** The host has not made a server's snapshots, so only their index says what they contain. */
+  private commandsIn({ index, data }: AdapterSnapshot): readonly string[] {
+    if (serverIn(this.hello) === undefined) return JSON.parse(data) as string[];
+    return [...this.commands].flatMap(([at, command]) => (at <= index ? [command] : []));
   }
 
   private ensureOffered({ id }: ConformanceNode, written: AdapterSnapshot): void {

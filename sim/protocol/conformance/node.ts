@@ -70,8 +70,15 @@ export class ConformanceNode {
   members: Members | undefined;
   /** Ticks of its clock since a leader has reached it. */
   silence = 0;
+  private readonly commandsIn: (snapshot: AdapterSnapshot) => readonly string[];
 
-  constructor(id: number, number: number, disk: StoredState) {
+  constructor(
+    id: number,
+    number: number,
+    disk: StoredState,
+    commandsIn: (snapshot: AdapterSnapshot) => readonly string[],
+  ) {
+    this.commandsIn = commandsIn;
     this.id = id;
     this.number = number;
     this.disk = disk;
@@ -146,8 +153,9 @@ export class ConformanceNode {
     else this.commands = [...this.commands, data];
   }
 
-  private restore({ index, term, members, data }: AdapterSnapshot): void {
-    this.commands = JSON.parse(data) as string[];
+  private restore(snapshot: AdapterSnapshot): void {
+    const { index, term, members } = snapshot;
+    this.commands = this.commandsIn(snapshot);
     this.last = { index, term };
     this.members = members;
   }

@@ -2,6 +2,7 @@
 
 import type { Report, Stage } from '../../index.ts';
 import type { Capability, HelloAnswer } from '../messages.ts';
+import { serverIn } from '../server/hello.ts';
 import type { ConformanceCheck } from './check.ts';
 import { isLaterCheck } from './stages.ts';
 
@@ -34,6 +35,8 @@ export function skipOf(
   if (lacks !== undefined) return { lacks };
   const fault = faults.find((one) => hello.model?.excludes?.includes(one));
   if (fault !== undefined) return { excluded: fault };
+  const isOfDisk = rules.some((code) => code.endsWith('-not-durable'));
+  if (isOfDisk && serverIn(hello)?.inMemory === true) return { excluded: 'crashes' };
   if (check.delaysWrites && hello.unseenSyncs !== undefined) return { excluded: 'disk-faults' };
   const voters = votersFor(check, hello);
   if (hello.model?.clusterSizes?.includes(voters) === false)
