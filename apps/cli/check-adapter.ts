@@ -51,6 +51,7 @@ export async function checkAdapterCommand(
   const { stage } = tested;
   const adapter = openAdapter({ ...tested, adapterTimeout });
   const { name, version } = adapter.about;
+  const hasView = adapter.about.server !== undefined;
   adapter.end();
   const words = wordsOf(tested.adapter);
   const open = (): Connection => new AdapterProcess(words, adapterTimeout * 1000);
@@ -72,13 +73,16 @@ export async function checkAdapterCommand(
     const isFirstFailure = result.outcome === 'failed' && firstFailure === undefined;
     if (isFirstFailure) firstFailure = result;
     if (json) {
-      writeJson(out, objectOf(result));
+      writeJson(out, objectOf(result, hasView));
     } else if (isRepeated) {
       repeatedCount += 1;
     } else if (result.outcome !== 'skipped') {
-      const lines = trace || isFirstFailure ? transcript(result.exchanges) : [];
+      // The author of a server's adapter never sees the protocol.
+      const lines = trace || (isFirstFailure && !hasView) ? transcript(result.exchanges) : [];
       const shown = trace ? lines : lines.slice(-SHOWN_LINES).map((line) => cut(line, width - 4));
-      out.write(`${[...linesOf(result, style, width), ...callLines(shown, style)].join('\n')}\n`);
+      out.write(
+        `${[...linesOf(result, hasView, style, width), ...callLines(shown, style)].join('\n')}\n`,
+      );
       const report =
         result.run && renderFailure({ result: result.run, replay: null }, reportLook(out, style));
       if (report?.length) out.write(`\n${report.join('\n')}\n`);
@@ -154,24 +158,30 @@ function pause(milliseconds: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
 
-function pageOf({ section }: ConformanceResult): string {
-  return `docs/reference/protocol.md#${section}`;
+function pageOf({ section }: ConformanceResult, hasView: boolean): string {
+  return hasView ? 'docs/connecting.md' : `docs/reference/protocol.md#${section}`;
 }
 
-function objectOf(result: CheckResult): object {
+function objectOf(result: CheckResult, hasView: boolean): object {
   const { failure, exchanges, section: _, correction: __, run: ___, ...rest } = result;
-  const line = { type: 'conversation', ...rest, page: pageOf(result) };
+  const line = { type: 'conversation', ...rest, page: pageOf(result, hasView) };
   if (result.outcome !== 'failed') return line;
   return { ...line, lastOutput: failure?.lastOutput ?? '', exchanges };
 }
 
-function linesOf(result: ConformanceResult, style: Style, width: number): string[] {
+function linesOf(
+  result: ConformanceResult,
+  hasView: boolean,
+  style: Style,
+  width: number,
+): string[] {
   const { name, outcome, required, answered = '', advice = '', noteReason = '', failure } = result;
   if (outcome === 'passed' && answered === '') return [`${style.good('✓')} ${name}`];
-  const facts = { required, answered, output: '', hint: advice, read: pageOf(result) };
+  const facts = { required, answered, output: '', hint: advice, read: pageOf(result, hasView) };
   if (failure !== undefined) {
     facts.output = failure.lastOutput;
-    facts.hint = failure.kind === 'exited' ? EXIT_HINT : hintFor(failure);
+    // An error of the adapter's own code says what to change.
+    if (!failure.isOfAdapter) facts.hint = failure.kind === 'exited' ? EXIT_HINT : hintFor(failure);
   }
   const lines = Object.entries(facts).flatMap(([title, text]) =>
     text.split('\n').flatMap((line, at) => fieldOf(at === 0 ? title : '', line, style, width)),

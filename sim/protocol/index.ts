@@ -20,5 +20,6 @@ export {
   Abilities,
   checkConformance,
   transcript,
+  VIEW_PREFIX,
   votersFor,
 } from './conformance/index.ts';

@@ -49,22 +49,38 @@ export async function findCommonCause<One extends Case>(
   const { total, unit, raft, tested, searches, signal } = circumstances;
   const isMany = (some: readonly Case[]): boolean =>
     isCommon(countOf(some), total, tested.adapter === undefined ? 'built-in' : 'library');
-  if (!isMany(cases)) return undefined;
-  const { adapterOf, tryDeclarations } = await import('./declarations.ts');
+  const hasView = raft?.about.server !== undefined;
+  // A wrong view may fail only a few tests, such as those with deletes.
+  if (hasView ? cases.length === 0 : !isMany(cases)) return undefined;
+  const { adapterOf, findMismatch, tryDeclarations } = await import('./declarations.ts');
   const adapter = adapterOf(raft);
+  const [largest] = [...new Set(cases.map(({ group }) => group))]
+    .map((name) => cases.filter(({ group }) => group === name))
+    .sort((one, other) => countOf(other) - countOf(one));
+  const mismatch =
+    hasView && searches && adapter && (await findMismatch(adapter, tested.stage, signal));
+  if (mismatch) {
+    const [{ message }] = largest;
+    const command = checkAdapterLine(tested);
+    return {
+      cases: largest,
+      cause: { count: countOf(cases), total, unit, message, mismatch, command },
+    };
+  }
+  const server = hasView && { isOfServer: true };
   const isUnfinished = cases[0].suggestedStage?.stage === 'elections';
   const tried =
     adapter && searches && !isUnfinished
       ? await tryDeclarations(adapter, cases, signal)
       : undefined;
-  if (tried !== undefined && isMany(tried.cured)) {
+  if (tried !== undefined && (hasView || isMany(tried.cured))) {
     const { cured, ...facts } = tried;
     const { message } = cured[0];
-    return { cases: cured, cause: { count: countOf(cured), total, unit, message, ...facts } };
+    return {
+      cases: cured,
+      cause: { count: countOf(cured), total, unit, message, ...facts, ...server },
+    };
   }
-  const [largest] = [...new Set(cases.map(({ group }) => group))]
-    .map((name) => cases.filter(({ group }) => group === name))
-    .sort((one, other) => countOf(other) - countOf(one));
   if (!isMany(largest)) return undefined;
   const [{ message, finding, evidence, suggestedStage }] = largest;
   const rule = findRule(finding?.rule)?.code;
@@ -73,7 +89,16 @@ export async function findCommonCause<One extends Case>(
   const remedy = suggestedStage
     ? { suggestedStage, command }
     : remedyFor(finding, adapter?.hello.protocol, circumstances);
-  const cause = { count: countOf(largest), total, unit, message, rule, evidence, ...remedy };
+  const cause = {
+    count: countOf(largest),
+    total,
+    unit,
+    message,
+    rule,
+    evidence,
+    ...remedy,
+    ...server,
+  };
   return { cases: largest, cause };
 }
 

@@ -1,13 +1,14 @@
 // Whether failures come from what an adapter declares. The conformance checks say which fields do not fit the library,
 // and the failures run again as if the adapter had declared those rightly.
 
-import type { RaftFactory } from '../../../sim/index.ts';
+import type { RaftFactory, Stage } from '../../../sim/index.ts';
 import {
   Adapter,
   AdapterFailure,
   checkConformance,
   type ConformanceResult,
   type HelloAnswer,
+  VIEW_PREFIX,
 } from '../../../sim/protocol/index.ts';
 import { breathe } from '../../system/host.ts';
 import type { CommonCause } from '../report/common-cause.ts';
@@ -24,6 +25,28 @@ interface Tried<One> extends Required<Pick<CommonCause, 'declarations' | 'checke
 
 export function adapterOf(raft: RaftFactory | undefined): Adapter | undefined {
   return raft instanceof Adapter ? raft : undefined;
+}
+
+/** The first check of a server's view that fails. No run can try the correction, which may be one of the adapter's code. */
+export async function findMismatch(
+  adapter: Adapter,
+  stage: Stage | undefined,
+  signal: AbortSignal,
+): Promise<CommonCause['mismatch']> {
+  const connection = adapter.open();
+  try {
+    for (const result of checkConformance(connection, VIEW_PREFIX, undefined, undefined, stage)) {
+      const { name, outcome, answered = '', advice, failure } = result;
+      await breathe();
+      if (failure !== undefined || signal.aborted) break;
+      if (outcome === 'failed') return { name, seen: answered, advice };
+    }
+  } catch (error) {
+    if (!(error instanceof AdapterFailure)) throw error;
+  } finally {
+    connection.end();
+  }
+  return undefined;
 }
 
 /** Undefined if all declarations fit, or if that cannot be found out. */

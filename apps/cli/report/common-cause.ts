@@ -38,6 +38,12 @@ export interface CommonCause {
     /** The bug that the adapter would hide by making this declaration. */
     readonly lookalike?: string;
   }[];
+  /** The conformance check in which a server and its adapter disagree. `count` then has all failures. */
+  readonly mismatch?:
+    | { readonly name: string; readonly seen: string; readonly advice?: string | undefined }
+    | undefined;
+  /** The adapter gives a view, so its author knows no `hello`. */
+  readonly isOfServer?: boolean;
   readonly checked?: { readonly cases: number; readonly passed: number; readonly skipped: number };
   /** The fields to add to the answer to `hello`, as JSON. */
   readonly hello?: string | undefined;
@@ -114,8 +120,11 @@ export function headlineOf({
   rule,
   evidence,
   declarations,
+  mismatch,
 }: CommonCause): string {
   const share = `${grouped(count)} of ${counted(total, unit)}`;
+  if (mismatch !== undefined)
+    return `${share} did not pass, and neither does the check of ${mismatch.name}`;
   if (declarations !== undefined) {
     const names = declarations.map(({ name }) => `\`${name}\``).join(' and ');
     return `${share} do not pass because of what the adapter declares: ${names}`;
@@ -133,9 +142,22 @@ function remedyLines(cause: CommonCause, style: Style, width: number): string[] 
 
 /** Each is a sentence and a line to copy, which may be empty. */
 export function remediesOf(cause: CommonCause): (readonly [advice: string, line: string])[] {
-  const { rule, evidence, hello, command, declarations } = cause;
+  const { rule, evidence, hello, command, declarations, mismatch } = cause;
+  const place = cause.isOfServer
+    ? 'the adapter, beside its name'
+    : 'the adapter’s answer to `hello`';
   const offer = (advice: string, line?: string) =>
     line === undefined ? [] : [[advice, line] as const];
+  if (mismatch !== undefined) {
+    return [
+      [`That check saw: ${printable(mismatch.seen)}.`, ''],
+      ...(mismatch.advice ? offer(`To correct it: ${printable(mismatch.advice)}.`, '') : []),
+      ...offer(
+        'Until this passes, a report may blame the Raft for a mistake of the adapter:',
+        command,
+      ),
+    ];
+  }
   if (cause.suggestedStage) return offer(stageSentence(cause.suggestedStage), command);
   if (declarations !== undefined) {
     const bugs = declarations.flatMap(({ lookalike }) =>
@@ -143,20 +165,14 @@ export function remediesOf(cause: CommonCause): (readonly [advice: string, line:
         ? []
         : offer(`First rule out a bug that looks the same: ${lookalike}.`, ''),
     );
-    return [
-      ...bugs,
-      ...offer('If the design is intended, add this to the adapter’s answer to `hello`:', hello),
-    ];
+    return [...bugs, ...offer(`If the design is intended, add this to ${place}:`, hello)];
   }
   if (rule !== undefined && waivableRuleOf({ rule }) !== undefined) {
     const defect =
       'The paper’s design needs this rule for safety, so look for a defect first. `--fail-on outcome` searches for actual damage.';
     return [
       ...(evidence === 'act' ? offer(defect, '') : []),
-      ...offer(
-        'If the library is safe all the same, add this to the adapter’s answer to `hello`:',
-        hello,
-      ),
+      ...offer(`If the library is safe all the same, add this to ${place}:`, hello),
       ...offer('To try without the rule:', command),
     ];
   }

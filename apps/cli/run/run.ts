@@ -232,7 +232,9 @@ class Run {
 
   private async commonCause(): Promise<CommonCause | undefined> {
     const { raft, commandWith, host } = this.tools;
-    if (commandWith === undefined || this.stopped) return undefined;
+    // One failure is reason enough to check the adapter of a server, also after `--bail`.
+    const isOver = raft?.about.server ? this.interrupted || this.silent > 0 : this.stopped;
+    if (commandWith === undefined || isOver) return undefined;
     const total = this.tally.tests - this.tally.verdicts.skipped;
     const [tested, signal] = [testedIn(this.options), host.interrupted];
     return this.causes.commonCause(this.runner.settings, {

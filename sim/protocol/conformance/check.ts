@@ -36,6 +36,8 @@ export interface ConformanceCheck {
   readonly reports?: readonly Report[];
   /** Faults without which it makes no sense. A library's `model` can exclude them. */
   readonly faults?: readonly ExcludableFault[];
+  /** It talks to a server's kit directly, and all later checks rely on what it finds. */
+  readonly isOfView?: true;
   /** It delays a write, which needs an adapter that sees the library's syncs. */
   readonly delaysWrites?: true;
   /** Rules that demand the same of a library. It does not apply if the adapter waives one. */

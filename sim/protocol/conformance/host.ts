@@ -434,7 +434,10 @@ export class ConformanceHost {
       );
     }
     if (panic !== undefined) throw mismatchOfPanic(panic, output);
-    const undeclared = undeclaredIn(output, this.hello, this.about);
+    // The adapter of a server does not choose what is reported.
+    const undeclared = serverIn(this.hello)
+      ? undefined
+      : undeclaredIn(output, this.hello, this.about);
     ensure(undeclared === undefined, `an answer of n${node.id} ${undeclared ?? ''}`);
     for (const snapshot of [write.snapshot, write.taken])
       if (snapshot !== undefined) this.ensureOffered(node, snapshot);

@@ -22,12 +22,14 @@ import { followersPull } from './pulling.ts';
 import { QUEUED_WRITES } from './queued-writes.ts';
 import type { Stage } from './repetition.ts';
 import { DECLARED_REPORTS, OWN_SNAPSHOTS, WHOLE_STATUS } from './reports.ts';
+import { VIEW_CHECKS } from './server/checks.ts';
 import { type Skip, skipOf, votersFor } from './skipping.ts';
 import { SNAPSHOTS } from './snapshots.ts';
 import type { Exchange } from './transcript.ts';
 import { VOTES } from './votes.ts';
 import { BeyondStage, ExcludedRestart } from './stages.ts';
 
+export { VIEW_PREFIX } from './server/cluster.ts';
 export { votersFor } from './skipping.ts';
 export { Abilities } from './stages.ts';
 export { type Exchange, transcript } from './transcript.ts';
@@ -49,6 +51,7 @@ export interface ConformanceResult
 }
 
 export const CONFORMANCE_CHECKS: readonly ConformanceCheck[] = [
+  ...VIEW_CHECKS,
   NODE_STARTS,
   ...DECLARED_REPORTS,
   ...NODES,
@@ -85,9 +88,13 @@ export function* checkConformance(
   let starts = 0;
   const takeNumber = (id: number): number => (starts += 1) * 10 + id;
   const hosts: ConformanceHost[] = [];
-  const clusterFor = (voters: number, through: Pick<Connection, 'call'>): ConformanceHost => {
+  const clusterFor = (
+    voters: number,
+    through: Pick<Connection, 'call'>,
+    declared = hello,
+  ): ConformanceHost => {
     const members = { voters: Array.from({ length: voters }, (_, id) => id) };
-    const host = new ConformanceHost(through, hello, members, takeNumber);
+    const host = new ConformanceHost(through, declared, members, takeNumber);
     host.stage = stage;
     hosts.push(host);
     return host;
@@ -100,20 +107,26 @@ export function* checkConformance(
   // Adapters of version 1 were never asked whether a follower catches up while its clock stands still.
   let pulls = hello.protocol === 1 ? false : undefined;
   const failedSteps = new Set<string>();
+  let hasWrongView = false;
   for (const check of CONFORMANCE_CHECKS) {
     const { name, required, section } = check;
     if (!name.includes(text) || check.concerns?.(hello) === false) continue;
     if (check === NEW_PROCESS && open === undefined) continue;
     const exchanges: Exchange[] = [];
     const about = { name, required, section, exchanges };
-    const skip = skipOf(check, hello, stage);
+    const skip = hasWrongView
+      ? { waitsFor: 'the adapter and the server to agree' }
+      : skipOf(check, hello, stage);
     if (skip !== undefined) {
       yield { ...about, outcome: 'skipped', ...skip };
       continue;
     }
     const recorded = recording(connection, exchanges);
     const newCluster = (): ConformanceHost => {
-      const host = clusterFor(votersFor(check, hello), recorded);
+      const voters = votersFor(check, hello);
+      if (check.isOfView)
+        return clusterFor(voters, recording(adapter, exchanges), { ...hello, reports: [] });
+      const host = clusterFor(voters, recorded);
       host.followersPull = () =>
         (pulls ??= followersPull(clusterFor(votersFor({ voters: 'any' }, hello), connection)));
       return host;
@@ -173,6 +186,7 @@ export function* checkConformance(
         };
       }
       if (step !== undefined) failedSteps.add(step);
+      hasWrongView = check.isOfView === true;
     }
     stopNodes();
   }

@@ -10,7 +10,8 @@ import {
   topicOfCapability,
   topicOfRule,
 } from '../../index.ts';
-import type { AdapterOutput, Call, HelloAnswer, TickAnswer } from '../messages.ts';
+import type { Call, HelloAnswer, TickAnswer } from '../messages.ts';
+import type { KitOutput } from '../schema/server.ts';
 import type { ConformanceCheck } from './check.ts';
 import type { Exchange } from './transcript.ts';
 
@@ -58,16 +59,23 @@ export class Abilities {
 
   see(exchanges: readonly Exchange[]): void {
     for (const { call, answer = {} } of exchanges) {
-      this.wasAsked ||= call.call === 'propose';
+      this.wasAsked ||= call.call === 'propose' || 'op' in call;
       const { outputs = [answer] } = answer as TickAnswer;
-      for (const output of outputs as readonly AdapterOutput[]) {
+      for (const output of outputs as readonly KitOutput[]) {
         const { status = output.statusAfterWrite, applied = [], committed = [], write } = output;
         this.hasStatus ||= status !== undefined;
         this.hasLed ||= status?.role === 'leader';
         this.hasApplied ||= applied.length > 0 || committed.some(({ kind }) => kind === undefined);
+        this.seeView(output);
         this.hasStored ||= write !== undefined;
       }
     }
+  }
+
+  private seeView({ raft, answers = [] }: KitOutput): void {
+    this.hasStatus ||= raft !== undefined;
+    this.hasLed ||= /leader/i.test(raft?.role ?? '');
+    this.hasApplied ||= (raft?.commit ?? 0) > 0 || answers.some(({ error }) => error === undefined);
   }
 
   /** An earlier stage than that of the checks, if one would fit. */

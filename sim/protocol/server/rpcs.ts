@@ -67,7 +67,7 @@ export function describeResponse(
   }
 }
 
-function fieldsOf(rpc: KitRpc, { rpcs = {} }: ServerHello): Fields | undefined {
+export function fieldsOf(rpc: KitRpc, { rpcs = {} }: ServerHello): Fields | undefined {
   const name = rpc.name.toLowerCase();
   for (const kind of KINDS) {
     const names = rpcs[kind];
@@ -81,7 +81,7 @@ function fieldsOf(rpc: KitRpc, { rpcs = {} }: ServerHello): Fields | undefined {
 const NAME = /^(.*?)([+-]\d+)?(\?)?$/;
 
 /** The content of a request or response, by the paper's names. */
-class Fields {
+export class Fields {
   readonly kind: RpcKind;
   private readonly rpc: KitRpc;
   private readonly names: RpcNames;

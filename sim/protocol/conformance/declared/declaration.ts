@@ -48,11 +48,14 @@ export function declaration<Field extends keyof Fields>(
       const { value, because, allows } = watch(cluster, newCluster);
       if (value === declared || allows?.(declared) === true) return;
       const stated = field in statedIn(hello) ? `is ${shown(declared)}` : 'is left out';
-      const advice = value === 0 ? `leave out \`${name}\`` : `declare \`${name}: ${shown(value)}\``;
+      const isServer = serverIn(hello) !== undefined;
+      const line = isServer ? `${part}: { ${field}: ${shown(value)} }` : `${name}: ${shown(value)}`;
+      const place = isServer ? 'the adapter, beside its name' : 'the answer to `hello`';
+      const advice = value === 0 ? `leave out \`${name}\`` : `declare \`${line}\``;
       const lookalike = lookalikeOf(field, value);
       throw new Mismatch(
         `it ${stated}, but ${because}`,
-        withLookalike(`${advice} in the answer to \`hello\``, lookalike),
+        withLookalike(`${advice} in ${place}`, lookalike),
         {
           part,
           field,

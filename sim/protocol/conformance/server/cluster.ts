@@ -1,0 +1,224 @@
+// A healthy cluster of a server, as its kit shows it. Nothing is derived here, because all that Whitewater
+// derives rests on the declarations that these checks test.
+
+import { AdapterFailure } from '../../connection.ts';
+import type { KitOutput, KitView, Operation, ServerHello } from '../../schema/server.ts';
+import { serverIn } from '../../server/hello.ts';
+import type { KitAnswer } from '../../server/requests.ts';
+import { requestCall } from '../../server/twins.ts';
+import { operationOf } from '../../server/values.ts';
+import { readView, shiftOf } from '../../server/views.ts';
+import type { ConformanceCheck } from '../check.ts';
+import { withLookalike } from '../declared/lookalikes.ts';
+import type { ConformanceHost } from '../host.ts';
+import { electionTicks } from '../leaders.ts';
+import { ensure, Mismatch, StepNotReached } from '../mismatch.ts';
+import { BeyondStage } from '../stages.ts';
+import type { Exchange } from '../transcript.ts';
+
+type Put = Extract<Operation, { op: 'put' }>;
+
+/** The names of these checks begin with it. */
+export const VIEW_PREFIX = 'the adapter’s ';
+/** A new leader may reject the first requests. */
+const ATTEMPTS = 3;
+/** Enough for the usual thresholds of a server whose adapter has no function `snapshot`. */
+const PUTS_FOR_SNAPSHOT = 110;
+
+export function viewCheck(
+  subject: string,
+  required: string,
+  run: (cluster: ServerCluster) => void,
+  concerns: (server: ServerHello) => boolean = () => true,
+): ConformanceCheck {
+  return {
+    name: `${VIEW_PREFIX}${subject}`,
+    required,
+    section: 'status',
+    voters: 'any',
+    isOfView: true,
+    concerns(hello) {
+      const server = serverIn(hello);
+      return server !== undefined && concerns(server);
+    },
+    run(host, _, { exchanges }) {
+      const server = serverIn(host.hello);
+      if (server !== undefined) run(new ServerCluster(host, server, exchanges));
+    },
+  };
+}
+
+/** A kit sends only what has changed. The result has the whole log and store. */
+export function wholeView(before: KitView | undefined, given: KitView): KitView {
+  const store = given.store ?? before?.store;
+  const log = [...(before?.log.slice(0, given.kept) ?? []), ...given.log];
+  return { ...given, kept: 0, log, ...(store && { store }) };
+}
+
+/** What would end a run as an error of the adapter ends only the check. */
+export function orMismatch<Result>(read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof AdapterFailure ? new Mismatch(error.message) : error;
+  }
+}
+
+export class ServerCluster {
+  readonly host: ConformanceHost;
+  readonly server: ServerHello;
+  readonly exchanges: readonly Exchange[];
+  readonly ids: readonly number[];
+  private readonly latest = new Map<number, { view: KitView | undefined; answers: number }>();
+  private sequence = 0;
+
+  constructor(host: ConformanceHost, server: ServerHello, exchanges: readonly Exchange[]) {
+    this.host = host;
+    this.server = server;
+    this.exchanges = exchanges;
+    this.ids = host.members.voters;
+    for (const id of this.ids) host.start(id);
+    const hasStarted = (id: number) => this.outputs(id).some(({ raft }) => raft !== undefined);
+    host.runUntil(() => this.ids.every(hasStarted));
+  }
+
+  outputs(id: number): readonly KitOutput[] {
+    return this.host.node(id).answers;
+  }
+
+  view(id = this.leader()): KitView {
+    const outputs = this.outputs(id);
+    let view = this.latest.get(id)?.view;
+    for (const { raft } of outputs.slice(this.latest.get(id)?.answers))
+      if (raft !== undefined) view = wholeView(view, raft);
+    this.latest.set(id, { view, answers: outputs.length });
+    ensure(
+      view !== undefined,
+      `n${id} has given no view`,
+      'the function that starts a node must return, and leave the server running in the background',
+    );
+    return view;
+  }
+
+  /** How Whitewater understands a view, but with the server's own indexes. */
+  read(view: KitView) {
+    const read = orMismatch(() => readView({ ...view, vote: '', log: [] }, undefined, this.server));
+    const shift = shiftOf(this.server);
+    const logStart = read.logStart - shift;
+    return {
+      role: read.role,
+      hasSnapshot: read.snapshotIndex > 0,
+      snapshotIndex: read.snapshotIndex - shift,
+      logStart,
+      lastIndex: logStart + view.log.length - 1,
+    };
+  }
+
+  /** Waits until exactly one of the connected nodes leads. */
+  leader(): number {
+    const { host, ids } = this;
+    const leaders = () =>
+      ids.filter((id) => !host.paused.has(id) && this.read(this.view(id)).role === 'leader');
+    if (host.runUntil(() => leaders().length === 1, electionTicks(host))) return leaders()[0];
+    const states = ids.map(
+      (id) => `n${id} is "${this.view(id).role}" in term ${this.view(id).term}`,
+    );
+    throw new StepNotReached(
+      'an election',
+      `after ${electionTicks(host)} ticks and ${host.sent.length} messages, ${states.join(', ')}`,
+      withLookalike(
+        'return the server’s current role as `role` in the view, and start each node with its own id and the addresses of its peers',
+        'the server’s elections may never end with one leader',
+      ),
+    );
+  }
+
+  follower(): number {
+    return (this.leader() + 1) % this.ids.length;
+  }
+
+  /** Cuts a node off, and stops its clock so that it starts no election. */
+  suspend(id: number): void {
+    this.host.isolate(id);
+    this.host.paused.add(id);
+  }
+
+  resume(): void {
+    this.host.heal();
+    this.host.paused.clear();
+  }
+
+  /** The leader's view, once it has had time to commit and apply its whole log. */
+  atRest(): KitView {
+    const timeout = this.host.options.electionTimeoutTicksMin;
+    this.leader();
+    this.host.run(timeout);
+    this.host.runUntil(() => {
+      const view = this.view();
+      return Math.min(view.commit, view.applied ?? Infinity) >= this.read(view).lastIndex;
+    }, 5 * timeout);
+    return this.view();
+  }
+
+  nextPut(): Put {
+    return operationOf(`1.${(this.sequence += 1)} a`) as Put;
+  }
+
+  put(): Put {
+    return this.confirmed(() => this.nextPut()).operation;
+  }
+
+  /** Asks the leader until it confirms. Each attempt is a new request, because a server may have sessions. */
+  confirmed<Made extends Operation>(make: () => Made): { operation: Made; value: string } {
+    for (let attempt = 1; ; attempt++) {
+      const operation = make();
+      const leader = this.leader();
+      const answer = this.ask(leader, operation);
+      if (answer !== undefined && answer.error === undefined)
+        return { operation, value: answer.value ?? '' };
+      if (attempt === ATTEMPTS) {
+        const outcome = answer ? `fails with: ${answer.error ?? ''}` : 'does not return';
+        throw new StepNotReached(
+          `a confirmed \`${operation.op}\``,
+          `on n${leader}, which leads a healthy cluster, \`${operation.op}\` ${outcome}`,
+          withLookalike(
+            `make \`${operation.op}\` send what a real client sends`,
+            'the server may never commit or answer such a request',
+          ),
+        );
+      }
+      this.host.run(this.host.options.electionTimeoutTicksMin);
+    }
+  }
+
+  /** Undefined if the adapter's function does not return in time. */
+  ask(id: number, operation: Operation, ticks?: number): KitAnswer | undefined {
+    const { host } = this;
+    if (!host.has('clients')) throw new BeyondStage();
+    const { length } = this.outputs(id);
+    const request = String(length);
+    host.call(id, requestCall(host.node(id).number, request, operation));
+    host.settle();
+    const answer = () =>
+      this.outputs(id)
+        .slice(length)
+        .flatMap(({ answers = [] }) => answers)
+        .find((one) => one.request === request);
+    host.runUntil(() => answer() !== undefined, ticks);
+    return answer();
+  }
+
+  /** Tries to make the leader take a snapshot, and append an entry after it. */
+  compact(): void {
+    if (!this.host.has('snapshots')) throw new BeyondStage();
+    const canAsk = this.server.functions.includes('snapshot');
+    for (let count = 0; count < (canAsk ? 3 : PUTS_FOR_SNAPSHOT); count++) {
+      const { length } = this.view().log;
+      this.put();
+      if (this.view().log.length < length) break;
+    }
+    this.atRest();
+    if (canAsk) this.ask(this.leader(), { op: 'snapshot' });
+    this.put();
+  }
+}

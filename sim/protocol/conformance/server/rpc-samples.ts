@@ -1,0 +1,73 @@
+// Recognises RPCs by their effect, whatever the adapter calls them. A request after which its receiver has
+// voted for the sender is a RequestVote, and one after which the receiver's log is longer is an
+// AppendEntries. The views of both nodes then say what the fields of that request must have been.
+
+import type { TickAnswer } from '../../messages.ts';
+import type { KitOutput, KitRpc, KitView } from '../../schema/server.ts';
+import { type ServerCluster, wholeView } from './cluster.ts';
+
+export type SampledKind = 'vote' | 'append' | 'snapshot';
+
+interface SentRequest {
+  readonly request: KitRpc;
+  readonly sender: KitView;
+}
+
+/** `before` and `after` are the views of the receiver. */
+export interface RpcSample extends SentRequest {
+  readonly before: KitView;
+  after: KitView;
+  response?: KitRpc;
+}
+
+/** All requests that were delivered. What a node does until its next call but `written` counts as their effect. */
+export function samplesOf({ exchanges }: ServerCluster): RpcSample[] {
+  const samples: RpcSample[] = [];
+  const views = new Map<number, KitView>();
+  const byBody = new Map<unknown, SentRequest>();
+  const handling = new Map<number, RpcSample>();
+  const take = (node: number, { raft, messages = [], messagesAfterWrite = [] }: KitOutput) => {
+    const view = raft === undefined ? views.get(node) : wholeView(views.get(node), raft);
+    if (view === undefined) return;
+    views.set(node, view);
+    const sample = handling.get(node);
+    if (sample !== undefined) sample.after = view;
+    for (const { rpc, body } of [...messages, ...messagesAfterWrite]) {
+      if (rpc === undefined) continue;
+      if (rpc.response !== true) byBody.set(body, { request: rpc, sender: view });
+      else if (sample?.request.id === rpc.id) sample.response = rpc;
+    }
+  };
+  for (const { call, answer } of exchanges) {
+    if (call.call === 'hello') continue;
+    if (call.call === 'tick') {
+      handling.clear();
+      for (const output of (answer as TickAnswer).outputs ?? []) take(output.node, output);
+      continue;
+    }
+    if (call.call !== 'written') handling.delete(call.node);
+    const sent = call.call === 'step' ? byBody.get(call.body) : undefined;
+    const before = views.get(call.node);
+    if (sent !== undefined && before !== undefined) {
+      const sample = { ...sent, before, after: before };
+      samples.push(sample);
+      handling.set(call.node, sample);
+    }
+    take(call.node, answer as KitOutput);
+  }
+  return samples;
+}
+
+/** Undefined if the effect does not tell. */
+export function kindOf(cluster: ServerCluster, sample: RpcSample): SampledKind | undefined {
+  const [sender, before, after] = [sample.sender, sample.before, sample.after].map((view) => ({
+    ...view,
+    ...cluster.read(view),
+  }));
+  const isSupporter = ({ term, vote }: KitView) => term === sender.term && vote === sender.vote;
+  if (sender.role === 'candidate' && isSupporter(after) && !isSupporter(before)) return 'vote';
+  if (sender.role !== 'leader' || after.lastIndex <= before.lastIndex) return undefined;
+  if (sender.snapshotIndex <= before.lastIndex) return 'append';
+  const isInstalled = sender.logStart > before.lastIndex + 1 && after.hasSnapshot;
+  return isInstalled ? 'snapshot' : undefined;
+}

@@ -1,0 +1,211 @@
+// Whether `rpcs` names the right RPCs and fields. If it does not, this looks for the names that would fit.
+
+import { harmless } from '../../../index.ts';
+import { AdapterFailure } from '../../connection.ts';
+import type { KitRpc, KitView, RpcNames } from '../../schema/server.ts';
+import { describeRequest, Fields, fieldsOf } from '../../server/rpcs.ts';
+import { withLookalike } from '../declared/lookalikes.ts';
+import { ensure, Mismatch } from '../mismatch.ts';
+import { orMismatch, type ServerCluster, viewCheck } from './cluster.ts';
+import { kindOf, type RpcSample, type SampledKind, samplesOf } from './rpc-samples.ts';
+
+const EFFECTS: Readonly<Record<SampledKind, string>> = {
+  vote: 'grants its vote',
+  append: 'appends entries',
+  snapshot: 'installs a snapshot',
+};
+const RESPONSE_FIELDS = ['replyTerm', 'voteGranted', 'success'];
+const SOME = 'a list with entries';
+
+/** The values that a field may have, the usual one first. Empty if the views do not tell. */
+type Expected = readonly (number | boolean | typeof SOME)[];
+
+export const RPCS = viewCheck(
+  'rpcs',
+  '`rpcs` has the name of each RPC, and of each field that the server does not name as the paper does',
+  (cluster) => {
+    const { server } = cluster;
+    exercise(cluster);
+    const all = samplesOf(cluster);
+    const kinds = (['vote', 'append', 'snapshot'] as const).flatMap((kind) => {
+      const names = server.rpcs?.[kind];
+      const samples = all.filter((one) => kindOf(cluster, one) === kind);
+      return names === undefined ? [] : [{ kind, names, samples }];
+    });
+    for (const named of kinds) ensureName(cluster, named, all);
+    for (const named of kinds) ensureFields(cluster, named);
+    for (const { request } of all) orMismatch(() => describeRequest(request, server));
+  },
+  ({ rpcs = {} }) => Object.keys(rpcs).length > 0,
+);
+
+interface NamedRpc {
+  readonly kind: SampledKind;
+  readonly names: RpcNames;
+  readonly samples: readonly RpcSample[];
+}
+
+/** In a calm first term, many fields are equal. They differ once later leaders update the earlier ones. */
+function exercise(cluster: ServerCluster): void {
+  const { host } = cluster;
+  const put = (count: number): void => {
+    for (let left = host.has('clients') ? count : 0; left > 0; left--) cluster.put();
+    cluster.atRest();
+  };
+  const without = (id: number, act: () => void): void => {
+    cluster.suspend(id);
+    act();
+    const { commit } = cluster.view();
+    cluster.resume();
+    host.runUntil(() => cluster.view(id).commit >= commit);
+  };
+  put(5);
+  for (const count of [3, 2]) without(cluster.leader(), () => put(count));
+  if (cluster.server.rpcs?.snapshot !== undefined && host.has('snapshots'))
+    without(cluster.follower(), () => cluster.compact());
+}
+
+function ensureName(
+  { server }: ServerCluster,
+  { kind, names, samples }: NamedRpc,
+  all: readonly RpcSample[],
+): void {
+  ensure(
+    all.length > 0,
+    'the nodes elected a leader, but the kit recognised no RPC in their messages',
+    'leave out `rpcs`, which is only for HTTP, gRPC and Go’s net/rpc; the view and the answers are still checked',
+  );
+  const isNamed = ({ request }: RpcSample) => fieldsOf(request, server)?.kind === kind;
+  if (samples.length > 0 ? samples.some(isNamed) : kind === 'snapshot' || all.some(isNamed)) return;
+  const seen = [...new Set(all.map(({ request }) => `"${harmless(request.name, 80)}"`))];
+  const right = samples.at(0)?.request.name;
+  const problem = right
+    ? `a node ${EFFECTS[kind]} when it gets "${right}"`
+    : 'no such RPC was sent';
+  throw new Mismatch(
+    `\`rpcs.${kind}\` has the name "${names.name}", but ${problem}; the names seen are ${seen.slice(0, 10).join(', ')}`,
+    seen.length === 1
+      ? 'leave out `rpcs`, which needs a name of its own for each RPC; the view and the answers are still checked'
+      : `give \`rpcs.${kind}\` ${right ? `the name "${right}"` : 'one of those names'}`,
+  );
+}
+
+/** Each field that is found is corrected for the later ones, so that one report has both halves of a swap. */
+function ensureFields(cluster: ServerCluster, { kind, names: given, samples }: NamedRpc): void {
+  const named = samples.filter(({ request }) => fieldsOf(request, cluster.server)?.kind === kind);
+  if (named.length === 0) return;
+  let names = given;
+  const wrong: { field: string; seen: string; right: string | undefined }[] = [];
+  for (const field of Object.keys(expectedOf(cluster, kind, names, named[0]))) {
+    const cases = named.flatMap((sample) => {
+      const rpc = RESPONSE_FIELDS.includes(field) ? sample.response : sample.request;
+      const expected = expectedOf(cluster, kind, names, sample)[field];
+      return rpc === undefined || expected.length === 0 ? [] : [{ rpc, expected }];
+    });
+    const misfits = (tried: RpcNames) =>
+      cases.filter(({ rpc, expected }) => !fits(new Fields(rpc, kind, tried), field, expected));
+    const failed = misfits(names);
+    const last = failed.at(-1);
+    if (last === undefined) continue;
+    const right = candidatesFor(
+      field,
+      cases.map(({ rpc }) => rpc),
+    ).find((name) => misfits({ ...names, [field]: name }).length === 0);
+    // A name that is mostly right, and has no better rival, is no mistake of the adapter.
+    if (right === undefined && 2 * failed.length <= cases.length) continue;
+    const { rpc, expected } = last;
+    const name = names[field] ?? (field === 'replyTerm' ? (names.term ?? 'term') : field);
+    const seen = `by the views, \`${field}\` is ${expected[0]} in this ${rpc.response === true ? 'response' : 'request'} of ${harmless(rpc.name, 80)}, but Whitewater reads it from "${name}": ${harmless(rpc.fields, 300)}`;
+    wrong.push({ field, seen, right });
+    if (right !== undefined) names = { ...names, [field]: right };
+  }
+  if (wrong.length === 0) return;
+  const lines = wrong.map(({ field, right }) =>
+    right === undefined ? `the server’s name for \`${field}\`` : `\`${field}: "${right}"\``,
+  );
+  const hasNoTerm = wrong.some(({ field, right }) => field === 'replyTerm' && right === undefined);
+  throw new Mismatch(
+    wrong[0].seen,
+    withLookalike(
+      `in \`rpcs.${kind}\`, beside \`name\`, write ${lines.join(' and ')}${hasNoTerm ? ' (`replyTerm: "term?"` if responses have no term)' : ''}`,
+      `the server may send a wrong \`${wrong[0].field}\``,
+    ),
+  );
+}
+
+function expectedOf(
+  cluster: ServerCluster,
+  kind: SampledKind,
+  names: RpcNames,
+  { request, sender, before, after }: RpcSample,
+): Record<string, Expected> {
+  const { firstIndex = 1 } = cluster.server;
+  // Before the first entry, servers write 0 or -1.
+  const real = (index: number | undefined) =>
+    index === undefined || index < firstIndex ? [] : [index];
+  const termAt = (view: KitView, index: number | undefined): Expected =>
+    real(index).flatMap((at) => {
+      const { logStart, snapshotIndex } = cluster.read(view);
+      if (at === snapshotIndex) return view.snapshotTerm ?? [];
+      return at < logStart ? [] : (view.log.at(at - logStart)?.term ?? []);
+    });
+  const terms = { term: [sender.term], replyTerm: [after.term, before.term] };
+  if (kind === 'vote') {
+    const { lastIndex } = cluster.read(sender);
+    const lastLogTerm = termAt(sender, lastIndex);
+    return { ...terms, lastLogIndex: real(lastIndex), lastLogTerm, voteGranted: [true] };
+  }
+  const { lastIndex, snapshotIndex } = cluster.read(after);
+  if (kind === 'snapshot') {
+    const lastIncludedTerm = termAt(after, snapshotIndex);
+    return { ...terms, lastIncludedIndex: [snapshotIndex], lastIncludedTerm };
+  }
+  const count = unlessFaulty(() => new Fields(request, kind, names).count('entries'));
+  const previous = count ? lastIndex - count : undefined;
+  return {
+    ...terms,
+    entries: [SOME],
+    prevLogIndex: real(previous),
+    prevLogTerm: termAt(sender, previous),
+    // The leader may commit more before the request leaves, or send no more than the follower can use.
+    leaderCommit: real(after.commit).flatMap((commit) => [sender.commit, commit]),
+    success: [true],
+  };
+}
+
+function fits(fields: Fields, field: string, expected: Expected): boolean {
+  const [usual] = expected;
+  const isRight = (): boolean => {
+    if (usual === SOME) return fields.count(field) > 0;
+    if (typeof usual === 'boolean') return fields.flag(field) === usual;
+    return expected.includes(fields.number(field, field === 'replyTerm' ? usual : 0));
+  };
+  return unlessFaulty(isRight) ?? false;
+}
+
+function unlessFaulty<Result>(read: () => Result): Result | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof AdapterFailure || error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}
+
+/** All names that an adapter could give, the likeliest first: an id can equal a term by chance. */
+function candidatesFor(field: string, rpcs: readonly KitRpc[]): string[] {
+  const contents = rpcs.map(({ fields }) => unlessFaulty((): unknown => JSON.parse(fields)));
+  const words = field.split(/(?=[A-Z])/).map((word) => word.toLowerCase());
+  const likeness = (path: string) =>
+    words.filter((word) => path.toLowerCase().includes(word)).length;
+  const paths = [...new Set(contents.flatMap(pathsIn))].sort((a, b) => likeness(b) - likeness(a));
+  return ['', '-1', '+1'].flatMap((offset) => paths.map((path) => `${path}${offset}`));
+}
+
+function pathsIn(content: unknown): string[] {
+  if (typeof content !== 'object' || content === null || Array.isArray(content)) return [];
+  return Object.entries(content).flatMap(([key, value]) => [
+    ...pathsIn(value).map((path) => `${key}.${path}`),
+    key,
+  ]);
+}
