@@ -68,7 +68,7 @@ export interface Events {
   /** A packet waits where it should arrive. */
   held(packet: Packet, why: 'clogged' | 'rule' | 'paused'): void;
   /** A packet is lost where it should arrive. */
-  lost(packet: Packet, reason: LossReason): void;
+  lost(packet: Packet, reason: LossReason, isRefused?: boolean): void;
   /** A packet arrives, and its receiver is about to take it. */
   delivered(packet: Packet): void;
 

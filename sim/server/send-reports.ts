@@ -2,9 +2,7 @@
 
 import type { Node, NodeId } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
-import type { LossReason } from '../network/network.ts';
 import type { World } from '../world.ts';
-import { reactionOfDownNode } from './choices.ts';
 import type { Server } from './server.ts';
 
 /** A server that sends a snapshot learns from the connection whether it arrived. */
@@ -15,9 +13,8 @@ export function reportSnapshot(world: World, packet: Packet, arrived: boolean): 
 }
 
 /** The network has lost a packet. Its sender learns that with its next tick, if it wants to. */
-export function reportLoss(world: World, packet: Packet, reason?: LossReason): void {
+export function reportLoss(world: World, packet: Packet, reaction?: 'refusal' | 'silence'): void {
   reportSnapshot(world, packet, false);
-  const reaction = reason === 'down' ? reactionOfDownNode(world, packet) : undefined;
   const isTold = reaction ? reaction === 'refusal' : world.raft.library?.hearsOfLosses === true;
   if (!isTold || !('body' in packet && 'incarnation' in packet)) return;
   const sender = world.nodes[packet.from];

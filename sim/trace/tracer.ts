@@ -17,11 +17,9 @@ import { propertyOf } from '../common/findings/properties.ts';
 import type { Violation } from '../common/findings/violation.ts';
 import type { Listener, WorldView } from '../listener.ts';
 import type { LossReason, Sending } from '../network/network.ts';
-import { reactionOfDownNode } from '../server/choices.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import type { PendingRead, Server } from '../server/server.ts';
-import type { World } from '../world.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import { entryText } from '../common/text/describe-entry.ts';
 import { CallStacks } from './call-stacks.ts';
@@ -111,11 +109,9 @@ export class Tracer extends TraceLog implements Listener {
     this.recordPacket(packet.to, 'hold', packet, why === 'rule' ? 'held' : why);
   }
 
-  lost(packet: Packet, reason: LossReason): void {
+  lost(packet: Packet, reason: LossReason, isRefused = false): void {
     // If the receiver runs, the node that is down is its predecessor.
     const isForFormer = reason === 'down' && this.world.nodes[packet.to].core !== null;
-    const isRefused =
-      reason === 'down' && reactionOfDownNode(this.world as World, packet) === 'refusal';
     const fate = isRefused ? 'closed' : reason;
     this.recordPacket(packet.to, 'lose', packet, isForFormer ? 'former' : fate);
   }
