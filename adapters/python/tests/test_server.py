@@ -407,6 +407,11 @@ class RealData(Case):
         """)
         self.assertEqual(self.printed, ["new"])
 
+    def test_nodes_cannot_share_the_threads_of_a_package(self) -> None:
+        source = "import threading; sys.shared = threading.Event()"
+        self.start_with_package(source, "package.threading.Thread(target=sys.shared.wait).start()")
+        self.assertIn("fresh_packages", self.start("sys.shared.set()", 1)["adapterError"])
+
     def test_a_server_that_the_adapter_imports_is_guarded_too(self) -> None:
         (self.folder / "early.py").write_text("import kit.server; open('own', 'w'); import node")
         (self.folder / "lmdb.py").touch()

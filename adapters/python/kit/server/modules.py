@@ -15,7 +15,7 @@ from typing import Any
 from .. import surroundings
 from ..errors import Misuse
 from ..stacks import KIT, is_foreign
-from . import busy_loops, running
+from . import anyio_pool, busy_loops, running
 from .running import FILES, SOCKETS, importers
 
 # Packages whose native code would reach the real machine unseen.
@@ -88,7 +88,10 @@ def importing(function: Callable[..., Any], /, *values: Any, **named: Any) -> An
     """A shared module loads outside any node, or the first run would differ from the others."""
     importers.append((running.current, surroundings.current))
     try:
-        return within((None, None), function, *values, **named)
+        module = within((None, None), function, *values, **named)
+        if "anyio" in sys.modules and "anyio" not in fresh_packages:
+            within((None, None), anyio_pool.install)
+        return module
     finally:
         importers.pop()
 

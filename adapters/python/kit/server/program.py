@@ -58,6 +58,7 @@ class Program:
         self.calls = Calls(self.network, self.loop.threads)
         self.disk = Disk(host, settings.power_cuts)
         self.modules: dict[str, ModuleType] = {}
+        self.anyio_pool: Any = None
         self.socket_timeout: float | None = None
         # Globals of Python, each with the value that is not in place.
         self.globals: list[list[Any]] = [
