@@ -24,7 +24,7 @@ class BlockingSocket(Socket):
     _io_refs = 0
     _closed = False
     is_shut = False
-    timeout = 0
+    timeout: float | None = 0
 
     def __init__(self, *values: Any, **named: Any) -> None:
         super().__init__(*values, **named)

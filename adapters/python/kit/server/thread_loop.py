@@ -40,7 +40,7 @@ class ThreadLoop(ServerLoop):
         wait_for_sockets(reads, dials, lambda: True, at, self.waiters)
         return []
 
-    def _write_to_self(self) -> None:  # type: ignore[override]
+    def _write_to_self(self) -> None:
         wake(self.waiters)
 
     def fail(self, error: BaseException) -> None:
