@@ -21,7 +21,7 @@ import { kinds } from '../statements/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { departureOf } from './needs/departures.ts';
+import { departureOf, isFinalCrash } from './needs/departures.ts';
 import {
   firstLackFor,
   lackForStatement,
@@ -422,7 +422,8 @@ export class TestRun {
     }
     try {
       const departure = departureOf(action, state.world.raft.about);
-      if (departure !== undefined) faults.noteDeparture(state.world, departure);
+      if (departure !== undefined && (isRandom || !isFinalCrash(action, state.world.raft.about)))
+        faults.noteDeparture(state.world, departure);
       const watch = outcome.warnings.beginFault(kind?.effect, action, run);
       const watchSubstitutes = outcome.warnings.beginSubstitutes(kind, action, run);
       const answer = kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;

@@ -37,7 +37,8 @@ export function clearFaults(world: World, among: readonly NodeId[] | null = null
     resumeGoroutines(world, server.id);
     // The operator has given up the nodes that a recovery left out.
     if (server.generation < world.generation) continue;
-    if (isBeyond(world.raft.about, 'restarts')) continue;
+    if (isBeyond(world.raft.about, 'restarts') || world.raft.about.server?.inMemory === true)
+      continue;
     if (server.core === null && (server.condition === 'down' || server.disk.wiped))
       restart(world, server.id);
   }

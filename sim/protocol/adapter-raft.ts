@@ -64,13 +64,14 @@ export class AdapterRaft implements Raft {
   private readonly isFirstVersion: boolean;
   /** The past of its nodes before they start. */
   private readonly root: Past;
-  private readonly extent = new Extent();
+  private readonly extent: Extent;
 
   constructor(adapter: Adapter, root: Past) {
     this.root = root;
     this.adapter = adapter;
     this.about = adapter.about;
     this.isFirstVersion = adapter.hello.protocol === 1;
+    this.extent = new Extent(this.about.server !== undefined);
     this.library = libraryOf(adapter, this.extent);
   }
 

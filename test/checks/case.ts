@@ -12,6 +12,7 @@ import {
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 import { partialAdapter } from '../protocol/partial-adapter.ts';
+import { type Shape, viewedServer } from '../servers/kit.ts';
 
 /** Calls that replace those of the core. */
 export type Bug = Partial<typeof core>;
@@ -32,6 +33,8 @@ export interface Case {
   readonly declares?: Partial<Implementation>;
   /** Set if it needs an adapter. Changes the answers of that. */
   readonly adapter?: (answer: object, call: Call) => object;
+  /** Set if it needs a whole server with a view. */
+  readonly server?: Shape;
   /** Set if its adapter reports only this. */
   readonly reports?: readonly Report[];
   /** The core's own assertions stop the run. Otherwise only the rules can find the bug. */
@@ -44,9 +47,10 @@ export const UNCHANGED = (answer: object): object => answer;
 
 /** The implementation for a case, and the object whose calls a bug replaces. */
 function implementationOf(
-  { declares, adapter, reports }: Case,
+  { declares, adapter, reports, server }: Case,
   path: Path,
 ): [RunOptions['raft'], object] {
+  if (server !== undefined) return [new Adapter(() => connectionTo(viewedServer(server))), {}];
   if (reports !== undefined) {
     const calls = { ...core };
     return [partialAdapter(reports, { core: calls }), calls];

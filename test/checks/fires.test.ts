@@ -63,7 +63,14 @@ it.each([
 });
 
 it.each(Object.entries(OF_THE_CORE))('%s', (code, one) => {
-  const sound = runCase({ ...one, bug: {}, hostBug: () => undefined, off: [], isStrict: true });
+  const sound = runCase({
+    ...one,
+    ...(one.server && { server: {} }),
+    bug: {},
+    hostBug: () => undefined,
+    off: [],
+    isStrict: true,
+  });
   expect([outcomeOf(runCase(one)), outcomeOf(sound)]).toEqual([code, 'passed']);
 });
 

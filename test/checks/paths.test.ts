@@ -37,6 +37,7 @@ const OF_BLACK_BOXES: Absent = {
 };
 
 const OF_ADAPTERS: Absent = {
+  'only a whole server has a view': ['viewFaulted'],
   'only the rejections of a library are matched with its entries': [
     'rejectedLate',
     'libraryApplied',
@@ -127,6 +128,7 @@ it('behind an adapter, rules hear all events, and the same rules fire', () => {
     'rejected-write-applied',
     'uncommitted-write-confirmed',
     'conflict-kept-after-snapshot',
+    'store-differs',
   ] as const;
   const answering = (change: (answer: AdapterOutput) => object): Case => ({
     given: PLAIN,

@@ -1,4 +1,4 @@
-// With power cuts, a save of the example server is three writes, and a vote is two saves. Its disk rests between elections.
+// With power cuts, a save of 1.0's example server is three writes, and a vote is two saves. Its disk rests between elections.
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -7,14 +7,14 @@ import { tier } from '../setup/tier.ts';
 
 tier('long');
 
-const EXAMPLE = new URL('../../adapters/javascript/server/', import.meta.url);
+const EXAMPLE = new URL('../../fixtures/released/1.0.0/adapter/server/', import.meta.url);
 const read = (name: string): string => readFileSync(new URL(name, EXAMPLE), 'utf8');
 
 function run(server: string) {
   const folder = folderWith({
     'server.mjs': server,
     'adapter.mjs': read('adapter.mjs')
-      .replace('../kit/', new URL('../kit/', EXAMPLE).href)
+      .replace('../kit/', new URL('../../adapters/javascript/kit/', import.meta.url).href)
       .replace('const about = {', '$& powerCuts: true,'),
     'a.raft': 'cluster of 2\nset disk.latency to 3\n',
   });

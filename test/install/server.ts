@@ -23,7 +23,7 @@ isolate 0
 tick until 1.state is leader or 2.state is leader
 client 1 writes x = 1
 tick until client 1 is answered
-allow error not-leader: client 2 reads x from 0 without redirects
+allow error not-leader, refused, timed-out: client 2 reads x from 0 without redirects
 tick 5
 
 test "a crash while saving leaves a file that the node can read"
@@ -56,10 +56,12 @@ export async function checkExpress(shell: Shell): Promise<void> {
   );
   assert.deepEqual(await hashes(), withFetch);
 
-  const faulty = server
-    .replace('isApplied = ', "$&path === '/get' || ")
-    .replaceAll('`${file}.new`', 'file');
-  project.write('server/server.cjs', faulty);
+  project.write('server/server.cjs', server.replace('isApplied = ', "$&path === '/get' || "));
+  assert.match(
+    await project.run('! whitewater run scenarios/bugs.raft --no-cause'),
+    /Stale read|not linearizable/,
+  );
+  project.write('server/server.cjs', server.replaceAll('`${file}.new`', 'file'));
   const report = await project.run('! whitewater run scenarios/bugs.raft --no-cause');
-  assert.match(report, /Stale read[^]*raft-1\.json is empty after the crash/);
+  assert.match(report, /would not start if it crashed during this write/);
 }

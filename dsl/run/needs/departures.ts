@@ -19,6 +19,13 @@ export function departureOf(action: Action, about: Implementation): ExcludableFa
   return faults.find((fault) => isOutside(about, fault) && causes(action, fault));
 }
 
+/** A server without files cannot restart, but a test may crash a node that stays down. */
+export function isFinalCrash(action: Action, about: Implementation): boolean {
+  if (about.server?.inMemory !== true) return false;
+  if ('statement' in action) return isFinalCrash(action.statement.action, about);
+  return action.kind === 'crash' && action.how === null && action.duration === null && !action.kept;
+}
+
 /** Whether a statement, or the statement after its colon, causes `fault`. */
 export function causes(action: Action, fault: ExcludableFault): boolean {
   if ('statement' in action) return causes(action.statement.action, fault);

@@ -34,7 +34,7 @@ import { nodeIndex } from '../../syntax/vocabulary.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { reportsNeeded } from './reports-needed.ts';
 import { type ClusterSetup, clusterSetup } from '../setup.ts';
-import { lackOfReads, OWN_MACHINE, serverLackOf } from './server-lacks.ts';
+import { lackOfReads, lackOfRestarts, OWN_MACHINE, serverLackOf } from './server-lacks.ts';
 import { stageLackOfAction, stageLackOfTest } from './stage-lacks.ts';
 
 type Edition = World['edition'];
@@ -83,7 +83,9 @@ export function* lacksFor(
       ...missing(needs).map((lack) => withAdvice(lack, action)),
       withPortableWait(lackOfTerms(action, about), statements, offset),
       lackOfOperations(action, about),
-      serverLackOf(action, about) ?? lackOfReads(action, about),
+      serverLackOf(action, about) ??
+        lackOfReads(action, about) ??
+        lackOfRestarts(action, about, mayBeDown),
       ...missing(assumptions[offset]),
     ]);
   }

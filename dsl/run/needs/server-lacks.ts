@@ -2,6 +2,7 @@
 
 import type { Implementation, Lack, WholeServer } from '../../../sim/index.ts';
 import type { Action } from '../../syntax/ast.ts';
+import { topicsOf } from './stage-lacks.ts';
 
 export const OWN_MACHINE: Lack = {
   code: 'server-machine',
@@ -22,6 +23,20 @@ export function lackOfReads(action: Action, about: Implementation): Lack | undef
   )
     return undefined;
   return { code: 'server-reads', reason: 'it reads locally, so a read may be stale' };
+}
+
+/** `mayBeDown`: whether a node may have crashed before. */
+export function lackOfRestarts(
+  action: Action,
+  about: Implementation,
+  mayBeDown: boolean,
+): Lack | undefined {
+  if (about.server?.inMemory !== true || !topicsOf(action, mayBeDown).includes('restarts'))
+    return undefined;
+  return {
+    code: 'server-in-memory',
+    reason: 'it keeps its state in memory, so no node can restart',
+  };
 }
 
 function lackOf(action: Action, server: WholeServer): Lack | undefined {

@@ -37,7 +37,7 @@ export function stageLackOfAction(
     .find(Boolean);
 }
 
-function topicsOf(action: Action, mayBeDown: boolean): readonly StageTopic[] {
+export function topicsOf(action: Action, mayBeDown: boolean): readonly StageTopic[] {
   if ('statement' in action) return topicsOf(action.statement.action, mayBeDown);
   if (causes(action, 'clients')) return ['clients'];
   if (causes(action, 'disk-faults')) return ['disks'];

@@ -71,6 +71,7 @@ function missingKinds(node: MirroredNode, output: AdapterOutput): string | undef
 function missingEntries({ adapter, extent }: Mirror, output: AdapterOutput): string | undefined {
   const { write, committed, status } = output;
   if (extent.hasEntries || !isReported(adapter.about, 'writes')) return undefined;
+  if (adapter.about.server !== undefined) return undefined;
   if (write?.snapshot !== undefined || (write?.entries ?? []).length > 0) return undefined;
   if ((output.memory ?? []).length > 0) return undefined;
   const acknowledges = [...(output.messages ?? []), ...(output.messagesAfterWrite ?? [])].some(

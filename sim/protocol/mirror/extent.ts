@@ -12,6 +12,12 @@ export class Extent {
   private lastId: NodeId = 0;
   private lastIndex: LogIndex = 0;
 
+  private readonly isOfServer: boolean;
+
+  constructor(isOfServer = false) {
+    this.isOfServer = isOfServer;
+  }
+
   get hasEntries(): boolean {
     return this.lastIndex > 0;
   }
@@ -61,6 +67,11 @@ export class Extent {
     if (vote > this.lastId) this.checkNode(id, `${field}.vote`, vote);
     if (leader > this.lastId) this.checkNode(id, `${field}.leader`, leader);
     if (commit <= this.lastIndex) return;
+    if (this.isOfServer) {
+      const message = `n${id} counts entry ${commit} as committed, but the longest log has ${this.lastIndex} entries: if the adapter’s \`firstIndex\` and \`logStart\` are right, look at where the server initializes and sets its commit index`;
+      const failure = new AdapterFailure('unclear', message, 'it commits entries that no node has');
+      throw Object.assign(failure, { headline: 'Commit index beyond every log' });
+    }
     throw new AdapterFailure(
       'unclear',
       `\`${field}.commit\` of n${id} is ${commit}, but no node has written an entry after ${this.lastIndex}: report entries in \`write\` no later than the status that counts on them`,

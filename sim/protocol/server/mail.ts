@@ -13,6 +13,7 @@ type KitMessage = NonNullable<KitOutput['messages']>[number];
 export interface Envelope {
   readonly body: unknown;
   readonly from: number;
+  readonly term: number;
   readonly history?: History | undefined;
   /** The term in which its sender claims to lead. */
   readonly leads?: number | undefined;
@@ -33,7 +34,8 @@ export class Mail {
   }
 
   /** Returns the kit's body. */
-  receive({ body, from, history, leads, request }: Envelope): unknown {
+  receive({ body, from, term, history, leads, request }: Envelope): unknown {
+    this.memory.heardTerm = Math.max(this.memory.heardTerm, term);
     if (history !== undefined) this.memory.hear(history);
     if (request !== undefined) this.unanswered.set(`${from} ${request.id}`, request.description);
     const { kind, index = 0, entries = 0 } = request?.description ?? {};
@@ -70,6 +72,7 @@ export class Mail {
     const body: Envelope = {
       body: message.body,
       from: this.id,
+      term: (description ?? status)?.term ?? 0,
       history: isOfLeader || description === undefined ? log.last : undefined,
       leads: isOfLeader ? (description ?? status)?.term : undefined,
       request: isNamedRequest ? { id: rpc.id, description } : undefined,

@@ -18,6 +18,8 @@ export class Memory {
   applied: number;
   /** What the entries up to `applied` amount to. */
   store: Store;
+  /** The highest term of the messages that it has got. */
+  heardTerm = 0;
   private readonly id: number;
   private readonly empty: History;
   /** The view that `log` is from. */
@@ -65,7 +67,7 @@ export class Memory {
   }
 
   /**
-   * Takes a view. While the node `isWriting`, it may be in the middle of an update:
+   * Takes a view, and returns whether all of it counts. While the node `isWriting`, it may be in the middle of an update:
    *
    * 1. The leader of term 1 gets a request of term 2, and sets its term.
    * 2. It saves that term. Its view now shows a leader of term 2.
@@ -73,10 +75,10 @@ export class Memory {
    *
    * The view of step 2 does not count, unless the node `isSending` Raft's messages in that state.
    */
-  update(view: View, isWriting: boolean, isSending: boolean, out: DerivedOutput): void {
+  update(view: View, isWriting: boolean, isSending: boolean, out: DerivedOutput): boolean {
     if (isWriting && !isSending && this.isEnteringTerm(view)) {
       if (view.role === 'leader') notify(out, { kind: 'exempt', name: 'two-leaders/during-write' });
-      return;
+      return false;
     }
     const isWhole = this.updateLog(view, isWriting, out);
     const { role, term, vote } = view;
@@ -87,6 +89,7 @@ export class Memory {
     if (this.status === undefined || !isSameStatus(this.status, status)) out.status = status;
     this.status = status;
     if (isWhole) this.apply(view, out);
+    return isWhole;
   }
 
   /**
@@ -107,6 +110,9 @@ export class Memory {
   private isEnteringTerm({ role, term, vote }: View): boolean {
     if (this.status === undefined || term <= this.status.term) return false;
     if (role === 'leader') return this.status.role === 'leader';
+    // A candidate that adopts a peer's term still has its role and its own vote, and so seems to campaign.
+    if (role === 'candidate' && this.status.role === 'candidate' && term <= this.heardTerm)
+      return true;
     return (role === 'candidate') !== (vote === this.id);
   }
 

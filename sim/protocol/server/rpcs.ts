@@ -18,10 +18,14 @@ export function describeRequest(rpc: KitRpc, server: ServerHello): Description |
   if (fields === undefined) return undefined;
   const term = fields.number('term');
   const index = (name: string): number => fields.number(name) + shiftOf(server);
-  // Before the first entry, servers write 0 or -1 for the index and for the term.
+  // Before the first entry, servers write 0 or -1 for the index and for the term. No entry has
+  // such a term, so a candidate can describe its empty log by index 0 even if its indexes begin there.
   const position = (prefix: string) => {
     const [at, logTerm] = [index(`${prefix}Index`), fields.number(`${prefix}Term`)];
-    return at <= 0 ? { index: 0, logTerm: 0 } : { index: at, logTerm: Math.max(0, logTerm) };
+    const isEmptyLog = prefix === 'lastLog' && at === 1 && logTerm <= 0;
+    return at <= 0 || isEmptyLog
+      ? { index: 0, logTerm: 0 }
+      : { index: at, logTerm: Math.max(0, logTerm) };
   };
   switch (fields.kind) {
     case 'vote':

@@ -7,6 +7,7 @@ import { ELECTIONS } from './elections.ts';
 import { LOGS } from './logs.ts';
 import { MEMBERS } from './members.ts';
 import { STORAGE } from './storage.ts';
+import { VIEWS } from './views.ts';
 
 /** For each rule, a case in which it is the first to be reported. */
 export const CASES: Readonly<Record<RuleCode, Case>> = {
@@ -17,4 +18,5 @@ export const CASES: Readonly<Record<RuleCode, Case>> = {
   ...CLIENTS,
   ...BOUNDS,
   ...BLACK_BOXES,
+  ...VIEWS,
 };

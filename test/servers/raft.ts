@@ -1,0 +1,351 @@
+// A key-value server in several designs, with switches for bugs. kit.ts connects it without a process.
+
+import type { WholeServer } from '../../sim/index.ts';
+
+export interface Design {
+  readonly reads?: WholeServer['reads'];
+  readonly sessions?: true;
+  readonly inMemory?: true;
+  /** It saves a higher term before it changes its role and its vote. */
+  readonly savesMidUpdate?: true;
+  /** A reply has the term from before the request. */
+  readonly repliesWithOldTerm?: true;
+  readonly bug?: Bug;
+}
+
+export type Bug =
+  | 'vote not saved'
+  | 'vote erased'
+  | 'votes twice'
+  | 'keeps leading'
+  | 'overwrites in place'
+  | 'snapshot saved before the log'
+  | 'snapshot with the current term'
+  | 'snapshot not loaded'
+  | 'no InstallSnapshot'
+  | 'stores garbage'
+  | 'stops at a missing key'
+  | 'applies repeats'
+  | 'confirms at once'
+  | 'reads at once'
+  | 'reads another key';
+
+export interface Entry {
+  term: number;
+  key?: string;
+  value?: string;
+  client?: number;
+  sequence?: number;
+  voters?: number[];
+}
+
+interface Machine {
+  values: Record<string, string>;
+  sequences: Record<number, number>;
+}
+
+type Snapshot = Machine & { index: number; term: number; voters: number[] };
+
+export interface Rpc {
+  term: number;
+  from: number;
+  index: number;
+  logTerm: number;
+  commit?: number;
+  entries?: Entry[];
+  snapshot?: Snapshot;
+  ok?: boolean;
+}
+
+export interface Surroundings {
+  write(files: string): void;
+  call(to: number, name: string, request: Rpc, take: (reply: Rpc) => void): void;
+  timeout(): number;
+}
+
+type Done = (error?: string) => void;
+const THRESHOLD = 6;
+const LEASE_TICKS = 9;
+
+export class Raft {
+  role = 'follower';
+  term = 0;
+  vote: number | null = null;
+  log: Entry[] = [];
+  snapshot: Snapshot;
+  machine: Machine;
+  commit: number;
+  private now = 0;
+  private deadline: number;
+  private transferEnd = 0;
+  private heardAt = 0;
+  private isStuck = false;
+  private peers: Record<number, { next: number; match: number; round: number; sentAt: number }> =
+    {};
+  private round = 0;
+  private waiting: { isDue: () => boolean; done: Done }[] = [];
+  private readonly id: number;
+  private readonly design: Design;
+  private readonly io: Surroundings;
+
+  constructor(
+    id: number,
+    voters: number[],
+    files: string | undefined,
+    design: Design,
+    io: Surroundings,
+  ) {
+    [this.id, this.design, this.io] = [id, design, io];
+    this.snapshot = { index: 0, term: 0, voters, values: {}, sequences: {} };
+    if (files !== undefined) Object.assign(this, JSON.parse(files));
+    this.machine = structuredClone(this.snapshot);
+    this.commit = this.snapshot.index;
+    this.deadline = io.timeout();
+  }
+
+  save(log = this.log): void {
+    const { term, vote, snapshot } = this;
+    if (this.design.inMemory) return;
+    if (this.has('overwrites in place')) this.io.write('');
+    this.io.write(
+      JSON.stringify({ term, vote: this.has('vote not saved') ? null : vote, snapshot, log }),
+    );
+  }
+
+  tick(): void {
+    this.now += 1;
+    if (this.role === 'leader') {
+      if (this.now % 3 === 0) this.broadcast();
+    } else if (this.now >= this.deadline) this.campaign();
+  }
+
+  handle(name: string, request: Rpc): Rpc {
+    const before = this.term;
+    const hasLease = this.design.reads === 'lease' && this.now < this.heardAt + 10 && this.term > 0;
+    const isIgnored = name === 'vote' && hasLease;
+    if (!isIgnored) this.see(request.term);
+    let ok = request.term === this.term && !isIgnored;
+    if (ok && name === 'timeoutNow') this.campaign();
+    else if (ok) ok = name === 'vote' ? this.grant(request) : this.follow(request);
+    const term = this.design.repliesWithOldTerm ? before : this.term;
+    return { term, from: this.id, index: this.commit, logTerm: 0, ok };
+  }
+
+  write(command: Omit<Entry, 'term'>, done: Done): void {
+    if (this.role !== 'leader') return done('not the leader');
+    if (this.now < this.transferEnd) return done('a transfer is under way');
+    const index = this.snapshot.index + this.log.push({ ...command, term: this.term });
+    this.save();
+    this.waiting.push({ isDue: () => this.commit >= index || this.has('confirms at once'), done });
+    this.broadcast();
+  }
+
+  read(done: Done): void {
+    const { reads = 'quorum' } = this.design;
+    if (reads === 'local') return done();
+    if (this.role !== 'leader') return done('not the leader');
+    if (this.has('reads at once')) return done();
+    if (reads === 'log') return this.write({}, done);
+    const round = (this.round += 1);
+    const confirms = (peer: number) =>
+      this.peer(peer).round >= round ||
+      (reads === 'lease' && this.peer(peer).sentAt + LEASE_TICKS > this.now);
+    this.waiting.push({
+      isDue: () => this.at(this.commit)?.term === this.term && this.hasQuorum(confirms),
+      done,
+    });
+    this.broadcast();
+  }
+
+  change(voters: number[], done: Done): void {
+    const isBusy =
+      this.votersAt(this.commit) !== this.votersAt(this.last) ||
+      this.at(this.commit)?.term !== this.term;
+    if (isBusy || voters.length === 0) done('not now');
+    else this.write({ voters }, done);
+  }
+
+  transfer(to: number, done: Done): void {
+    if (this.role !== 'leader' || to === this.id || !this.votersAt(this.last).includes(to))
+      return done('impossible');
+    const end = (this.transferEnd = this.now + 10);
+    const order = () =>
+      this.now < Math.min(end, this.transferEnd) && this.ask(to, 'timeoutNow', {}, () => undefined);
+    this.waiting.push({ isDue: () => this.peer(to).match === this.last, done: order });
+    this.broadcast();
+    done();
+  }
+
+  takeSnapshot(): void {
+    const { commit: index, machine } = this;
+    const term = this.has('snapshot with the current term') ? this.term : this.at(index)!.term;
+    this.keep({ ...structuredClone(machine), index, term, voters: this.votersAt(index) }, true);
+  }
+
+  private has(bug: Bug): boolean {
+    return this.design.bug === bug;
+  }
+
+  private get last(): number {
+    return this.snapshot.index + this.log.length;
+  }
+
+  private at(index: number): Entry | undefined {
+    return index === this.snapshot.index
+      ? this.snapshot
+      : this.log[index - this.snapshot.index - 1];
+  }
+
+  private votersAt(index: number): number[] {
+    const entries = this.log.slice(0, index - this.snapshot.index);
+    return entries.findLast(({ voters }) => voters)?.voters ?? this.snapshot.voters;
+  }
+
+  private hasQuorum(agrees: (peer: number) => boolean): boolean {
+    const voters = this.votersAt(this.last);
+    return 2 * voters.filter((peer) => peer === this.id || agrees(peer)).length > voters.length;
+  }
+
+  private peer(id: number) {
+    return (this.peers[id] ??= { next: this.last, match: 0, round: 0, sentAt: -Infinity });
+  }
+
+  private see(term: number): void {
+    if (term <= this.term) return;
+    this.term = term;
+    if (this.design.savesMidUpdate) this.save();
+    this.vote = null;
+    if (this.role !== 'leader' || !this.has('keeps leading')) this.stepDown();
+    this.save();
+  }
+
+  private stepDown(): void {
+    if (this.role === 'leader') this.deadline = this.now + this.io.timeout();
+    [this.role, this.transferEnd] = ['follower', 0];
+    for (const { done } of this.waiting.splice(0)) done('deposed');
+  }
+
+  private ask(to: number, name: string, fields: Partial<Rpc>, take: (reply: Rpc) => void): void {
+    const { term, role } = this;
+    this.io.call(to, name, { term, from: this.id, index: 0, logTerm: 0, ...fields }, (reply) => {
+      this.see(reply.term);
+      if (this.term === term && this.role === role) take(reply);
+    });
+  }
+
+  private campaign(): void {
+    this.deadline = this.now + this.io.timeout();
+    if (![...this.votersAt(this.last), ...this.votersAt(this.commit)].includes(this.id)) return;
+    [this.term, this.role, this.vote] = [this.term + 1, 'candidate', this.id];
+    this.save();
+    const votes: number[] = [];
+    const count = ({ ok, from }: Pick<Rpc, 'ok' | 'from'>) => {
+      if (ok) votes.push(from);
+      if (!this.hasQuorum((peer) => votes.includes(peer))) return;
+      [this.role, this.peers] = ['leader', {}];
+      this.write({}, () => undefined);
+    };
+    for (const peer of this.votersAt(this.last))
+      if (peer !== this.id)
+        this.ask(peer, 'vote', { index: this.last, logTerm: this.at(this.last)!.term }, count);
+    count({ from: this.id });
+  }
+
+  private grant({ from, index, logTerm }: Rpc): boolean {
+    if ((logTerm - this.at(this.last)!.term || index - this.last) < 0) return false;
+    if ((this.vote ?? from) !== from && !this.has('votes twice')) return false;
+    this.vote = from;
+    this.save();
+    this.deadline = this.now + this.io.timeout();
+    return true;
+  }
+
+  private broadcast(): void {
+    for (const peer of this.votersAt(this.last)) if (peer !== this.id) this.replicate(peer);
+    this.advance();
+  }
+
+  private replicate(to: number): void {
+    const { snapshot, round, now } = this;
+    const peer = this.peer(to);
+    const isCompacted = peer.next <= snapshot.index && !this.has('no InstallSnapshot');
+    const index = Math.max(peer.next - 1, snapshot.index);
+    const entries = isCompacted ? [] : this.log.slice(index - snapshot.index);
+    const request = {
+      index,
+      logTerm: this.at(index)!.term,
+      entries,
+      commit: this.commit,
+      ...(isCompacted && { snapshot }),
+    };
+    this.ask(to, isCompacted ? 'snapshot' : 'append', request, (reply) => {
+      [peer.round, peer.sentAt] = [Math.max(peer.round, round), Math.max(peer.sentAt, now)];
+      if (reply.ok) peer.match = Math.max(peer.match, index + entries.length);
+      const earlier = peer.next;
+      peer.next = Math.min(this.last, reply.ok ? peer.match : reply.index) + 1;
+      if (!reply.ok && peer.next < earlier) this.replicate(to);
+      this.advance();
+    });
+  }
+
+  private advance(): void {
+    for (let index = this.last; index > this.commit && this.at(index)!.term === this.term; index--)
+      if (this.hasQuorum((peer) => this.peer(peer).match >= index)) this.apply(index);
+    for (const one of this.waiting.filter(({ isDue }) => isDue())) {
+      this.waiting = this.waiting.filter((other) => other !== one);
+      one.done();
+    }
+    if (![...this.votersAt(this.commit), ...this.votersAt(this.last)].includes(this.id))
+      this.stepDown();
+  }
+
+  private follow({ index, logTerm, entries = [], commit = 0, snapshot }: Rpc): boolean {
+    if (this.role === 'candidate') this.role = 'follower';
+    if (this.has('vote erased')) this.vote = null;
+    [this.heardAt, this.deadline] = [this.now, this.now + this.io.timeout()];
+    const holds = (at: number, term: number) =>
+      at < this.snapshot.index || this.at(at)?.term === term;
+    if (snapshot !== undefined && index > this.commit) {
+      if (!this.has('snapshot not loaded')) this.machine = structuredClone(snapshot);
+      this.commit = index;
+      this.keep(snapshot, holds(index, logTerm));
+    }
+    if (!holds(index, logTerm)) return false;
+    const offset = entries.findIndex(({ term }, at) => !holds(index + 1 + at, term));
+    if (offset >= 0) {
+      this.log = [
+        ...this.log.slice(0, index + offset - this.snapshot.index),
+        ...entries.slice(offset),
+      ];
+      this.save();
+    }
+    this.apply(Math.min(commit, index + entries.length));
+    return true;
+  }
+
+  private apply(index: number): void {
+    const { values, sequences } = this.machine;
+    while (this.commit < index) {
+      const { key, value, client = 0, sequence = 0 } = this.at((this.commit += 1))!;
+      if (key === undefined || this.isStuck) continue;
+      if (this.design.sessions && !this.has('applies repeats') && sequence > 0) {
+        if (sequence <= sequences[client]) continue;
+        sequences[client] = sequence;
+      }
+      this.isStuck = this.has('stops at a missing key') && value === undefined && !(key in values);
+      if (value === undefined) Reflect.deleteProperty(values, key);
+      else values[key] = this.has('stores garbage') ? 'garbage' : value;
+    }
+    if (this.commit - this.snapshot.index >= THRESHOLD) this.takeSnapshot();
+  }
+
+  /** It saves between the two steps, so its view then has the old log after the new snapshot. */
+  private keep(snapshot: Snapshot, keepsLog: boolean): void {
+    const log = keepsLog ? this.log.slice(snapshot.index - this.snapshot.index) : [];
+    this.snapshot = snapshot;
+    if (this.has('snapshot saved before the log')) this.save();
+    if (!this.design.savesMidUpdate) this.log = log;
+    this.save(log);
+    this.log = log;
+  }
+}

@@ -1,0 +1,94 @@
+// A server with a view: correct designs pass, and each bug fails by the rule that names it.
+
+import { describe, expect, it } from 'vitest';
+import { parseFile, runTest } from '../../dsl/index.ts';
+import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
+import { failureLine, inSuite, runSuite, suiteTests } from '../../tools/designs/suite.ts';
+import { outcomeOf } from '../checks/case.ts';
+import { sampleOf } from '../setup/sweep.ts';
+import { tier } from '../setup/tier.ts';
+import { RPCS, type Shape, viewedServer } from './kit.ts';
+import { SHAPES } from './shapes.ts';
+
+function run(shape: Shape, lines: string) {
+  const text = `edition 1.1; cluster of 3; elect 0; ${lines}\n`.replaceAll('; ', '\n');
+  const { tests, diagnostics } = parseFile('server.raft', text);
+  expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
+  return runTest(tests[0], { raft: new Adapter(() => connectionTo(viewedServer(shape))) });
+}
+
+const WRITE = 'client 1 writes x = 1; tick until client 1 is answered';
+const BEHIND = `crash 2; ${WRITE}; client a b c d e f g; tick 60; restart 2; tick 20`;
+const DEPOSED = `${WRITE}; isolate 0; elect 1; client 2 writes x = 2 to 1; tick until client 2 is answered`;
+const ANY = 'allow error not-leader, refused, timed-out:';
+const STALE = `${DEPOSED}; ${ANY} client 3 reads x from 0 without redirects; tick 5`;
+const REPEAT = `${WRITE}; client 2 writes x = 2; tick 9; client 1 retries; tick 9; client 2 reads x; tick 9`;
+
+it.each<[Shape, string, string]>([
+  [{ bug: 'vote not saved' }, 'tick', 'vote-not-durable'],
+  [{ bug: 'vote erased' }, WRITE, 'sent-vote-erased'],
+  [{ bug: 'keeps leading', savesMidUpdate: true }, `${DEPOSED}; heal; tick 9`, 'two-leaders'],
+  [{ bug: 'snapshot saved before the log' }, BEHIND, 'cannot-recover'],
+  [{ bug: 'snapshot not loaded' }, BEHIND, 'store-differs'],
+  [{ bug: 'no InstallSnapshot' }, BEHIND, 'member-behind'],
+  [{ bug: 'stops at a missing key' }, `client 1 deletes y; ${WRITE}; tick 9`, 'store-differs'],
+  [
+    { bug: 'stores garbage', hidesStore: true },
+    `${WRITE}; client 1 reads x; tick 9`,
+    'unexplained-answer',
+  ],
+  [
+    { bug: 'reads another key' },
+    `client 1 writes y = 1; ${WRITE}; client 1 reads x; tick 9`,
+    'unexplained-answer',
+  ],
+  [{ bug: 'applies repeats', sessions: true, hidesStore: true }, REPEAT, 'unexplained-answer'],
+  [{ bug: 'confirms at once' }, `isolate 0; ${WRITE}`, 'uncommitted-write-confirmed'],
+  [{ bug: 'reads at once' }, STALE, 'read-without-quorum'],
+  [{ bug: 'reads at once', reads: 'log' }, STALE, 'unexplained-answer'],
+])('%j fails, and passes without that bug', (shape, lines, rule) => {
+  const { bug: _, ...sound } = shape;
+  expect([outcomeOf(run(shape, lines)), outcomeOf(run(sound, lines))]).toEqual([rule, 'passed']);
+});
+
+it('without sessions, a late copy of a write takes effect again', () => {
+  const late = `hold client-request from c1 to 0; client 1 writes x = 1; tick 2; deliver 1 client-request; tick 9`;
+  const lines = `duplicate next client-request; ${late}; client 2 writes x = 2; tick 9; release; tick 9`;
+  expect(outcomeOf(run({}, `${lines}; client 2 reads x expecting 1`))).toBe('passed');
+  expect(outcomeOf(run({ sessions: true }, `${lines}; client 2 reads x expecting 2`))).toBe(
+    'passed',
+  );
+});
+
+it('any key and value comes back as the scenario has it', () => {
+  const lines = 'client 1 writes "a_b-1-" = "é _ 😀"; client 1 reads "a_b-1-" expecting "é _ 😀"';
+  expect(outcomeOf(run({}, lines))).toBe('passed');
+});
+
+it('a server without files runs a crash, but no restart', () => {
+  const verdicts = ['crash 0; elect 1', 'crash 0; restart 0'].map(
+    (lines) => run({ inMemory: true }, lines).verdict,
+  );
+  expect(verdicts).toEqual(['passed', 'skipped']);
+});
+
+it.each<[NonNullable<Shape['declares']>, RegExp]>([
+  [
+    { rpcs: { ...RPCS, vote: { name: 'vote' } } },
+    /no field `lastLogIndex`, but is .*"logTerm".*`rpcs.vote`/,
+  ],
+  [{ ids: [['0'], ['1'], ['2']] }, /"localhost:800\d", which names no node.*`id`/],
+])('a wrong declaration is an error of the adapter: %#', (declares, message) => {
+  expect(run({ declares }, 'tick').failure?.message).toMatch(message);
+});
+
+describe('the suite', () => {
+  tier('slow');
+
+  it.each(Object.entries(SHAPES))('passes with %s', (_, shape) => {
+    const tests = sampleOf(suiteTests(/./, '1.1'), 40, 'full').map(inSuite);
+    const results = runSuite(viewedServer(shape), tests);
+    expect(results.flatMap((result) => failureLine(result) ?? [])).toEqual([]);
+    expect(results.some(({ verdict }) => verdict === 'passed')).toBe(true);
+  });
+});
