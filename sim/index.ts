@@ -20,6 +20,7 @@ export {
 } from './checks/catalogue.ts';
 export {
   canReport,
+  isServer,
   EXCLUDABLE_FAULTS,
   type ExcludableFault,
   type FaultModel,
@@ -49,6 +50,7 @@ export {
   type Panic,
   type ReportedAt,
   STACK_OCCASIONS,
+  ownFramesFirst,
   topFrames,
 } from './common/findings/stack.ts';
 export { type RuleCounts, type RuleCoverage, ruleCoverage, rulesOff } from './checks/coverage.ts';
@@ -164,6 +166,7 @@ export {
   EXCUSES,
   type Gap,
   gapsOf,
+  wordedFor,
   type Lack,
   lackIn,
   lackOf,
@@ -309,6 +312,9 @@ export {
   topicOfCapability,
   withStageName,
 } from './common/declared/stage.ts';
+export { isUpToAdapter } from './common/declared/server-steps.ts';
+export { serverGaps } from './common/findings/server-gaps.ts';
+export { lastRefusalIn } from './server/last-refusal.ts';
 export { withDeclaration } from './common/declared/declarations.ts';
 export { topicOfRule } from './checks/stages.ts';
 export { entryText } from './common/text/describe-entry.ts';

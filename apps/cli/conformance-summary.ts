@@ -1,6 +1,14 @@
 // The last lines of `check-adapter`: what was checked, what was left out, and what to type next.
 
-import { type Implementation, nextSteps, type Stage, withStageName } from '../../sim/index.ts';
+import {
+  type Implementation,
+  isServer,
+  isUpToAdapter,
+  wordedFor,
+  nextSteps,
+  type Stage,
+  withStageName,
+} from '../../sim/index.ts';
 import type { ConformanceResult } from '../../sim/protocol/index.ts';
 import {
   checkAdapterLine,
@@ -24,7 +32,7 @@ const REASONS = [
 
 export function summaryOf(
   results: readonly ConformanceResult[],
-  { unseenSyncs }: Pick<Implementation, 'unseenSyncs'>,
+  about: Implementation,
   style: Style,
   stage?: Stage,
 ): string {
@@ -34,11 +42,14 @@ export function summaryOf(
   const parts = [withStageName(style.good(`${grouped(passed)} passed`), stage)];
   if (failed > 0) parts.push(style.bad(`${grouped(failed)} failed`));
   if (skipped > 0) parts.push(style.remark(`${grouped(skipped)} skipped`));
+  const { unseenSyncs } = about;
+  const ofServer = results.map((result) => serverReasonOf(result, about));
+  const usual = results.filter((_, offset) => ofServer[offset] === undefined);
   // `unseenSyncs` excludes disk faults, whatever `model` says.
-  const unsynced = results.filter(
+  const unsynced = usual.filter(
     ({ excluded }) => excluded === 'disk-faults' && unseenSyncs !== undefined,
   );
-  const others = results.filter((result) => !unsynced.includes(result));
+  const others = usual.filter((result) => !unsynced.includes(result));
   const reasons = REASONS.flatMap(([field, words]) => {
     const names = others.flatMap((result) => result[field] ?? []);
     const list = [...new Set(names)]
@@ -50,9 +61,29 @@ export function summaryOf(
     const why = `because the adapter does not see the syncs of ${unseenSyncs ?? ''}`;
     reasons.push({ count: unsynced.length, why });
   }
+  for (const why of new Set(ofServer)) {
+    const { length: count } = ofServer.filter((one) => one === why);
+    if (why !== undefined) reasons.push({ count, why: `because ${why}` });
+  }
   if (reasons.length <= 1) return [...parts, ...reasons.map(({ why }) => why)].join(', ');
   const lines = reasons.map(({ count, why }) => `  ${grouped(count)} ${why}`);
   return [`${parts.join(', ')}:`, ...lines].join('\n');
+}
+
+/** Why a check was skipped, if the adapter of a server needs other words for that. */
+function serverReasonOf(
+  { lacks, unreported, excluded }: ConformanceResult,
+  about: Implementation,
+): string | undefined {
+  if (!isServer(about)) return undefined;
+  if (about.server?.inMemory === true && (excluded === 'crashes' || excluded === 'disk-faults'))
+    return 'its adapter declares `inMemory`';
+  if (excluded === 'disk-faults' && about.unseenSyncs !== undefined)
+    return 'its adapter has power cuts off';
+  const need = lacks ?? unreported;
+  if (need === undefined) return undefined;
+  const lack = { code: `needs-${need}`, reason: 'they are only for the adapter of a library' };
+  return (isUpToAdapter(lack.code, about) ? wordedFor(about, lack) : lack).reason;
 }
 
 /** The command to type next, below a sentence that says why. `isComplete`: there was no `--grep`. */
@@ -78,6 +109,15 @@ export function nextStep(
       `${why} To see all its calls:`,
       `${check} --grep ${quoted(failed.name)} --trace`,
     );
+    if (about.server !== undefined) {
+      const defect = step(
+        'If the adapter is right, the server has a bug. For a report with a timeline:',
+        suite,
+      );
+      return failed.failure === undefined && failed.section !== 'nodes'
+        ? `${calls}\n${defect}`
+        : calls;
+    }
     // Without determinism, a true status or the right declarations, runs would mislead.
     const isOfAdapter =
       ['nodes', 'status'].includes(failed.section) || failed.correction !== undefined;

@@ -18,8 +18,8 @@ import { Budget, type Cure, reduced, Trials, type Work } from './trials.ts';
 
 /** Simulated ticks that a search spends on changed tests, unless its options say otherwise. */
 const BUDGET_TICKS = 200_000;
-/** The work that each of those ticks allows. A unit takes far longer behind an adapter. */
-const WORK_PER_TICK = { builtIn: 40, adapter: 3 };
+/** The work that each of those ticks allows. A unit takes far longer behind an adapter, and longest in a whole server. */
+const WORK_PER_TICK = { builtIn: 40, adapter: 3, view: 0.1 };
 /** Ticks up to which a run is repeated for its events. Those of a longer run would fill the memory. */
 export const TRACED_TICKS_MAX = 50_000;
 /** Seeds that show whether a failure is a matter of chance. */
@@ -69,7 +69,8 @@ export function* findCause(
   if (failure === undefined || hash !== result.hash) return result;
   const obstacle = obstacleOf(original.scope.world);
   const ticks = options.budget ?? BUDGET_TICKS;
-  const perTick = WORK_PER_TICK[options.raft === undefined ? 'builtIn' : 'adapter'];
+  const kind = options.raft?.about.server === undefined ? 'adapter' : 'view';
+  const perTick = WORK_PER_TICK[options.raft === undefined ? 'builtIn' : kind];
   const budget = new Budget(ticks, options.budgetWork ?? perTick * Math.max(ticks, BUDGET_TICKS));
   // The failure has just repeated itself without remembered answers.
   const raft = options.raft?.remembering?.() ?? options.raft;

@@ -1,6 +1,6 @@
 // The rules that are off although a library could break them, and the report that would help most.
 
-import { type Gap, uncheckedOn } from '../common/findings/gaps.ts';
+import { type Gap, uncheckedOn, wordedFor } from '../common/findings/gaps.ts';
 import type { Implementation } from '../common/declared/implementation.ts';
 import {
   isReported,
@@ -68,10 +68,14 @@ function unreportedRules(about: Implementation): Gap | undefined {
   );
   const missing = missingReports(about);
   const names = missing.map((report) => `\`${report}\``).join(', ');
+  const { code, reason } = wordedFor(about, {
+    code: `needs-${missing[0]}`,
+    reason: `the adapter’s \`reports\` lack ${names}`,
+  });
   return {
     kind: 'unchecked',
-    code: `rules/needs-${missing[0]}`,
-    text: `${length} of ${RULES.length} rules: the adapter’s \`reports\` lack ${names}`,
+    code: `rules/${code}`,
+    text: `${length} of ${RULES.length} rules: ${reason}`,
   };
 }
 

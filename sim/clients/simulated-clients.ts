@@ -13,6 +13,7 @@ import { clientEndpoint, clientNumber, isProbe, OPERATORS_FIRST } from '../commo
 import { NEVER } from '../common/latency.ts';
 import type { ClientResponse } from '../common/packet.ts';
 import { send } from '../send.ts';
+import { noteRefusal } from '../server/last-refusal.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
@@ -87,6 +88,7 @@ export function deliverToClient(world: World, { from, to, request, answer }: Cli
   const client = clientOf(world, clientNumber(to));
   const { outstanding } = client;
   const { carefulOperator } = world;
+  if (!answer.ok) noteRefusal(world, from, request, answer);
   if (carefulOperator === null || outstanding?.request.sequence !== request.sequence)
     return receive(world, client, from, request, answer);
   const meant = carefulOperator.interpret(client, from, answer);

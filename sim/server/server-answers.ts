@@ -10,6 +10,7 @@ import { UNPLACED } from '../common/raft.ts';
 import { namedByHost } from '../common/stand-ins.ts';
 import { send } from '../send.ts';
 import type { World } from '../world.ts';
+import { noteRefusal } from './last-refusal.ts';
 import type { Server } from './server.ts';
 
 /** Gives a write or a read to the server. Returns false for any other request. */
@@ -82,6 +83,7 @@ function passError(
     const redirect = { ok: false, reason: 'not-leader', leader: leaderId } as const;
     return respond(world, packet, role.kind === 'leader' ? refusal : namedByHost(redirect, why));
   }
+  if (role.kind === 'leader') noteRefusal(world, id, packet.request, refusal);
   world.trace?.note(id, 'note', `does not confirm ${requestName(packet.request)}: ${why}`);
   if (outstanding && isSameRequest(outstanding.request, packet.request))
     outstanding.refused = { by: id, answer: refusal };

@@ -14,6 +14,7 @@ import type {
   ReadManner,
   Role,
   StepDownReason,
+  RequestId,
   Term,
   VoteRefusal,
 } from '../../core/index.ts';
@@ -192,6 +193,10 @@ export class Server {
   stepsLeft = 0;
   /** The first sign that its adapter reports wrongly, which any later failure mentions. */
   adapterSign: string | undefined = undefined;
+  /** @internal Only for reports on a whole server. */
+  lastRefusal:
+    Readonly<{ request: RequestId; words: string; tick: number; asLeader: boolean }> | undefined =
+    undefined;
   /** Crash when the next write would become durable. */
   crashesBeforeSync = false;
   /** Whether its library was told of a storage error since it started. */

@@ -100,7 +100,7 @@ test('no advice names a report that the adapter cannot give', () => {
   const server = writer({ unseenSyncs: "the node's own files", reports: ['status'] });
   expect([nextSteps(store.about), nextSteps(server.about)]).toEqual([['messages'], []]);
   expect(run(server, 'check 0.log is []').skipped?.reason).toMatchInlineSnapshot(
-    `"its adapter does not report logs and what is stored"`,
+    `"its adapter gives no view of the node"`,
   );
   expect(nextStepLine({ report: 'messages', rules: 8, tests: 0 })).toMatch(/8 rules$/);
 });

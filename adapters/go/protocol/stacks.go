@@ -8,7 +8,8 @@ import (
 	"strings"
 )
 
-const framesMax = 12
+// A framework can put many frames between a server's own code and the kit.
+const framesMax = 48
 
 // What About says. Stacks came with protocol 4.
 var (

@@ -6,7 +6,8 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { sourceOf } from './source-maps.mjs';
 
-const FRAMES_MAX = 12;
+/** A framework can put many frames between a server's own code and the kit. */
+const FRAMES_MAX = 48;
 /** The files of the kit that call the adapter. Frames below them are not part of the call. */
 const CALLERS = ['plain.mjs', 'promises.mjs', 'node.mjs'];
 /** It is read from a stack, because source maps change the paths there. */
@@ -70,7 +71,7 @@ export function violation(rule, message) {
 /** The kit and the adapter alone can fill the ten frames that an error keeps. */
 export function deepError() {
   const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = 3 * FRAMES_MAX;
+  Error.stackTraceLimit = 2 * FRAMES_MAX;
   const error = new Error();
   Error.stackTraceLimit = stackTraceLimit;
   return error;

@@ -13,7 +13,8 @@ from .messages import Frame, Stack, Violation
 
 KIT = os.path.dirname(__file__) + os.sep
 STANDARD_LIBRARY = os.path.dirname(os.__file__) + os.sep
-FRAMES_MAX = 12
+# A framework can put many frames between a server's own code and the kit.
+FRAMES_MAX = 48
 
 Occasion = Literal["send", "store", "apply", "panic"]
 

@@ -32,14 +32,17 @@ export async function findMismatch(
   adapter: Adapter,
   stage: Stage | undefined,
   signal: AbortSignal,
+  ...otherChecks: readonly string[]
 ): Promise<CommonCause['mismatch']> {
   const connection = adapter.open();
   try {
-    for (const result of checkConformance(connection, VIEW_PREFIX, undefined, undefined, stage)) {
-      const { name, outcome, answered = '', advice, failure } = result;
-      await breathe();
-      if (failure !== undefined || signal.aborted) break;
-      if (outcome === 'failed') return { name, seen: answered, advice };
+    for (const text of [VIEW_PREFIX, ...otherChecks]) {
+      for (const result of checkConformance(connection, text, undefined, undefined, stage)) {
+        const { name, outcome, answered = '', advice, failure } = result;
+        await breathe();
+        if (failure !== undefined || signal.aborted) return undefined;
+        if (outcome === 'failed') return { name, seen: answered, advice };
+      }
     }
   } catch (error) {
     if (!(error instanceof AdapterFailure)) throw error;

@@ -70,6 +70,8 @@ function groupOf(outcome: TestOutcome, isLibrary: boolean): string | undefined {
   if ((outcome.difference ?? failure.difference ?? failure.doubt) !== undefined) return undefined;
   const { property, finding } = failure;
   if (property !== undefined) return waivableRuleOf(finding) ?? keyOf(symptomOf(outcome.result));
+  // On a server, lines with one headline count as one failure, whatever their keys are.
+  if (outcome.turn !== undefined && failure.unexpected) return signatureOf('', failure.unexpected);
   return isLibrary ? signatureOf('', messageOf(failure)) : undefined;
 }
 

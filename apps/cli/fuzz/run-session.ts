@@ -187,6 +187,10 @@ async function search(
     const { totals, different } = summary;
     for (const run of made.different) reporter.differed(replayIdIn(session, run.index), run);
     journal.saveProgress({ ...before, totals, different, samples, elapsedMs: elapsed() });
+    show();
+  };
+  const show = (): void => {
+    const { totals } = summary;
     bar.update(Math.max(totals.runs / wanted, elapsed() / timeMs), () =>
       [
         wanted === Infinity
@@ -198,7 +202,12 @@ async function search(
       ].join(', '),
     );
   };
-  await makeRuns(order, count).finally(() => bar.hide());
+  // One run on a server can take long.
+  const timer = setInterval(show, 1_000);
+  await makeRuns(order, count).finally(() => {
+    clearInterval(timer);
+    bar.hide();
+  });
   if (summary.isSilent) host.err.write(`${SILENCE}\n`);
   return { summary, elapsedMs: elapsed() };
 }

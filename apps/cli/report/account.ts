@@ -61,6 +61,28 @@ export function isOfStage({ code }: Pick<Gap, 'code'>): boolean {
   return code.startsWith('stage/');
 }
 
+/** The gaps that `serverLines` does not explain. */
+export function besidesServer(gaps: readonly CountedGap[]): readonly CountedGap[] {
+  if (!gaps.some(isOfServer)) return gaps;
+  return gaps.filter((gap) => !isOfServer(gap) && gap.code !== 'durability/unseen-syncs');
+}
+
+/** What a pass on a server does not cover. Unlike other gaps, each is always given in full. */
+export function serverLines(gaps: readonly CountedGap[]): string[] {
+  // Some gap is in every run, because no server can do all that the built-in Raft can.
+  const total = Math.max(...gaps.filter((gap) => !isWholeTest(gap)).map(({ runs }) => runs));
+  const lines = gaps
+    .filter((gap) => isOfServer(gap) && (gap.code !== 'server/no-snapshot' || gap.runs === total))
+    .map(({ text }) => `  - ${text}`);
+  return lines.length === 0
+    ? []
+    : ['Not checked on this server (see docs/connecting.md):', ...lines];
+}
+
+function isOfServer({ code }: CountedGap): boolean {
+  return code.startsWith('server/');
+}
+
 /** The gaps of one run. Of a skipped one, only the reason counts. */
 export function countedGaps({ gaps = [], skipped }: TestResult): CountedGap[] {
   return (skipped === undefined ? gaps : gaps.filter(isWholeTest)).map(({ kind, code, text }) => ({

@@ -28,6 +28,8 @@ export class ByCauseReporter implements Reporter {
   private readonly waiting: TestOutcome[] = [];
   /** A trace must be followed by its test. */
   private isTraced = false;
+  /** The first failure of a server, which has been reported ahead of all others. */
+  private first: TestOutcome | undefined;
 
   constructor(text: TextReporter) {
     this.text = text;
@@ -51,6 +53,10 @@ export class ByCauseReporter implements Reporter {
   }
 
   tested(outcome: TestOutcome): void {
+    if (outcome.turn === 'first') {
+      this.first = outcome;
+      return this.text.tested(outcome);
+    }
     // A series of seeds may take hours.
     const mayWait = !this.isTraced && outcome.seeds === undefined && outcome.path === undefined;
     if (this.waiting.length > 0 || (mayWait && outcome.group !== undefined))
@@ -59,8 +65,17 @@ export class ByCauseReporter implements Reporter {
   }
 
   end(summary: RunSummary): void {
-    const { text, waiting } = this;
-    if (summary.commonCause !== undefined) text.lead(summary.commonCause);
+    const { text } = this;
+    const isListed = ({ turn, group }: TestOutcome) => turn === 'later' && group !== undefined;
+    const waiting = this.waiting.filter((outcome) => !isListed(outcome));
+    const later = this.waiting.filter(isListed);
+    const others = later.filter(({ group }) => group !== this.first?.group);
+    text.list(
+      later.length - others.length,
+      groupsOf(others).map(([smallest, ...sameCause]) => ({ ...smallest, sameCause })),
+    );
+    if (summary.commonCause !== undefined && this.first === undefined)
+      text.lead(summary.commonCause);
     const groups = groupsOf(waiting).filter(({ length }) => length > 1);
     for (const [smallest, ...sameCause] of groups) text.tested({ ...smallest, sameCause });
     const told = new Set(groups.flat());

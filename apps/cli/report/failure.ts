@@ -13,6 +13,7 @@ import {
   printable,
   renderFacts,
   type Replay,
+  reproduceLine,
   type Style,
   grouped,
   wrapped,
@@ -59,6 +60,22 @@ export function renderInconclusive(outcome: TestOutcome, look: ReportLook): stri
     ...indented([
       ...renderFacts(facts, columns, style, width),
       ...nextCommands(replay, undefined, style),
+    ]),
+  ];
+}
+
+/** A failure in a few lines, with the command for its whole report. */
+export function renderBrief(outcome: TestOutcome, look: ReportLook): string[] {
+  const { result, replay } = outcome;
+  const { style, columns, width = Infinity } = look;
+  if (result.failure === undefined) return [];
+  const { title, sentence } = openingOf(result.failure, { ...look, detail: 'brief' });
+  return [
+    ...hanging(`✗ ${title}`, width + 2).map((line) => style.bad(line)),
+    ...indented([
+      ...(sentence === undefined ? [] : wrapped(sentence, columns - 2)),
+      ...renderFacts([...ruleFacts(outcome), ...groupFacts(outcome)], columns, style, width),
+      `${style.faint('report'.padEnd(10))}${style.strong(reproduceLine(replay))}`,
     ]),
   ];
 }

@@ -56,6 +56,8 @@ export interface TestOutcome {
   readonly group?: string | undefined;
   /** If it did not pass: its statements up to the failure. */
   readonly statements?: readonly string[];
+  /** Its place among the failures, if the suite explains only the first. */
+  readonly turn?: 'first' | 'later' | undefined;
   /** In a report for people: the other tests of its group, which it stands for. */
   readonly sameCause?: readonly TestOutcome[];
 }

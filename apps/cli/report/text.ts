@@ -32,15 +32,22 @@ import {
 import type { TraceForm } from '../run/options.ts';
 import {
   accountLines,
+  besidesServer,
   briefAccountLines,
   exemptionLines,
   isMissedAim,
   isWholeTest,
   nextStepLine,
+  serverLines,
 } from './account.ts';
 import { wrappedLine } from './known-lines.ts';
-import { type CommonCause, commonCauseLines, commonCausePointer } from './common-cause.ts';
-import { renderFailure, renderInconclusive, reportLook } from './failure.ts';
+import {
+  type CommonCause,
+  commonCauseLines,
+  commonCausePointer,
+  commonCauseReminder,
+} from './common-cause.ts';
+import { renderBrief, renderFailure, renderInconclusive, reportLook } from './failure.ts';
 import { isUndecided } from './inconclusive.ts';
 import {
   acceptedText,
@@ -71,6 +78,9 @@ export interface TextReporterOptions {
   readonly verbose?: boolean | undefined;
 }
 
+const LATER_FAILURES =
+  'One bug often breaks several rules, so fix the failure above before those below. --verbose has their whole reports.';
+
 /** More unchecked properties than this are only counted. */
 const UNCHECKED_NAMED = 5;
 
@@ -83,6 +93,7 @@ export class TextReporter implements Reporter {
   private tests = 0;
   /** Whether the last line is empty. */
   private spaced = false;
+  private hasLead = false;
   private seed = '';
   private raft = '';
   /** The test whose trace is being drawn, and how. */
@@ -174,8 +185,20 @@ export class TextReporter implements Reporter {
     }
   }
 
+  /** The failures after a server's first: how many are like it, and one for each other group. */
+  list(sameCount: number, outcomes: readonly TestOutcome[]): void {
+    const { style, out, verbose = false } = this.options;
+    if (sameCount > 0)
+      this.print([style.bad(`✗ ${counted(sameCount, 'more test')} failed in the same way`), '']);
+    if (verbose || outcomes.length === 0) return outcomes.forEach((one) => this.tested(one));
+    this.print([...hanging(LATER_FAILURES, sentenceWidth(out)), '']);
+    for (const outcome of outcomes)
+      this.print([...renderBrief(outcome, reportLook(out, style)), '']);
+  }
+
   /** Comes before the failures that it is about. */
   lead(cause: CommonCause): void {
+    this.hasLead = true;
     this.print([
       ...(this.spaced ? [] : ['']),
       ...commonCauseLines(cause, this.options.style, this.width),
@@ -193,7 +216,7 @@ export class TextReporter implements Reporter {
       lines.push(...renderRuleCoverage(rules, { width: this.width, style }), '');
     if (suite === undefined || verbose) lines.push(...this.skipLines());
     // Skipped tests have a list of their own, and so have the suite's missed aims.
-    const gaps = summary.gaps.filter(
+    const gaps = (suite === undefined ? summary.gaps : besidesServer(summary.gaps)).filter(
       (gap) => !isWholeTest(gap) && (suite === undefined || !isMissedAim(gap)),
     );
     const account = (verbose ? accountLines : briefAccountLines)({
@@ -213,7 +236,11 @@ export class TextReporter implements Reporter {
       lines.push('did not pass:', ...names.flatMap((name) => hanging(name, this.width)), '');
     }
     lines.push(...warningLines(summary.ruleWarnings, style, this.width));
-    lines.push(...commonCausePointer(summary.commonCause, style, this.width));
+    const uncovered = suite === undefined ? [] : serverLines(summary.gaps);
+    if (uncovered.length > 0)
+      lines.push(...uncovered.flatMap((line) => hanging(line, this.width)), '');
+    const causeLines = this.hasLead ? commonCausePointer : commonCauseReminder;
+    lines.push(...causeLines(summary.commonCause, style, this.width));
     for (const file of summary.updated) {
       lines.push(...hanging(`rewrote the golden lines of ${printable(file)}`, this.width));
     }

@@ -14,6 +14,7 @@ import { typedLine } from '../command-line.ts';
 import { explain } from '../mistakes.ts';
 import { openFile, openReporter } from '../report/create.ts';
 import { cheapFirst } from '../suite/cheap-first.ts';
+import { explainsOnlyFirst } from '../suite/first-failure.ts';
 import { LastFailures } from './last-failures.ts';
 import type { RunOptions } from './options.ts';
 import { type RunEnd, runFiles } from './run.ts';
@@ -80,7 +81,6 @@ async function runOnce(
   const found = paths.includes('-')
     ? await filesOrInput(paths, host)
     : await collectFiles(paths, host.folder, { picksTests: true });
-  const files = options.isSuite && (options.bail ?? options.watch) ? cheapFirst(found) : found;
   const modules = await loadModules(
     { ...options, verifiesLater: true },
     host.folder,
@@ -88,6 +88,9 @@ async function runOnce(
     host.interrupted,
   );
   const engine = engineOf(modules);
+  const awaitsFirst =
+    options.bail ?? options.watch ?? explainsOnlyFirst(options, engine.implementation);
+  const files = options.isSuite && awaitsFirst ? cheapFirst(found) : found;
   const shrink: RunTools['shrink'] = async (test, seed) => {
     const { shrinkFailure } = await import('./shrink-failure.ts');
     return shrinkFailure(test, seed, { modules, host, tested: options });

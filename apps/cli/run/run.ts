@@ -6,6 +6,7 @@ import { isSilent, SILENCE, SILENT_RUNS_MAX } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, noTests, UsageError } from '../../system/exit.ts';
 import type { FoundFile } from '../../system/files/collect.ts';
 import { breathe } from '../../system/host.ts';
+import { whileShowing } from '../../system/progress.ts';
 import { commandName, grouped, testedIn } from '../../../sim/view/index.ts';
 import { TestCauses } from '../causes/tests.ts';
 import type { CommonCause } from '../report/common-cause.ts';
@@ -117,7 +118,11 @@ class Run {
     try {
       await this.runAll().finally(() => this.reportLaterCauses());
       mistake = this.nothingRan();
-      commonCause = await this.commonCause();
+      const state = () => ({ share: 1, facts: 'looking for a common cause of the failures' });
+      const isSlow = implementation !== undefined && this.tally.failures > 0;
+      commonCause = await (isSlow
+        ? whileShowing(progress, state, () => this.commonCause())
+        : this.commonCause());
       if (mistake === undefined || this.tally.tests > 0) await this.endList();
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;

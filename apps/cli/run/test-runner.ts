@@ -15,6 +15,7 @@ import { UsageError } from '../../system/exit.ts';
 import { internalMistake } from '../mistakes.ts';
 import { announceAndExplain } from '../report/announce.ts';
 import { isAccepted, type TestOutcome } from '../report/reporter.ts';
+import { explainsOnlyFirst, withMismatch } from '../suite/first-failure.ts';
 import type { Lookahead } from '../suite/lookahead.ts';
 import { placeOf } from '../suite/score.ts';
 import { searchedFor } from '../suite/test-task.ts';
@@ -28,6 +29,8 @@ import type { Tally } from './tally.ts';
 import type { RunTools } from './tools.ts';
 import { Tracing } from './tracing.ts';
 
+const WAITING_MS = 1_000;
+
 export class TestRunner {
   /** With the seed of the last run. */
   settings: RunSettings;
@@ -37,6 +40,7 @@ export class TestRunner {
   readonly later: LaterCauses | undefined;
   /** For the progress bar. */
   filesDone = 0;
+  private hasFailed = false;
   private readonly files: number;
   private readonly options: RunOptions;
   private readonly tools: RunTools;
@@ -112,6 +116,7 @@ export class TestRunner {
     const tracing = new Tracing(test, this.options, reporter, traceFile);
     let result: TestResult;
     let difference;
+    let turn: TestOutcome['turn'];
     try {
       result = await this.execute(test, this.listenerOf(test, tracing));
       if (this.options.checkDeterminism && result.verdict !== 'interrupted') {
@@ -119,8 +124,11 @@ export class TestRunner {
         difference = await checkDeterminism(test, result, check);
       }
       result = (await known?.noted(test, result, signal)) ?? result;
-      if (known?.match(result, test).isAccepted !== true)
-        result = await this.explained(test, result);
+      if (known?.match(result, test).isAccepted !== true) {
+        turn = this.turnOf(result);
+        if (turn !== 'later') result = await this.explained(test, result, turn === 'first');
+        if (turn === 'first') result = await withMismatch(result, this.options, this.tools);
+      }
     } catch (error) {
       // A report that cannot be written is no mistake of ours.
       if (error instanceof UsageError) throw error;
@@ -137,8 +145,17 @@ export class TestRunner {
       sources: parsed.sources,
       path: tracing.path,
       difference,
+      turn,
       known: known?.match(result, test),
     };
+  }
+
+  private turnOf({ failure }: TestResult): TestOutcome['turn'] {
+    if (failure === undefined || !explainsOnlyFirst(this.options, this.tools.engine.implementation))
+      return undefined;
+    const turn = this.hasFailed ? 'later' : 'first';
+    this.hasFailed = true;
+    return turn;
   }
 
   /** Runs a test, and again if that changes which known findings count. */
@@ -152,7 +169,11 @@ export class TestRunner {
       if (known === undefined) this.later?.announce(test, result);
     };
     const run = async (): Promise<TestResult> => {
-      const result = await this.lookahead.resultOf(test, settings.seed);
+      // A thread gives no news until its test has ended.
+      const timer = setInterval(() => listener.progress?.(0), WAITING_MS);
+      const result = await this.lookahead
+        .resultOf(test, settings.seed)
+        .finally(() => clearInterval(timer));
       if (result === undefined)
         return executeTest(engine, test, settings, signal, { ...listener, failed });
       listener.progress?.(result.ticks);
@@ -175,13 +196,18 @@ export class TestRunner {
   }
 
   /** A failure with its cause. The suite may have hundreds, which its progress line counts instead of naming them. */
-  private async explained(test: TestCase, result: TestResult): Promise<TestResult> {
+  private async explained(
+    test: TestCase,
+    result: TestResult,
+    isFirst: boolean,
+  ): Promise<TestResult> {
     if (result.failure === undefined) return result;
-    if (this.later !== undefined) return this.later.defer(test, result);
+    if (this.later !== undefined && !isFirst) return this.later.defer(test, result);
     const { engine, host, progress } = this.tools;
     const { isSuite, json, output, reporter = json ? 'json' : 'text' } = this.options;
     const searched = searchedFor(test, result);
-    if (!isSuite && (reporter === 'text' || output !== undefined))
+    const isAnnounced = !isSuite || (isFirst && this.later === undefined);
+    if (isAnnounced && (reporter === 'text' || output !== undefined))
       return announceAndExplain(engine, searched, result, host, progress);
     return (
       this.lookahead.examinedOf(result) ??
@@ -230,7 +256,8 @@ export class TestRunner {
           progress.update(this.filesDone / this.files, () => {
             const { failures } = this.tally;
             const failed = failures === 0 ? '' : `${grouped(failures)} failed, `;
-            return `${this.filesDone} of ${files}, ${failed}${printable(test.name)}, ${counted(ticks, 'tick')}`;
+            const time = ticks === 0 ? '' : `, ${counted(ticks, 'tick')}`;
+            return `${this.filesDone} of ${files}, ${failed}${printable(test.name)}${time}`;
           }),
       };
     }

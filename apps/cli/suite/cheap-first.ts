@@ -1,4 +1,4 @@
-// The order of the suite with `--bail` and `--watch`, where an author waits for the first failure.
+// The order of the suite with `--bail`, with `--watch` and on a server, where an author waits for the first failure.
 
 import { readFileSync } from 'node:fs';
 import type { FoundFile } from '../../system/files/collect.ts';

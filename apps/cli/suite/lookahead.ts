@@ -13,6 +13,7 @@ import type { RunOptions } from '../run/options.ts';
 import type { RunTools } from '../run/tools.ts';
 import { isSkippedAsWhole } from '../run/sweep.ts';
 import { answerOf } from './answer.ts';
+import { explainsOnlyFirst } from './first-failure.ts';
 import { ListAhead } from './list-ahead.ts';
 import { toPlain } from './plain-test.ts';
 import type { SuiteAnswer, SuiteOrder } from './test-task.ts';
@@ -173,7 +174,11 @@ export class Lookahead {
       known:
         known && knownIn(known.patterns, host.folder, test).map((one) => ({ ...one, test: '' })),
       // What the list is about to accept needs no cause.
-      explains: !updateKnown && !hasLaterCauses(this.options) && known?.isScenario(test) !== true,
+      explains:
+        !updateKnown &&
+        !explainsOnlyFirst(this.options, this.tools.engine.implementation) &&
+        !hasLaterCauses(this.options) &&
+        known?.isScenario(test) !== true,
       isStrict: strict && !updateKnown && round === 0,
       coverage: this.options.coverage === true,
     };

@@ -2,7 +2,14 @@
 
 import { resolve, sep } from 'node:path';
 import { isInconclusive, lacksFor, type TestCase, type TestResult } from '../../../dsl/index.ts';
-import { canReport, type Implementation, type Lack, REPORTS } from '../../../sim/index.ts';
+import {
+  canReport,
+  type Implementation,
+  isServer,
+  isUpToAdapter,
+  type Lack,
+  REPORTS,
+} from '../../../sim/index.ts';
 import { type CountedGap, isMissedAim, isWholeTest } from '../report/account.ts';
 import {
   isAccepted,
@@ -71,9 +78,8 @@ export class Score {
     if (column === 'passed' && remarks.length > 0) this.missedAims.push({ ...named, remarks });
     if (column !== 'skipped') return;
     const lacks = new Map(this.lacksOf(test, outcome).map((lack) => [lack.code, lack]));
-    // Nothing unlocks a test that needs a report which the adapter cannot give.
     const { about } = this;
-    if (about && REPORTS.some((one) => lacks.has(`needs-${one}`) && !canReport(about, one))) return;
+    if (about && ![...lacks.keys()].every((code) => canUnlock(code, about))) return;
     for (const { code, reason, general = reason } of lacks.values()) {
       const { tests = 0, unlocks = 0 } = this.lacks.get(code) ?? {};
       this.lacks.set(code, {
@@ -101,6 +107,16 @@ export class Score {
       .filter(isWholeTest)
       .map(({ code }) => ({ code: code.slice('test/'.length), reason: skipped.reason }));
   }
+}
+
+/** Nothing unlocks a test that needs what the adapter cannot give. */
+function canUnlock(code: string, about: Implementation): boolean {
+  if (
+    about.server === undefined &&
+    REPORTS.some((one) => code === `needs-${one}` && !canReport(about, one))
+  )
+    return false;
+  return !isServer(about) || code.startsWith('stage-') || isUpToAdapter(code, about);
 }
 
 function columnOf(outcome: TestOutcome): Exclude<keyof TopicScore, 'topic'> {

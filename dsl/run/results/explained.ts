@@ -1,17 +1,30 @@
 // The reasons of a problem, as a failure keeps them: as sentences, and as data.
 
-import { reasonText, subjectsOf, told, whyStalled, type World } from '../../../sim/index.ts';
+import {
+  harmless,
+  lastRefusalIn,
+  type PropertyId,
+  reasonText,
+  subjectsOf,
+  told,
+  whyStalled,
+  type World,
+} from '../../../sim/index.ts';
 import type { Failure, Problem } from './result.ts';
 
 export function explained(
   problem: Problem,
   hints: readonly string[],
   world: World,
+  property?: PropertyId,
 ): Pick<Failure, 'why' | 'reasons' | 'about' | 'symptom' | 'unexpected'> {
   const { symptom, unexpected, node = -1 } = problem;
   const given = problem.why ?? (problem.isOfCluster === true ? whyStalled(world) : []);
   const signs = world.nodes.flatMap(({ adapterSign }) => adapterSign ?? []).slice(0, 1);
-  const found = [...signs, ...(typeof given === 'function' ? given() : given), ...hints];
+  const reasons = typeof given === 'function' ? given() : given;
+  // A refusal explains why something has not happened, and never why a safety rule broke.
+  const isOfProgress = property === undefined || property === 'convergence';
+  const found = [...signs, ...(isOfProgress ? withRefusal(reasons, world) : reasons), ...hints];
   // The same fact about several nodes can give the same sentence.
   const texts = found.map((each) => (typeof each === 'string' ? each : reasonText(each)));
   const all = found.filter((_, at) => texts.indexOf(texts[at]) === at);
@@ -28,4 +41,16 @@ export function explained(
     ...(symptom === undefined ? {} : { symptom }),
     ...(unexpected === undefined ? {} : { unexpected }),
   };
+}
+
+/** That a follower refuses is usual, so its words come last. */
+function withRefusal<Reason>(
+  reasons: readonly Reason[],
+  world: World,
+): readonly (Reason | string)[] {
+  const refusal = lastRefusalIn(world);
+  if (refusal === undefined) return reasons;
+  const { id, asLeader, tick, words } = refusal;
+  const text = `n${id} last refused a client in tick ${tick}${asLeader ? ', as the leader' : ''}: ${harmless(words, 300)}`;
+  return asLeader ? [text, ...reasons] : [...reasons, text];
 }

@@ -22,7 +22,9 @@ import {
   stateRows,
   Unsupported,
   type Violation,
+  serverGaps,
   withDeclaration,
+  wordedFor,
   type World,
 } from '../../../sim/index.ts';
 import { noteOf } from '../../warnings/warning.ts';
@@ -157,7 +159,7 @@ export class Outcome {
     const { isPlan, world, test, options } = this.state;
     if (isPlan || place.isGenerated === true || options.skipsLacks === true) {
       world.remark('note', `skipped: ${reason}`);
-      world.noteGap(skipGap('statements', lack));
+      world.noteGap(skipGap('statements', wordedFor(this.state.world.raft.about, lack)));
       return;
     }
     if (options.open === true) {
@@ -170,7 +172,8 @@ export class Outcome {
   }
 
   /** Ends the test because the implementation cannot do what it needs. */
-  skip(lack: Lack & { readonly line: number }, runsWith?: Report): void {
+  skip(given: Lack & { readonly line: number }, runsWith?: Report): void {
+    const lack = wordedFor(this.state.world.raft.about, given);
     this.hasEnded = true;
     // A skip must not hide a line that has failed before it.
     if (this.failure !== null) return;
@@ -397,7 +400,9 @@ export class Outcome {
     const tolerated = [...world.tolerated, ...world.toleratedInCopies];
     // A status may have shown first what an act has then proved.
     const warned = world.warnings.filter(({ rule }) => rule !== this.failure?.finding?.rule);
-    const gaps = gapsOf(world.raft.about, world.gaps);
+    const { about } = world.raft;
+    const hasSnapshot = world.nodes.some(({ disk }) => disk.snapshot !== null);
+    const gaps = gapsOf(about, [...serverGaps(about, hasSnapshot), ...world.gaps]);
     const { waived } = world.checks.rules;
     const { unreached } = this;
     const verdict = unreached && this.verdict === 'passed' ? 'skipped' : this.verdict;
@@ -510,7 +515,7 @@ export class Outcome {
       message,
       expected,
       observed,
-      ...explained(problem, hints, world),
+      ...explained(problem, hints, world, id),
       ...(refusal === undefined ? {} : { refusal }),
       state: stateRows(world),
       ...(property === undefined ? {} : { property }),

@@ -23,10 +23,23 @@ export function missingReports(about: Implementation): readonly Report[] {
 /** What the kits for whole servers declare as `unseenSyncs`. Such a kit owns the messages, the files and the model. */
 const SERVER_FILES = "the node's own files";
 
+/** Whether an adapter uses a kit for whole servers, with or without a view. */
+export function isServer(about: Implementation): boolean {
+  const { server, unseenSyncs, options, design, model } = about;
+  if (server !== undefined || unseenSyncs === SERVER_FILES) return true;
+  // With power cuts, a kit of 1.0 shows only by its timeouts: they are all fixed, and have a minimum.
+  const hasFixedTimeouts = options?.size === 1 && (design?.heartbeatsPerTimeout ?? 0) > 0;
+  const hasMinimum =
+    model?.electionTimeoutTicksMin !== undefined && about.stepsPerTick === undefined;
+  return (
+    !isReported(about, 'writes') && hasFixedTimeouts && (hasMinimum || about.hasChoices === true)
+  );
+}
+
 /** Whether an adapter can add a report to `reports`. The protocol rules out `writes` together with `unseenSyncs`. */
-export function canReport({ unseenSyncs }: Implementation, report: Report): boolean {
-  if (report === 'messages') return unseenSyncs !== SERVER_FILES;
-  return report === 'status' || unseenSyncs === undefined;
+export function canReport(about: Implementation, report: Report): boolean {
+  if (report === 'status') return true;
+  return !isServer(about) && (report === 'messages' || about.unseenSyncs === undefined);
 }
 
 /** The reports that an adapter can add next. */
@@ -139,13 +152,16 @@ export function departureText({ model }: Implementation, departure: Departure): 
 }
 
 /** What has put a fault outside the model, which the adapter's author may never have declared. */
-function excluderOf({ unseenSyncs }: Implementation, departure: Departure): string {
+function excluderOf(about: Implementation, departure: Departure): string {
+  const { unseenSyncs, server } = about;
+  if (server?.inMemory === true && (departure === 'disk-faults' || departure === 'crashes'))
+    return 'its adapter declares `inMemory`, which';
+  if (departure === 'disk-faults' && server !== undefined && unseenSyncs !== undefined)
+    return 'its adapter has power cuts off, which';
   if (departure === 'disk-faults' && unseenSyncs !== undefined)
     return `its adapter does not see the syncs of ${unseenSyncs}, which`;
   const isOfTimes = departure === 'mixed-options' || departure === 'short-timeout';
-  return isOfTimes && unseenSyncs === SERVER_FILES
-    ? 'the server has fixed timeouts, which'
-    : 'its model';
+  return isOfTimes && isServer(about) ? 'the server has fixed timeouts, which' : 'its model';
 }
 
 /** A test that must stay within the library's model is about to leave it. Ends the test as skipped. */

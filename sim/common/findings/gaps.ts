@@ -9,7 +9,15 @@ import {
 } from '../declared/implementation.ts';
 import { OutsideModel, reportFor } from '../declared/model.ts';
 import { PROPERTIES, type Property, type PropertyId, propertyOf } from './properties.ts';
-import { canReport, isReported, type Report, REPORT_TEXTS, REPORTS } from '../declared/model.ts';
+import {
+  canReport,
+  isReported,
+  isServer,
+  type Report,
+  REPORT_TEXTS,
+  REPORTS,
+} from '../declared/model.ts';
+import { serverReason } from '../declared/server-steps.ts';
 import { isStageLack, stageGap, stageLack, topicOfCapability } from '../declared/stage.ts';
 
 /** Something that a run did not test. */
@@ -141,16 +149,25 @@ export function lackOf(needs: readonly Requirement[], about: Implementation): La
   // The library may well be able to, but its adapter cannot say so yet.
   const report = reportFor(missing);
   if (report !== undefined && !isReported(about, report)) return reportLack(report, about);
-  return { code: `needs-${missing}`, reason: `it cannot ${CAPABILITIES[missing]}` };
+  return wordedFor(about, {
+    code: `needs-${missing}`,
+    reason: `it cannot ${CAPABILITIES[missing]}`,
+  });
+}
+
+/** On a server, a lack says what its own kind of adapter is missing. */
+export function wordedFor<One extends Lack>(about: Implementation, lack: One): One {
+  const reason = isServer(about) ? serverReason(lack.code, about) : undefined;
+  return reason === undefined ? lack : { ...lack, reason };
 }
 
 function reportLack(report: Report, about: Implementation): Lack {
   const first = report === 'status' || isReported(about, 'status') ? '' : '`status` and ';
   const advice = `: add ${first}\`${report}\` to \`reports\` in \`hello\``;
-  return {
+  return wordedFor(about, {
     code: `needs-${report}`,
     reason: `its adapter does not report ${REPORT_TEXTS[report]}${canReport(about, report) ? advice : ''}`,
-  };
+  });
 }
 
 function isReport(need: string): need is Report {

@@ -60,6 +60,15 @@ export function topFrames(frames: readonly StackFrame[], most = FRAMES_MAX): Sta
   }));
 }
 
+/** Where npm, pip and Go put dependencies. The folder of a Go module ends with its version. */
+const OF_DEPENDENCY = /(?:^|[\\/])(?:node_modules|(?:site|dist)-packages|vendor)[\\/]|@v\d+\.\d/;
+
+/** A server sends and stores through frameworks, whose frames would push its own out of a report. */
+export function ownFramesFirst(frames: readonly StackFrame[]): StackFrame[] {
+  const rankOf = ({ file }: StackFrame): number => Number(OF_DEPENDENCY.test(file));
+  return frames.toSorted((one, other) => rankOf(one) - rankOf(other));
+}
+
 /** A type or a package that logs or asserts. `log` alone is often the Raft log. */
 const OF_HELPERS =
   /logger\b|\b(?:logging|slf4j|slog|hclog|zap|logrus|asserts?|preconditions|validit)\W/i;

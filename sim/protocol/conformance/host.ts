@@ -433,7 +433,8 @@ export class ConformanceHost {
         'correct the adapter there; this says nothing about the library',
       );
     }
-    if (panic !== undefined) throw mismatchOfPanic(panic, output);
+    if (panic !== undefined)
+      throw mismatchOfPanic(panic, output, serverIn(this.hello) !== undefined);
     // The adapter of a server does not choose what is reported.
     const undeclared = serverIn(this.hello)
       ? undefined

@@ -1,11 +1,16 @@
 // A panic ends whichever conformance check it happens in, so the name of that check says little.
 
-import { blamedFrames } from '../../index.ts';
+import { blamedFrames, ownFramesFirst } from '../../index.ts';
 import type { AdapterOutput } from '../messages.ts';
 import { Mismatch } from './mismatch.ts';
 
-export function mismatchOfPanic(said: string, { stacks }: AdapterOutput): Mismatch {
-  const frames = stacks?.find(({ at }) => at === 'panic')?.frames ?? [];
+export function mismatchOfPanic(
+  said: string,
+  { stacks }: AdapterOutput,
+  hasView: boolean,
+): Mismatch {
+  const given = stacks?.find(({ at }) => at === 'panic')?.frames ?? [];
+  const frames = hasView ? ownFramesFirst(given) : given;
   const frame = blamedFrames(frames).at(0) ?? frames.at(0);
   if (frame === undefined) return new Mismatch(`it panicked: ${said}`);
   const place = `${frame.function} (${frame.file}${frame.line > 0 ? `:${frame.line}` : ''})`;

@@ -62,6 +62,8 @@ function missingKinds(node: MirroredNode, output: AdapterOutput): string | undef
     configuration.voters.length < 2
   )
     return undefined;
+  if (mirror.adapter.about.server !== undefined)
+    return 'has won votes without any RPC that the adapter’s `rpcs` names: `check-adapter` lists the names that it sees';
   return (
     (isElected ? 'is elected' : 'campaigns after a pre-vote') +
     ', but all of its messages have the kind `other`: say which ones are a `vote-request`, an `append-request` or a response, or leave `messages` out of `reports` in `hello`'
@@ -79,5 +81,7 @@ function missingEntries({ adapter, extent }: Mirror, output: AdapterOutput): str
   );
   if (!acknowledges && (committed ?? []).length === 0 && (status?.commit ?? 0) === 0)
     return undefined;
+  if (adapter.about.server !== undefined)
+    return 'commits or acknowledges entries, but no view has had an entry in its `log`: `check-adapter` says which index or field is wrong';
   return 'commits or acknowledges entries, but no node has reported an entry in a `write`: report them in `write.entries`, or leave `writes` out of `reports` in `hello`';
 }

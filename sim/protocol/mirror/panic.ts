@@ -1,6 +1,6 @@
 // The failure of a node that answers with `panic`.
 
-import { blamedFrames, namelessFrames, type Panic } from '../../index.ts';
+import { blamedFrames, namelessFrames, ownFramesFirst, type Panic } from '../../index.ts';
 import { AdapterFailure, cutOff } from '../connection.ts';
 import type { AdapterOutput } from '../messages.ts';
 import type { MirroredNode } from './mirror.ts';
@@ -15,12 +15,19 @@ export function failureOfPanic(
   const { id } = node;
   const { adapter } = node.mirror;
   const failure = new AdapterFailure('panicked', `n${id} panics: ${said}`, said);
-  if (adapter.hello.protocol >= 4) failure.panic = { node: id, ...partsOf(said, output) };
+  if (adapter.hello.protocol >= 4)
+    failure.panic = { node: id, ...partsOf(said, output, adapter.about.server !== undefined) };
   return adapter.fail(withLastLines(failure, node, output));
 }
 
-function partsOf(said: string, { stacks, diagnosis }: AdapterOutput): Omit<Panic, 'node'> {
-  const frames = stacks?.find(({ at }) => at === 'panic')?.frames ?? [];
+function partsOf(
+  said: string,
+  { stacks, diagnosis }: AdapterOutput,
+  hasView: boolean,
+): Omit<Panic, 'node'> {
+  const given = stacks?.find(({ at }) => at === 'panic')?.frames ?? [];
+  // Lists of known bugs name a panic by its first frame, so that stays the same for adapters of 1.0.
+  const frames = hasView ? ownFramesFirst(given) : given;
   const nameless = namelessFrames(frames);
   return {
     ...diagnosis,

@@ -1,6 +1,6 @@
 // What a node says for people and for conditions: log lines, its view, stacks and its own values. No check reads it.
 
-import { RollingHash, topFrames } from '../../index.ts';
+import { isServer, ownFramesFirst, RollingHash, topFrames } from '../../index.ts';
 import { adapterFault, type AdapterFailure } from '../connection.ts';
 import type { AdapterOutput } from '../messages.ts';
 import type { MirroredNode } from './mirror.ts';
@@ -29,8 +29,9 @@ export function takeWords(node: MirroredNode, output: AdapterOutput): void {
   if (own !== undefined) for (const { name, value } of own) takeOwnValue(node, name, value);
   if (stacks === undefined) return;
   for (const { at, frames } of stacks.slice(0, STACKS_MAX)) {
+    const ordered = isServer(mirror.adapter.about) ? ownFramesFirst(frames) : frames;
     if (frames.length > 0)
-      mirror.notify({ kind: 'stack', stack: { at, frames: topFrames(frames) } });
+      mirror.notify({ kind: 'stack', stack: { at, frames: topFrames(ordered) } });
   }
 }
 

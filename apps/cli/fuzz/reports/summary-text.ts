@@ -18,7 +18,9 @@ import {
   exemptionLines,
   isOfStage,
   isWholeTest,
+  besidesServer,
   nextStepLine,
+  serverLines,
 } from '../../report/account.ts';
 import { riseBlocks, risenCount, wrappedLine } from '../../report/known-lines.ts';
 import { commonCauseReminder } from '../../report/common-cause.ts';
@@ -56,6 +58,7 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
     head.verbose === true
       ? [...exemptionLines(summary), ...accountLines(summary)]
       : accountLines({ gaps: [], knownFindings, optionNotes: summary.optionNotes });
+  const uncovered = head.verbose === true ? [] : serverLines(summary.gaps);
   const before = [
     ...riseBlocks(knownFindings).flatMap(([title, ...rest]) => [
       style.bad(`✗ ${title}`),
@@ -64,6 +67,7 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
     ]),
     ...account.flatMap((line) => wrappedLine(line, width)),
     ...(account.length > 0 ? [''] : []),
+    ...(uncovered.length > 0 ? [...uncovered.flatMap((line) => wrappedLine(line, width)), ''] : []),
     ...warningLines(ruleWarnings, style, width),
     ...(printed > SCREEN_LINES || head.verbose === true
       ? commonCauseReminder(commonCause, style, width)
@@ -138,7 +142,8 @@ function factsOf(summary: FuzzSessionSummary, head: FuzzSessionHead): string[] {
 
 /** What `--verbose` lists, in a line for each kind. */
 function briefAccount(summary: FuzzSessionSummary, { saved }: SummaryContext): string[] {
-  const { gaps, waivers = [], nextStep, status, overview } = summary;
+  const { waivers = [], nextStep, status, overview } = summary;
+  const gaps = besidesServer(summary.gaps);
   const skip = gaps.find(isWholeTest);
   const rules = [...new Set(waivers.map(({ rule }) => rule))];
   const untested = gapsText(

@@ -1,0 +1,52 @@
+// What a pass does not cover on a whole server, each with a step that its adapter can take.
+
+import type { Implementation } from '../declared/implementation.ts';
+import { isReported, isServer } from '../declared/model.ts';
+import { isBeyond } from '../declared/stage.ts';
+
+const TEXTS = {
+  'no-view':
+    'the server’s own answers, its logs and its snapshots: Whitewater answers the clients itself until the adapter gives a view of the node',
+  'no-rpcs':
+    'what messages say: name the RPCs in the adapter’s `rpcs`, if they use HTTP, gRPC or net/rpc',
+  'no-power-cuts':
+    'power cuts, which lose what was not synced: if the server calls fsync, turn power cuts on in the adapter',
+  'in-memory':
+    'restarts and power cuts: once the server stores its state, take `inMemory` out of the adapter',
+  'local-reads':
+    'whether reads are stale: once the server reads by quorum, by lease or through the log, say so in the adapter’s `reads`',
+  'no-deletes': 'deletes: if the server has them, give the adapter the function `delete`',
+  'no-snapshot-function':
+    'snapshots at chosen moments: if the server takes snapshots, give the adapter the function `snapshot`',
+  'no-snapshot':
+    'snapshots, because no node took one: the topic `snapshots` of `suite` tests them, if the adapter has the function `snapshot` and its view has `snapshotIndex`',
+};
+
+type Name = keyof typeof TEXTS;
+
+/** `hasSnapshot`: whether any node of the run has one. */
+export function serverGaps(about: Implementation, hasSnapshot: boolean) {
+  if (!isServer(about)) return [];
+  const { server, unseenSyncs } = about;
+  const hasFiles = server?.inMemory !== true;
+  const hasRestarts = !isBeyond(about, 'restarts');
+  const hasClients = server !== undefined && !isBeyond(about, 'clients');
+  const hasSnapshots = server !== undefined && !isBeyond(about, 'snapshots');
+  const applies: Record<Name, boolean> = {
+    'no-view': server === undefined,
+    'no-rpcs': server !== undefined && !isReported(about, 'messages'),
+    'no-power-cuts': hasRestarts && hasFiles && unseenSyncs !== undefined,
+    'in-memory': hasRestarts && !hasFiles,
+    'local-reads': hasClients && server.reads === 'local',
+    'no-deletes': hasClients && !server.functions.includes('delete'),
+    'no-snapshot-function': hasSnapshots && hasSnapshot && !server.functions.includes('snapshot'),
+    'no-snapshot': hasSnapshots && !hasSnapshot,
+  };
+  const textOf = (name: Name): string =>
+    name === 'no-view' && !isReported(about, 'messages')
+      ? TEXTS[name].replace('its logs', 'its messages, its logs')
+      : TEXTS[name];
+  return (Object.keys(TEXTS) as Name[])
+    .filter((name) => applies[name])
+    .map((name) => ({ kind: 'unchecked', code: `server/${name}`, text: textOf(name) }) as const);
+}

@@ -1,0 +1,28 @@
+// A client that times out has often been told why. A report quotes the server's words.
+
+import type { Refusal } from '../../core/client/index.ts';
+import type { NodeId, RequestId } from '../../core/index.ts';
+import { isServer } from '../common/declared/model.ts';
+import { originOfRefusal } from '../common/stand-ins.ts';
+import type { World } from '../world.ts';
+
+export function noteRefusal(world: World, by: NodeId, request: RequestId, refusal: Refusal): void {
+  const server = world.nodes.at(by);
+  if (server === undefined || !isServer(world.raft.about)) return;
+  const origin = originOfRefusal(refusal) ?? { words: 'why' in refusal ? refusal.why : '' };
+  if (!('words' in origin) || origin.words === '') return;
+  const asLeader = refusal.reason !== 'not-leader';
+  server.lastRefusal = { request, words: origin.words, tick: world.now, asLeader };
+}
+
+/** Among the requests that have not succeeded since. A leader's words come first, because followers only point to it. */
+export function lastRefusalIn({ nodes, clients }: World) {
+  return nodes
+    .flatMap(({ id, lastRefusal }) => (lastRefusal === undefined ? [] : { id, ...lastRefusal }))
+    .filter(
+      ({ request }) =>
+        clients.get(request.client)?.outcomeOf(request.sequence)?.outcome.status !== 'ok',
+    )
+    .sort((one, other) => Number(other.asLeader) - Number(one.asLeader) || other.tick - one.tick)
+    .at(0);
+}

@@ -1,0 +1,71 @@
+// What `suite` and `fuzz` tell the author of a whole server.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { tier } from '../setup/tier.ts';
+import { folderWith, whitewater } from './surroundings.ts';
+
+tier('long');
+
+const EXAMPLE = new URL('../../adapters/javascript/server/', import.meta.url);
+const SHORT = 'commit/commit-does-not-wait-for-the-slowest.raft';
+
+/** Runs a command on the example, with one edit of its server or its adapter. */
+async function edited(old: string | RegExp, text: string, ...words: string[]) {
+  const [server, adapter] = ['server.mjs', 'adapter.mjs'].map((name) =>
+    readFileSync(new URL(name, EXAMPLE), 'utf8').replace(
+      '../kit/',
+      new URL('../kit/', EXAMPLE).href,
+    ),
+  );
+  expect(server + adapter).toMatch(old);
+  const folder = folderWith({
+    'server.mjs': server.replace(old, text),
+    'adapter.mjs': adapter.replace(old, text),
+  });
+  const command = `node --experimental-vm-modules "${folder}/adapter.mjs"`;
+  const ended = await whitewater(folder, [...words, '--adapter', command, '--jobs', '1']);
+  return { ...ended, sentences: ended.out.replaceAll(/\s+/g, ' ') };
+}
+
+test('the failures of one bug get one report and one search', async () => {
+  const tests = ['figure-8', 'answers-of-an-earlier-term', 'stale-entry-behind-a-heartbeat'];
+  const { status, out, err } = await edited(
+    'log.splice(prevLogIndex + offset - snapshot.index, Infinity, ',
+    'log.push(',
+    'suite',
+    ...tests.map((name) => `commit/${name}.raft`),
+  );
+  expect(status).toBe(1);
+  expect(err.match(/--no-cause skips this/g)).toHaveLength(1);
+  expect(out.match(/^ {2}reproduce /gm)).toHaveLength(1);
+  expect(out).toContain('✗ 1 more test failed in the same way');
+  expect(out).toMatch(/^ {2}report .* run .*figure-8\.raft/m);
+  expect(out).not.toContain('check the adapter first');
+});
+
+test('a failing suite points at a wrong adapter, in the words of that adapter', async () => {
+  const { sentences } = await edited(
+    "reads: 'log',",
+    '$& firstIndex: 0,',
+    'suite',
+    SHORT,
+    '--bail',
+  );
+  expect(sentences).toContain('why check the adapter first');
+  expect(sentences).toContain('To correct it: declare `firstIndex: 1`');
+  expect(sentences).not.toContain('`hello`');
+});
+
+test.each([
+  ['suite', SHORT],
+  ['fuzz', '--runs', '1', '--ticks', '20'],
+])('a green %s says what it has not checked', async (...words) => {
+  const { status, sentences } = await edited(/^ *(rpcs|can|store|powerCuts): .*$/gm, '', ...words);
+  expect(status).toBe(0);
+  expect(sentences).toContain('name the RPCs in the adapter’s `rpcs`');
+  expect(sentences).toContain('turn power cuts on');
+  expect(sentences).toContain('the function `snapshot`');
+  expect(sentences).toContain('add `store`');
+  expect(sentences).not.toContain('`reports`');
+});

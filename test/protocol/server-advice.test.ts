@@ -1,0 +1,99 @@
+// What reports say about the adapter of a whole server, and about its code.
+
+import { expect, test } from 'vitest';
+import { serverLines } from '../../apps/cli/report/account.ts';
+import { CAPABILITIES, type Capability } from '../../sim/common/declared/implementation.ts';
+import {
+  lackOf,
+  nextStepOf,
+  ownFramesFirst,
+  REPORTS,
+  serverGaps,
+  withDeclaration,
+} from '../../sim/index.ts';
+import { implementationOf } from '../../sim/protocol/hello.ts';
+import type { HelloAnswer } from '../../sim/protocol/index.ts';
+import type { ServerHello } from '../../sim/protocol/schema/server.ts';
+import { derivedHello } from '../../sim/protocol/server/hello.ts';
+
+const LIBRARY: HelloAnswer = {
+  protocol: 5,
+  name: 'a',
+  version: '1',
+  reports: ['status'],
+  can: [],
+  options: [],
+};
+/** As the Go kit of 1.0 answers with power cuts. */
+const SERVER = {
+  ...LIBRARY,
+  contract: { heartbeatsPerTimeout: 3 },
+  model: { electionTimeoutTicksMin: 10 },
+};
+
+function viewed(declared: Partial<ServerHello> = {}) {
+  const server: ServerHello = { reads: 'log', functions: [], ids: [], ...declared };
+  const hello = { ...SERVER, server };
+  return implementationOf(derivedHello(hello, server));
+}
+
+test.each([
+  ['of 1.0', implementationOf(SERVER)],
+  ['with a view', viewed()],
+])('an adapter %s gets no advice that only a library can follow', (_, about) => {
+  expect(nextStepOf(about)).toBeUndefined();
+  for (const need of [...REPORTS, ...(Object.keys(CAPABILITIES) as Capability[])]) {
+    const { reason = '', code = '' } = lackOf([need], about) ?? {};
+    expect(withDeclaration(reason, code)).not.toMatch(/to declare it|`reports`|`hello`/);
+  }
+});
+
+test('a skip names the function that a view lacks', () => {
+  expect(lackOf(['changes'], viewed())?.reason).toBe('its adapter has no function `change`');
+});
+
+const WHOLE: Partial<ServerHello> = {
+  functions: ['delete', 'snapshot'],
+  rpcs: { vote: { name: 'vote' }, append: { name: 'append' } },
+};
+
+test.each([
+  ['a library', implementationOf(LIBRARY), []],
+  ['an adapter of 1.0', implementationOf(SERVER), ['no-view']],
+  ['a whole view', viewed(WHOLE), []],
+  ['a bare view', viewed(), ['no-rpcs', 'no-deletes', 'no-snapshot-function']],
+  ['a toy', viewed({ ...WHOLE, reads: 'local', inMemory: true }), ['in-memory', 'local-reads']],
+])('the gaps of %s', (_, about, names) => {
+  expect(serverGaps(about, true).map(({ code }) => code)).toEqual(
+    names.map((name) => `server/${name}`),
+  );
+});
+
+test('a summary misses snapshots only if no run had one', () => {
+  const [gap] = serverGaps(viewed(WHOLE), false);
+  const linesFor = (runs: number) =>
+    serverLines([
+      { ...gap, code: 'other', runs: 5 },
+      { ...gap, runs },
+    ]);
+  expect(linesFor(4)).toEqual([]);
+  expect(linesFor(5).join()).toContain('no node took one');
+});
+
+test.each([
+  'C:\\app\\node_modules\\axios\\index.js',
+  '/app/.venv/lib/python3.11/site-packages/requests/api.py',
+  '/usr/lib/python3/dist-packages/flask/app.py',
+  'github.com/gin-gonic/gin@v1.9.1/context.go',
+])('a server’s frames come before those in %s', (framework) => {
+  const frames = [framework, '/app/rpc', '/app/raft'].map((file) => ({
+    function: 'f',
+    file,
+    line: 1,
+  }));
+  expect(ownFramesFirst(frames).map(({ file }) => file)).toEqual([
+    '/app/rpc',
+    '/app/raft',
+    framework,
+  ]);
+});
