@@ -21,7 +21,7 @@ import { kinds } from '../statements/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { departureOf, isFinalCrash } from './needs/departures.ts';
+import { departureOf, writtenDepartureOf } from './needs/departures.ts';
 import {
   firstLackFor,
   lackForStatement,
@@ -421,9 +421,11 @@ export class TestRun {
         watcher.schedule.note(kind.changes.bind(kind, action, run), duration, run);
     }
     try {
-      const departure = departureOf(action, state.world.raft.about);
-      if (departure !== undefined && (isRandom || !isFinalCrash(action, state.world.raft.about)))
-        faults.noteDeparture(state.world, departure);
+      const departure = (isRandom ? departureOf : writtenDepartureOf)(
+        action,
+        state.world.raft.about,
+      );
+      if (departure !== undefined) faults.noteDeparture(state.world, departure);
       const watch = outcome.warnings.beginFault(kind?.effect, action, run);
       const watchSubstitutes = outcome.warnings.beginSubstitutes(kind, action, run);
       const answer = kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;

@@ -22,6 +22,7 @@ export type Bug =
   | 'snapshot saved before the log'
   | 'snapshot with the current term'
   | 'snapshot not loaded'
+  | 'old snapshot loaded'
   | 'no InstallSnapshot'
   | 'stores garbage'
   | 'stops at a missing key'
@@ -305,6 +306,7 @@ export class Raft {
     [this.heardAt, this.deadline] = [this.now, this.now + this.io.timeout()];
     const holds = (at: number, term: number) =>
       at < this.snapshot.index || this.at(at)?.term === term;
+    if (snapshot && this.has('old snapshot loaded')) this.machine = structuredClone(snapshot);
     if (snapshot !== undefined && index > this.commit) {
       if (!this.has('snapshot not loaded')) this.machine = structuredClone(snapshot);
       this.commit = index;

@@ -19,6 +19,7 @@ function run(shape: Shape, lines: string) {
 
 const WRITE = 'client 1 writes x = 1; tick until client 1 is answered';
 const BEHIND = `crash 2; ${WRITE}; client a b c d e f g; tick 60; restart 2; tick 20`;
+const LATE_SNAPSHOT = `delay next snapshot-request to 2 by 60; clock 2 runs 1%; isolate 2; client a; tick 9; compact 0; heal; tick 20; client b c; tick 60`;
 const DEPOSED = `${WRITE}; isolate 0; elect 1; client 2 writes x = 2 to 1; tick until client 2 is answered`;
 const ANY = 'allow error not-leader, refused, timed-out:';
 const STALE = `${DEPOSED}; ${ANY} client 3 reads x from 0 without redirects; tick 5`;
@@ -30,6 +31,7 @@ it.each<[Shape, string, string]>([
   [{ bug: 'keeps leading', savesMidUpdate: true }, `${DEPOSED}; heal; tick 9`, 'two-leaders'],
   [{ bug: 'snapshot saved before the log' }, BEHIND, 'cannot-recover'],
   [{ bug: 'snapshot not loaded' }, BEHIND, 'store-differs'],
+  [{ bug: 'old snapshot loaded' }, LATE_SNAPSHOT, 'store-differs'],
   [{ bug: 'no InstallSnapshot' }, BEHIND, 'member-behind'],
   [{ bug: 'stops at a missing key' }, `client 1 deletes y; ${WRITE}; tick 9`, 'store-differs'],
   [

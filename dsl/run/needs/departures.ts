@@ -19,11 +19,19 @@ export function departureOf(action: Action, about: Implementation): ExcludableFa
   return faults.find((fault) => isOutside(about, fault) && causes(action, fault));
 }
 
-/** A server without files cannot restart, but a test may crash a node that stays down. */
-export function isFinalCrash(action: Action, about: Implementation): boolean {
-  if (about.server?.inMemory !== true) return false;
-  if ('statement' in action) return isFinalCrash(action.statement.action, about);
-  return action.kind === 'crash' && action.how === null && action.duration === null && !action.kept;
+/**
+ * `departureOf` for a line that a user has written. A server without files cannot restart, but a node may crash and
+ * stay down. And without power cuts, a crash before a sync loses no write, although such a line expects that.
+ */
+export function writtenDepartureOf(
+  action: Action,
+  about: Implementation,
+): ExcludableFault | undefined {
+  if ('statement' in action) return writtenDepartureOf(action.statement.action, about);
+  if (about.server === undefined || action.kind !== 'crash') return departureOf(action, about);
+  if (action.how !== null && isOutside(about, 'disk-faults')) return 'disk-faults';
+  const isFinal = about.server.inMemory && action.duration === null && !action.kept;
+  return isFinal ? undefined : departureOf(action, about);
 }
 
 /** Whether a statement, or the statement after its colon, causes `fault`. */

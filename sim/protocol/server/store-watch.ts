@@ -4,7 +4,7 @@ import { harmless } from '../../index.ts';
 import type { Memory } from './memory.ts';
 import { addFault, type DerivedOutput } from './output.ts';
 import { Store } from './store.ts';
-import { PLAIN_KEY, scenarioValue, unescaped } from './values.ts';
+import { scenarioValue, unescaped } from './values.ts';
 import type { View } from './views.ts';
 
 export class StoreWatch {
@@ -43,7 +43,7 @@ export class StoreWatch {
     const patience = this.electionTicks * (view.applied === undefined ? 2 : 0.25);
     if (tick - this.wrong.since < patience) return;
     this.hasFailed = true;
-    const name = key === PLAIN_KEY ? 'the last command' : unescaped(key);
+    const name = unescaped(key);
     const shown = (stored: string): string =>
       harmless(scenarioValue(key, stored), 100) || 'missing';
     addFault(out, {

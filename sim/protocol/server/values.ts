@@ -10,8 +10,12 @@ import { decodeCommand, encodeCommand, isReadCommand, readCommand } from '../../
 import type { Operation } from '../schema/server.ts';
 import { commandData, readRequest } from '../translate.ts';
 
-/** The key of a command that has none, as in `client foo`. No escaped key looks like this. */
+/**
+ * A command without a key, as in `client foo`, gets this one with a number. No escaped key begins like that.
+ * With only one key, each command would overwrite the evidence that the one before was lost.
+ */
 export const PLAIN_KEY = 'no-key';
+const PLAIN_KEYS = 16;
 
 const VALUE = /_([A-Za-z\d-]*)_([A-Za-z\d-]*)_c(-?\d+)r(\d+)_/;
 
@@ -25,7 +29,10 @@ export function operationOf(data: string): ClientOperation {
   const command = decodeCommand(text);
   if (command.kind === 'delete')
     return { op: 'delete', key: escaped(command.key), client, sequence };
-  const key = command.kind === 'write' ? escaped(command.key) : PLAIN_KEY;
+  const key =
+    command.kind === 'write'
+      ? escaped(command.key)
+      : `${PLAIN_KEY}${Math.abs(5 * client + sequence) % PLAIN_KEYS}`;
   const value = escaped(command.kind === 'write' ? command.value : text);
   return { op: 'put', key, value: `_${value}_${key}_c${client}r${sequence}_`, client, sequence };
 }
@@ -35,10 +42,9 @@ export function putIn(text: string): string | undefined {
   const found = VALUE.exec(text);
   if (found === null) return undefined;
   const [, value, key, client, sequence] = found;
-  const command =
-    key === PLAIN_KEY
-      ? unescaped(value)
-      : encodeCommand({ kind: 'write', key: unescaped(key), value: unescaped(value) });
+  const command = key.startsWith(PLAIN_KEY)
+    ? unescaped(value)
+    : encodeCommand({ kind: 'write', key: unescaped(key), value: unescaped(value) });
   return commandData({ client: Number(client), sequence: Number(sequence) }, command);
 }
 
