@@ -29,6 +29,11 @@ export function derivedHello(hello: HelloAnswer, server: ServerHello): HelloAnsw
       'unclear',
       'the adapter’s `rpcs` must name both `vote` and `append`, or nothing',
     );
+  if (inMemory && functions.includes('save'))
+    throw new AdapterFailure(
+      'unclear',
+      'the adapter declares `inMemory`, so `save` has no files to write: remove it from `can`',
+    );
   const can = [...hello.can, ...functions.flatMap((name) => CAPABILITY_OF[name] ?? [])];
   if (reads === 'quorum' || reads === 'lease') can.push('reads');
   return {
