@@ -1,5 +1,6 @@
 // Conformance checks about members, and about requests that only a leader can answer.
 
+import { serverIn } from '../server/hello.ts';
 import {
   change,
   type ConformanceCheck,
@@ -96,6 +97,9 @@ export const MEMBERS: readonly ConformanceCheck[] = [
       const covers = read.index >= commit || !cluster.reports('writes');
       ensure(covers, `at index ${read.index}, although ${commit} was committed`);
       cluster.loses = () => true;
+      // A server's leases cannot be turned off, so they have to run out.
+      if (serverIn(cluster.hello)?.reads === 'lease')
+        cluster.run(cluster.options.electionTimeoutTicksMax);
       cluster.call(leader.id, { call: 'read', request: '2.2' });
       cluster.run(5);
       ensureRule(
@@ -113,6 +117,8 @@ export const MEMBERS: readonly ConformanceCheck[] = [
     rules: ['read-without-quorum'],
     needs: ['reads'],
     isNoteBefore: 4,
+    // A server forwards a read in an RPC that has no name. Runs check the value that it returns.
+    concerns: (hello) => serverIn(hello) === undefined,
     run: withCommit((cluster, _, [id]) => {
       const follower = cluster.node(id);
       const before = cluster.sent.length;
