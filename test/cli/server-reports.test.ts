@@ -2,8 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { runCommandLine } from '../../apps/cli/program.ts';
 import { tier } from '../setup/tier.ts';
-import { folderWith, whitewater } from './surroundings.ts';
+import { folderWith, hostIn } from './surroundings.ts';
 
 tier('long');
 
@@ -24,8 +25,10 @@ async function edited(old: string | RegExp, text: string, ...words: string[]) {
     'adapter.mjs': adapter.replace(old, text),
   });
   const command = `node --experimental-vm-modules "${folder}/adapter.mjs"`;
-  const ended = await whitewater(folder, [...words, '--adapter', command, '--jobs', '1']);
-  return { ...ended, sentences: ended.out.replaceAll(/\s+/g, ' ') };
+  const host = hostIn(folder);
+  const status = await runCommandLine([...words, '--adapter', command, '--jobs', '1'], host);
+  const out = host.out.text();
+  return { status, out, err: host.err.text(), sentences: out.replaceAll(/\s+/g, ' ') };
 }
 
 test('the failures of one bug get one report and one search', async () => {
@@ -58,7 +61,7 @@ test('a failing suite points at a wrong adapter, in the words of that adapter', 
 });
 
 test.each([
-  ['suite', SHORT],
+  ['suite', 'clients/no-leader-yet.raft'],
   ['fuzz', '--runs', '1', '--ticks', '20'],
 ])('a green %s says what it has not checked', async (...words) => {
   const { status, sentences } = await edited(/^ *(rpcs|can|store|powerCuts): .*$/gm, '', ...words);

@@ -49,6 +49,15 @@ export function declaration<Field extends keyof Fields>(
       if (value === declared || allows?.(declared) === true) return;
       const stated = field in statedIn(hello) ? `is ${shown(declared)}` : 'is left out';
       const isServer = serverIn(hello) !== undefined;
+      if (isServer && field === 'heartbeatsPerTimeout') {
+        throw new Mismatch(
+          `the adapter’s times make that ${shown(declared)} per election timeout, but ${because}`,
+          withLookalike(
+            'give the adapter the server’s real heartbeat interval and its shortest election timeout',
+            'a leader may wait for something between its heartbeats, or send them from two timers',
+          ),
+        );
+      }
       const line = isServer ? `${part}: { ${field}: ${shown(value)} }` : `${name}: ${shown(value)}`;
       const place = isServer ? 'the adapter, beside its name' : 'the answer to `hello`';
       const advice = value === 0 ? `leave out \`${name}\`` : `declare \`${line}\``;

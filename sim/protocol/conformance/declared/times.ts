@@ -2,6 +2,7 @@
 // number must cover what the library takes, and must not be far more generous than that.
 
 import { contractOf } from '../../hello.ts';
+import { serverIn } from '../../server/hello.ts';
 import { type ConformanceCheck, propose, withCommit } from '../check.ts';
 import { isFromLeader, type ConformanceHost, type SentMessage } from '../host.ts';
 import { ensure } from '../mismatch.ts';
@@ -18,10 +19,12 @@ export const DECLARED_TIMES: readonly ConformanceCheck[] = [
     says: 'how often a leader sends heartbeats, if `heartbeatTicks` does not decide that',
     reports: ['messages'],
     voters: 'any',
-    watch(_, newCluster) {
+    watch({ hello }, newCluster) {
       const [often, seldom] = [OFTEN, SELDOM].map((ticks) => longestSilence(newCluster(), ticks));
-      const because = `with \`heartbeatTicks\` ${OFTEN} and ${SELDOM} and an election timeout of ${LONG_TIMEOUT}, a leader was silent for up to ${often} and ${seldom} ticks`;
       const longest = Math.max(often, seldom);
+      const because = serverIn(hello)
+        ? `a leader was silent for up to ${(100 * longest) / LONG_TIMEOUT}% of an election timeout`
+        : `with \`heartbeatTicks\` ${OFTEN} and ${SELDOM} and an election timeout of ${LONG_TIMEOUT}, a leader was silent for up to ${often} and ${seldom} ticks`;
       const count = Math.floor(LONG_TIMEOUT / longest);
       // A timer that is not counted in ticks can be one late.
       const isInTime = often <= OFTEN + 1 && seldom <= SELDOM + 1;

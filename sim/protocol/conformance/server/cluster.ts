@@ -208,7 +208,7 @@ export class ServerCluster {
     return answer();
   }
 
-  /** Tries to make the leader take a snapshot, and append an entry after it. */
+  /** Tries to make the connected nodes take a snapshot, and append an entry after it. */
   compact(): void {
     if (!this.host.has('snapshots')) throw new BeyondStage();
     const canAsk = this.server.functions.includes('snapshot');
@@ -218,7 +218,8 @@ export class ServerCluster {
       if (this.view().log.length < length) break;
     }
     this.atRest();
-    if (canAsk) this.ask(this.leader(), { op: 'snapshot' });
+    for (const id of this.ids)
+      if (canAsk && !this.host.paused.has(id)) this.ask(id, { op: 'snapshot' });
     this.put();
   }
 }

@@ -52,17 +52,27 @@ function exercise(cluster: ServerCluster): void {
     for (let left = host.has('clients') ? count : 0; left > 0; left--) cluster.put();
     cluster.atRest();
   };
-  const without = (id: number, act: () => void): void => {
-    cluster.suspend(id);
-    act();
+  const catchUp = (id: number): void => {
     const { commit } = cluster.view();
-    cluster.resume();
     host.runUntil(() => cluster.view(id).commit >= commit);
   };
   put(5);
-  for (const count of [3, 2]) without(cluster.leader(), () => put(count));
-  if (cluster.server.rpcs?.snapshot !== undefined && host.has('snapshots'))
-    without(cluster.follower(), () => cluster.compact());
+  for (const count of [3, 2]) {
+    const old = cluster.leader();
+    cluster.suspend(old);
+    put(count);
+    cluster.resume();
+    catchUp(old);
+  }
+  if (cluster.server.rpcs?.snapshot === undefined || !host.has('snapshots')) return;
+  const late = cluster.follower();
+  cluster.suspend(late);
+  cluster.compact();
+  // The next leader sends the snapshot, so its term is not that of the request.
+  const old = cluster.leader();
+  cluster.resume();
+  cluster.suspend(old);
+  catchUp(late);
 }
 
 function ensureName(
