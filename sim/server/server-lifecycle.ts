@@ -313,7 +313,8 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
     world.remark('note', `the disk of ${server.name} keeps some of what was not synced`);
   const { writeOrder = HELLO_DEFAULTS.writeOrder } = world.raft.about;
   const isAtomic = world.edition.keepsEntriesWithState === true && writeOrder === 'atomic';
-  server.disk.losePending(isTorn, isAtomic);
+  // A whole server's files tear instead, and it recovers no entry that they lack.
+  server.disk.losePending(isTorn && world.raft.about.server === undefined, isAtomic);
   forgetAskers(server);
   server.machine = new StateMachine(world.setup.sessionsMax, world.setup.machine);
 }
