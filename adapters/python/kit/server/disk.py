@@ -40,9 +40,11 @@ class Disk:
             path: Content(one.encode("latin-1")) if isinstance(one, str) else one
             for path, one in durable.items()
         }
-        # A twin shows what is certain to survive.
-        if unsynced and not host.start.get("twin"):
-            for path, loss in recover(self.paths, unsynced, host.random).items():
+        # A twin shows what is certain to survive, or else all of an unfinished sync.
+        is_twin = host.start.get("twin")
+        if unsynced and ("torn" in unsynced or not is_twin):
+            random = None if is_twin else host.random
+            for path, loss in recover(self.paths, unsynced, random).items():
                 host.log(f"(in a power cut, {path} has lost {loss})")
         for path, one in self.paths.items():
             if isinstance(one, Content):
@@ -50,7 +52,7 @@ class Disk:
         # Up to edition 1.0, names need no sync, and unsynced content is always lost.
         self.journal = Journal(self.paths) if power_cuts and host.choices else None
         # What has survived one power cut must survive the next.
-        self.is_dirty = bool(unsynced)
+        self.is_dirty = bool(unsynced) and not is_twin
         self.transactions = self.changes = 0
         self.before_write: Callable[[Write], None] = ignore
         self.open_files: dict[int, OpenFile] = {}
@@ -96,7 +98,7 @@ class Disk:
         journal = self.journal
         # Writes are costly, so a crash tears a temporary file only before its first rename.
         waits = journal and key in self.temporary and file not in journal.durable.values()
-        before = self.image() if journal and not waits else None
+        before = self.unfinished(journal, file) if journal and not waits else None
         file.synced, file.changes = file.data, []
         if journal and self.find(key) is FOLDER:
             journal.sync_folder(key)
@@ -104,6 +106,21 @@ class Disk:
             self.is_dirty = True
         elif self.power_cuts:
             self.write(before)
+
+    def unfinished(self, journal: Journal, file: Content) -> Image | None:
+        """What a crash during a sync can leave: anything but its last change in full."""
+        if file.changes:
+            at, text = file.changes.pop()
+            if text and len(text) > 1:
+                file.changes.append((at, text[: self.host.random.randrange(1, len(text))]))
+            durable, unsynced = self.image()
+        elif journal.renames:
+            last = journal.renames.pop()
+            durable, unsynced = self.image()
+            journal.renames.append(last)
+        else:
+            return None
+        return durable, unsynced and {**unsynced, "torn": True}
 
     def sync_all(self) -> None:
         for file in self.paths.values():

@@ -83,15 +83,15 @@ class Journal:
         )
 
 
-def recover(paths: Paths, unsynced: Mapping[str, Any], random: Random) -> dict[str, str]:
-    """Adds to the durable files what has survived by chance. Returns what each path has lost."""
+def recover(paths: Paths, unsynced: Mapping[str, Any], random: Random | None) -> dict[str, str]:
+    """Adds to the durable files what survives by chance, or all. Returns what each path has lost."""
     damaged = []
     files = [one for one in paths.values() if isinstance(one, Content)]
     files += [Content(one.encode("latin-1")) for one in unsynced["new"]]
     for file, changes in zip(files, unsynced["changes"]):
         kept = some_of(changes, random)
         at, text = kept[-1] if kept else (0, None)
-        if text and len(text) > 1 and random.random() < 0.5:
+        if random and text and len(text) > 1 and random.random() < 0.5:
             kept[-1] = at, text[: random.randrange(1, len(text))]
         for change in kept:
             file.data = file.synced = changed(file.data, change)
@@ -106,8 +106,8 @@ def recover(paths: Paths, unsynced: Mapping[str, Any], random: Random) -> dict[s
     return losses
 
 
-def some_of(changes: list[Any], random: Random) -> list[Any]:
-    return changes[: random.randint(0, len(changes))]
+def some_of(changes: list[Any], random: Random | None) -> list[Any]:
+    return changes[: random.randint(0, len(changes)) if random else None]
 
 
 def rename(paths: Paths, names: Mapping[str, Content | bool | None]) -> None:
