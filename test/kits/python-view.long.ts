@@ -37,6 +37,10 @@ const BUGS = {
     { '"candidate_id"]\n        self.save()': '"candidate_id"]' },
     /vote-not-durable/,
   ],
+  'a save in place': [
+    { 'self.file + ".new", "w"': 'self.file, "w"', 'os.replace(': '(' },
+    /cannot-recover/,
+  ],
   'a rename that is not synced': [{ 'os.fsync(folder)': 'pass' }, /term-not-durable/],
 } as const;
 
@@ -82,10 +86,9 @@ test.each(Object.entries(BUGS))('%s fails', async (_, [edits, rule]) => {
 test('one function each connects membership changes and transfers', async () => {
   const edits = {
     '"server.py"': '"with_members.py"',
-    '"save": save,': '$& "change": raft.change, "transfer": raft.transfer,',
-    '"can": [': '$&"change", "transfer", ',
-    '"rpcs": {': '$&"timeoutNow": "/timeout-now", ',
-    '{"term": item["term"],': '$& "members": item.get("key") == "$voters" and item["value"],',
+    '"save": save,': '$& "change": raft.change,',
+    '"can": [': '$&"change", ',
+    '{"term": one["term"],': '$& "members": one.get("key") == "$voters" and one["value"],',
   };
   const scenario = `edition 1.1
 cluster of 3

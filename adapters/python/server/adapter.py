@@ -25,9 +25,6 @@ async def start(host: Host, call: Any) -> Any:
             "store": raft.values,
         }
 
-    def entry(item: Any) -> Any:
-        return {"term": item["term"], "value": item.get("value"), "deletes": item.get("deletes")}
-
     async def ask(path: str, **request: str) -> Any:
         response = await raft.handle(path, request)
         if "error" in response:  # Raise unless the server confirms.
@@ -40,21 +37,23 @@ async def start(host: Host, call: Any) -> Any:
 
     return {
         "view": view,
-        "entry": entry,
+        "entry": lambda one: {"term": one["term"], "value": one, "deletes": one.get("deletes")},
         "put": lambda key, value: ask("/put", key=key, value=value),
         "get": lambda key: ask("/get", key=key),
         "delete": lambda key: ask("/delete", key=key),
         "snapshot": raft.take_snapshot,
         "save": save,
+        "transfer": raft.transfer,
     }
 
 
+rpcs = {"vote": "/vote", "append": "/append", "snapshot": "/snapshot", "timeoutNow": "/timeout-now"}
 about = {
     "name": "example",
     "reads": "log",  # Or "quorum", "lease" or "local".
-    "can": ["delete", "snapshot", "save"],
+    "can": ["delete", "snapshot", "save", "transfer"],
     "fixed": {"noOp": True},  # Whether a new leader appends an empty entry.
-    "rpcs": {"vote": "/vote", "append": "/append", "snapshot": "/snapshot"},
+    "rpcs": rpcs,
 }
 # The election timeout is the shortest one. Turn power cuts off if your server never calls `fsync`.
 connect(about, start, address=address, election_seconds=0.3, heartbeat_seconds=0.1, power_cuts=True)
