@@ -108,6 +108,8 @@ const HINTS = {
 
 /** What to do about an adapter that has failed. */
 export function hintFor({ kind, message }: AdapterFailure): string {
+  if (/`(rpcs|inMemory|server)\b/.test(message))
+    return 'docs/reference/servers.md has the declarations of a server';
   const isJson = kind === 'unclear' && message.includes('the adapter’s answer to');
   return isJson ? 'docs/reference/protocol.md has the fields of each answer' : HINTS[kind];
 }

@@ -1,7 +1,7 @@
 // What the declarations of a server with a view amount to.
 
 import type { WholeServer } from '../../index.ts';
-import { AdapterFailure } from '../connection.ts';
+import { adapterFault } from '../connection.ts';
 import type { Capability, HelloAnswer } from '../messages.ts';
 import type { KitHello, ServerHello } from '../schema/server.ts';
 
@@ -25,13 +25,9 @@ export function derivedHello(hello: HelloAnswer, server: ServerHello): HelloAnsw
   const { reads, functions, inMemory = false, rpcs = {} } = server;
   const hasRpcs = Object.keys(rpcs).length > 0;
   if (hasRpcs && (rpcs.vote === undefined || rpcs.append === undefined))
-    throw new AdapterFailure(
-      'unclear',
-      'the adapter’s `rpcs` must name both `vote` and `append`, or nothing',
-    );
+    throw adapterFault('the adapter’s `rpcs` must name both `vote` and `append`, or nothing');
   if (inMemory && functions.includes('save'))
-    throw new AdapterFailure(
-      'unclear',
+    throw adapterFault(
       'the adapter declares `inMemory`, so `save` has no files to write: remove it from `can`',
     );
   const can = [...hello.can, ...functions.flatMap((name) => CAPABILITY_OF[name] ?? [])];
