@@ -28,6 +28,7 @@ export type Bug =
   | 'stops at a missing key'
   | 'applies repeats'
   | 'confirms at once'
+  | 'no read without a log'
   | 'reads at once'
   | 'reads another key';
 
@@ -145,6 +146,8 @@ export class Raft {
     const { reads = 'quorum' } = this.design;
     if (reads === 'local') return done();
     if (this.role !== 'leader') return done('not the leader');
+    if (this.has('no read without a log') && this.log.length === 0)
+      return done('no commit in this term');
     if (this.has('reads at once')) return done();
     if (reads === 'log') return this.write({}, done);
     const round = (this.round += 1);

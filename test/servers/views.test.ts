@@ -53,6 +53,12 @@ it.each<[Shape, string, string]>([
   expect([outcomeOf(run(shape, lines)), outcomeOf(run(sound, lines))]).toEqual([rule, 'passed']);
 });
 
+it('the suite fails a leader that refuses reads right after a snapshot', () => {
+  const tests = suiteTests(/deletes-last/).slice(1);
+  const [{ failure }] = runSuite(viewedServer({ bug: 'no read without a log' }), tests);
+  expect(failure?.why.join()).toContain('no commit in this term');
+});
+
 it('without sessions, a late copy of a write takes effect again', () => {
   const late = `hold client-request from c1 to 0; client 1 writes x = 1; tick 2; deliver 1 client-request; tick 9`;
   const lines = `duplicate next client-request; ${late}; client 2 writes x = 2; tick 9; release; tick 9`;

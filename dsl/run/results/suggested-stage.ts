@@ -18,6 +18,8 @@ export function suggestedStage(world: World, failure: Failure): StageSuggestion 
   if (library === undefined) return undefined;
   if (!isBeyond(about, 'clients') && neverWrites(world, failure))
     return electionsSuggestion(isReported(about, 'status'));
+  // A server that declares power cuts has files, and lacks a sync.
+  if (about.server !== undefined && about.unseenSyncs === undefined) return undefined;
   if (isBeyond(about, 'durability') || !needsDisk(world, failure)) return undefined;
   const observed = isReported(about, 'writes')
     ? world.nodes.every(({ disk }) => disk.term === 0) && 'no node has ever stored a term'

@@ -32,6 +32,9 @@ export function derivedHello(hello: HelloAnswer, server: ServerHello): HelloAnsw
     );
   const can = [...hello.can, ...functions.flatMap((name) => CAPABILITY_OF[name] ?? [])];
   if (reads === 'quorum' || reads === 'lease') can.push('reads');
+  // A server has its own timeouts, so other options on one node would only make its clock drift.
+  const excludes = new Set(hello.model?.excludes).add('mixed-options');
+  if (inMemory) excludes.add('crashes');
   return {
     ...hello,
     reports: hasRpcs ? ['status', 'messages', 'writes'] : ['status', 'writes'],
@@ -42,9 +45,7 @@ export function derivedHello(hello: HelloAnswer, server: ServerHello): HelloAnsw
       ...(can.includes('snapshots') && { snapshots: 'library' }),
       ...hello.contract,
     },
-    ...(inMemory && {
-      unseenSyncs: "the node's own files",
-      model: { ...hello.model, excludes: [...(hello.model?.excludes ?? []), 'crashes'] },
-    }),
+    model: { ...hello.model, excludes: [...excludes] },
+    ...(inMemory && { unseenSyncs: "the node's own files" }),
   };
 }
