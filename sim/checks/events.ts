@@ -285,7 +285,7 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   tickEnded: false,
   termOrVoteChanged: true,
   voteErased: true,
-  viewFaulted: true,
+  viewFaulted: false,
   restarted: true,
   voted: true,
   votedAsCandidate: true,

@@ -23,7 +23,11 @@ export async function withMismatch(
   if (failure === undefined || raft?.about.server === undefined || !engine.findCause) return result;
   const { adapterOf, findMismatch } = await import('../causes/declarations.ts');
   const adapter = adapterOf(raft);
-  const mismatch = adapter && (await findMismatch(adapter, stage, host.interrupted, 'fixed.noOp'));
+  // That check looks for the no-op on the disk, so it would misread a server that stores too little.
+  const isOfDisk =
+    failure.property === 'durable-promises' || failure.property === 'commit-durability';
+  const checks = isOfDisk ? [] : ['fixed.noOp'];
+  const mismatch = adapter && (await findMismatch(adapter, stage, host.interrupted, ...checks));
   if (mismatch === undefined) return result;
   const { name, seen, advice } = mismatch;
   const text = `check the adapter first, because \`check-adapter\` fails at ${name}: ${seen}${advice ? `; ${advice}` : ''}`;

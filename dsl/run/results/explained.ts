@@ -24,7 +24,12 @@ export function explained(
   const reasons = typeof given === 'function' ? given() : given;
   // A refusal explains why something has not happened, and never why a safety rule broke.
   const isOfProgress = property === undefined || property === 'convergence';
-  const found = [...signs, ...(isOfProgress ? withRefusal(reasons, world) : reasons), ...hints];
+  const found = [
+    ...signs,
+    ...missingSync(world, property),
+    ...(isOfProgress ? withRefusal(reasons, world) : reasons),
+    ...hints,
+  ];
   // The same fact about several nodes can give the same sentence.
   const texts = found.map((each) => (typeof each === 'string' ? each : reasonText(each)));
   const all = found.filter((_, at) => texts.indexOf(texts[at]) === at);
@@ -41,6 +46,18 @@ export function explained(
     ...(symptom === undefined ? {} : { symptom }),
     ...(unexpected === undefined ? {} : { unexpected }),
   };
+}
+
+function missingSync(
+  { raft: { about }, nodes }: World,
+  property: PropertyId | undefined,
+): string[] {
+  if (about.server === undefined || about.unseenSyncs !== undefined) return [];
+  if (property !== 'durable-promises' && property !== 'commit-durability') return [];
+  if (nodes.some(({ disk }) => disk.term > 0 || disk.pending.length > 0)) return [];
+  return [
+    'no node would recover a term after a power cut: a file needs `fsync`, and a new or renamed file also needs a sync of its folder',
+  ];
 }
 
 /** That a follower refuses is usual, so its words come last. */
