@@ -245,10 +245,12 @@ export class Disk {
     this.#isStale = false;
     if (state === this.#state) return false;
     const digest = this.#settings.hasView && { digest: digestOf(state) };
+    // Tests that see the log expect a crash during a write to lose at least a part of it.
+    const isWhole = digest && digest.digest === digestOf(partialState);
     this.#host.storeSync({
       state,
       ...digest,
-      ...(partialState !== this.#state && { partialState }),
+      ...(partialState !== this.#state && !isWhole && { partialState }),
     });
     this.#state = state;
     return true;
