@@ -245,12 +245,10 @@ export class Disk {
     this.#isStale = false;
     if (state === this.#state) return false;
     const digest = this.#settings.hasView && { digest: digestOf(state) };
-    // Tests that see the log expect a crash during a write to lose at least a part of it.
-    const isWhole = digest && digest.digest === digestOf(partialState);
     this.#host.storeSync({
       state,
       ...digest,
-      ...(partialState !== this.#state && !isWhole && { partialState }),
+      ...(partialState !== this.#state && { partialState }),
     });
     this.#state = state;
     return true;
