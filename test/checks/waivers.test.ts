@@ -58,8 +58,8 @@ describe('a rule that needs something', () => {
   it('is off on the built-in Raft only if its case needs another implementation', () => {
     const others = Object.entries(CASES).filter(
       // The host carries out the shutdown of the built-in Raft, so no case of it breaks those rules.
-      ([code, { adapter, declares, reports }]) =>
-        !code.includes('shutdown') && (adapter ?? declares ?? reports),
+      ([code, { adapter, declares, reports, server }]) =>
+        !code.includes('shutdown') && (adapter ?? declares ?? reports ?? server),
     );
     expect(Object.keys(rulesOff(CORE.about)).sort()).toEqual(others.map(([code]) => code).sort());
   });

@@ -123,7 +123,7 @@ class Node {
     const { role, term, vote, log, commit, snapshot, machine } = this.raft!;
     const items = log.map(({ key, value, voters, ...entry }) => ({
       term: entry.term,
-      value: value && `SET ${key} ${value}`,
+      value: value && `SET ${key ?? ''} ${value}`,
       deletes: value === undefined ? key : undefined,
       members: voters?.map(address),
     }));

@@ -144,7 +144,9 @@ export class Viewer {
   }
 
   /** @param {{ request: string, op: string } & Record<string, unknown>} call */
-  async request({ call: _, node: __, request, op, ...fields }) {
+  async request({ request, op, ...fields }) {
+    delete fields.call;
+    delete fields.node;
     const work = this.#functionOf(op);
     let answer;
     try {
