@@ -25,7 +25,8 @@ export async function withMismatch(
   const adapter = adapterOf(raft);
   // That check looks for the no-op on the disk, so it would misread a server that stores too little.
   const isOfDisk =
-    failure.property === 'durable-promises' || failure.property === 'commit-durability';
+    failure.finding?.property === 'durable-promises' ||
+    failure.finding?.property === 'commit-durability';
   const checks = isOfDisk ? [] : ['fixed.noOp'];
   const mismatch = adapter && (await findMismatch(adapter, stage, host.interrupted, ...checks));
   if (mismatch === undefined) return result;
