@@ -86,7 +86,8 @@ const parentheses = made(
 const single: Part<Condition> = {
   form: 'CONDITION',
   compile(by) {
-    const [many, not] = [by.place(), phrase('not').compile(by)];
+    const many = by.place();
+    const not = phrase('not').compile(by);
     const article = phrase('the?').compile(by);
     const read = choice<Condition>(by, [parentheses, predicate]);
     return () => {

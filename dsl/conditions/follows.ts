@@ -19,14 +19,16 @@ export const follows = predicate({
   check: ({ selector }, by) => by.nodesIn(selector),
   holds({ selector, leader }, { scope, every, withoutValues }) {
     const { world } = scope;
-    const [ids, head] = [nodesOf(selector, scope), nodesOf(leader, scope).at(0)];
+    const ids = nodesOf(selector, scope);
+    const head = nodesOf(leader, scope).at(0);
     if (ids.length === 0 || head === undefined) return withoutValues;
     const fits = (id: number): boolean => whyNot(world.node(id), world.node(head), world) === null;
     return every ? ids.every(fits) : ids.some(fits);
   },
   observe({ selector, leader }, scope) {
     const { world } = scope;
-    const [ids, head] = [nodesOf(selector, scope), nodesOf(leader, scope).at(0)];
+    const ids = nodesOf(selector, scope);
+    const head = nodesOf(leader, scope).at(0);
     if (head === undefined) return [noMatchSentence(leader, scope)];
     if (ids.length === 0) return [noMatchSentence(selector, scope)];
     const reasons = ids.flatMap((id) => whyNot(world.node(id), world.node(head), world) ?? []);

@@ -86,7 +86,8 @@ export function* runLive(
 
 function stateOf(world: World): LineState {
   const leader = world.leader();
-  let [term, commitIndex] = [0, 0];
+  let term = 0;
+  let commitIndex = 0;
   for (const { core, disk } of leader === undefined ? world.nodes : [leader]) {
     term = Math.max(term, core?.currentTerm ?? disk.term);
     commitIndex = Math.max(commitIndex, core?.commitIndex ?? 0);

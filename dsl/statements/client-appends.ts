@@ -25,7 +25,8 @@ export const clientAppends = statement({
   },
   substitutes: otherNode,
   act: (said, run) => {
-    const [key, value] = [textOf(said.key, run), textOf(said.value, run)];
+    const key = textOf(said.key, run);
+    const value = textOf(said.value, run);
     return ask(said, run, commandAsk({ kind: 'append', key, value }));
   },
 });

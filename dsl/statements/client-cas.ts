@@ -30,7 +30,8 @@ export const clientCas = statement({
   },
   substitutes: otherNode,
   act: (said, run) => {
-    const [key, value] = [textOf(said.key, run), textOf(said.value, run)];
+    const key = textOf(said.key, run);
+    const value = textOf(said.value, run);
     const from = textOf(said.expected, run);
     return ask(said, run, commandAsk({ kind: 'cas', key, from, to: value }));
   },

@@ -35,7 +35,8 @@ export const clientWrites = statement({
   },
   substitutes: otherNode,
   act: (said, run) => {
-    const [key, value] = [textOf(said.key, run), textOf(said.value, run)];
+    const key = textOf(said.key, run);
+    const value = textOf(said.value, run);
     return ask(said, run, commandAsk({ kind: 'write', key, value }));
   },
 });

@@ -74,10 +74,12 @@ function runAhead(world: World, server: Server): string | undefined {
   // With blocking storage, the write of its new term is all that a candidate shows at first.
   const campaign = (): string =>
     [world.voteRequests, core?.currentTerm, disk.pending.at(-1)?.term ?? disk.term].join();
-  const [before, stoodBefore] = [campaign(), stands()];
+  const before = campaign();
+  const stoodBefore = stands();
   const most = TIMEOUTS_MAX * server.options.electionTimeoutTicksMax * (about.stepsPerTick ?? 1);
   for (let steps = 0; steps < most && !world.halted && server.core === core; steps += 1) {
-    const [sent, writes] = [world.lastMessageId, disk.pending.length];
+    const sent = world.lastMessageId;
+    const writes = disk.pending.length;
     world.stepNode(id, most - steps);
     if (campaign() !== before) return undefined;
     if (world.lastMessageId === sent && disk.pending.length === writes) continue;

@@ -116,7 +116,8 @@ function typesOf(word: string): readonly TokenType[] {
 }
 
 function readerOf(word: string, by: Reader): () => unknown {
-  const [at, inner] = [by.place(), by.place()];
+  const at = by.place();
+  const inner = by.place();
   const [only, ...synonyms] = typesOf(word);
   if (only === undefined) return () => undefined;
   if (word.endsWith('?')) return () => by.option(at, () => by.consume(inner, only));
@@ -276,7 +277,8 @@ export const checked = <T>(
 export const optional = <T>(part: Part<T>): Part<T | null> => ({
   form: { either: ['', part.form] },
   compile(by) {
-    const [at, read] = [by.place(), part.compile(by)];
+    const at = by.place();
+    const read = part.compile(by);
     return () => by.option(at, read) ?? null;
   },
   leaves: (value, found) => (value === null ? undefined : part.leaves(value, found)),
@@ -286,7 +288,8 @@ export const optional = <T>(part: Part<T>): Part<T | null> => ({
 export const beforeValue = <T>(part: Part<T>): Part<T | null> => ({
   ...optional(part),
   compile(by) {
-    const [at, read] = [by.place(), part.compile(by)];
+    const at = by.place();
+    const read = part.compile(by);
     const ifNotValue = { GATE: () => by.values.valueFollows(), DEF: read };
     return () => by.option(at, ifNotValue) ?? null;
   },
@@ -314,7 +317,9 @@ export function list<T>(part: Part<T>, sign?: string): Part<readonly T[]> {
   return {
     form: [part.form, ...(sign === '|' ? [sign, part.form] : [sign ?? '', '…'])],
     compile(by) {
-      const [first, at, more] = [part.compile(by), by.place(), next.compile(by)];
+      const first = part.compile(by);
+      const at = by.place();
+      const more = next.compile(by);
       return () => {
         const found = [first()];
         by.many(at, () => found.push(more()));
@@ -338,7 +343,8 @@ export const orNone = <T>(some: Part<readonly T[]>): Part<readonly T[]> =>
 export const shared = <T>(part: Part<T>): Part<T> => ({
   ...part,
   compile(by) {
-    const [at, rule] = [by.place(), by.ruleOf(part)];
+    const at = by.place();
+    const rule = by.ruleOf(part);
     return () => by.subrule(at, rule);
   },
 });

@@ -128,7 +128,8 @@ function explain(
   const isWord = (failure: Failure | undefined): boolean => failure?.expected.length === 1;
   const named = isWord(likeliest) ? [likeliest, ...others.filter(isWord)] : [likeliest];
   const expected = named.flatMap((failure) => failure?.expected ?? []);
-  const [wrong, last] = [tokens[furthest], tokens.at(-1)];
+  const wrong = tokens[furthest];
+  const last = tokens.at(-1);
   if (last === undefined) return;
   const found = describeToken(wrong);
   // The client of a request is read like a node.

@@ -306,7 +306,8 @@ export function expandTests(
       }
       const values = [...variables].map(([key, value]) => `${key}=${operandText(value)}`);
       const name = values.length === 0 ? base : `${base} [${values.join(', ')}]`;
-      const [file, index] = [source.path, tests.length];
+      const file = source.path;
+      const index = tests.length;
       const firstLine = firstLines.get(name.normalize()) ?? shared.line;
       firstLines.set(name.normalize(), firstLine);
       const namesake = firstLine !== shared.line && { namesakeLine: firstLine };

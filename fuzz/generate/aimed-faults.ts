@@ -177,7 +177,8 @@ function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId):
 /** An error at a node's next access of any kind that can fail. */
 function storageError({ dice, world }: Context, id: NodeId): readonly string[] {
   const { can } = world.raft.about;
-  const [own, leaders] = [world.node(id).disk, world.leader()?.disk];
+  const own = world.node(id).disk;
+  const leaders = world.leader()?.disk;
   const mayLoad =
     world.node(id).core === null
       ? own.snapshot !== null

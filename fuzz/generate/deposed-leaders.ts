@@ -33,7 +33,8 @@ export function delayedStepDown(context: Context): Step {
 
 export function requestsToBothLeaders(context: Context): Step {
   const { dice, world, newValue } = context;
-  const [old, leader] = [deposedLeader(world), world.leader()];
+  const old = deposedLeader(world);
+  const leader = world.leader();
   if (old === undefined || leader === undefined) return null;
   const isStopped = old.clock.stoppedUntil > world.now;
   if (dice.chance(isStopped ? 10 : 30)) return null;

@@ -29,6 +29,7 @@ export function drawInitialLogs(dice: Dice, count: number): readonly (readonly n
 }
 
 function isBehind(log: readonly number[], other: readonly number[]): boolean {
-  const [term, theirs] = [log.at(-1) ?? 0, other.at(-1) ?? 0];
+  const term = log.at(-1) ?? 0;
+  const theirs = other.at(-1) ?? 0;
   return term < theirs || (term === theirs && log.length < other.length);
 }

@@ -47,7 +47,8 @@ function mayCampaign(world: World, id: NodeId): boolean {
   const { about } = world.raft;
   const { core, configurations = [] } = world.nodes.at(id) ?? {};
   if (!core || !isReported(about, 'status') || mayVote(core.configuration, id)) return true;
-  const [newest, previous] = [configurations.at(-1), configurations.at(-2)];
+  const newest = configurations.at(-1);
+  const previous = configurations.at(-2);
   if (newest === undefined) return true;
   if (mayVote(newest.configuration, id)) return true;
   return (

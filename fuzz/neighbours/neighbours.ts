@@ -75,7 +75,8 @@ export function relatedRuns(scripts: readonly Script[], about = CORE.about): Ite
   const dice = streamsOf('1', 'neighbours')('random runs');
   return distinct(scripts, about, (at, round) => {
     dice.at(round * scripts.length + at + 1);
-    const [script, seed] = [scripts[at], `near.${at}.${round}`];
+    const script = scripts[at];
+    const seed = `near.${at}.${round}`;
     const own = editableOf(script);
     const faults = relatedFaults(own, about, dice);
     const ticks = drawPace(seed) === 'steady' ? 150 : dice.pick([15, 40, 70]);

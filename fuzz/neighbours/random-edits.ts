@@ -57,7 +57,9 @@ function operation(scenario: Scenario, dice: Dice): Edit {
 }
 
 function operationAt(scenario: Scenario, at: number, dice: Dice): string[] {
-  const [id, leader, spare] = [nodeIn(scenario, dice), leaderAt(scenario, at), idsIn(scenario)];
+  const id = nodeIn(scenario, dice);
+  const leader = leaderAt(scenario, at);
+  const spare = idsIn(scenario);
   const value = `w${dice.between(1, 9999)}`;
   return dice.pick([
     [`client 8 writes x = ${value} to ${id} without redirects`],

@@ -143,7 +143,8 @@ function departures(place: Place): Edit[] {
 /** Other ways in which a node joins. */
 function arrivals(place: Place): Edit[] {
   const { line } = place;
-  const [id, through] = [arrivingIn(line), throughIn(line)];
+  const id = arrivingIn(line);
+  const through = throughIn(line);
   if (id === undefined) return [];
   const voters = votersAt(place).filter((one) => one !== id);
   const all = `reconfigure to {${[...voters, id].join(' ')}}`;

@@ -65,7 +65,8 @@ export interface GivenSpec extends Omit<RunSpec, 'profile' | 'overrides'> {
 }
 
 export function currentSpec(spec: GivenSpec): RunSpec {
-  const [profile, pace] = [currentName(spec.profile), currentName(spec.overrides.pace)];
+  const profile = currentName(spec.profile);
+  const pace = currentName(spec.overrides.pace);
   return { ...spec, profile, overrides: { ...spec.overrides, ...(pace && { pace }) } } as RunSpec;
 }
 

@@ -32,7 +32,8 @@ export function simplerTexts(line: Line): readonly string[] {
 /** The tokens of a text, joined where no blank separates them. A list or a set is one word. */
 export function wordsIn(text: string): string[] {
   const words: string[] = [];
-  let [end, isInList] = [-1, false];
+  let end = -1;
+  let isInList = false;
   for (const { image, startOffset } of tokensIn(text)) {
     if (isInList || startOffset === end)
       words[words.length - 1] += text.slice(end, startOffset) + image;
@@ -63,7 +64,8 @@ function simplerWords(word: string): readonly string[] {
     if (first === '[') return fewer;
     return items.length === 1 ? items : [...fewer, ...items];
   }
-  const [low, high] = [Number(first), Number(rest.at(-1))];
+  const low = Number(first);
+  const high = Number(rest.at(-1));
   if (rest.length === 0) return lowerNumbers(low).map(String);
   if (rest.at(-1) === '%') return ['100%'];
   return rest[0] === '..' && low <= high ? [low, high, (low + high) >> 1].map(String) : [];

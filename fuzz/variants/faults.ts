@@ -113,7 +113,8 @@ export class FaultFinder {
           ({ kind, message }) => kind === wanted && message && filterOf(message) === filter,
         ),
       );
-    const [sending, arriving] = [pointFor(sentAt, 'send'), pointFor(arrivesAt, 'deliver')];
+    const sending = pointFor(sentAt, 'send');
+    const arriving = pointFor(arrivesAt, 'deliver');
     const { about } = this.world.raft;
     const keepsOrder = leavesOut(about, 'reordering');
     const time = (): string => this.dice.pick(['3', '1 timeout', '3 timeouts']);
@@ -147,7 +148,8 @@ export class FaultFinder {
    */
   private atLaterWrites(step: Step, lag: number, statement: string): Placed[] {
     const { node, events } = step;
-    const [slowing, count] = [this.atWrite(step), Math.min(writesIn(events), WRITES_MAX)];
+    const slowing = this.atWrite(step);
+    const count = Math.min(writesIn(events), WRITES_MAX);
     if (slowing === null || events.some((event) => event.kind === 'write' || isStart(event)))
       return [];
     const { tick } = events[0];

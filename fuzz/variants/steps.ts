@@ -28,7 +28,8 @@ export function distinctSteps(stretches: readonly Stretch[]): Step[] {
       const events = deeds.filter((event) => event.node === node);
       const kind = `${roles.get(node) ?? 'follower'}: ${wordsFor(events).join(', ')}`;
       const peers = events.flatMap(({ message }) => (message ? [message.from, message.to] : []));
-      const [key, count] = [`${node} ${peers.join()} ${kind}`, counts.get(kind) ?? 0];
+      const key = `${node} ${peers.join()} ${kind}`;
+      const count = counts.get(kind) ?? 0;
       if (sinceChange.has(key) || count === STEPS_OF_A_KIND_MAX) continue;
       sinceChange.add(key);
       counts.set(kind, count + 1);

@@ -54,7 +54,9 @@ export class SurveyRun {
     this.run = new engine.TestRun(test, {
       random: createRandomPort(),
       ...options,
-      ...{ plan: true, record: true, trace: true },
+      plan: true,
+      record: true,
+      trace: true,
       without: new Set(statements.filter(isAssertion)),
       onStatement: ({ statement, isInside }) => {
         if (isInside !== true) this.timeline.beforeStatement(statement);

@@ -81,7 +81,8 @@ export class Variants {
 
   /** How many entries end within the first `count` variants. */
   private entriesWithin(count: number): number {
-    let [low, high] = [0, this.ends.length];
+    let low = 0;
+    let high = this.ends.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (this.ends[middle] <= count) low = middle + 1;

@@ -131,7 +131,8 @@ export function wasHeldUp(
 
 /** The own tick since which a node has had so many whole ticks without these reasons. */
 export function freeTicksAgo(server: Server, accepted: readonly Reason[], ticks: number): number {
-  let [start, end] = [server.ownTicks - ticks, server.ownTicks];
+  let start = server.ownTicks - ticks;
+  let end = server.ownTicks;
   for (let period = server.holdUps; period.earlier && end > start; period = period.earlier) {
     if (firstAmong(period.reasons, accepted)) start -= end - period.after;
     else if (firstAmong(period.earlier.reasons, accepted) && period.from > start)

@@ -31,7 +31,8 @@ export function whyNoQuorum(
   );
   for (const { voters, half } of halvesOf(configuration)) {
     const absent = voters.filter((id) => !running[id]);
-    const [count, needed] = [voters.length - absent.length, quorumOf(voters)];
+    const count = voters.length - absent.length;
+    const needed = quorumOf(voters);
     if (count >= needed) continue;
     const idle = running.flatMap((runs, id) => (runs && !mayVote(configuration, id) ? id : []));
     const details = absent.map((id) => {

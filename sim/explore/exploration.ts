@@ -125,7 +125,8 @@ export class Exploration {
 
   /** The result so far, in a sentence. */
   get summary(): string {
-    const [states, lines] = [counted(this.states, 'state'), counted(this.depth, 'line')];
+    const states = counted(this.states, 'state');
+    const lines = counted(this.depth, 'line');
     const isWhole = this.abandoned === 0;
     if (this.status === 'found') {
       return isWhole

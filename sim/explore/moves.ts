@@ -138,7 +138,8 @@ function requests(
   const moves: Move[] = [];
   for (let client = 1; moves.length < limitOf(scope, 'commands'); client++) {
     if (clients.has(client)) continue;
-    const [command, earlier] = [`x${client}`, moves.length];
+    const command = `x${client}`;
+    const earlier = moves.length;
     moves.push({
       node,
       effect: { kind: 'request', client, ask: { kind: 'command', command } },

@@ -156,7 +156,9 @@ function fewestStates(nodes: number, scope: Scope): number {
   const power = (base: number, times: number): number =>
     times > 0 ? base * power(base, times - 1) : 1;
   const terms = Math.max(1, Math.min(most('terms'), most('campaigns')));
-  const [commands, crashes, changes] = [most('commands'), most('crashes'), most('changes')];
+  const commands = most('commands');
+  const crashes = most('crashes');
+  const changes = most('changes');
   const requests = power(1 + commands, Math.min(terms, 3)) * power(1 + changes, 4);
   const all =
     power(12, nodes - 1) * power(terms, nodes + 1) * requests * (1 + Math.min(crashes, nodes));

@@ -165,8 +165,16 @@ class Assembly {
     for (const key of new Set(onKeys.map((operation) => operation.key))) {
       this.places.push(0);
       this.operations.push({
-        ...{ process: START, key, call, invokedAt: 0, returnedAt: 0, outcome: 'ok' },
-        ...{ result: null, stale: false, versions: undefined, origin: 'the initial value' },
+        process: START,
+        key,
+        call,
+        invokedAt: 0,
+        returnedAt: 0,
+        outcome: 'ok',
+        result: null,
+        stale: false,
+        versions: undefined,
+        origin: 'the initial value',
       });
     }
   }

@@ -46,7 +46,9 @@ export function readOutput(
   if (output.kind !== 'map') return plainOutput(output, call, remarks);
   const isRead = call.f === 'read';
   const fields: Form[] = [];
-  let [isUnknown, isMissing, succeeded] = [false, false, true];
+  let isUnknown = false;
+  let isMissing = false;
+  let succeeded = true;
   let unsuccessful: { readonly name: string; readonly form: Form } | undefined;
   for (const { name, field, label, form } of fieldsOf(output)) {
     if (isRead && ERRORS.test(field) && isMissingKey(form)) isMissing = true;

@@ -34,7 +34,8 @@ export class Source {
   read(): { readonly forms: readonly Form[]; readonly problem: FormProblem | undefined } {
     let forms: readonly Form[] = [];
     for (let file = 0; file < this.files.length; file += 1) {
-      const [at, end] = [this.fileStarts[file], this.fileStarts[file + 1] - 1];
+      const at = this.fileStarts[file];
+      const end = this.fileStarts[file + 1] - 1;
       const own = this.text.slice(at, end);
       // The first brackets, and the quote that distinguishes JSON from EDN.
       const head = /^\s*(?:;[^\n]*\s*)*([[({#]?)[\s,[({]*(["“”„']?)/.exec(own) ?? ['', '', ''];
@@ -102,7 +103,8 @@ function problemInLine({ text, isJson }: Cursor, from: number): FormProblem | un
 
 /** The position of the last of some ascending numbers that is at most `limit`. */
 function lastUpTo(numbers: readonly number[], limit: number): number {
-  let [low, high] = [0, numbers.length];
+  let low = 0;
+  let high = numbers.length;
   while (high - low > 1) {
     const middle = (low + high) >> 1;
     if (numbers[middle] <= limit) low = middle;

@@ -110,7 +110,8 @@ export class StoreModel implements PreparedModel {
 
   /** Responses reveal the order of updates, by their revisions and by the order of appended items. */
   spoils(before: number, after: number, pending: number): boolean {
-    const [from, to] = [this.states[before], this.states[after]];
+    const from = this.states[before];
+    const to = this.states[after];
     const latest = this.latestRevisions[pending];
     if (from.revision <= latest && latest < to.revision) return true;
     const { call } = this.operations[pending];

@@ -41,6 +41,7 @@ export function wouldSupport(id: NodeId, candidate: Server, live: readonly Serve
 /** Whether a log is more up to date than another: its node would refuse to vote (5.4.1). */
 export function isAhead(one: Server, other: Server): boolean {
   if (one.core === null || other.core === null) return false;
-  const [a, b] = [one.core.log, other.core.log];
+  const a = one.core.log;
+  const b = other.core.log;
   return isNewer(a.lastIndex, a.lastTerm, b.lastIndex, b.lastTerm);
 }

@@ -126,7 +126,8 @@ function staysIdle(copy: World, waiting: readonly Client[], ticks: number): bool
   const leader = copy.currentLeader()?.core;
   const asked = possibleLeaders(copy);
   const committed = (): number => copy.checks.commands?.all.length ?? copy.checker.committedIndex;
-  const [index, term] = [committed(), leader?.currentTerm];
+  const index = committed();
+  const term = leader?.currentTerm;
   for (const { number } of waiting) for (const { id } of asked) repeatRequest(copy, number, id);
   runUntil(copy, copy.now + ticks, () => waiting.every(({ outstanding }) => outstanding === null));
   if (asked.length === 0 || awaitsWrite(copy)) return false;

@@ -56,7 +56,8 @@ export class LinkOrder {
 
   /** Notes that a packet has reached its receiver. */
   arrive(packet: Packet): Turn {
-    const [stream, place] = [this.streamOf(packet), this.placeOf(packet)];
+    const stream = this.streamOf(packet);
+    const place = this.placeOf(packet);
     if (stream === undefined) return 'in-order';
     if (place < stream.received) return place <= stream.loose ? 'overtaken' : 'stale';
     stream.received = place;

@@ -245,7 +245,8 @@ export class Wheel {
 
   /** How many far packets are due up to a tick, by binary search. */
   private countFarUpTo(tick: number): number {
-    let [low, high] = [0, this.far.length];
+    let low = 0;
+    let high = this.far.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (this.far[middle].due <= tick) low = middle + 1;

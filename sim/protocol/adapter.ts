@@ -60,7 +60,8 @@ export class Adapter implements RaftFactory {
 
   remembering(): RaftFactory {
     if (!this.isProcess) return this;
-    let [root, since] = [new KnownPast(), this.received];
+    let root = new KnownPast();
+    let since = this.received;
     const begin = (survival?: Survival): Raft => {
       const bytes = root.tree.bytes + this.received - since;
       if (bytes > REMEMBERED_BYTES_MAX) [root, since] = [new KnownPast(), this.received];

@@ -37,7 +37,8 @@ function isPanicElsewhere(one: Finding, other: Finding): boolean {
 function hasOtherValues(one: Finding, other: Finding): boolean {
   if (!isPanic(one) || !isPanic(other)) return false;
   if (differ(one.site, other.site) || differ(one.line, other.line)) return false;
-  const [[ours], [theirs]] = [one.facts, other.facts];
+  const [ours] = one.facts;
+  const [theirs] = other.facts;
   const isOneLine = one.line !== undefined && one.line === other.line;
   return haveOneTemplate(ours, theirs) || (isOneLine && shareHalfTheirWords(ours, theirs));
 }
@@ -45,7 +46,8 @@ function hasOtherValues(one: Finding, other: Finding): boolean {
 /** Whether the scenario of a listed panic still ends in that panic, although its function may have moved or have another name. */
 export function isOwnPanic(listed: Finding, found: Finding): boolean {
   if (!isPanic(listed) || !isPanic(found)) return false;
-  const [[ours], [theirs]] = [listed.facts, found.facts];
+  const [ours] = listed.facts;
+  const [theirs] = found.facts;
   if (differ(listed.site, found.site)) return ours === theirs;
   return haveOneTemplate(ours, theirs) || differInFewWords(ours, theirs);
 }

@@ -290,7 +290,8 @@ export function divergenceOf(
   failingRun: readonly TraceEvent[],
   passingRun: readonly TraceEvent[],
 ): Divergence | null {
-  const [ours, theirs] = [failingRun.filter(isEffect), passingRun.filter(isEffect)];
+  const ours = failingRun.filter(isEffect);
+  const theirs = passingRun.filter(isEffect);
   let at = 0;
   while (at < ours.length && keyOf(ours[at]) === keyOf(theirs.at(at))) at += 1;
   const next = [ours.at(at) ?? [], theirs.at(at) ?? []].flat();
@@ -308,7 +309,8 @@ export function divergenceOf(
     while (end < events.length && isSameCall(first, events[end])) end += 1;
     return events.slice(at, end);
   };
-  const [failing, passing] = [callOf(ours), callOf(theirs)];
+  const failing = callOf(ours);
+  const passing = callOf(theirs);
   const told = [onlyIn(failing, passing), onlyIn(passing, failing)];
   const isReordered = told.every((text) => text === null);
   let start = at - 1;

@@ -74,7 +74,8 @@ function aroundRequest(input: TraceEvent, events: Events, request: RequestId): S
 function sendingOf(delivery: TraceEvent, events: Events): TraceEvent | undefined {
   let event = delivery.kind === 'deliver' ? causeOf(delivery, events) : undefined;
   while (event?.kind === 'hold' || event?.kind === 'duplicate') event = causeOf(event, events);
-  const [sent, arrived] = [event?.message, delivery.message];
+  const sent = event?.message;
+  const arrived = delivery.message;
   const isSame =
     sent?.kind === arrived?.kind && sent?.to === arrived?.to && sent?.id === arrived?.id;
   return event?.kind === 'send' && isSame ? event : undefined;

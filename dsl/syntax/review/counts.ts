@@ -82,7 +82,8 @@ export const COUNTS: readonly Suspicion[] = [
     'TERM',
     /^(?:(?!1 )(\d+) (leader|follower|candidate|learner|voter)|(node|follower|candidate|learner|voter) (?:is |=+ )?(\d+))$/,
     (suspect, ...groups) => {
-      const [number, role] = [groups[0] ?? groups[3], groups[1] ?? groups[2]];
+      const number = groups[0] ?? groups[3];
+      const role = groups[1] ?? groups[2];
       if (!suspect.usual.startsWith(`${number} ${role}`)) return false;
       return {
         because: `\`${number}\` can be a node or a number of nodes`,

@@ -26,7 +26,9 @@ export interface Course {
 
 export function courseOf(above: readonly string[]): Course {
   let fault = '';
-  let [hasBegun, isFresh, hasActed] = [false, false, false];
+  let hasBegun = false;
+  let isFresh = false;
+  let hasActed = false;
   let mayHaveChanged = isInBlock(above);
   for (const line of above) {
     if (!HARMLESS.test(line) && (hasBegun || !PREPARES.test(line))) {

@@ -40,7 +40,8 @@ const both: Meaning = ({ STEP, LINE: rest }, { words }) => {
   const [client] = /^client \d+ /.exec(STEP) ?? [];
   const isSame = client !== undefined && words.match(/\b(?:client|c\d)|;/g)?.length === 1;
   const LINE = isSame ? rest.replace(/\bclient 0 /g, client) : rest;
-  const [first, second] = [HEAD.exec(STEP)?.[0], HEAD.exec(LINE)?.[0]];
+  const first = HEAD.exec(STEP)?.[0];
+  const second = HEAD.exec(LINE)?.[0];
   if ((first === undefined) === (second === undefined)) return `${STEP}\n${LINE}`;
   const together =
     first === undefined ? `${second ?? ''}${STEP}\n${LINE}` : `${STEP}\n${first}${LINE}`;

@@ -110,7 +110,8 @@ function notObeyed(instead: string): Remark {
 export function snapshotEffect(id: NodeId, { world }: Scope): Probe {
   const server = world.node(id);
   const { name } = server;
-  const [failed, applied] = [failures(server), server.core?.lastApplied ?? 0];
+  const failed = failures(server);
+  const applied = server.core?.lastApplied ?? 0;
   const state = (later: World): boolean | Remark => {
     const index = snapshotOf(later.node(id));
     if (index <= applied) return index === applied || failures(later.node(id)) > failed;
@@ -126,11 +127,9 @@ export function snapshotEffect(id: NodeId, { world }: Scope): Probe {
 export function compactionEffect(id: NodeId, upTo: number, { world }: Scope): Probe {
   const server = world.node(id);
   const { name } = server;
-  const [before, failed, applied] = [
-    baseOf(server),
-    failures(server),
-    server.core?.lastApplied ?? 0,
-  ];
+  const before = baseOf(server);
+  const failed = failures(server);
+  const applied = server.core?.lastApplied ?? 0;
   const inexact = (base: number): Remark =>
     notObeyed(`${name} dropped its log up to entry ${base} instead of ${upTo}`);
   if (upTo <= before) {

@@ -10,7 +10,8 @@ import { type Remark, substitute } from '../warning.ts';
 
 /** A read-only peer turns to another source before the named one has answered. */
 export function otherSource(node: Operand, to: Operand, scope: Scope): readonly Probe[] {
-  const [[peer], [source]] = [namedNodes(node, scope), namedNodes(to, scope)];
+  const [peer] = namedNodes(node, scope);
+  const [source] = namedNodes(to, scope);
   const delivered: Probe['on']['delivered'] = (_, packet) => {
     if (packet.kind !== 'fetch-response' || packet.to !== peer) return false;
     return packet.from === source;

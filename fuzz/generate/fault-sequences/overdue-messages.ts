@@ -68,7 +68,8 @@ function exchange(
 ): Exchange {
   const { dice, world } = context;
   const { can } = world.raft.about;
-  const [down, up] = [`from ${leader} to ${follower}`, `from ${follower} to ${leader}`];
+  const down = `from ${leader} to ${follower}`;
+  const up = `from ${follower} to ${leader}`;
   const isRequest = dice.chance(70);
   const vote = `${world.node(follower).options.preVote && dice.chance(40) ? 'pre-' : ''}vote`;
   const append = (request: string): string => (isRequest ? request : `append-response ${up}`);

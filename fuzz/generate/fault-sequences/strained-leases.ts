@@ -70,7 +70,8 @@ function isCampaigning({ world }: Context, nodes: readonly NodeId[]): boolean {
 
 /** The old leader gets a read as soon as its successor has answered a write. */
 function staleRead(context: Context, old: NodeId): Step {
-  const [name, writer] = [key(context), freeClient(context)];
+  const name = key(context);
+  const writer = freeClient(context);
   const isAnswered = ({ world }: Context): boolean =>
     (world.clients.get(writer)?.outstanding ?? null) === null;
   return [

@@ -24,7 +24,8 @@ export function* removeAftermath(search: Search): Pass {
   const { lines } = draft;
   if (!search.isLong || !reproducer.isStall) return;
   const at = reproducer.hit(draft)?.at ?? lines.length;
-  const [before, last] = [lines.slice(0, at), lines.slice(at)];
+  const before = lines.slice(0, at);
+  const last = lines.slice(at);
   for (let [low, high] = [0, before.length]; high - low > AFTERMATH_MIN;) {
     const middle = (low + high) >> 1;
     if (yield withLines(draft, [...before.slice(0, middle), ...last])) high = middle;

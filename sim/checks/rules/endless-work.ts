@@ -142,7 +142,8 @@ function routeOf({ kind, from, to }: Packet): string {
 
 function mostFrequent(packets: readonly Packet[]): Packet | undefined {
   const counts = new Map<string, number>();
-  let [typical, most] = [packets.at(0), 0];
+  let typical = packets.at(0);
+  let most = 0;
   for (const packet of packets) {
     const route = routeOf(packet);
     const count = (counts.get(route) ?? 0) + 1;

@@ -100,7 +100,8 @@ export const coveredEntryReplaced = rule({
         generation === ledger.generation ? ledger.committed.at(write.entry.index) : undefined;
       const term = write.entry.term === write.coveredTerm ? committed?.term : write.coveredTerm;
       if (term === undefined || term === write.entry.term) return;
-      const [expected, observed] = [positionName(write.entry.index, term), nameOf(write.entry)];
+      const expected = positionName(write.entry.index, term);
+      const observed = nameOf(write.entry);
       check.fail(id, {
         message: `${name} writes ${observed}, although its snapshot covers ${expected}`,
         expected,

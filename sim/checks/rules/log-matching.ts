@@ -42,7 +42,8 @@ function mismatch(
 ): Breach {
   const position = positionName(entry.index, entry.term);
   const whose = first.by === id ? 'its own earlier log' : `the log of ${endpointName(first.by)}`;
-  const [has, had] = [entryText(own), entryText(other)];
+  const has = entryText(own);
+  const had = entryText(other);
   return {
     facts: [
       ...(role.kind === 'leader' && first.by === id ? ['own-entry'] : []),

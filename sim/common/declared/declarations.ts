@@ -36,10 +36,8 @@ export function declarationOf(capability: Capability): string | undefined {
 export function withDeclaration(reason: string, code: string): string {
   const name = /(?:^|\/)needs-(.*)/.exec(code)?.[1] ?? '';
   if (!Object.hasOwn(CAPABILITIES, name)) return reason;
-  const [cannot, declared] = [
-    `cannot ${CAPABILITIES[name as Capability]}`,
-    declarationOf(name as Capability),
-  ];
+  const cannot = `cannot ${CAPABILITIES[name as Capability]}`;
+  const declared = declarationOf(name as Capability);
   return declared === undefined
     ? reason
     : reason.replace(cannot, `$& (to declare it: ${declared})`);

@@ -103,7 +103,8 @@ export const NODES: readonly ConformanceCheck[] = [
     voters: 'any',
     run(first, newCluster) {
       if (!first.reports('messages')) return ensureDifferentMessages(newCluster);
-      const [firsts, series] = [new Set<number>(), new Set<string>()];
+      const firsts = new Set<number>();
+      const series = new Set<string>();
       for (let seed = 1; seed <= 20; seed++) {
         const waits = timeoutsOf(newCluster(), seed);
         firsts.add(waits[0]);

@@ -138,7 +138,8 @@ function differenceOf(first: unknown, again: unknown, path = ''): string {
       return differenceOf(first[key], again[key], below);
     }
   }
-  const [was, is] = [shown(first), shown(again)];
+  const was = shown(first);
+  const is = shown(again);
   let common = 0;
   while (common < was.length && was[common] === is[common]) common += 1;
   const from = common < SHOWN_MAX / 2 ? 0 : common - SHOWN_MAX / 4;

@@ -96,7 +96,8 @@ function replace(cluster: ConformanceHost, old: ConformanceNode): void {
 
 /** Half a status has the new term and the old role, which changes once nothing but writes have ended. */
 function ensureWholeStatus({ id, answers, calls }: ConformanceNode): void {
-  let [last, half] = [answers[0].status, undefined as string | undefined];
+  let last = answers[0].status;
+  let half = undefined as string | undefined;
   for (const [at, { write, statusAfterWrite, status = statusAfterWrite }] of answers.entries()) {
     if (calls[at] !== 'written') half = undefined;
     if (status === undefined) continue;

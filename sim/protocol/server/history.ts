@@ -102,7 +102,8 @@ export class History {
   /** The last index up to which both have the same entries. What only a snapshot covers counts as the same. */
   agreedIndex(other: History): number {
     let index = Math.min(this.index, other.index);
-    let [own, theirs] = [this.upTo(index), other.upTo(index)];
+    let own = this.upTo(index);
+    let theirs = other.upTo(index);
     while (own !== undefined && theirs !== undefined && own.checksum !== theirs.checksum) {
       [own, theirs] = [own.previous, theirs.previous];
       index -= 1;

@@ -21,7 +21,8 @@ export function describeRequest(rpc: KitRpc, server: ServerHello): Description |
   // Before the first entry, servers write 0 or -1 for the index and for the term. No entry has
   // such a term, so a candidate can describe its empty log by index 0 even if its indexes begin there.
   const position = (prefix: string) => {
-    const [at, logTerm] = [index(`${prefix}Index`), fields.number(`${prefix}Term`)];
+    const at = index(`${prefix}Index`);
+    const logTerm = fields.number(`${prefix}Term`);
     const isEmptyLog = prefix === 'lastLog' && at === 1 && logTerm <= 0;
     return at <= 0 || isEmptyLog
       ? { index: 0, logTerm: 0 }

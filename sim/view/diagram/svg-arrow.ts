@@ -60,7 +60,8 @@ function headOf({ fate }: MessageItem, family: string, start: Point, { x, y }: P
     return bar(x) + bar(x + 4);
   }
   if (fate === 'open') return dot(family, x, y);
-  const [dx, dy] = [x - start.x, y - start.y];
+  const dx = x - start.x;
+  const dy = y - start.y;
   const length = Math.sqrt(dx * dx + dy * dy) || 1;
   return tip(`${family}-tip`, x, y, dx / length, dy / length);
 }
@@ -78,7 +79,8 @@ function wordsOn(
 ): string {
   if (Math.abs(slope) > STEEP) return labels(kind, x, foot - 4, lines);
   const length = Math.sqrt(1 + slope * slope);
-  const [cos, sin] = [1 / length, slope / length];
+  const cos = 1 / length;
+  const sin = slope / length;
   const turned = lines.map((text, at) => {
     const up = -4 - (lines.length - 1 - at) * 11;
     return `<text class="${kind}" y="${up}">${xmlText(text)}</text>`;

@@ -47,8 +47,10 @@ export function labels(kind: string, x: number, y: number, texts: readonly strin
 
 /** The tip of an arrow that arrives at a point. The direction has length 1. */
 export function tip(kind: string, x: number, y: number, dx: number, dy: number): string {
-  const [length, half] = [8, 3.6];
-  const [backX, backY] = [x - dx * length, y - dy * length];
+  const length = 8;
+  const half = 3.6;
+  const backX = x - dx * length;
+  const backY = y - dy * length;
   const left = `${px(backX - dy * half)} ${px(backY + dx * half)}`;
   const right = `${px(backX + dy * half)} ${px(backY - dx * half)}`;
   return `<path class="${kind}" d="M${px(x)} ${px(y)}L${left}L${right}Z"/>`;
@@ -61,7 +63,8 @@ export function dot(family: string, x: number, y: number): string {
 
 /** A cross. */
 export function cross(x: number, y: number): string {
-  const [a, b] = [4.5, 4.5];
+  const a = 4.5;
+  const b = 4.5;
   return (
     `<path class="cross" d="M${px(x - a)} ${px(y - b)}L${px(x + a)} ${px(y + b)}` +
     `M${px(x + a)} ${px(y - b)}L${px(x - a)} ${px(y + b)}"/>`

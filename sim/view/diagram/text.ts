@@ -193,8 +193,10 @@ export class TextDiagram {
     const to = this.lanes.indexOf(packet.to);
     if (gap === 0 || from < 0 || to < 0) return characters.join('');
     const middle = (gap - 1) >> 1;
-    const [begin, end] = [from * gap + middle, to * gap + middle];
-    const [left, right] = [Math.min(begin, end), Math.max(begin, end)];
+    const begin = from * gap + middle;
+    const end = to * gap + middle;
+    const left = Math.min(begin, end);
+    const right = Math.max(begin, end);
     const isResponse = packet.kind.endsWith('-response');
     for (let at = left + 1; at < right; at += 1) {
       const isLane = at % gap === middle;

@@ -90,7 +90,8 @@ function lastUnhandled(logs: readonly TraceEvent[]): readonly TraceEvent[] {
 export function briefLogs(events: readonly TraceEvent[], until: number): readonly Fact[] {
   const logs = events.filter(({ said, tick }) => said === 'log' && tick <= until);
   const chosen = new Set([...lastUnhandled(logs), ...logs.slice(-BRIEF_LINES_MAX)]);
-  const [shown, own] = [logs.filter((line) => chosen.has(line)), ownValues(events)];
+  const shown = logs.filter((line) => chosen.has(line));
+  const own = ownValues(events);
   const more = allLogs(events).length - own.length - shown.length;
   const rest = counted(more, shown.length === 0 ? 'line' : 'more line');
   return [

@@ -15,7 +15,9 @@ export function renderRuleCoverage(
 ): string[] {
   const having = (status: RuleCoverage['status']): readonly RuleCoverage[] =>
     rules.filter((rule) => rule.status === status);
-  const [checked, waived, off] = [having('checked'), having('waived'), having('off')];
+  const checked = having('checked');
+  const waived = having('waived');
+  const off = having('off');
   const title = (text: string, those: readonly RuleCoverage[]): string[] =>
     those.length === 0
       ? []

@@ -165,7 +165,8 @@ function noteDivergence(
   const first = seen.at(entry.index, entry.term);
   if (first === undefined) return;
   // Go back to where the two logs part.
-  let [own, other] = [entry, first];
+  let own = entry;
+  let other = first;
   while (other.previous !== server.chain[own.index - 1]) {
     const ownBefore = node.log.entryAt(own.index - 1);
     const otherBefore = seen.withChain(own.index - 1, other.previous);

@@ -10,7 +10,8 @@ import { declaration } from './declaration.ts';
 
 /** A shortest election timeout in which heartbeats can be counted, and two intervals for them. */
 const LONG_TIMEOUT = 100;
-const [OFTEN, SELDOM] = [2, 30];
+const OFTEN = 2;
+const SELDOM = 30;
 /** The highest `rpcTimeout` that the protocol allows. */
 export const RPC_TIMEOUT_MAX = 100;
 
@@ -44,7 +45,8 @@ export const DECLARED_TIMES: readonly ConformanceCheck[] = [
       const usual = longestGap(cluster, requestsDuring(cluster, peer, 3 * timeout));
       // The time that it needs anyway, for a heartbeat and what follows from the response.
       const slack = 2 * usual + 1;
-      let [wait, waiter] = [0, 'a leader'];
+      let wait = 0;
+      let waiter = 'a leader';
       cluster.reportsLosses = false;
       // One lost request, and then enough of them for a back-off to reach its limit.
       for (const timeouts of [0, 20 + 10 * contractOf(cluster.hello).rpcTimeout]) {
