@@ -183,7 +183,10 @@ const doorRules = layers
       path: layers.map(filesOf),
       pathNot: [filesOf(layer), LOADS_TOOLS, GENERATORS, filesOf('public')],
     },
-    to: { path: filesOf(layer), pathNot: [doorOf(layer), '^tools/[^/]+/index\\.ts$', WEB_DATA] },
+    to: {
+      path: filesOf(layer),
+      pathNot: [doorOf(layer), '^tools/(build|detection/planting)/index\\.ts$', WEB_DATA],
+    },
   }));
 
 module.exports = {

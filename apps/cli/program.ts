@@ -1,7 +1,7 @@
 // The command line. Each command's options and help are in commands/, and its code is loaded when it is used.
 
 import type { Command } from '@commander-js/extra-typings';
-import { loadZoo } from '../system/clone.ts';
+import { loadPlantedBuiltIn } from '../system/clone.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
@@ -54,7 +54,8 @@ export async function runCommandLine(words: readonly string[], host: Host): Prom
       return complete(words.slice(1), program, host);
     }
     if (words[0] === 'help') await refuseUnknownTopic(program, words[1], host);
-    if (words[0] === 'zoo') return (await loadZoo()).runZoo(words.slice(1), host);
+    if (words[0] === 'zoo')
+      return (await loadPlantedBuiltIn()).runPlantedBuiltIn(words.slice(1), host);
     await program.parseAsync(currentWords(words), { from: 'user' });
     return status;
   });

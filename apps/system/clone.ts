@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Option } from '@commander-js/extra-typings';
-import type * as Planting from '../../tools/planting/index.ts';
+import type * as Planting from '../../tools/detection/planting/index.ts';
 import { type ExitStatus, UsageError } from './exit.ts';
 import type { Host } from './host.ts';
 import { packageRoot } from './version.ts';
@@ -13,7 +13,7 @@ import { packageRoot } from './version.ts';
 /** The source of the tool, or what `npm run build` makes of it. The installed package has neither. */
 const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
 const TOOL = pathToFileURL(
-  join(packageRoot(), ending === 'ts' ? '' : 'dist', `tools/planting/index.${ending}`),
+  join(packageRoot(), ending === 'ts' ? '' : 'dist', `tools/detection/planting/index.${ending}`),
 );
 
 /** The option, which the help shows in a clone only. */
@@ -31,10 +31,10 @@ export function loadPlanting(): Promise<typeof Planting> {
 }
 
 /** For `whitewater zoo` of 0.1.0, which is now `npm run zoo`. Errors: as `loadPlanting`. */
-export function loadZoo(): Promise<{
-  runZoo(words: readonly string[], host: Host): Promise<ExitStatus>;
+export function loadPlantedBuiltIn(): Promise<{
+  runPlantedBuiltIn(words: readonly string[], host: Host): Promise<ExitStatus>;
 }> {
-  return loadTool(new URL(`../zoo/zoo.${ending}`, TOOL), 'zoo');
+  return loadTool(new URL(`../planted-built-in/command.${ending}`, TOOL), 'zoo');
 }
 
 async function loadTool<Tool>(file: URL, name: string): Promise<Tool> {

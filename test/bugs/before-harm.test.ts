@@ -4,7 +4,7 @@
 import { expect, it } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
 import * as fuzz from '../../fuzz/index.ts';
-import { type Bug, plantBug, plantInCore } from '../../tools/planting/index.ts';
+import { type Bug, plantBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { tier } from '../setup/tier.ts';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
 import * as fuzz from '../../fuzz/index.ts';
-import { plantInCore } from '../../tools/planting/index.ts';
+import { plantInCore } from '../../tools/detection/planting/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { tier } from '../setup/tier.ts';

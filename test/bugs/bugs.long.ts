@@ -9,7 +9,7 @@ import {
   loadCleanEngine,
   plantBug,
   type PlantedEngine,
-} from '../../tools/planting/index.ts';
+} from '../../tools/detection/planting/index.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { BUGS, bugIds, cleanTwin, runText, scenarioOf, without } from './planted.ts';
 

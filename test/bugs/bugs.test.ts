@@ -3,7 +3,12 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findSourceRoot, loadBug, plantBug, plantedSources } from '../../tools/planting/index.ts';
+import {
+  findSourceRoot,
+  loadBug,
+  plantBug,
+  plantedSources,
+} from '../../tools/detection/planting/index.ts';
 import * as dsl from '../../dsl/index.ts';
 import * as fuzz from '../../fuzz/index.ts';
 import { findProperty } from '../../sim/index.ts';

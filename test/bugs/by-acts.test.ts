@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadBug, plantBug } from '../../tools/planting/index.ts';
+import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { sweep } from '../setup/sweep.ts';
 import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runTest, type TestCase } from '../../dsl/index.ts';
 import { suiteTests } from '../../tools/designs/suite.ts';
-import { plantInCore } from '../../tools/planting/index.ts';
+import { plantInCore } from '../../tools/detection/planting/index.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { bugs } from './protocol-bugs.ts';

@@ -1,7 +1,7 @@
 // A planted bug that loops inside one call of the core ends its run, and is named.
 
 import { expect, it } from 'vitest';
-import { plantBug } from '../../tools/planting/index.ts';
+import { plantBug } from '../../tools/detection/planting/index.ts';
 import { tier } from '../setup/tier.ts';
 import { runText } from './planted.ts';
 

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { loadBug, plantBug } from '../../tools/planting/index.ts';
+import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { tier } from '../setup/tier.ts';
 import { BUGS, cleanTwin, runText, scenarioOf } from './planted.ts';
 import { sampleOf } from '../setup/sweep.ts';

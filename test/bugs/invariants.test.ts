@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { loadBug, plantBug } from '../../tools/planting/index.ts';
+import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { PROPERTIES, type PropertyId } from '../../sim/index.ts';
 import { tier } from '../setup/tier.ts';
 import { BUGS, cleanTwin, runText, scenarioOf } from './planted.ts';

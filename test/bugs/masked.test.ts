@@ -4,8 +4,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { loadBug, loadCleanEngine, plantBug } from '../../tools/planting/index.ts';
-import type { PlantedEngine } from '../../tools/planting/index.ts';
+import { loadBug, loadCleanEngine, plantBug } from '../../tools/detection/planting/index.ts';
+import type { PlantedEngine } from '../../tools/detection/planting/index.ts';
 import { findProperty } from '../../sim/index.ts';
 import { tier } from '../setup/tier.ts';
 import { BUGS, bugIds, runText } from './planted.ts';

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { PlantedEngine } from '../../tools/planting/index.ts';
+import type { PlantedEngine } from '../../tools/detection/planting/index.ts';
 import type { RunOptions, TestResult } from '../../dsl/index.ts';
 
 /** The folder of the planted bugs. */

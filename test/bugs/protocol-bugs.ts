@@ -1,7 +1,7 @@
 // The planted bugs that a library behind an adapter could have too.
 
 import { join } from 'node:path';
-import { loadBug } from '../../tools/planting/index.ts';
+import { loadBug } from '../../tools/detection/planting/index.ts';
 import { BUGS, bugIds } from './planted.ts';
 
 /** By feature that the protocol does not have. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
 import * as fuzz from '../../fuzz/index.ts';
-import { loadBug, plantBug } from '../../tools/planting/index.ts';
+import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { runText } from './planted.ts';
 import { sweep } from '../setup/sweep.ts';
 import { tier } from '../setup/tier.ts';

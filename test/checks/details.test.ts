@@ -12,7 +12,7 @@ import { faults, type World } from '../../sim/index.ts';
 import { stallDetails } from '../../sim/liveness/stall-facts.ts';
 import { Traffic } from '../../sim/liveness/traffic.ts';
 import { Before } from '../../sim/server/before.ts';
-import { loadBug, plantBug } from '../../tools/planting/index.ts';
+import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { cleanTwin, runText, scenarioOf } from '../bugs/planted.ts';
 import { tier } from '../setup/tier.ts';
 import { assumes } from './bugs.ts';

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { openHistory } from '../../apps/cli/repl/history-file.ts';
 import { brokenSeal, sealed } from '../../apps/system/files/seal.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import { editSources } from '../../tools/planting/edits.ts';
+import { editSources } from '../../tools/detection/planting/edits.ts';
 import { folderWith } from './surroundings.ts';
 
 const crlf = (text: string): string => text.replaceAll('\n', '\r\n');

@@ -7,7 +7,7 @@ import {
   plantBug,
   plantedSources,
   plantInCore,
-} from '../../tools/planting/index.ts';
+} from '../../tools/detection/planting/index.ts';
 import { tier } from '../setup/tier.ts';
 import { driven } from './driver.ts';
 import { HOST_PROPERTIES } from './host-properties.ts';

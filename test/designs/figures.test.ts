@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { runTest } from '../../dsl/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { failureLine, runSuite, suiteTests } from '../../tools/designs/suite.ts';
-import { loadBug, plantBug, plantInCore } from '../../tools/planting/index.ts';
+import { loadBug, plantBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { tier } from '../setup/tier.ts';
 import { planted } from './planted.ts';

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import type * as designs from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
-import { type CompiledModule, compileModule } from '../../tools/planting/compile.ts';
-import { linkModules } from '../../tools/planting/loader.ts';
+import { type CompiledModule, compileModule } from '../../tools/detection/planting/compile.ts';
+import { linkModules } from '../../tools/detection/planting/loader.ts';
 import type { DesignBug } from './bugs.ts';
 
 export type Edit = DesignBug['edit'];

@@ -12,7 +12,7 @@ import {
   withCause,
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import { loadBug, plantBug } from '../../tools/planting/index.ts';
+import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { BUGS, cleanTwin, scenarioOf } from '../bugs/planted.ts';
 import { parse, run } from './helpers.ts';
 import { sampleOf } from '../setup/sweep.ts';

@@ -1,7 +1,7 @@
 // Judges the messages of the violations that a planted bug causes.
 
 import type { RaftFactory } from '../../sim/index.ts';
-import type { PlantedEngine } from '../../tools/planting/index.ts';
+import type { PlantedEngine } from '../../tools/detection/planting/index.ts';
 import { judgeViolation } from './oracle.ts';
 import { Witness } from './witness.ts';
 

@@ -8,7 +8,7 @@ import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/inde
 import { voteRefusalText } from '../../sim/trace/refusals.ts';
 import { reasonsOf, shortFormOf, stepsOf } from '../../sim/view/index.ts';
 import { stackLine } from '../../sim/view/text/stack.ts';
-import { loadBug, plantBug } from '../../tools/planting/index.ts';
+import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { BUGS, cleanTwin, runText, scenarioOf } from '../bugs/planted.ts';
 import { oddLibrary } from '../cli/odd-library.ts';
 import { parse } from '../dsl/helpers.ts';

@@ -1,7 +1,7 @@
 // Each planted bug of fixtures/explore/bugs.json is found, and larger searches agree both ways.
 
 import { describe, expect, it } from 'vitest';
-import { loadBug, plantBug } from '../../tools/planting/index.ts';
+import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { tier } from '../setup/tier.ts';
 import { bothWays, BUGS, explored, PLAIN } from './helpers.ts';
 

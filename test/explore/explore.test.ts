@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
-import { bugIds, loadBug, plantBug } from '../../tools/planting/index.ts';
+import { bugIds, loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { folderWith, hostIn, until, whitewater } from '../cli/surroundings.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import { bothWays, BUGS, explored, PLAIN } from './helpers.ts';

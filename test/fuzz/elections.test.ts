@@ -6,8 +6,8 @@ import { flatten } from '../../fuzz/shrink/flatten.ts';
 import { makeElectionsExplicit } from '../../fuzz/shrink/passes/make-elections-explicit.ts';
 import { Reproducer } from '../../fuzz/shrink/reproducer.ts';
 import { Search, type Steps } from '../../fuzz/shrink/search.ts';
-import { plantBug } from '../../tools/planting/index.ts';
-import { CANARY } from '../../tools/zoo/canary.ts';
+import { plantBug } from '../../tools/detection/planting/index.ts';
+import { CANARY } from '../../tools/detection/planted-built-in/canary.ts';
 
 const engine = await plantBug(CANARY);
 

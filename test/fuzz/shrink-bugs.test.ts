@@ -7,7 +7,7 @@ import {
   loadCleanEngine,
   plantBug,
   type PlantedEngine,
-} from '../../tools/planting/index.ts';
+} from '../../tools/detection/planting/index.ts';
 import type { PropertyId } from '../../sim/index.ts';
 import { answersTo, findProperty } from '../../sim/index.ts';
 import { Shrinker } from '../../fuzz/index.ts';

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { loadBug, plantBug } from '../../tools/planting/index.ts';
+import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import * as language from '../../dsl/index.ts';
 import * as fuzz from '../../fuzz/index.ts';
 import { Shrinker, type ShrinkEngine, type ShrinkOptions } from '../../fuzz/index.ts';

@@ -6,7 +6,7 @@ import type { Built } from '../../apps/cli/lab/build.ts';
 import { sightingsIn } from '../../apps/cli/lab/sightings.ts';
 import { storyOf } from '../../apps/cli/lab/story.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import { loadBug, plantInCore } from '../../tools/planting/index.ts';
+import { loadBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { BUGS } from '../bugs/planted.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { reported } from './examples.ts';

@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
-import { loadBug, plantInCore } from '../../tools/planting/index.ts';
+import { loadBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { BUGS } from '../bugs/planted.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 import { tier } from '../setup/tier.ts';

@@ -7,7 +7,7 @@ import type { Found } from '../../apps/cli/lab/found.ts';
 import { isShrunk } from '../../apps/cli/lab/search.ts';
 import { type Unfinished, withRemarks } from '../../apps/system/failures/remarks.ts';
 import { statementsIn } from '../../apps/system/failures/statements.ts';
-import { loadBug, plantInCore } from '../../tools/planting/index.ts';
+import { loadBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { BUGS } from '../bugs/planted.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { tier } from '../setup/tier.ts';

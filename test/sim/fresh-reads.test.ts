@@ -2,7 +2,7 @@
 // and does not change the world.
 
 import { describe, expect, test } from 'vitest';
-import { plantBug } from '../../tools/planting/index.ts';
+import { plantBug } from '../../tools/detection/planting/index.ts';
 import { parseFile, TestRun } from '../../dsl/index.ts';
 import { missingReads } from '../../sim/liveness/fresh-reads.ts';
 import type { World } from '../../sim/index.ts';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { loadBug, plantBug } from '../../tools/planting/index.ts';
+import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { GALLERY, STORIES } from '../../apps/web/content/index.ts';
 import { narrate } from '../../apps/web/content/narration.ts';
 import { withNewEnding } from '../../apps/web/content/new-ending.ts';

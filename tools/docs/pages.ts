@@ -5,9 +5,13 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 /** Every page, by its path from the repository's root. */
 export const PAGES: readonly string[] = [
   ...['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'SECURITY.md'],
-  ...['examples/embedding', 'sim/checks', 'tools/bench', 'tools/mutants', 'tools/planting'].map(
-    (folder) => `${folder}/README.md`,
-  ),
+  ...[
+    'examples/embedding',
+    'sim/checks',
+    'tools/bench',
+    'tools/detection/planted-libraries',
+    'tools/detection/planting',
+  ].map((folder) => `${folder}/README.md`),
   ...markdownIn('docs'),
   ...['dsl', 'sim/explore', 'apps/web', 'apps/cli/fleet', 'integrations/editors'].map(
     (folder) => `${folder}/README.md`,

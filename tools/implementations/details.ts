@@ -2,7 +2,7 @@
 
 import { basename, posix } from 'node:path';
 import { grouped } from '../../sim/view/index.ts';
-import { FIXES, fixFiles, loadFix } from '../fixes/fix.ts';
+import { FIXES, fixFiles, loadFix } from '../detection/known-bugs/fix.ts';
 import { type Finding, findingsOf, KINDS } from './findings.ts';
 import { editionOf, optionsOf } from './known.ts';
 import { FINDERS } from './labels/index.ts';

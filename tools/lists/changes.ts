@@ -1,6 +1,6 @@
-// Model-written changes to two libraries, which a list of known bugs must tell apart. tools/mutants/README.md explains the edits.
+// Model-written changes to two libraries, which a list of known bugs must tell apart. tools/detection/planted-libraries/README.md explains the edits.
 
-import type { Edit, LibraryName } from '../mutants/mutant.ts';
+import type { Edit, LibraryName } from '../detection/planted-libraries/mutant.ts';
 
 export interface Change {
   readonly id: string;

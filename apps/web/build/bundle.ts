@@ -8,7 +8,7 @@ import {
   loadBug,
   OWN_BUGS,
   plantedSources,
-} from '../../../tools/planting/index.ts';
+} from '../../../tools/detection/planting/index.ts';
 
 export const ROOT = findSourceRoot();
 

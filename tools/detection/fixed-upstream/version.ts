@@ -1,0 +1,168 @@
+// One version of a library, searched with the tests of `suite` and the default runs of `fuzz`. They run in this process, because
+// after a failure those commands verify the whole list of known bugs, which takes far longer on an old version than the search.
+
+import { join, relative, resolve } from 'node:path';
+import { loadModules, type Modules, type RunningTest } from '../../../apps/system/engine-loader.ts';
+import { UsageError } from '../../../apps/system/exit.ts';
+import { testAt } from '../../../apps/system/known/suite-tests.ts';
+import type { RandomProfile, TestResult } from '../../../dsl/index.ts';
+import { bugIdOf, type EditionName, matchOf } from '../../../sim/index.ts';
+import { quoted } from '../../../sim/view/index.ts';
+import { finish, outcomeOf, readScenario } from '../planted-libraries/scenario.ts';
+import { randomTrials, suiteTrials } from '../planted-libraries/trials.ts';
+import type { Failure, Trial } from './search.ts';
+
+export interface Surroundings {
+  readonly root: string;
+  /** The list of known findings. */
+  readonly known: string;
+  /** Rules that are off. */
+  readonly waive: readonly string[];
+  readonly profile: RandomProfile;
+  readonly signal: AbortSignal;
+}
+
+/** Random runs, perhaps after the suite. */
+export interface Search {
+  readonly hasSuite: boolean;
+  readonly runs: number;
+  readonly seed: string;
+  readonly edition: EditionName;
+}
+
+interface Attempt {
+  readonly trial: Trial;
+  readonly path?: string | undefined;
+  readonly start: (modules: Modules) => RunningTest;
+}
+
+const SANITY = 'tools/detection/fixed-upstream/sanity.raft';
+/** A fuzz session reports only the first run of each bug, which may fail on the fixed version too. So many runs are one session. */
+const SESSION_RUNS = 200;
+const FAILED: readonly TestResult['verdict'][] = ['failed', 'violated', 'stalled', 'broken'];
+
+export class Version {
+  /** Such as `etcd 3.6.0`. */
+  readonly name: string;
+  private readonly adapter: string;
+  private readonly surroundings: Surroundings;
+
+  constructor(name: string, adapter: string, surroundings: Surroundings) {
+    this.name = name;
+    this.adapter = adapter;
+    this.surroundings = surroundings;
+  }
+
+  /** An adapter that does not fit its library fails everything, which must not pass for a catch. Errors: a `UsageError`. */
+  async checkSanity(version: string): Promise<void> {
+    const { root, signal } = this.surroundings;
+    const modules = await this.open({ hasList: false });
+    try {
+      const reported = modules.raft?.about.version;
+      if (reported?.replace(/\+local$/, '') !== version)
+        throw new UsageError(`the adapter for ${this.name} reports version ${String(reported)}`);
+      const [test] = readScenario(SANITY, modules, root).tests;
+      const { verdict, failure } = await outcomeOf(test, modules, root, signal);
+      if (verdict === 'passed') return;
+      throw new UsageError(
+        `${this.name} fails without any fault: ${failure?.message ?? 'the test did not run'}`,
+        `whitewater run ${SANITY} --adapter ${this.adapter}`,
+      );
+    } finally {
+      modules.raft?.end();
+    }
+  }
+
+  async run(file: string): Promise<{ failures: Failure[]; passed: number; tests: number }> {
+    const { root, signal } = this.surroundings;
+    const modules = await this.open();
+    try {
+      const { tests } = readScenario(file, modules, root);
+      const failures: Failure[] = [];
+      let passed = 0;
+      for (const test of tests) {
+        const { verdict, failure, isAccepted } = await outcomeOf(test, modules, root, signal);
+        if (verdict === 'passed') passed += 1;
+        else if (failure !== undefined && !isAccepted)
+          failures.push({ ...failure, trial: { scenario: file, test: test.name } });
+      }
+      return { failures, passed, tests: tests.length };
+    } finally {
+      modules.raft?.end();
+    }
+  }
+
+  /** What to type for the same run. */
+  commandFor(file: string): string {
+    const { root, known, waive } = this.surroundings;
+    const words = [
+      ...['run', relative(root, file), '--verbose', '--known', known],
+      ...waive.flatMap((rule) => ['--waive', rule]),
+      ...['--adapter', this.adapter],
+    ];
+    return `node bin/whitewater.js ${words.map(quoted).join(' ')}`;
+  }
+
+  async *failures(search: Search): AsyncGenerator<Failure> {
+    const modules = await this.open();
+    const reported = new Set<string>();
+    try {
+      for (const { trial, path, start } of this.attempts(search, modules)) {
+        const result = await finish(start(modules), this.surroundings.signal);
+        if (!FAILED.includes(result.verdict)) continue;
+        const where = path === undefined ? undefined : testAt(path, result.test);
+        if (matchOf(modules.patterns ?? [], result, where).isAccepted) continue;
+        const { finding, message = '' } = result.failure ?? {};
+        if ('run' in trial && finding !== undefined) {
+          const key = `${Math.trunc(trial.run / SESSION_RUNS)} ${bugIdOf(finding)}`;
+          if (reported.has(key)) continue;
+          reported.add(key);
+        }
+        yield { trial, finding, message };
+      }
+    } finally {
+      modules.raft?.end();
+    }
+  }
+
+  /** A trial that ends at a known finding has not passed, because it may have ended before the bug. */
+  async passes(trial: Trial, search: Search): Promise<boolean> {
+    const modules = await this.open();
+    try {
+      const wanted = JSON.stringify(trial);
+      const same = this.attempts(search, modules).find(
+        (one) => JSON.stringify(one.trial) === wanted,
+      );
+      const result = same && (await finish(same.start(modules), this.surroundings.signal));
+      return result?.verdict === 'passed';
+    } finally {
+      modules.raft?.end();
+    }
+  }
+
+  private attempts({ hasSuite, ...session }: Search, modules: Modules): Attempt[] {
+    const { root, profile } = this.surroundings;
+    const tests = [...(hasSuite ? suiteTrials(modules, root) : [])].map(([test, attempt]) => {
+      const scenario = relative(join(root, 'scenarios'), attempt.path ?? '');
+      return { ...attempt, trial: { scenario, test } };
+    });
+    const runs = [...randomTrials({ ...session, profile }).values()].map((attempt, run) => ({
+      ...attempt,
+      trial: { seed: session.seed, run },
+    }));
+    return [...tests, ...runs];
+  }
+
+  /** Errors: a `UsageError` if the adapter does not start. */
+  private async open({ hasList = true } = {}): Promise<Modules> {
+    const { root, known, waive } = this.surroundings;
+    const adapter = quoted(resolve(root, this.adapter));
+    try {
+      const list = hasList && { known, verifiesLater: true };
+      return await loadModules({ adapter, waive, ...list }, root);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      throw new UsageError(`cannot test ${this.name}: ${error.message}`, ...error.hint);
+    }
+  }
+}

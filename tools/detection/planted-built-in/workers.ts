@@ -1,0 +1,70 @@
+// The threads of the zoo, and what they are asked to do. Orders and answers are plain data.
+
+import type { Find, RunFailure } from '../../../fuzz/index.ts';
+import type { PropertyId } from '../../../sim/index.ts';
+import { type Answered, WorkerPool, workerFile } from '../../../apps/system/workers/index.ts';
+import type { Bug } from '../planting/index.ts';
+
+export interface HuntOrder {
+  readonly kind: 'hunt';
+  /** Null hunts without a bug. */
+  readonly bug: Bug | null;
+  readonly seed: string;
+  /** The number of the first run. */
+  readonly first: number;
+  /** Time for the runs; planting is not counted. */
+  readonly seconds: number;
+  readonly runsMax: number;
+}
+
+export interface ShrinkOrder {
+  readonly kind: 'shrink';
+  readonly bug: Bug;
+  /** The scenario that violates a property. */
+  readonly plan: string;
+  /** The property that must stay violated. Null: the same one that the plan violates. */
+  readonly property: PropertyId | null;
+  readonly seconds: number;
+}
+
+export type Order = HuntOrder | ShrinkOrder;
+
+export interface Hunted {
+  readonly kind: 'hunted';
+  readonly runs: number;
+  readonly ticks: number;
+  readonly seconds: number;
+  readonly find: Find | null;
+  /** Runs that fail without the bug as well. */
+  readonly falseAlarms: readonly RunFailure[];
+}
+
+export interface Shrunken {
+  readonly kind: 'shrunken';
+  /** The smallest scenario that was found. */
+  readonly text: string;
+  readonly seconds: number;
+  /** Whether time ran out. */
+  readonly isCut: boolean;
+}
+
+/** The scenario cannot be shrunk, or the bug cannot be planted. */
+export interface Refused {
+  readonly kind: 'unshrinkable' | 'unplantable';
+  readonly problem: string;
+}
+
+export type Answer = Hunted | Shrunken | Refused;
+
+export interface Workers {
+  /** Never rejects. */
+  run(order: Order, patienceMs?: number): Promise<Answered<Answer>>;
+  /** Asks all workers to answer soon with what they have. */
+  stop(): void;
+  close(): Promise<void>;
+}
+
+export function openWorkers(jobs: number): Workers {
+  const worker = workerFile('search-worker', import.meta.url);
+  return new WorkerPool<Order, Answer>({ worker, jobs });
+}

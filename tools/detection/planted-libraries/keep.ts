@@ -1,0 +1,28 @@
+// Saves an adapter with planted bugs, so that `run` and `fuzz` can use it.
+
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { systemReason, UsageError } from '../../../apps/system/exit.ts';
+import { makeFolder } from '../../../apps/system/files/make-folder.ts';
+import { quoted } from '../../../sim/view/index.ts';
+import type { LibraryCopy } from './copy.ts';
+import { Switches } from './switches.ts';
+
+/** Returns a function that gives the option `--adapter` with one bug on, or none. Errors: a `UsageError`. */
+export function keepAdapter(copy: LibraryCopy, folder: string): (bug?: string) => string {
+  const { name } = copy.library;
+  const program = join(folder, name);
+  const built = copy.buildAdapter('planted');
+  try {
+    makeFolder(folder);
+    copyFileSync(built, program);
+  } catch (error) {
+    throw new UsageError(`cannot write ${program}: ${systemReason(error, 'write')}`);
+  }
+  const ids = copy.planted.map(({ id }) => id);
+  return (bug) => {
+    const switches = new Switches(join(folder, `${bug ?? name}.switches`), ids);
+    switches.set(bug);
+    return `--adapter ${quoted(switches.commandFor(program))}`;
+  };
+}

@@ -1,0 +1,89 @@
+// `npm run mutants -- --replay`: runs the recorded scenario of each bug, with the bug and without it.
+
+import { existsSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
+import type { Host } from '../../../apps/system/host.ts';
+import type { TestCase } from '../../../dsl/index.ts';
+import { printable, quoted } from '../../../sim/view/index.ts';
+import { lossOf, type Outcome } from './catches.ts';
+import type { LibraryCopy } from './copy.ts';
+import { keepAdapter } from './keep.ts';
+import type { Catch, Mutant } from './mutant.ts';
+import { outcomeOf, readScenario } from './scenario.ts';
+import { Switches } from './switches.ts';
+
+/** For the adapter that shows a lost catch. */
+const KEPT = '.whitewater/mutants/adapters';
+
+/** Reports each lost catch, and returns whether there is none. Errors: a `UsageError` if the adapter cannot be built. */
+export async function replay(
+  copy: LibraryCopy,
+  mutants: readonly Mutant[],
+  root: string,
+  host: Host,
+): Promise<boolean> {
+  const ids = copy.planted.map(({ id }) => id);
+  const switches = new Switches(join(copy.folder, 'switches'), ids);
+  const adapter = switches.commandFor(copy.buildAdapter('planted'));
+  const { known } = copy.library;
+  // Whether the listed bugs still exist is for `npm run implementations` to check.
+  const modules = await loadModules({ adapter, known, verifiesLater: true }, root);
+  const run = (test: TestCase, bug?: string): Promise<Outcome> => {
+    switches.set(bug);
+    return outcomeOf(test, modules, root, host.interrupted);
+  };
+  let adapterWith: ReturnType<typeof keepAdapter> | undefined;
+
+  const complaintsAbout = async ({ id, path, caught }: Mutant): Promise<string[]> => {
+    const file = relative(root, path);
+    const search = `to search for a scenario: npm run mutants -- --only ${id} --judge suite runs --any`;
+    if (caught === undefined) return [`${file} has neither "caught" nor "neverCaught"`, search];
+    const test = testOf(caught, modules, root);
+    if (typeof test === 'string') return [test, `correct "caught" in ${file}`, search];
+    const without = await run(test);
+    const loss = lossOf(caught.rule, await run(test, id), without);
+    if (loss === undefined) return [];
+    adapterWith ??= keepAdapter(copy, join(root, KEPT));
+    const grep = caught.test === undefined ? '' : ` --grep ${quoted(caught.test)}`;
+    const option = adapterWith(without.verdict === 'passed' ? id : undefined);
+    return [
+      `${caught.scenario}:${test.line}`,
+      loss,
+      `to see it: node bin/whitewater.js run ${quoted(caught.scenario)}${grep} --verbose --known ${known} ${option}`,
+      `to replay it: npm run mutants -- --replay --only ${id}`,
+      `if no check has become looser, correct "caught" in ${file}`,
+    ];
+  };
+
+  const due = mutants.filter(({ neverCaught }) => neverCaught === undefined);
+  let lost = 0;
+  try {
+    for (const mutant of due) {
+      const lines = await complaintsAbout(mutant);
+      if (lines.length === 0) continue;
+      lost += 1;
+      host.out.write(`lost ${mutant.id}: ${lines.map((line) => printable(line)).join('\n  ')}\n`);
+    }
+  } finally {
+    modules.raft?.end();
+  }
+  const counts = `${due.length - lost} caught, ${lost} lost, ${mutants.length - due.length} never caught`;
+  host.out.write(`${copy.library.name}: ${counts}\n`);
+  return lost === 0;
+}
+
+/** The test that a catch names, or why there is none. */
+export function testOf(
+  { scenario, test }: Catch,
+  language: Pick<Modules, 'parseFile'>,
+  root: string,
+): TestCase | string {
+  if (!existsSync(resolve(root, scenario))) return `there is no file ${scenario}`;
+  const parsed = readScenario(scenario, language, root);
+  const tests = parsed.tests.filter(({ name }) => name === (test ?? name));
+  if (tests.length === 1) return tests[0];
+  const reasons = parsed.diagnostics.map(({ message }) => `; ${message}`).join('');
+  const named = test === undefined ? '' : ` named "${test}"`;
+  return `${scenario} has ${tests.length} tests${named} instead of one${reasons}`;
+}
