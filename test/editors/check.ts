@@ -28,7 +28,7 @@ function save(file: string, text: string): void {
 }
 
 const blockOf = (language: string): string =>
-  blocksOf('integrations/editors/README.md').find((block) => block.language === language)!.text;
+  blocksOf('docs/reference/editors.md').find((block) => block.language === language)!.text;
 
 /** A Neovim whose only settings are the manual's lines, with `whitewater` on its path. */
 async function startNeovim(file: string) {

@@ -167,7 +167,7 @@ async function checkPages(project: Shell): Promise<void> {
       /failing|nasty/,
     );
   }
-  const program = blocksOf('apps/web/README.md').find(({ language }) => language === 'js');
+  const program = blocksOf('docs/reference/viewer.md').find(({ language }) => language === 'js');
   project.write('page.mjs', program?.text ?? '');
   assert.equal(await project.run('node page.mjs'), '');
   assert.equal((await runIn(project.folder, 'failure.html')).recorded?.result.verdict, 'violated');

@@ -13,12 +13,7 @@ export const PAGES: readonly string[] = [
     'tools/detection/planting',
   ].map((folder) => `${folder}/README.md`),
   ...markdownIn('docs'),
-  ...['dsl', 'sim/explore', 'apps/web', 'apps/cli/fleet', 'integrations/editors'].map(
-    (folder) => `${folder}/README.md`,
-  ),
-  ...['adapters', 'apps/cli/fuzz', 'integrations/github', 'sim/liveness'].map(
-    (folder) => `${folder}/README.md`,
-  ),
+  'adapters/README.md',
   ...readdirSync('adapters')
     .map((name) => `adapters/${name}/BUGS.md`)
     .filter((page) => existsSync(page)),

@@ -5,7 +5,7 @@ import type { Setting } from '../commander.ts';
 
 const HELP = `
 Your editor starts this command and exchanges JSON with it. It runs tests on the
-built-in Raft, and starts no program. integrations/editors/README.md has the
+built-in Raft, and starts no program. docs/reference/editors.md has the
 setup for VS Code and Neovim.
 
 Examples:

@@ -25,7 +25,7 @@ export async function lspCommand(
   } else {
     throw new UsageError(
       'lsp is for editors, and needs --stdio',
-      `let your editor start \`${commandName()} lsp --stdio\`, as integrations/editors/README.md shows`,
+      `let your editor start \`${commandName()} lsp --stdio\`, as docs/reference/editors.md shows`,
     );
   }
   return EXIT.ok;
