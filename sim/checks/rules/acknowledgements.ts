@@ -81,6 +81,16 @@ export const acknowledgesOtherEntries = rule({
 
 type Response = AppendResponse | SnapshotResponse;
 
+/**
+ * Checks an acknowledgement of entries beyond the end of the sender's disk. Such a response is legal if it
+ * was true in its term and only left late (`replaced-since`):
+ *
+ * 1. n1 stores entries 2 to 4 of the leader n0, and queues its acknowledgement for a sender thread.
+ * 2. n2 wins term 2 without these entries, and n1 truncates its log for n2.
+ * 3. The acknowledgement of entry 4 leaves, still with term 1.
+ *
+ * For n0, that is the same as a response that the network has delayed.
+ */
 function checkBeyondDisk(
   check: Check<unknown, 'replaced-since' | 'replaced-before-write'>,
   server: Server,
@@ -95,7 +105,16 @@ function checkBeyondDisk(
   reportNotDurable(check, server, index, `at most ${disk.coveredIndex}`);
 }
 
-/** Whether entries waited for an earlier write, and a later leader's were stored in their place. */
+/**
+ * Whether the acknowledged entries were replaced before their write began (`replaced-before-write`). A
+ * library that batches its writes can do this:
+ *
+ * 1. n1 is writing entry 2 when entry 3 of the leader n0 arrives. Entry 3 and its acknowledgement wait for
+ *    the next batch.
+ * 2. n2 wins term 2, and replaces both entries in n1's memory.
+ * 3. The next batch stores n2's entry, and releases all waiting responses.
+ * 4. So n1 acknowledges entry 3 in term 1, although its disk never had that entry.
+ */
 function wereNeverWritten(
   ledger: Ledger,
   { id, disk }: Server,
@@ -116,7 +135,7 @@ function termOf({ world, ledger }: Check, server: Server, response: Response): T
   return isShared ? server.core?.log.termAt(index) : undefined;
 }
 
-/** Whether entries are acknowledged to a node that still leads that term. */
+/** Whether this is an AppendEntries response whose receiver still leads the response's term. */
 function isToLeader({ core }: Server, { kind, term }: Response): boolean {
   return kind === 'append-response' && core?.currentTerm === term && core.role.kind === 'leader';
 }

@@ -2,7 +2,14 @@ import { endpointName, positionName } from '../../common/endpoint.ts';
 import { isNewer } from '../facts/elections/receivers.ts';
 import { rule } from '../rule.ts';
 
-// An answer may leave late, like a delayed message. So only one counts that the node cannot have made before it voted.
+// A response may leave late, like a delayed message. So the rule fails only on a response that the node
+// cannot have created before its latest vote. This run is legal (`late-vote`):
+//
+// 1. n2 votes for n0 in term 1, and queues the response for a sender thread.
+// 2. n2 votes for n1 in term 2, and that response leaves at once.
+// 3. The vote of term 1 leaves.
+//
+// A restart empties such a queue, so a vote in term 1 fails if n2 has restarted since step 2.
 export const answersBelowVote = rule({
   property: 'term-and-vote-monotone',
   code: 'answers-below-vote',

@@ -79,7 +79,7 @@ export const otherEntryApplied = rule({
     applyInDoubt(check, server, node, entry) {
       const { claim, committed, seen } = check.ledger;
       const { index } = entry;
-      // If conventions fail, `uncommitted-entry-applied` has reported an entry beyond the node's commitIndex.
+      // If conventions fail the run, `uncommitted-entry-applied` already reports an entry beyond commitIndex.
       if (index >= committed.length || (claim.isTrusted && index > node.commitIndex)) return;
       if (committed.chain[index] !== seen.chainOf(server.chain[index - 1], entry))
         check.fail(server.id, otherEntry(check.ledger, server, entry));
@@ -136,7 +136,15 @@ function otherEntry({ committed, seen }: Ledger, { name }: Server, entry: Entry)
   };
 }
 
-/** A crash can come between the write of a committed configuration and the report that it is applied. */
+/**
+ * Whether a node may have committed and applied a stored configuration without reporting it
+ * (`unseen-commit`):
+ *
+ * 1. The leader n0 appends the removal of n3, and a quorum acknowledges the entry.
+ * 2. n0 stores the new configuration as the one in effect.
+ * 3. n0 crashes before its status shows the commit.
+ * 4. n0 restarts with a configuration that no node was seen to apply.
+ */
 function mayBeAppliedUnseen(
   { ledger, world }: Check,
   { id, disk }: Server,
@@ -147,7 +155,7 @@ function mayBeAppliedUnseen(
   const written = writtenMembersOf(entry) ?? entry.configuration ?? configuration;
   if (!haveSameMembers(written, configuration)) return false;
   if (index <= ledger.committedIndex) return ledger.committed.term[index] === entry.term;
-  // Copies alone commit nothing (Figure 8). They count together with an entry of the leader's own term.
+  // Replicas alone commit nothing (Figure 8). A voter counts only with an entry of the leader's own term.
   const counts = (voter: NodeId, term: Term): boolean => {
     if (!stores(world.nodes[voter], entry)) return false;
     const end =

@@ -27,7 +27,7 @@ export const changeNotCommitted = rule({
     },
   },
   state: () => ({
-    /** By request: the index of the committed configuration when it first reached a node. */
+    /** By request: the index of the newest committed configuration when the request first reached a node. */
     since: new Map<string, LogIndex>(),
   }),
   on: {
@@ -60,7 +60,10 @@ function keyOf({ client, sequence }: RequestId): string {
   return `${client}.${sequence}`;
 }
 
-/** Apart from the client's `isDone`, which is under test. */
+/**
+ * Whether a configuration includes the requested change. The client's `isDone` is under test, so it is not
+ * reused.
+ */
 function shows(configuration: Configuration, change: MemberChange): boolean {
   const { voters, learners } = configuration;
   if (isJoint(configuration) && !(change.kind === 'set' && change.joint === 'stay')) return false;

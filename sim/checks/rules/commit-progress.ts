@@ -36,7 +36,7 @@ export const quorumIsReady = rule({
   on: {
     commitStalls(check, server, _node, stall) {
       if (isHeldUp(check.world, server, ['shutdown'])) return check.waive('shutdown');
-      // A response that comes after its timeout is ignored.
+      // A library with `rpcTimeout` ignores late responses, so a response that has arrived may not count.
       const countsAll = rpcTicksOf(check.world, server.options) === 0;
       const probes = countsAll && check.world.raft.about.can.has('probing-heartbeats');
       if (countsAll) checkPeers(check, server, stall, probes);
@@ -77,7 +77,7 @@ export const fullDisk = rule({
       if (world.raft.about.can.has('stalled-disks'))
         return reportStall(check, server, stall, quorum);
       check.waive('not-promised');
-      // A library that is blocked in its write still says that it leads when the others have replaced it.
+      // A leader that is blocked in a write still reports that it leads after another node has replaced it.
       if (world.leader() !== server) return world.noteGap(checkGap('full-disk', 'not-promised'));
       if (world.warnings.some(({ rule }) => rule === 'full-disk')) return;
       const breach = stallBreach(world, server, stall, quorum);
@@ -94,10 +94,11 @@ export const failingDisk = rule({
   says: 'A leader whose writes all fail commits or steps down if a quorum can write. This only warns.',
   needs: ['adapter'],
   reports: ['status', 'writes'],
-  // By leader: its own clock at its first command in a `spell`, which a commit, a term or a repair ends.
+  // By leader: its own clock at the first command of the current `spell`. A spell is a period with the same
+  // term, commit index and disk failure.
   state: () => ({ first: [] as ({ readonly spell: string; readonly at: number } | undefined)[] }),
   on: {
-    // A leader that rejects every command has nothing to commit, so `commitStalls` never comes.
+    // A leader that rejects every command has nothing to commit, so the event `commitStalls` is never raised.
     proposed(check, server) {
       const { world, state } = check;
       const { id, name, core, disk, ownTicks, options } = server;
@@ -120,7 +121,7 @@ export const failingDisk = rule({
   },
 });
 
-/** Which nodes of a leader's cluster run, and have a disk that takes writes. */
+/** Returns a predicate: whether a node of this leader's cluster is running and can write to its disk. */
 function writersBeside({ nodes }: World, { generation }: Server): (id: NodeId) => boolean {
   const takesWrites = ({ disk }: Server): boolean => disk.fullSince < 0 && disk.failingSince < 0;
   return (id) =>
@@ -138,7 +139,8 @@ function checkPeers(check: StallCheck, server: Server, stall: CommitStall, probe
     if (other === id) return !isHeldUp(world, server, ['write', 'failing-disk']);
     if (other in world.nodes && isHeldUp(world, world.nodes[other], ['failing-disk']))
       return hasAll(other);
-    // Heartbeats may pass while entries are lost, unless they are known to probe for the entries.
+    // Heartbeats may get through while entries are lost. So answered heartbeats show that a peer is ready
+    // only if they also probe for missing entries.
     return probes ? (stall.trips[other]?.count ?? 0) >= IDLE_TRIPS : hasAll(other);
   };
   const isReady = (other: NodeId): boolean =>
@@ -160,7 +162,10 @@ function checkPeers(check: StallCheck, server: Server, stall: CommitStall, probe
     });
 }
 
-/** Whatever its design, a leader commits with a quorum that is idle and gets all its messages. */
+/**
+ * Fails a leader that commits nothing although a quorum is idle and gets all of its messages. No design
+ * permits that.
+ */
 function checkClearPeers(check: StallCheck, server: Server, stall: CommitStall): void {
   const { world } = check;
   const { now } = world;
@@ -192,7 +197,10 @@ function isPaused(world: World, id: NodeId): boolean {
   return isHeldUp(world, world.nodes[id], ['pause']);
 }
 
-/** The nodes with which a leader could have committed within `bound` ticks, and what they do. */
+/**
+ * For the report: the nodes with which a leader could have committed within `bound` ticks. `does` describes
+ * them.
+ */
 interface Quorum {
   readonly bound: number;
   readonly counts: (id: NodeId) => boolean;

@@ -31,7 +31,8 @@ export const crash = rule({
   },
   on: {
     crashed(check, { said, ...words }) {
-      // A library may panic at an impossible change, and with the same words if it takes a legal one for impossible.
+      // A library may panic when asked to remove its last voter, and with the same message when it mistakes a
+      // legal change for that. The detail `no-voters-requested` tells these two bugs apart.
       const isImpossible = check.ledger.askedVoters.some((voters) => voters.length === 0);
       const details = [
         ...(isImpossible ? ['no-voters-requested'] : []),
@@ -43,10 +44,10 @@ export const crash = rule({
   },
 });
 
-/** The most characters of a panic in a headline. */
+/** A headline quotes at most this many characters of a panic message. */
 const QUOTED_MAX = 80;
 
-/** The headline of a crash in which the implementation said something. */
+/** Makes a headline from the first line of a panic message. Returns no headline if the message is empty. */
 function panicOf(said: string): { headline?: string } {
   const [line] = said.trim().split('\n', 1);
   const words = [...line.slice(0, 1_000).replace(/^panic: /i, '')];

@@ -5,7 +5,7 @@ import type { Packet } from '../../common/packet.ts';
 import type { World } from '../../world.ts';
 import { type Breach, type Check, like, rule } from '../rule.ts';
 
-/** How many messages a report reads, and how far ahead it looks for a sample of more. */
+/** With more messages in flight than this, a report samples only those due in the next `SAMPLE_TICKS` ticks. */
 const LISTED_MAX = 100_000;
 const SAMPLE_TICKS = 60;
 
@@ -107,7 +107,10 @@ export const flood = rule({
   },
 });
 
-/** An adapter without `writes` may run a whole server, which relies on its requests to take time. */
+/**
+ * A hint about busy polling, for adapters that do not report `writes`. Such an adapter may run a whole
+ * server, whose retry loops rely on requests taking time.
+ */
 function busyLoop({ raft }: World): Pick<Breach, 'why'> {
   if (isReported(raft.about, 'writes')) return {};
   return {
@@ -117,7 +120,10 @@ function busyLoop({ raft }: World): Pick<Breach, 'why'> {
   };
 }
 
-/** Of very many packets, those that are due next are enough to name the most frequent one. */
+/**
+ * The packets in flight. If there are very many, only those due next, which suffice to find the most frequent
+ * route.
+ */
 function inFlight({ network: { wheel }, now }: World): readonly Packet[] {
   if (wheel.count > LISTED_MAX) return wheel.dueNext(now, now + SAMPLE_TICKS);
   return wheel.list(now).map(({ travelling }) => travelling.packet);
@@ -128,7 +134,7 @@ function report(check: Check, packets: readonly Packet[], breach: Breach): void 
   check.fail(WORLD, {
     ...breach,
     ...(typical && {
-      // Chance decides whether a request or its response is on the way.
+      // The fact omits "request" or "response", because chance decides which of the two is in flight.
       facts: [`${typical.kind.replace(/-(request|response)$/, '')}-messages`],
       about: { nodes: [typical.from, typical.to].filter((end) => !isClient(end)) },
       why: [`the most frequent message is ${routeOf(typical)}`, ...(breach.why ?? [])],
@@ -148,7 +154,10 @@ function mostFrequent(packets: readonly Packet[]): Packet | undefined {
     const route = routeOf(packet);
     const count = (counts.get(route) ?? 0) + 1;
     counts.set(route, count);
-    if (count > most) [typical, most] = [packet, count];
+    if (count > most) {
+      typical = packet;
+      most = count;
+    }
   }
   return typical;
 }

@@ -8,6 +8,16 @@ import { type Check, like, rule } from '../rule.ts';
 
 const HEADLINE = 'Committed entry removed';
 
+/**
+ * A node that lags in term may remove an entry that is committed by now, as in Figure 8 of the paper:
+ *
+ * 1. n0, leader of term 1 among five nodes, replicates entry 2@1 only to n1, and crashes.
+ * 2. n4 wins term 2, and appends 2@2. Its AppendEntries to n1 is delayed.
+ * 3. n0 restarts, wins term 3, and commits 2@1 with n2 and n3. n1 hears nothing of term 3.
+ * 4. n4's request arrives, and n1 replaces 2@1 with 2@2.
+ *
+ * The entry is safe, because n1 was not in the quorum that committed it.
+ */
 const COMMITTED_LATER = {
   when: 'the entry was committed in a term that the node has not reached',
   still: 'a leader before that term had another entry at that index',
@@ -68,7 +78,10 @@ function checkRemoval(
   });
 }
 
-/** Whether a majority has a committed entry on disk even without a node, so that no leader can be elected that lacks it. */
+/**
+ * Whether a majority has the committed entry on disk, not counting `without`. If so, every future leader has
+ * the entry.
+ */
 function isOnMajority({ ledger, world }: Check, without: Server, index: LogIndex): boolean {
   return hasMajority(ledger.committedConfiguration.configuration, (id) => {
     const server = world.nodes.at(id);

@@ -1,20 +1,26 @@
 import type { LogIndex, NodeId } from '../../../core/index.ts';
 import { rule } from '../rule.ts';
 
-/** Round trips in which a peer has got pieces of snapshots from one source, and committed nothing. */
+/**
+ * A snapshot download: consecutive round trips in which a read-only peer got chunks from one source, and
+ * committed nothing.
+ */
 interface Transfer {
   readonly source: NodeId;
   readonly commitIndex: LogIndex;
-  /** The starts of both nodes, added up. */
+  /** The sum of both nodes' incarnations, which changes if either node restarts. */
   readonly starts: number;
-  /** The characters that these round trips could carry. */
+  /** How many characters of a snapshot these round trips could have carried. */
   readonly capacity: number;
-  /** At the end of the last one: the source's clock, and the id of the newest request. */
+  /** The source's clock when the last chunk arrived. `lastId` is the newest message id at that time. */
   readonly at: number;
   readonly lastId: number;
 }
 
-/** For round trips that only end the transfer from an earlier source. */
+/**
+ * Extra chunks that a download may take, because its first round trips may only end a download from another
+ * source.
+ */
 const SPARE_PIECES = 4;
 
 export const peerStarves = rule({
@@ -31,7 +37,7 @@ export const peerStarves = rule({
       const { world, state } = check;
       const { snapshot } = response;
       const last = state.transfers.at(id);
-      // A request that left before the last piece arrived asks for that piece again.
+      // Skip duplicates: a request that left before the last chunk arrived asks for that chunk again.
       if (snapshot === null || response.id <= (last?.lastId ?? 0)) return;
       const source = world.node(response.from);
       const { snapshotChunkSize, electionTimeoutTicksMax } = source.options;

@@ -3,6 +3,13 @@ import type { Server } from '../../server/server.ts';
 import { type Grant, isBehind } from '../facts/elections/receivers.ts';
 import { type Breach, rule } from '../rule.ts';
 
+/**
+ * A node may grant any RequestVote of the leader that it already follows:
+ *
+ * 1. n0 wins term 1 with n1's vote. Its RequestVote to n2 is delayed.
+ * 2. n2 appends n0's no-op, so its log is now ahead of the log that the RequestVote advertises.
+ * 3. The RequestVote arrives, and n2 grants it.
+ */
 const WINNER = {
   when: 'the candidate has already won that term, so the vote decides nothing',
   still: 'every vote for another candidate, or before the victory, is checked',

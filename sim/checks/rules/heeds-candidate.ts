@@ -3,7 +3,11 @@ import { endpointName } from '../../common/endpoint.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import { like, rule } from '../rule.ts';
 
-// With pre-vote, a library may guard its leader only there. `pre-votes-against-leader` checks that.
+// A library may protect its leader only in the pre-vote, which `pre-votes-against-leader` checks:
+//
+// 1. n1 restarts, so it knows no leader, and grants n2 a pre-vote.
+// 2. n2 enters term 2. Its RequestVote is delayed, and n1 hears from the leader n0 again.
+// 3. The RequestVote arrives, and n1 begins a blocking write of term 2. Its status still shows term 1.
 const DURING_WRITE = {
   when: 'pre-vote is on, leases are off, and so far only a write shows the candidate’s term',
   still: 'no candidate wins a pre-vote while a quorum hears the leader',

@@ -1,5 +1,5 @@
-// Membership changes that no implementation may carry out. Other requests that must be rejected break another
-// rule if they are not: a second change during one, or a proposal at a follower.
+// Rules about membership changes that every implementation must reject. Other invalid requests, such as
+// overlapping changes or a proposal at a follower, break other rules if a node accepts them.
 
 import type { CoreEvent } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
@@ -17,7 +17,7 @@ export const noVotersLeft = rule({
   says: 'A leader rejects a membership change that leaves no voter.',
   source: 'thesis 4.1',
   reports: ['status', 'writes'],
-  // No node can be elected again.
+  // Users see this failure: without voters, no leader can ever be elected again.
   level: 'harm',
   on: {
     coreEvent(check, server, event) {
@@ -46,7 +46,8 @@ export const jointLeftUnasked = rule({
       still: 'no leader leaves a joint configuration unasked',
     },
   },
-  // The joint configurations up to `askedUpTo` may be left. `isOpen`: a request may still be on its way.
+  // An operator has asked to leave the joint configurations up to the index `askedUpTo`. While `isOpen`, no
+  // leader has acted on the last such request.
   state: () => ({ askedUpTo: 0, isOpen: false }),
   on: {
     requested({ state, ledger }, _server, node, packet) {
@@ -107,7 +108,7 @@ function stepOf({ name, configurations }: Server, event: CoreEvent) {
   if (event.kind !== 'configuration-adopted') return undefined;
   const { index, configuration: next } = event;
   const old = configurations.findLast((known) => known.index < index);
-  // A node that joins without members may know only a part of them at first.
+  // A node that joins with an empty configuration may know only some of the members at first.
   if (old === undefined || old.configuration.voters.length === 0) return undefined;
   const message = `${name} goes from the configuration ${configurationText(old.configuration)} to ${configurationText(next)} at entry ${index}`;
   return { index, oldIndex: old.index, old: old.configuration, next, message };

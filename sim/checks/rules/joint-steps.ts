@@ -41,7 +41,7 @@ export const jointStepMissing = rule({
         ((options?.has('jointConsensus') ?? true) && node.options.jointConsensus);
       const changed = countChanged(old.voters, configuration.voters);
       const expected = `a joint configuration of ${configurationText(old)} and the new voters`;
-      // A change of one voter is safe without it.
+      // A change of one voter is safe without joint consensus, so it breaks only a convention.
       if (changed > 1) report(expected);
       else if (changed > 0 && needsJoint) report(expected, { evidence: 'convention' });
     },
@@ -59,7 +59,7 @@ export const jointLeftWrongly = rule({
       still: 'only old voters and nodes that an operator has named begin or cease to be learners',
     },
   },
-  // The learners that operators have asked for, and those that they have asked to go.
+  // The nodes that operators have asked to add as learners, and the nodes that they have asked to remove.
   state: () => ({ added: [] as readonly NodeId[], removed: [] as readonly NodeId[] }),
   on: {
     requested({ state }, _server, { configuration }, request) {
@@ -103,7 +103,10 @@ function without(ids: readonly NodeId[], others: readonly NodeId[]): NodeId[] {
   return ids.filter((id) => !others.includes(id));
 }
 
-/** Whether no leader has appended an entry, because the first members began with it. */
+/**
+ * Whether a configuration entry belongs to the cluster's bootstrap: it precedes every leader, and names only
+ * initial voters.
+ */
 function isBootstrap(
   { leaders, configurations }: Ledger,
   { log, role }: NodeView,
@@ -118,7 +121,10 @@ function isBootstrap(
   );
 }
 
-/** All quorums of a joint configuration overlap those of either half. But a turn abandons the change. */
+/**
+ * Whether a joint configuration is abandoned for voters that an operator has requested. That is safe if
+ * `next` keeps either half of `old`, because every joint quorum overlaps the quorums of both halves.
+ */
 function isAskedTurn({ askedVoters }: Ledger, old: Configuration, next: Configuration): boolean {
   const kept = isJoint(next) ? next.outgoing : next.voters;
   return (

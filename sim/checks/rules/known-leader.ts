@@ -1,4 +1,4 @@
-import { NOBODY } from '../../../core/index.ts';
+import { NOBODY, type NodeId, type Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
 import { isReported } from '../../common/declared/model.ts';
@@ -67,12 +67,24 @@ export const leaderOfEarlierTerm = rule({
   },
 });
 
-/** Whether a node follows one that was not elected in its term. */
+/** Whether a node names a leader that was not elected in the node's current term. */
 function namesOther(ledger: Ledger, { leaderId, currentTerm }: NodeView): boolean {
   return leaderId !== NOBODY && !ledger.wasElected(leaderId, currentTerm);
 }
 
-/** Whether the named node has got a quorum's votes, and may have crashed or resigned behind the write that followed its victory. */
+/**
+ * Whether the node that a follower names as leader may have won an election that no status has shown. That
+ * can happen if a library blocks on writes:
+ *
+ * 1. n0 campaigns in term 1, and the votes of a quorum reach it.
+ * 2. n0 has won, and stores that fact. While the write blocks, its status still says "candidate".
+ * 3. n0 crashes, and the write survives. So the ledger has no leader of term 1.
+ * 4. n0 restarts as a follower, reads its victory from disk, and names itself as the leader.
+ *
+ * So this looks for a term, from `firstTerm` to the follower's own, in which a quorum's votes reached the
+ * named node, and in which that node no longer campaigns. If the votes of step 1 were lost, the rule still
+ * fails.
+ */
 function mayHaveWonUnseen(
   { world, votes }: Ledger,
   { leaderId: id, currentTerm }: NodeView,
@@ -80,26 +92,23 @@ function mayHaveWonUnseen(
 ): boolean {
   const configuration = world.nodes.at(id)?.configurations.at(-1)?.configuration;
   if (configuration === undefined || !blocksOnWrites(world)) return false;
-  // A crash ends the record of its campaign.
+  // A campaign that is still open has not been won. A crash clears the record of a campaign, but a return to
+  // follower does not.
   const campaign =
     world.nodes[id].core?.role.kind === 'follower' ? undefined : world.evidence?.campaignOf(id);
-  return votes.some((given) =>
-    [...given.keys()].some(
-      (term) =>
-        term >= firstTerm &&
-        term <= currentTerm &&
-        campaign?.term !== term &&
-        hasMajority(
-          world.evidence?.electorateOf(id, term) ?? configuration,
-          (voter) =>
-            voter === id ||
-            (world.evidence?.hasVoteArrived(id, term, voter) ?? votes[voter]?.get(term) === id),
-        ),
-    ),
-  );
+  const hasVoteArrived = (voter: NodeId, term: Term): boolean =>
+    world.evidence?.hasVoteArrived(id, term, voter) ?? votes[voter]?.get(term) === id;
+  const hadQuorumIn = (term: Term): boolean =>
+    hasMajority(
+      world.evidence?.electorateOf(id, term) ?? configuration,
+      (voter) => voter === id || hasVoteArrived(voter, term),
+    );
+  const mayHaveWonIn = (term: Term): boolean =>
+    term >= firstTerm && term <= currentTerm && campaign?.term !== term && hadQuorumIn(term);
+  return votes.some((byTerm) => [...byTerm.keys()].some(mayHaveWonIn));
 }
 
-/** Whether a hint for clients names the candidate that the node has voted for, which may lead soon. */
+/** Whether the leader that a node names is only a hint for clients: the candidate that got its latest vote. */
 function namesCandidate(
   ledger: Ledger,
   { id, leaderId, votedFor, currentTerm }: NodeView,

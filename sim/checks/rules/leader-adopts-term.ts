@@ -12,13 +12,13 @@ import type { Server } from '../../server/server.ts';
 import { hasKeptRole } from '../facts/elections/leaders.ts';
 import { type Check, rule } from '../rule.ts';
 
-/** Asynchronous I/O can go on for so many ticks without a write that Whitewater sees. */
+/** With `interleavesIo`, a node may wait this many ticks for I/O that Whitewater does not see as a write. */
 const UNSEEN_IO_TICKS = 3;
 
 interface Update {
   /** The term in which the node was elected. */
   readonly from: Term;
-  /** By its own clock: when the update began, or was last seen to write. */
+  /** The node's own clock when it adopted the higher term, or when it was last seen writing since. */
   readonly activeAt: number;
 }
 

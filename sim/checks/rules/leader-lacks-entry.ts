@@ -28,7 +28,7 @@ export const leaderLacksEntry = rule({
       const index = check.ledger.committed.inTerm.findLastIndex((inTerm) => inTerm < term);
       if (index > 0) checkHolds(check, server, term, index);
     },
-    // Leaders of newer terms must already have what a late leader commits.
+    // A deposed leader may still commit an entry. Every leader of a newer term must already have that entry.
     committed(check, index, term) {
       for (const server of check.world.nodes) {
         const { core, generation } = server;
@@ -73,7 +73,10 @@ function checkHolds(
   });
 }
 
-/** Whether the log, from `index` on, has an entry that only a leader with the committed one can have written. */
+/**
+ * Whether a leader's log looked up to date to its voters although it lacks the committed entry: from `index`
+ * on, it has an entry from before `ownTerm` whose term is at least that of the commit, `inTerm`.
+ */
 function looksUpToDate({ core }: Server, index: LogIndex, inTerm: Term, ownTerm: Term): boolean {
   if (core === null) return false;
   for (let at = core.log.lastIndex; at >= index; at--) {

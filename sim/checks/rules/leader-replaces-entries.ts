@@ -33,12 +33,14 @@ export const leaderReplacesEntries = rule({
         return check.waive('during-write');
       check.fail(id, breach);
     },
-    // A new leader may have lost the entries before it won, so their removal is reported first.
+    // A node that has just won may have lost the entries before its victory. So this check runs after
+    // `entryRemoved`, whose rules report first.
     overwritten(check, server, node, before, from) {
       const { role, log, currentTerm } = node;
-      // While it wrote, a follower may have taken entries of an earlier term and then won.
+      // During one write, a follower may accept an earlier leader's entries and then win. It did not replace
+      // those entries as a leader.
       const leads = role.kind === 'leader' && (log.termAt(from) ?? Infinity) >= currentTerm;
-      // If it asked for votes without them, it lost them before it led.
+      // If the node's RequestVote did not advertise the old entries, the node lost them before it led.
       const claimed = check.ledger.shortClaims.get(server.id);
       const wereLost = claimed?.term === currentTerm && claimed.lastLogIndex < from;
       if (leads && !ledBefore(node, before) && !wereLost)
@@ -55,7 +57,7 @@ export const leaderDropsClaimedEntry = rule({
   actFormOf: ['leader-replaces-entries', 'claims-better-log'],
   says: 'A leader keeps the log that its RequestVote advertised.',
   source: 'paper 5.4.1',
-  // By candidate: its last request since it started.
+  // By candidate: its last RequestVote since it started.
   state: () => ({ requests: new Map<NodeId, VoteRequest>() }),
   on: {
     requestsVote({ state }, { id }, request) {

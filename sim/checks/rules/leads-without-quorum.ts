@@ -22,6 +22,11 @@ export const leadsWithoutQuorum = rule({
   level: 'expectation',
   needs: ['check-quorum'],
   exemptions: {
+    // A legal run, with an election timeout of 10 ticks:
+    //
+    // 1. The leader n0 is cut off from its peers.
+    // 2. After 12 ticks, n0 appends a membership change, and restarts its quorum check for the new voters.
+    // 3. n0 steps down less than 20 ticks after the change, but more than 20 after the last response.
     'new-configuration': {
       when: 'the leader has got other members, which may restart its quorum check',
       still: 'it steps down two election timeouts after that',
@@ -67,7 +72,8 @@ export const leadsWithoutQuorum = rule({
       const answers = others.some((other) => !mayVote(configuration, other))
         ? 'non-voter-answers'
         : 'minority-answers';
-      // A known case for a leader that steps down late must not accept one that never does.
+      // The detail `just-overdue` keeps the known bug "steps down late" from accepting a leader that never
+      // steps down.
       const last = state.last.at(id);
       const isRepeated = last?.term === term && ownTicks - last.at < span + timeout;
       state.last[id] = { term, at: ownTicks };

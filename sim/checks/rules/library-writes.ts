@@ -15,6 +15,11 @@ export const conflictKeptAfterSnapshot = rule({
   reports: ['status', 'writes'],
   needs: ['adapter'],
   exemptions: {
+    // A legal run:
+    //
+    // 1. n1 has entries up to 4@1, and receives a snapshot that ends at 2@2.
+    // 2. n1 stores the snapshot, and crashes before the second write, which would drop its log.
+    // 3. n1 restarts with 3@1 and 4@1 after the snapshot, and drops them before it sends anything.
     'dropped-next': {
       when: 'the node drops them in a later write of the installation, or at its start after a crash in between',
       still:
@@ -38,7 +43,7 @@ export const conflictKeptAfterSnapshot = rule({
       const { ledger, world } = check;
       for (const kept of ledger.keptEntries) {
         const server = world.node(kept.id);
-        // A library may tell of the writes of its start only with its next call.
+        // Wait for the node's writes. A library may report the writes of its startup only with its next call.
         if (!server.isLive || server.since === world.now || isHeldUp(world, server, UNFINISHED))
           continue;
         if (isInMemory(kept, server) || isOnDisk(kept, server)) reportKept(check, kept);
@@ -66,7 +71,8 @@ function reportKept(check: Check, kept: KeptEntries): void {
   const { id, snapshot, ownTerm, next, divergence } = kept;
   const server = world.node(id);
   const { name, core, incarnation } = server;
-  const [end, own] = [snapshot.term, ownTerm].map((term) => positionName(snapshot.index, term));
+  const end = positionName(snapshot.index, snapshot.term);
+  const own = positionName(snapshot.index, ownTerm);
   const keeps =
     incarnation === kept.incarnation
       ? `installs a snapshot up to ${end} and keeps the rest of its log`
@@ -95,7 +101,7 @@ export const coveredEntryReplaced = rule({
     libraryWrote(check, { id, name, generation }, write) {
       if (write.kind !== 'covered') return;
       const { ledger } = check;
-      // The node's own log has no terms for what it has compacted.
+      // The node's log has no terms for compacted entries, so compare with the committed log too.
       const committed =
         generation === ledger.generation ? ledger.committed.at(write.entry.index) : undefined;
       const term = write.entry.term === write.coveredTerm ? committed?.term : write.coveredTerm;

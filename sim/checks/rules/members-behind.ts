@@ -35,7 +35,8 @@ export const memberBehind = rule({
     },
   },
   on: {
-    // This rule is the last in the list, and names every stall that no other rule does.
+    // This is the last rule that listens to `stalled`, so it reports every stall that no earlier rule
+    // explains.
     stalled(check, { leader, unaware }) {
       if (leavesOut(check.world.raft.about, 'clients'))
         return reportMissing(check, 'not all members follow the leader in its term');

@@ -1,4 +1,4 @@
-// A term lasts while a quorum is in contact with its leader.
+// Rules against disruption: no node may begin a new term while a quorum is in contact with the leader.
 
 import type { NodeId } from '../../../core/index.ts';
 import { NEVER } from '../../common/latency.ts';
@@ -16,6 +16,13 @@ const UNFINISHED_CAMPAIGN = {
 
 const LATE_ORDER = heldUp(['blocking-write'], 'an order explains one campaign after the write');
 
+/**
+ * Followers need not protect a leader from itself:
+ *
+ * 1. The leader n0 crashes and restarts at once, so its followers have heard from it recently.
+ * 2. n0 requests pre-votes. That shows its followers that it no longer leads, so they grant them.
+ * 3. n0 enters term 2 less than an election timeout after its last heartbeat.
+ */
 const FORMER_LEADER = {
   when: 'the node is that leader, and has stepped down or restarted',
   still: 'no other node begins a term in this way',
@@ -100,8 +107,8 @@ function hasKeptQuorum(node: NodeView, tick: number, contacts: Contacts): boolea
 }
 
 /**
- * Whether a node has left a term whose leader has had a quorum in contact since `tick`, if lapsed
- * contacts count too.
+ * Whether a node's new term ends the term of a leader that a quorum has heard since `tick`. Contacts with a
+ * `Lapse` count here, so that the caller can record the exemption `lapsed-contact`.
  */
 function disrupts({ world }: Check, node: NodeView, tick: number, contacts: Contacts): boolean {
   const counts = (id: NodeId): boolean =>
@@ -118,7 +125,11 @@ function isFormerLeader({ world }: Check, { id }: NodeView, { leader }: Contacts
   return id === leader && world.before.role !== 'leader';
 }
 
-/** A library that waits for its disk may show only now that it has obeyed an order, even after a term that it never showed. */
+/**
+ * The exemption that applies if a TimeoutNow or the test told the node to campaign without a pre-vote;
+ * otherwise undefined. A library that blocks on writes may show that campaign late, even after a term that
+ * its status never showed.
+ */
 function orderOf(
   { ledger, world }: Check,
   { id, currentTerm }: NodeView,

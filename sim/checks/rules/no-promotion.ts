@@ -66,7 +66,8 @@ export const noPromotion = rule({
       const lastIndexes = [...(isSame ? chance.lastIndexes : []), log.lastIndex];
       const lag = timeout >> 1;
       if ((role.matchIndex[learner] ?? 0) < (lastIndexes.at(-1 - lag) ?? 0)) return;
-      // The round that is under way may be a slow one, but the next is not.
+      // Allow two election timeouts: the current catch-up round may be too slow to count, but the next one is
+      // not.
       if (lastIndexes.length <= 2 * timeout) {
         state.chance = { configuration, term, lastIndexes };
         return;

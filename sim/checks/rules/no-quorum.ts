@@ -20,6 +20,11 @@ export const noQuorum = rule({
   reports: ['status', 'writes'],
   exemptions: {
     ...OTHER_QUORUMS,
+    // A legal run, with n2 cut off:
+    //
+    // 1. n1 stores entry 2, and acknowledges it. The response is delayed.
+    // 2. The test wipes n1's disk.
+    // 3. The response arrives, and the leader n0 commits entry 2, which is now on its own disk only.
     'wiped-disk': {
       when: 'the test has wiped a disk, whose acknowledgement may still arrive',
       still: 'the entry was durable on that disk',
@@ -60,7 +65,10 @@ export const ownWriteCountedEarly = rule({
   },
 });
 
-/** The configuration by which a node most likely counted. One call may both apply a change that leaves it alone, and commit. */
+/**
+ * The configuration whose quorum the node most likely used for a commit. A single call may both apply a
+ * change that makes the node the sole voter, and commit.
+ */
 function countedBy(
   { world }: Check,
   id: NodeId,

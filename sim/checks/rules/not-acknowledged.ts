@@ -69,6 +69,11 @@ export const earlierTermCounted = rule({
   source: 'paper 5.4.2, Figure 8',
   reports: ['status', 'writes'],
   exemptions: {
+    // A legal run, in a library whose leaders append no no-op:
+    //
+    // 1. n0 replicates entry 1@1 to all voters, but gets no acknowledgement.
+    // 2. n1 wins term 2, and every voter acknowledges 1@1 to it.
+    // 3. n1 commits 1@1 without an entry of term 2. Unlike in Figure 8, no voter has a conflicting entry.
     'on-all-voters': {
       when: 'every voter has the entry, so no leader can replace it',
       still: 'every voter has acknowledged it',
@@ -81,7 +86,8 @@ export const earlierTermCounted = rule({
       const { index } = entry;
       const term = tally?.terms.find((each) => tally.isCounted(each, index));
       if (tally === undefined || tally.isSound) return;
-      // Without the acknowledgements of a quorum, `not-acknowledged` judges what a leader knows.
+      // If no quorum has acknowledged the entry, go by the disks alone. `not-acknowledged` checks the
+      // responses.
       const has = (peer: NodeId): boolean =>
         isStored(peer) && (term === undefined || tally.has(peer, term, index));
       if (configurations.some(({ voters, outgoing }) => [...voters, ...outgoing].every(has)))
@@ -90,7 +96,8 @@ export const earlierTermCounted = rule({
       const rival = rivalsWithout(check.world.nodes, isStored, true).find(
         ({ server }) => server.disk.readableTerm > entry.term,
       )?.server;
-      // If conventions fail, `not-acknowledged` has reported this.
+      // No quorum has acknowledged the entry. If conventions fail the run, `not-acknowledged` has reported
+      // that.
       if (term === undefined) {
         if (rival === undefined || check.ledger.claim.isTrusted) return;
         return check.fail(id, {
@@ -101,7 +108,7 @@ export const earlierTermCounted = rule({
         });
       }
       check.fail(id, {
-        // Messages may not show all that a leader knows. The disks do.
+        // The commit is proven unsafe only if the disks show a node that could win without the entry.
         ...(rival === undefined && { evidence: 'convention' }),
         about: { index, term },
         message: `${name} commits ${position} in term ${term}, although no quorum has acknowledged an entry of that term`,
@@ -113,7 +120,10 @@ export const earlierTermCounted = rule({
   },
 });
 
-/** What a leader may have counted. Undefined unless the entry is durable. */
+/**
+ * The acknowledgements that a leader may have counted for a commit. Undefined unless a quorum has the entry
+ * on disk.
+ */
 function tallyOf(
   { world: { evidence, raft } }: Ledger,
   node: NodeView,
@@ -125,9 +135,9 @@ function tallyOf(
     peer === id ? isStored(id) : evidence.acknowledgedIn(id, term, peer) >= upTo;
   const isCounted = (term: Term, upTo: LogIndex): boolean =>
     configurations.some((one) => quorumOf(raft.about)(one, (peer) => has(peer, term, upTo)));
-  // A write may have hidden a commit until the node no longer leads.
+  // Earlier terms count too, because a write may hide a commit until the node no longer leads.
   const terms = [node.currentTerm, ...evidence.termsOf(id)].filter((term) => term >= entry.term);
-  // A sound quorum has acknowledged the entry together with one of the leader's term.
+  // The commit is sound if a quorum has also acknowledged an entry of the leader's own term (paper 5.4.2).
   const isSound = terms.some((term) => isCounted(term, firstOfTerm(node, term, entry.index)));
   return { terms, isSound, has, isCounted };
 }

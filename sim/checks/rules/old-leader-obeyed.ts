@@ -13,6 +13,11 @@ export const oldLeaderObeyed = rule({
   says: 'AppendEntries and InstallSnapshot of earlier terms change nothing.',
   source: 'paper 5.1',
   exemptions: {
+    // A call that delivers a stale request may also finish earlier work:
+    //
+    // 1. n2 is writing when an AppendEntries of n1, leader of term 2, arrives. n2 puts it aside.
+    // 2. A delayed heartbeat of n0, leader of term 1, arrives.
+    // 3. In that call, n2 handles n1's request, so it only seems to obey n0.
     ...heldUp(['write'], 'a request that arrived in time during its writes asks for that change'),
     'own-work': {
       when: 'the node leads, and may do its own work in any call',
@@ -41,7 +46,7 @@ export const oldLeaderObeyed = rule({
   },
 });
 
-/** Something that the present call does. */
+/** A change or acknowledgement that a node makes in the call that delivers a request of an earlier term. */
 interface Effect {
   readonly fact: string;
   readonly words: string;

@@ -8,6 +8,13 @@ import { countChanged } from '../facts/replication/configurations.ts';
 import { provenCommit } from '../facts/replication/disks.ts';
 import { type Breach, type Check, like, rule } from '../rule.ts';
 
+/**
+ * A blocking write can hide the commit that permits the next change:
+ *
+ * 1. The leader n0 appends C-old,new, and the acknowledgements of both majorities reach it.
+ * 2. In one call, n0 commits C-old,new, appends C-new, and blocks on that write.
+ * 3. Until the write ends, n0's status shows the old commitIndex, so both changes look uncommitted.
+ */
 const HIDDEN_COMMIT = {
   when: 'the leader shows that commit only after the write of the new configuration',
   still: 'the acknowledgements of a quorum have reached it',
@@ -72,7 +79,8 @@ export const noCommitInTerm = rule({
         countChanged(old.voters, configuration.voters) === 1;
       const isOwn = (at: LogIndex): boolean =>
         (check.ledger.committed.at(at)?.term ?? node.log.termAt(at) ?? 0) >= term;
-      // An earlier leader's change of another voter may still win, unless it needs the vote of a sole voter.
+      // The danger is that an earlier leader's uncommitted change of another voter still wins an election.
+      // That cannot happen after a commit in this term, or without the vote of a sole voter.
       if (!isSingle || isOwn(commitIndex) || isSoleVoter(old, server.id)) return;
       if (isOwn(hiddenCommit)) return check.waive('hidden-commit');
       check.fail(server.id, {
@@ -92,7 +100,10 @@ function isFirstOfTerm({ log }: NodeView, { index, term }: Entry): boolean {
   return true;
 }
 
-/** If the disks prove the commit, only the leader's status lacks it. */
+/**
+ * Weakens the evidence to `convention` if the disks prove the required commit, so that only the leader's
+ * status lacks it.
+ */
 function evidenceOf(
   { world }: Check,
   leader: NodeView,

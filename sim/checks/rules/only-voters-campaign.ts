@@ -7,11 +7,18 @@ import type { Server } from '../../server/server.ts';
 import { type Check, like, rule } from '../rule.ts';
 import { heldUp } from '../hold-ups.ts';
 
-/** By node of a library: the tick in which it last finished waiting for a write. */
+/** By node: the tick in which its last write became durable. Recorded only for libraries. */
 interface Writes {
   readonly endedAt: number[];
 }
 
+/**
+ * A write can hide a campaign until the node is no longer a voter. Here, changes take effect on apply:
+ *
+ * 1. n2 is slowly writing the entry that demotes or removes it, and learns that the entry is committed.
+ * 2. n2 times out and begins a pre-vote, as a voter. Its status does not show that during the write.
+ * 3. The write ends. In one call, n2 applies the change and shows itself as a pre-candidate.
+ */
 const EXEMPTIONS = heldUp(['write'], 'the node was a voter until the call that ends that write');
 
 export const learnerCampaigns = rule({
@@ -53,7 +60,10 @@ function written({ state, world }: Check<Writes>, { id }: Server): void {
   if (world.raft.library !== undefined) state.endedAt[id] = world.now;
 }
 
-/** A configuration that takes effect when it is applied enters the server's list only after this event. */
+/**
+ * A node's latest configurations, including any that it has applied in this call. `Server.configurations`
+ * gets those only after the event `campaigning`.
+ */
 function configurationsOf({ configurations }: Server, node: NodeView): readonly ConfigurationAt[] {
   const last = configurations.at(-1)?.index ?? Infinity;
   return [
@@ -75,7 +85,8 @@ function checkVoter(
 ): void {
   const { id, name } = server;
   const configurations = configurationsOf(server, node);
-  const [newest, previous] = [-1, -2].map((offset) => configurations.at(offset));
+  const newest = configurations.at(-1);
+  const previous = configurations.at(-2);
   if (newest === undefined || mayVote(newest.configuration, id)) return;
   // Until its removal is committed, a node may have to finish the change itself.
   const isOpen = newest.index > node.commitIndex;

@@ -9,10 +9,13 @@ import { rpcTicksOf } from '../design.ts';
 import { rule } from '../rule.ts';
 import { isFaultless, isHeldUp } from '../hold-ups.ts';
 
-/** A leader gives a transfer up after about one election timeout (thesis 3.10). It gets two of its longest. */
+/**
+ * How long a transfer may last, in longest election timeouts. A leader should abort it after about one
+ * (thesis 3.10).
+ */
 const TRANSFER_TIMEOUTS = 2;
 
-/** A request for a transfer to a node that could be elected then. */
+/** A request to transfer leadership to a node that was electable when the request arrived. */
 interface Asked {
   readonly through: NodeId;
   readonly term: Term;
@@ -30,13 +33,18 @@ export const ordersNonVoter = rule({
   source: 'thesis 3.10',
   level: 'expectation',
   exemptions: {
+    // A legal run:
+    //
+    // 1. The leader n0 accepts a transfer to the voter n1, which is still writing an entry.
+    // 2. n0 commits the demotion of n1 to a learner.
+    // 3. n1 catches up, and n0 sends the TimeoutNow of step 1.
     'former-voter': {
       when: 'the target has lost its vote during the transfer',
       still:
         'it could be elected when that transfer was asked for, in this term and about two election timeouts ago at most',
     },
   },
-  // By target: the last request for a transfer at which it could be elected.
+  // By target: the last transfer request that arrived while the target was electable.
   state: () => ({ asked: [] as (Asked | undefined)[] }),
   on: {
     requested({ state, world }, server, node, request) {
@@ -72,7 +80,7 @@ export const ordersNonVoter = rule({
   },
 });
 
-/** A request one tick later. Undefined once the transfer must be over. */
+/** Ages a transfer request by one tick. Returns undefined once the transfer must be over. */
 function afterTick(world: World, asked: Asked, target: NodeId): Asked | undefined {
   const leader = world.nodes.find(
     ({ core }) => core?.role.kind === 'leader' && core.currentTerm === asked.term,
@@ -89,7 +97,10 @@ function afterTick(world: World, asked: Asked, target: NodeId): Asked | undefine
   return asked.freeTicks < most ? { ...asked, freeTicks: asked.freeTicks + 1 } : undefined;
 }
 
-/** A node may campaign until the loss of its vote is committed (thesis 4.2.2). */
+/**
+ * Whether `target` is electable, as far as this node knows. A voter stays electable until its removal or
+ * demotion is committed (thesis 4.2.2).
+ */
 function canBeElected({ configurations }: Server, node: NodeView, target: NodeId): boolean {
   const committed = configurations.findLastIndex(({ index }) => index <= node.commitIndex);
   return [node, ...configurations.slice(Math.max(committed, 0))].some(({ configuration }) =>

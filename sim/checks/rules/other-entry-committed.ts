@@ -21,7 +21,7 @@ export const otherEntryCommitted = rule({
     },
   },
   on: {
-    // A library has not shown its commit index yet.
+    // Only the built-in Raft is checked at a restart. A library has not reported its commit index yet.
     restarted(check, server, { commitIndex }) {
       const { chain } = check.ledger.committed;
       if (!check.world.raft.about.can.has('core') || commitIndex >= chain.length) return;

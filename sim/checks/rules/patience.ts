@@ -26,7 +26,7 @@ export const voteRestartsNoTimer = rule({
   says: 'Granting a vote resets the election timer.',
   source: 'paper Figure 2',
   reports: ['status', 'messages'],
-  // A library that takes no timeouts from its host may watch only its leader, and have no such timer.
+  // A library whose timeouts the host cannot set may only detect leader failures, and have no election timer.
   needs: ['timeouts'],
   exemptions: {
     ...HURRIES,
@@ -36,12 +36,12 @@ export const voteRestartsNoTimer = rule({
     },
   },
   on: {
-    followerTimedOut(check, server, node, patience) {
-      const { votedAt } = patience;
+    followerTimedOut(check, server, node, timer) {
+      const { votedAt } = timer;
       if (!isEarly(server, votedAt)) return;
       if (isSoleVoter(node.configuration, server.id)) return check.waive('sole-voter');
-      const hurry = hurryOf(check, server, patience, votedAt);
-      if (hurry !== undefined) return check.waive(hurry);
+      const exemption = hurryOf(check, server, timer, votedAt);
+      if (exemption !== undefined) return check.waive(exemption);
       const { id, name, ownTicks, options } = server;
       check.fail(id, {
         about: { term: check.world.before.term },
@@ -63,6 +63,11 @@ export const timesOutEarly = rule({
   reports: ['status', 'messages'],
   exemptions: {
     ...HURRIES,
+    // A legal run, in a library that resets its timer only for requests that it accepts:
+    //
+    // 1. n1 lacks an entry, and its election timer is running.
+    // 2. n0 wins without n1. n1 rejects n0's AppendEntries, and the rejections are lost.
+    // 3. n1's timer expires, less than an election timeout after n0's last request.
     'rejected-request': {
       when: 'a library with `rpcTimeout` and without leases has answered its leader, but accepted no entries',
       still: 'it waits a full timeout after the last request that it accepted',
@@ -73,18 +78,18 @@ export const timesOutEarly = rule({
     },
   },
   on: {
-    followerTimedOut(check, server, node, patience) {
-      const { term, heardAt, rejectedAt, unreadAt } = patience;
+    followerTimedOut(check, server, node, timer) {
+      const { term, heardAt, rejectedAt, unreadAt } = timer;
       if (!isEarly(server, Math.max(heardAt, rejectedAt, unreadAt))) return;
       const { before } = check.world;
-      // A node may drop the name of its leader some ticks before it campaigns.
+      // A node may clear its `leaderId` some ticks before it campaigns.
       const hasDropped = before.leaderId === NOBODY && before.term === term;
       const leader = hasDropped ? (check.ledger.leaders.get(term) ?? NOBODY) : before.leaderId;
       if (!mayVote(node.configuration, leader)) return;
       if (!isEarly(server, heardAt))
         return check.waive(isEarly(server, rejectedAt) ? 'rejected-request' : 'unread-request');
-      const hurry = hurryOf(check, server, patience, heardAt);
-      if (hurry !== undefined) return check.waive(hurry);
+      const exemption = hurryOf(check, server, timer, heardAt);
+      if (exemption !== undefined) return check.waive(exemption);
       const { id, name, ownTicks, options } = server;
       check.fail(id, {
         facts: node.configurationIndex > node.commitIndex ? ['change-is-open'] : [],
@@ -98,7 +103,10 @@ export const timesOutEarly = rule({
   },
 });
 
-/** A library's clock may have moved within the tick in which the request arrived. */
+/**
+ * Whether less than `timeout` has passed on a node's clock since `since`. One tick is added, because a
+ * library's clock may have advanced within the tick in which the request arrived.
+ */
 function isEarly(
   { ownTicks, options }: Server,
   since: number,
@@ -107,15 +115,17 @@ function isEarly(
   return ownTicks - since + 1 < timeout;
 }
 
-/** Why a timer that was reset at `since` may have expired already. */
+/**
+ * The exemption that lets an election timer, last reset at `since`, expire early. Undefined if none applies.
+ */
 function hurryOf(
   { ledger, world }: Check,
   server: Server,
-  patience: Patience,
+  timer: Patience,
   since: number,
 ): keyof typeof HURRIES | undefined {
-  if (!isEarly(server, since, patience.timeout)) return 'hurried';
+  if (!isEarly(server, since, timer.timeout)) return 'hurried';
   const orders = ledger.orders.openTo(server.id, world.before.term);
-  if (orders.length > 0 || patience.suspectedAt >= since) return 'ordered';
+  if (orders.length > 0 || timer.suspectedAt >= since) return 'ordered';
   return wasHeldUp(server, ['pause']) ? 'paused-goroutine' : undefined;
 }

@@ -15,9 +15,15 @@ interface Mark {
 }
 
 interface Rounds {
-  /** By leader, oldest first. To be promoted, a learner needs the log up to the oldest mark. */
+  /**
+   * By leader: its log's ends over the last two election timeouts, oldest first. A learner must reach the
+   * oldest.
+   */
   readonly marks: Mark[][];
-  /** By leader: its election timeout, and until when a round may count that was measured against another. */
+  /**
+   * By leader: its election timeout. Until `mixedUntil`, a catch-up round may have been timed with the
+   * previous value.
+   */
   readonly timeouts: ({ readonly ticks: number; readonly mixedUntil: number } | undefined)[];
 }
 
@@ -84,7 +90,7 @@ function checkLearner(
   });
 }
 
-/** The index of the entry that made a node a learner. No round begins before it. */
+/** The index of the entry that made a node a learner. Every catch-up round includes at least that entry. */
 function learnerSince({ configurations }: Server, id: NodeId): LogIndex {
   const earlier = configurations.slice(0, -1);
   const last = earlier.findLastIndex(({ configuration }) => !configuration.learners.includes(id));

@@ -11,6 +11,12 @@ export const readBeforeCommitInTerm = rule({
   source: 'paper 8',
   needs: ['reads'],
   exemptions: {
+    // A legal run:
+    //
+    // 1. The follower n1 forwards a read to the leader n0. The response, with ReadIndex 1, is delayed.
+    // 2. n0 commits entry 2, and then n1 wins term 2.
+    // 3. The response arrives, and n1 allows the read at index 1. The read began before entry 2 was
+    //    committed.
     'earlier-read': {
       when: 'the read began before the election, so an earlier leader may have given it its index',
       still: 'it sees all that was committed when it began',

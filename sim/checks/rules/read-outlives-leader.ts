@@ -3,9 +3,9 @@ import { requestName } from '../../common/endpoint.ts';
 import { rule } from '../rule.ts';
 import type { ReadStart } from '../facts/clients/reads.ts';
 
-/** A read that the host has refused, although the library may still confirm it. */
+/** A read that the host has rejected after a leader change, although the library may still confirm it. */
 interface Dropped extends ReadStart {
-  /** What the library calls the read. */
+  /** The id under which the library knows the read. */
   readonly name: string;
   readonly request: RequestId;
 }
@@ -34,7 +34,7 @@ export const readOutlivesLeader = rule({
       if (start === undefined) return;
       state.dropped = [...state.dropped.slice(1 - DROPPED_MAX), { name, request, ...start }];
     },
-    // Another host would still wait for this read, and answer it from `index` on.
+    // The simulated host has dropped this read, but a real host might still wait, and serve it at `index`.
     readConfirmedLate(check, server, name, index) {
       const read = check.state.dropped.find((each) => each.name === name);
       if (read === undefined || index >= read.answeredIndex) return;

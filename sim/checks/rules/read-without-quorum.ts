@@ -19,6 +19,10 @@ export const readWithoutQuorum = rule({
   source: 'thesis 6.4',
   needs: ['reads'],
   exemptions: {
+    // A legal run, in a library that confirms reads with its committed configuration:
+    //
+    // 1. The sole voter n0 appends the addition of n1, whose responses are delayed.
+    // 2. A read arrives, and n0 allows it at once: n0 alone is still a quorum of the committed configuration.
     'former-configuration': {
       when: 'a quorum of the leader’s previous configuration has answered',
       still:
@@ -39,7 +43,7 @@ export const readWithoutQuorum = rule({
       const answered = [...world.nodes.keys()].filter(
         (peer) => peer !== id && world.evidence.confirmed(id, peer) > start.messageId,
       );
-      // It may have stepped down in the same call.
+      // A leader may allow the read and step down in the same call.
       const leads = node.role.kind === 'leader' || world.before.role === 'leader';
       check.fail(id, {
         ...(leads ? whyAllowed(world, node, start) : { facts: ['not-the-leader'] }),
@@ -60,7 +64,8 @@ function whyAllowed(
   start: ReadStart,
 ): { facts: string[]; details?: string[] } {
   const decisive = decisiveMiscount(world, leader, start);
-  // The late answer of another non-voter can stand for the vote that such a leader gives itself.
+  // A leader that is not a voter may have counted itself, or another non-voter's late response. If both are
+  // possible, the cause is ambiguous.
   const hasRival = decisive === 'leader-is-no-voter' && hasNonVoterAnswered(world, leader, start);
   if (decisive !== undefined && !hasRival) return { facts: [decisive] };
   const possible = possibleMiscount(world, leader, start);
@@ -69,7 +74,10 @@ function whyAllowed(
     : { facts: [possible], details: [AMBIGUOUS] };
 }
 
-/** A mistake that may have a share in the count, if no single one explains it. */
+/**
+ * A counting mistake that may have helped to confirm the read. Used if `decisiveMiscount` finds no single
+ * cause.
+ */
 function possibleMiscount(world: World, leader: NodeView, start: ReadStart): Miscount | undefined {
   const { evidence, raft, checks } = world;
   const { id, configuration } = leader;

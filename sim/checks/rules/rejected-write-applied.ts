@@ -1,5 +1,6 @@
-// All attempts at a request have the same data, and sessions hide every entry but the first. So this rule matches
-// the entries of a request with the attempts that were not rejected. An entry that is left over was rejected.
+// Checks that no rejected attempt at a write is applied. All retries of a write have the same data, and
+// sessions hide every entry but the first. So the rule pairs a write's entries with its attempts that were
+// not rejected. An entry that is left over must come from a rejected attempt.
 
 import type { LogIndex, NodeId, RequestId, Term } from '../../../core/index.ts';
 import { endpointName, requestName } from '../../common/endpoint.ts';
@@ -22,7 +23,10 @@ interface Rejection {
   readonly node: NodeId;
   readonly tick: number;
   readonly why: string;
-  /** Whether the rejection takes back an attempt of that node. The protocol does not say which one. */
+  /**
+   * Whether the node first accepted the attempt. The adapter protocol does not say which attempt it then
+   * rejects.
+   */
   readonly isLate: boolean;
 }
 
@@ -107,7 +111,10 @@ function judge(check: WriteCheck, request: RequestId, write: Write): void {
   });
 }
 
-/** The attempts that can account for an entry. A late rejection is first taken to mean one that cannot. */
+/**
+ * The accepted attempts that can account for an applied entry. Each late rejection cancels one attempt of its
+ * node. In the library's favour, it cancels an attempt without an entry first.
+ */
 function possibleSources({ accepted, rejections, entries }: Write): readonly Attempt[] {
   const isSource = ({ index, term }: Attempt): boolean =>
     index === UNPLACED || entries.some((entry) => entry.index === index && entry.term === term);

@@ -3,12 +3,15 @@ import { isClient } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
 import { rule } from '../rule.ts';
 
-/** In longest election timeouts. Some libraries wait for a lease first, or draw from a wider range. */
+/**
+ * How long a follower may go without campaigning, in longest election timeouts. Some libraries wait for a
+ * lease first, or draw from a wider range.
+ */
 const TIMEOUTS_MAX = 4;
 
-/** A stretch in which a follower has got only vote requests, and has sent only their rejections. */
+/** A period in which a follower has received only RequestVotes, and has sent only rejections of them. */
 interface Stretch {
-  /** By its own clock. */
+  /** The follower's own clock at the first rejection. */
   readonly since: number;
   readonly firstTerm: Term;
 }

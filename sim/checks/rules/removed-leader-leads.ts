@@ -8,10 +8,16 @@ import { blocksOnWrites } from '../design.ts';
 import { type Check, rule } from '../rule.ts';
 import { heldUp, isHeldUp } from '../hold-ups.ts';
 
-/** How long a removed leader that steps down later may take, in its longest election timeouts. */
+/**
+ * With the design `steps-down-later`: how long a removed leader may keep leading, in longest election
+ * timeouts.
+ */
 const LINGERING_TIMEOUTS = 4;
 
-/** So many writes may hold a removed leader up. Without a limit, steady load would excuse it for ever. */
+/**
+ * At most this many writes extend a removed leader's deadline. Otherwise, steady load would exempt it for
+ * ever.
+ */
 const WRITES_MAX = 32;
 
 /** The time since a leader has committed its removal, by its own clock. */
@@ -74,7 +80,15 @@ export const removedLeaderLeads = rule({
   },
 });
 
-/** Until it steps down, a removed leader is safe, because it is in no quorum. */
+/**
+ * Checks that a leader which has committed its own removal or demotion steps down in time. The delay is safe,
+ * because the leader counts in no quorum. With the design `steps-down-later`, this run is legal
+ * (`during-write`):
+ *
+ * 1. n0 commits its own removal, and keeps serving for the moment.
+ * 2. n0 accepts a command, whose write takes longer than `LINGERING_TIMEOUTS`.
+ * 3. n0 steps down after the write. Only the ticks outside the write count against its deadline.
+ */
 function checkRemoved(
   check: RemovalCheck,
   server: Server,

@@ -1,4 +1,5 @@
-// What only the view of a whole server can show. sim/protocol/server/ finds these faults as it reads the views.
+// Rules that need the view of a whole server: its log, files and store. sim/protocol/server/ detects the
+// violations as it reads the views, and these rules only report them.
 
 import type { ViewFault } from '../../common/declared/whole-server.ts';
 import type { Server } from '../../server/server.ts';

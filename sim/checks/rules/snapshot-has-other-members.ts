@@ -29,7 +29,7 @@ export const snapshotHasOtherMembers = rule({
       if (known.index === configurationIndex && haveSameMembers(known.configuration, configuration))
         return;
       const isEmpty = configuration.voters.length === 0;
-      // Any later configuration is an entry that the snapshot covers.
+      // Only the initial configuration can be unknown. Any later one is an entry that the snapshot covers.
       if (isEmpty && known.index === 0) {
         const { state } = check;
         if (initialConfiguration.voters.length === 0) state.ofJoiners = [...state.ofJoiners, index];

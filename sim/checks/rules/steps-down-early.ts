@@ -25,6 +25,11 @@ export const stepsDownEarly = rule({
   says: 'A leader that is being removed leads until that is committed, unless it loses its quorum or is told to step down.',
   source: 'thesis 4.2.2',
   exemptions: {
+    // A legal run:
+    //
+    // 1. The leader n0 appends its own removal, and a quorum's acknowledgements reach it.
+    // 2. In one call, n0 commits the removal, steps down, and blocks on a write.
+    // 3. Until the write ends, n0's status shows a follower with the old commitIndex.
     'hidden-commit': {
       when: 'a blocking write hides the commit of the removal',
       still: 'a quorum has stored and acknowledged it, with an entry of the leader’s term',
@@ -69,7 +74,7 @@ export const stepsDownEarly = rule({
     },
     steppedDown({ state }, server, { configuration }, contacts) {
       const after = Math.max(0, halfTimeoutAgo(server));
-      // A leader that hands over may stop reading answers.
+      // A leader that has sent a TimeoutNow may stop reading responses.
       const reads = !contacts.hasHandedOver || server.id !== contacts.leader;
       state.hadQuorum = hasMajority(
         configuration,
@@ -82,7 +87,8 @@ export const stepsDownEarly = rule({
       const term = node.currentTerm;
       const newest = configurations.at(-1);
       if (newest === undefined || newest.configuration.voters.includes(id)) return;
-      // A removed leader that steps down later may have begun another change.
+      // Look at the committed configuration, not the newest: a removed leader may have appended another
+      // change.
       const isRemovedAt = (commit: LogIndex): boolean => {
         const committed = configurations.findLast(({ index }) => index <= commit);
         return committed !== undefined && !mayVote(committed.configuration, id);
@@ -116,14 +122,20 @@ export const stepsDownEarly = rule({
   },
 });
 
-/** If a leader gives a reason, only that counts. */
+/**
+ * The reason that a leader reports for stepping down in this call. For a library that reports none,
+ * `unknown`.
+ */
 function reasonOf({ out }: World, node: NodeView): StepDownReason | undefined {
   const given = [...out.events].find((event) => event.kind === 'stepped-down')?.reason;
-  // A library that has waited for its disk may show only the campaign that followed.
+  // After a blocking write, a library may show no step-down, but only the campaign that followed.
   return given ?? (node.isMirror === true ? 'unknown' : undefined);
 }
 
-/** Why a leader's quorum check may have failed; undefined if it cannot have. */
+/**
+ * Whether check-quorum explains a step-down. Returns `lost` if no quorum has responded for an election
+ * timeout, an exemption if the leader may have missed or ignored responses, and otherwise undefined.
+ */
 function quorumCheckOf(
   world: World,
   server: Server,

@@ -93,7 +93,14 @@ export const stepsDownWithQuorum = rule({
   },
 });
 
-/** Whether a leader has a quorum by each of its last configurations, of nodes that vote in all of them. */
+/**
+ * Whether the nodes that have responded are a quorum of each of the leader's recent configurations. Only
+ * nodes that vote in all of them count. If not, the leader may step down (`new-configuration`):
+ *
+ * 1. n0 leads {0 1 2 3}, and n2 and n3 crash.
+ * 2. n0 appends the removal of n3. n1 answers heartbeats, but is slow to store the entry.
+ * 3. n0 and n1 are a quorum of {0 1 2}. But n0 checks the committed {0 1 2 3}, and steps down.
+ */
 function hasLastingQuorum(
   { checks }: World,
   node: NodeView,

@@ -12,12 +12,12 @@ export const termFalls = rule({
   on: {
     termOrVoteChanged(check, { id, name, disk, hasStorageError }, before, now) {
       if (now.term >= before.term) return;
-      // With all reports, `answers-below-vote` shows the harm. A candidate may take back a term that it has not
-      // used, and any node may take back one that it could not store.
-      const {
-        raft,
-        before: { role },
-      } = check.world;
+      // A term that falls only in memory usually breaks just a convention, because `answers-below-vote`
+      // reports any unsafe act that follows. That rule is off if the adapter reports less, so the fall itself
+      // then counts as an act. But a candidate may take back a term that it has not used, and any node a term
+      // that it could not store.
+      const { raft } = check.world;
+      const { role } = check.world.before;
       const isOnlySign = reportsLess(raft.about) && !role.endsWith('candidate') && !hasStorageError;
       check.fail(id, {
         facts: now === disk ? ['on-disk'] : [],

@@ -1,6 +1,12 @@
-// An answer without a vote or an entry only shows that its sender had not voted in a later term, which no
-// crash makes false. If the sender forgets the term, it is like a node that the request never reached: the
-// durable votes of others keep old leaders out.
+// A term must be durable before a message carries it. A response that grants no vote and acknowledges no
+// entry is exempt while that write is pending (`during-write`):
+//
+// 1. n2, whose log is behind, requests votes for term 2.
+// 2. n1 begins to write term 2, and sends its rejection at once.
+//
+// Such a response shows only that its sender had not voted in a later term, which no crash makes false. If n1
+// now crashes and forgets the term, it is like a node that the request never reached: the durable votes of
+// others keep old leaders out.
 
 import { endpointName } from '../../common/endpoint.ts';
 import { isSoleVoter } from '../../common/majority.ts';

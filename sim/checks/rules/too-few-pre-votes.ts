@@ -15,6 +15,12 @@ export const tooFewPreVotes = rule({
   reports: ['status', 'messages'],
   exemptions: {
     hurried: HURRIED,
+    // A legal run of five nodes, in a library that counts late pre-votes:
+    //
+    // 1. n0 wins a pre-vote without n3, whose grant is delayed, and begins to write term 1.
+    // 2. n0 starts another pre-vote. The requests wait for that write.
+    // 3. n3's grant arrives, and n0 counts it for the new round, which no message has shown yet.
+    // 4. The requests leave, and n1 grants one. With n1 and n3, n0 has a quorum and enters term 2.
     'during-write': {
       when: 'pre-votes arrived during the write that held back the node’s requests, so its round may have begun before them',
       still: 'those and the later pre-votes are a quorum',

@@ -30,16 +30,22 @@ interface Transfer {
    * leader may abort such a transfer and append more, so that the target loses.
    */
   readonly lastIndex?: LogIndex;
-  /** The TimeoutNow left before the target had that entry. Then the target may wait for it, and give up. */
+  /**
+   * Whether the TimeoutNow left before the target had the leader's last entry. The target may then wait, and
+   * give up.
+   */
   readonly isEarly?: boolean;
-  /** The target has idled with the TimeoutNow and the whole log, which no earlier fault explains. */
+  /**
+   * Whether the target had the TimeoutNow and the whole log, and still did not campaign. No earlier fault
+   * explains that.
+   */
   readonly isIgnored?: boolean;
 }
 
 interface Transfers {
-  /** By old leader: its transfer. */
+  /** By leader: the transfer that it has begun, until the rule has checked it. */
   readonly open: (Transfer | undefined)[];
-  /** The latest TimeoutNow that was the first in its term. */
+  /** The first TimeoutNow of the newest term that had one. */
   order: TimeoutNow | null;
   /** By node: the tick in which it was last sent a TimeoutNow. */
   readonly orderedAt: (number | undefined)[];
@@ -64,6 +70,12 @@ export const transferFails = rule({
       when: 'another transfer was asked for, ordered or given up at the same time',
       still: 'a TimeoutNow to a follower leads to a campaign',
     },
+    // A legal run:
+    //
+    // 1. The leader n0 begins a transfer to n1, which does not have the last entry yet.
+    // 2. n1 catches up. n0 sends the TimeoutNow, and considers the transfer finished.
+    // 3. n0 appends and replicates another command.
+    // 4. n1 campaigns without that entry, and loses.
     appended: {
       when: 'the leader has given up a transfer that was held up, and appended an entry after the TimeoutNow',
       still: 'a transfer that nothing holds up succeeds',
@@ -83,7 +95,8 @@ export const transferFails = rule({
   },
   state: (): Transfers => ({ open: [], order: null, orderedAt: [], abortedAt: -Infinity }),
   on: {
-    // Even a request that a library rejects may end the transfer before it, which it does not report.
+    // A new transfer request, even a rejected one, may abort the current transfer. Not every adapter reports
+    // that.
     requested({ world, state }, { id }, _node, request) {
       const isTransfer = request.kind === 'client-request' && request.ask.kind === 'transfer';
       if (isTransfer && world.raft.about.unreported.has('transfer-aborted')) contest(state, id);
@@ -138,7 +151,10 @@ function mustSucceed(transfer: Transfer | undefined): boolean {
   return transfer?.isContested === false && isUnopposed(transfer.obstacles);
 }
 
-/** Whether another node than `target` got a TimeoutNow in a term, or an old one may arrive. */
+/**
+ * Whether another transfer competes with this one: a node other than `target` was sent a TimeoutNow in this
+ * term, or the TimeoutNow of an aborted transfer may still arrive.
+ */
 function hasRival(
   { now, network }: World,
   { order, abortedAt }: Transfers,
@@ -148,7 +164,10 @@ function hasRival(
   return now - abortedAt <= network.latencyMax || (order?.term === term && order.to !== target);
 }
 
-/** The old leader ends a transfer after the shortest election timeout. */
+/**
+ * Checks at the end of a tick that the target has won in time. A leader aborts a transfer after the shortest
+ * election timeout.
+ */
 function checkTransfer(check: Check<Transfers, Waiver>, server: Server, transfer: Transfer): void {
   const { target, term, startedAt, obstacles, lastIndex, isEarly } = transfer;
   const { world, ledger, state } = check;
@@ -173,8 +192,8 @@ function checkTransfer(check: Check<Transfers, Waiver>, server: Server, transfer
   if (isInTime || !isUndisturbedSince(world, isIgnored ? startedAt - 1 : since)) return;
   if (hasLed) return check.waive(obstacles.isSlow ? 'slow-messages' : 'backlog');
   if (isEarly === true && core?.currentTerm === term) return;
-  const waiver = waiverOf(check, server, transfer);
-  if (waiver !== undefined) return check.waive(waiver);
+  const exemption = waiverOf(check, server, transfer);
+  if (exemption !== undefined) return check.waive(exemption);
   check.fail(target, {
     facts: [state.order?.term === term ? 'target-was-ordered' : 'no-order'],
     message: `${server.name}, leader of term ${term}, transfers leadership to ${name} in tick ${startedAt}, nothing fails, but ${name} is not elected within ${span} ticks`,
@@ -201,7 +220,7 @@ function ignoresOrder(
   );
 }
 
-/** Why a correct implementation may have failed, too. */
+/** The exemption under which a correct Raft could have failed this transfer too. Undefined if none applies. */
 function waiverOf(
   { world, state }: Check<Transfers>,
   leader: Server,

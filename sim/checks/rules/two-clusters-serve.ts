@@ -8,7 +8,10 @@ import { type Breach, rule } from '../rule.ts';
 /** A write or a linearizable read that a node answered. */
 interface Service {
   readonly node: NodeId;
-  /** The node's generation, and the newest one at that time. */
+  /**
+   * The generation of the node's cluster; each `recover` begins a new one. `newest` is the world's at that
+   * time.
+   */
   readonly generation: number;
   readonly newest: number;
   readonly text: string;
@@ -28,12 +31,13 @@ export const twoClustersServe = rule({
       still: 'the rule applies if the line has `fencing`',
     },
   },
-  // By generation: its latest service.
+  // By generation of the cluster: the last request that it served.
   state: () => ({ services: new Map<number, Service>() }),
   on: {
     served(check, { answer, request, from: node }) {
       if (!answer.ok) return;
-      // A stale read promises nothing.
+      // Only writes and linearizable reads count. A read that the client allowed to be stale promises
+      // nothing.
       if (answer.kind !== 'applied' && (answer.kind !== 'read' || answer.staleTicks >= 0)) return;
       const {
         world,
@@ -54,7 +58,10 @@ export const twoClustersServe = rule({
   },
 });
 
-/** An older generation is no rival if it served only before this one began, or has been stopped. */
+/**
+ * Whether `other` shows that a second cluster serves beside `generation`. An older cluster counts only if it
+ * served after this generation began, and still has a running quorum.
+ */
 function isRival(world: World, other: Service, generation: number): boolean {
   if (other.generation >= generation) return other.generation > generation;
   const running = runningIn(world, other.generation);

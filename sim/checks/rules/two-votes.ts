@@ -11,6 +11,11 @@ export const twoVotes = rule({
   source: 'paper 5.2',
   reports: ['status', 'messages'],
   exemptions: {
+    // A legal run:
+    //
+    // 1. n0 becomes a candidate in term 1, but the write of its own vote fails. It does not count that vote.
+    // 2. n1 requests votes for term 1.
+    // 3. n0 still shows as a candidate, but has not voted, so it votes for n1.
     'own-vote-not-stored': {
       when: 'a candidate votes for another after a storage error, which may have hit its own vote',
       still: 'it does not lead by its own vote in that term, and votes once in later terms',

@@ -11,7 +11,7 @@ import { kindOf } from '../facts/clients/requests.ts';
 import { type Check, type Handlers, rule } from '../rule.ts';
 import { heldUp, isHeldUp, WAITING } from '../hold-ups.ts';
 
-/** The exemptions for every request that a library answers. */
+/** The exemptions that the rules for commands, reads and membership changes share. */
 const DELAYS = {
   ...heldUp(WAITING, 'it answers in time once it is not blocked and has no entry to apply'),
   ...heldUp(['shutdown'], 'it stops in time, and `open-after-shutdown` warns of open requests'),
@@ -21,7 +21,7 @@ const DELAYS = {
   },
 };
 
-/** The exemptions for commands and reads, which a library may also hold back unseen. */
+/** The exemptions for commands and reads. A library may also queue or drop these without reporting it. */
 const DELAYS_AND_DROPS = {
   ...DELAYS,
   'unseen-wait': {
@@ -67,8 +67,8 @@ export const unansweredChange = rule({
   },
   on: {
     ...owed('change'),
-    // What a change waits for is unknown only after the exemption `removed`, which has been counted
-    // already.
+    // No exemption is recorded here. A change gets an unknown wait only through `removed`, which is already
+    // counted.
     requestUnseen: (check, server, open) => void notesGap(check, 'change', server, open),
   },
 });
@@ -121,7 +121,10 @@ function unseen(kind: Ask['kind']): Handlers<object, 'unseen-wait'> {
   };
 }
 
-/** Notes a request that stays open for so long that its node might deserve the blame. */
+/**
+ * Reports "not checked" for a request that has been open for very long, for an unknown reason. Returns
+ * whether it did.
+ */
 function notesGap({ world }: Check, kind: Ask['kind'], server: Server, open: Open): boolean {
   const bound = clearTicks(world, server) + server.options.electionTimeoutTicksMin;
   if (kindOf(open.packet) !== kind || world.now - open.arrivedAt <= 2 * bound) return false;

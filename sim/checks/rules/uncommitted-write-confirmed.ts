@@ -25,7 +25,7 @@ export const uncommittedWriteConfirmed = rule({
         : `the later write ${nameOf(later)}`;
       fail(check, confirmation, `${what} is applied without it`);
     },
-    // Logs show the mistake even if the write is committed afterwards.
+    // If logs are reported, they show a premature confirmation even if the write is committed afterwards.
     tickEnded(check) {
       const { checks, raft, nodes, now } = check.world;
       if (checks.confirmations.open.length === 0 || !isReported(raft.about, 'writes')) return;
@@ -43,7 +43,7 @@ export const uncommittedWriteConfirmed = rule({
   },
 });
 
-/** The log of a node that is down is not looked at. */
+/** Whether a node's log may contain a write. True for a node that is down, whose log is not inspected. */
 function mayHold({ core }: Server, write: ClientWrite): boolean {
   if (core === null) return true;
   for (let index = core.log.lastIndex; index > core.log.baseIndex; index--) {

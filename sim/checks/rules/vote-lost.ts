@@ -6,6 +6,14 @@ import type { Ledger } from '../facts/ledger.ts';
 import { standsFor, type Vote, voteText } from '../facts/elections/votes.ts';
 import { type Breach, like, rule } from '../rule.ts';
 
+/**
+ * A vote that nobody has seen binds nobody:
+ *
+ * 1. n1 stores a vote for n0 in term 1, and holds back its response.
+ * 2. n1 discards the response, and clears the vote or changes it to n2.
+ *
+ * If n1 sent the response after all, `vote-not-durable` would fail.
+ */
 const UNSENT = {
   when: 'the vote was never sent, and has not made the node a leader',
   still: 'the vote binds the node if it is sent after all',
@@ -30,9 +38,9 @@ export const voteCleared = rule({
       const { ledger } = check;
       const { id, core, disk } = server;
       if (now.term !== before.term || now.votedFor !== NOBODY) return;
-      // The disk only follows a status, which was judged when it changed.
+      // The disk only catches up with the node's memory, which was checked when the vote was cleared there.
       if (now === disk && core?.currentTerm === now.term && core.votedFor === NOBODY) return;
-      // A candidate's own vote may not have counted yet, but no design drops it.
+      // A candidate's own vote may not be in the ledger yet, but no legal design clears it from memory.
       const dropsOwn = now !== disk && before.votedFor === id;
       const given = ledger.votes[id].get(now.term) ?? (dropsOwn ? id : undefined);
       if (given === undefined) return check.waive('unsent-vote');
@@ -58,7 +66,8 @@ export const voteChanged = rule({
       const given = sent ?? before.votedFor;
       if (given === NOBODY || standsFor(ledger, given, now)) return;
       if (sent === undefined) return check.waive('unsent-vote');
-      // Otherwise the loss was reported before.
+      // Report only the first loss of the vote. If it was already gone before this change, that was reported
+      // then.
       const wasKept =
         before.votedFor === NOBODY ? isRemoved(ledger, server) : standsFor(ledger, given, before);
       if (wasKept) check.fail(server.id, loss(server, given, now));
@@ -66,7 +75,8 @@ export const voteChanged = rule({
   },
 });
 
-// A design may store the leader's name instead, which keeps out other candidates as well. That is part of its `state`.
+// A library may replace its vote on disk with the leader's id, in its opaque `state`. That prevents a second
+// vote just as well, so `voteErased` is not raised for it.
 export const sentVoteErased = rule({
   property: 'term-and-vote-monotone',
   code: 'sent-vote-erased',

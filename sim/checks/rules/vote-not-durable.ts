@@ -22,6 +22,11 @@ export const voteNotDurable = rule({
       when: 'the candidate has already won the term',
       still: 'the votes that elected it were durable',
     },
+    // A legal run:
+    //
+    // 1. n2 stores a vote for n0 in term 1, and queues the response for a sender thread.
+    // 2. n1 wins term 1 with other votes. n2 follows n1, and stores n1 in place of its vote.
+    // 3. The vote for n0 leaves, although n2's disk now names n1.
     'winner-stored': {
       when: 'the node has replaced its vote with the winner of the term',
       still: 'the winner’s name is durable, so the node cannot vote again',
@@ -51,7 +56,7 @@ export const ownVoteNotDurable = rule({
     reliesOnVote(check, server, term, candidate) {
       const { id, disk } = server;
       if (candidate !== id || !lacksVote(server, term, id)) return;
-      // The vote was durable. `vote-cleared` judges what has replaced it.
+      // The node's own vote was durable earlier in this term. `vote-cleared` checks its later loss.
       if (check.ledger.durable[id].ownVoteTerm === term) return;
       if (disk.term > term) return check.waive('later-term');
       // If its disk names another winner, `two-leaders` reports that.
@@ -60,7 +65,10 @@ export const ownVoteNotDurable = rule({
   },
 });
 
-/** An earlier term on the disk breaks `term-not-durable` instead. */
+/**
+ * Whether the disk has reached `term`, but does not have this vote. A disk in an earlier term breaks
+ * `term-not-durable` instead.
+ */
 function lacksVote({ disk }: Server, term: Term, candidate: NodeId): boolean {
   return disk.term > term || (disk.term === term && disk.votedFor !== candidate);
 }

@@ -29,7 +29,7 @@ export const unexplainedAnswer = rule({
   reports: [],
   exemptions: excuses('recovery'),
   on: {
-    // Without facts the cause is unknown, so the finding is like no other.
+    // An answer without facts has no known cause, so it is not grouped with any other failure.
     answeredWrongly(check, answer) {
       if (answer.facts === undefined) check.fail(WORLD, answer);
     },
