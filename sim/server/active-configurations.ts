@@ -1,5 +1,5 @@
-// Configurations whose quorums may still matter: the newest that was committed, and those that
-// follow it in some log, where they are in force although they may be rolled back.
+// The configurations whose quorums may still matter: the newest committed one, and the uncommitted ones after
+// it in any log. A node may act on those, although they can still be rolled back.
 
 import type { Configuration, ConfigurationAt, Entry, NodeId } from '../../core/index.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
@@ -9,7 +9,7 @@ import type { World } from '../world.ts';
 
 /** An active configuration, and the node whose log holds it. */
 export interface ActiveConfiguration extends ConfigurationAt {
-  /** Null for the newest that was committed. */
+  /** The node whose log has the configuration; null for the newest committed configuration. */
   readonly holder: NodeId | null;
 }
 
@@ -31,7 +31,7 @@ export function activeConfigurations(
   return [{ index, configuration, holder: null }, ...open];
 }
 
-/** The configurations of which `ids` hold no quorum. */
+/** The configurations in which the nodes `ids` do not form a quorum. */
 export function unreached(
   configurations: readonly ActiveConfiguration[],
   ids: readonly NodeId[],
@@ -41,7 +41,7 @@ export function unreached(
   );
 }
 
-/** Whether a node has been one of the committed members, and is not one of `members`. */
+/** Whether a node was in some committed configuration, but is not in `members`. */
 export function hasLeft({ checker }: World, members: Configuration, id: NodeId): boolean {
   return (
     !isMember(members, id) &&
@@ -49,7 +49,10 @@ export function hasLeft({ checker }: World, members: Configuration, id: NodeId):
   );
 }
 
-/** The configuration entries in a log after the one in use. Only a library that waits until it applies them has any. */
+/**
+ * The configuration entries in a node's log that have not taken effect yet. There are none unless a
+ * configuration takes effect when it is applied.
+ */
 export function changesNotInEffect({ log, configurationIndex }: NodeView): readonly Entry[] {
   const from = Math.max(configurationIndex, log.baseIndex) + 1;
   if (from > log.lastIndex) return [];

@@ -1,18 +1,22 @@
-// When a server applies what its node hands out: at once, unless a test makes its state machine lag or
-// pause. The entries up to a limit may be applied then, and the others wait.
+// Controls when a host applies committed entries. It applies them at once, unless a test makes the state
+// machine lag or pause. Then only the entries up to a limit are applied, and the others wait.
 
 import type { Entry, LogIndex } from '../../core/index.ts';
 import { NEVER, type Range } from '../common/latency.ts';
 
-/** Plain data. Lists are replaced and never changed, so copies share them. */
+/**
+ * The apply queue of one node. `limit` is `NEVER` exactly when there is neither a lag nor a pause. `waiting`
+ * is in log order, and `dueAt` never decreases, so entries are applied in order. Lists are replaced and never
+ * changed, so copies share them.
+ */
 export class Applier {
   /** Ticks from the commit of an entry until it is applied; null for none. */
   lag: Range | null = null;
-  /** The tick in which it was paused; -1 if it is not. */
+  /** The tick in which applying was paused; -1 if it is not paused. */
   pausedSince = -1;
-  /** The last index that may be applied. `NEVER` unless it lags or pauses. */
+  /** The last index that may be applied. `NEVER` unless the state machine lags or pauses. */
   limit: LogIndex = NEVER;
-  /** Entries beyond the limit that the node has handed out. */
+  /** Committed entries that wait to be applied, because they are beyond `limit`. */
   waiting: readonly Entry[] = [];
   /** The tick in which each committed entry after the limit is due, in order. */
   dueAt: readonly number[] = [];
@@ -23,7 +27,10 @@ export class Applier {
     return this.limit !== NEVER;
   }
 
-  /** The state machine is at this index now, because it has started or was replaced by a snapshot. */
+  /**
+   * Empties the queue after a crash, a start or a snapshot install, which leaves the state machine at
+   * `index`.
+   */
   beginAt(index: LogIndex): void {
     this.waiting = [];
     this.dueAt = [];

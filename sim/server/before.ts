@@ -1,4 +1,4 @@
-// What a node was like before a call of the core.
+// The state of a node before a call, from which the host and the checks tell what the call changed.
 
 import {
   type Configuration,
@@ -11,7 +11,7 @@ import {
   type Term,
 } from '../../core/index.ts';
 
-/** What a node was like before a call. One object, filled again each time. */
+/** A node's state before a call. A world reuses one instance, so its values last only until the next call. */
 export class Before {
   term: Term = 0;
   votedFor: NodeId = NOBODY;
@@ -21,9 +21,9 @@ export class Before {
   lastIndex: LogIndex = 0;
   lastTerm: Term = 0;
   configuration: Configuration = NO_CONFIGURATION;
-  /** matchIndex of the peer that an append-response came from, while leading; -1 otherwise. */
+  /** The leader's matchIndex for the peer whose response the call delivers; -1 in any other call. */
   matchIndex = -1;
-  /** The same for its nextIndex. */
+  /** The leader's nextIndex for the peer whose response the call delivers; -1 in any other call. */
   nextIndex = -1;
 
   capture(node: Node, peer: NodeId): void {
@@ -43,7 +43,7 @@ export class Before {
     } else this.matchIndex = this.nextIndex = -1;
   }
 
-  /** After a snapshot has replaced the log, changes count from its end. */
+  /** Moves the baseline to the end of an installed snapshot, so that only later entries count as changes. */
   skipTo({ index, term }: Snapshot): void {
     this.lastIndex = index;
     this.lastTerm = term;
@@ -51,8 +51,8 @@ export class Before {
   }
 
   /**
-   * Whether a node has the same term, vote, role, leader and members. False for a candidate, whose
-   * ballots may have changed.
+   * Whether a node has the same term, vote, role, leader and configuration. False for a candidate, which may
+   * have counted a vote.
    */
   hasSameRole(node: Node): boolean {
     return (
@@ -65,7 +65,7 @@ export class Before {
     );
   }
 
-  /** Whether its log has the same end, and is committed as far. */
+  /** Whether a node still has the same last index, last term and commit index. */
   hasSameLog({ log, commitIndex }: Node): boolean {
     return (
       commitIndex === this.commitIndex &&

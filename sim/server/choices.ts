@@ -1,5 +1,5 @@
-// How a server's machine behaves: as a line of the test says, or else as the seed draws it for each
-// start of each node.
+// The behaviour of the operating system under a whole server, such as whether it splits streams. A test can
+// set each choice. Otherwise the seed draws it for each start of each node.
 
 import { type Choice, choiceNamed, type KitChoices } from '../common/declared/choices.ts';
 import { valueOfSetting } from '../common/declared/own-settings.ts';
@@ -18,8 +18,8 @@ export function kitChoicesOf(world: World, server: Server): KitChoices | undefin
 }
 
 /**
- * What the sender notices of a packet to a node that is down. A dead process refuses, and a dead
- * machine is silent. Undefined if this is a loss like any other.
+ * What a node notices when it sends to a node that is down: a refused connection if only the process is dead,
+ * or silence if the machine is. Undefined if the packet counts as an ordinary loss.
  */
 export function reactionOfDownNode(
   world: World,
@@ -31,7 +31,10 @@ export function reactionOfDownNode(
   return refuses && !world.network.isCut(to, from) ? 'refusal' : 'silence';
 }
 
-/** Notes that a packet arrives. Returns whether it is a copy of one that the node took before a crash. */
+/**
+ * Records a packet's arrival. Returns true for a duplicate of a packet that the node received before it
+ * crashed, which no real connection could deliver.
+ */
 export function outlivesConnection(world: World, server: Server, packet: Packet): boolean {
   if (isClient(packet.from) || !hasChoices(world, server)) return false;
   const first = server.takenBy?.get(packet);
@@ -40,13 +43,16 @@ export function outlivesConnection(world: World, server: Server, packet: Packet)
   return false;
 }
 
-/** Unless the seed draws them, only a line turns them on. */
+/** Whether the choices apply to a server: its kit supports them, and the seed draws them or the test sets one. */
 function hasChoices(world: World, { ownSettings }: Server): boolean {
   if (world.raft.about.hasChoices !== true) return false;
   return areDrawn(world) || [...ownSettings.keys()].some(choiceNamed);
 }
 
-/** No earlier release had adapters with a view, so older editions have no runs of those to keep. */
+/**
+ * Whether the seed draws the choices. For an adapter with a view it does so in every edition, because older
+ * releases had no such adapters, and so no seeds to keep reproducible.
+ */
 function areDrawn({ edition, raft }: World): boolean {
   return edition.drawsChoices === true || raft.about.server !== undefined;
 }

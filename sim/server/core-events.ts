@@ -1,12 +1,12 @@
-// What a server remembers of the things its node said, for reports that explain why something did
-// not happen.
+// Keeps each node's latest rejections, campaigns and step-downs, so that a report can explain a lack of
+// progress.
 
 import type { CoreEvent, Node } from '../../core/index.ts';
 import { withLatest } from '../common/latest.ts';
 import { insideOf } from '../common/node-view.ts';
 import type { Server, VoteRefused } from './server.ts';
 
-/** Campaigns of a node that are remembered; each round of pre-votes counts as one. */
+/** How many of a node's latest campaigns are kept. Each round of pre-votes counts as one. */
 const CAMPAIGNS_KEPT = 8;
 
 /** Remembers an event, at the end of the call that it happened in. */
@@ -28,14 +28,14 @@ export function rememberEvent(server: Server, event: CoreEvent, now: number): vo
   }
 }
 
-/** What there is to know of a refused vote, looked at while the refuser is still as it was. */
+/** Describes a rejected vote, with the voter's state at the time of the rejection. */
 function voteRefusedBy(
   core: Node,
   event: Extract<CoreEvent, { kind: 'vote-refused' }>,
   tick: number,
 ): VoteRefused {
   const { reason, term, pre, lastLogIndex, lastLogTerm } = event;
-  // Field by field, because some random runs refuse a vote in every tick.
+  // No object spread here, for speed: some random runs reject a vote in every tick.
   return {
     tick,
     reason,

@@ -1,5 +1,5 @@
-// State machines of other people, in the place of the built-in one. One is a few pure functions
-// over plain data, so that the world can copy, hash, snapshot and restore it without its doing.
+// User-defined state machines, which replace the built-in key-value store. They are pure functions over plain
+// data, so the world can copy, hash, snapshot and restore them without their help.
 
 import type { Applied } from '../../core/client/index.ts';
 
@@ -13,10 +13,9 @@ export interface OwnStateMachine<State> {
   /** The state before the first command. */
   readonly initial: State;
   /**
-   * The state after a command, and what the client is answered ('' without it). `command` is the
-   * text that was sent; `client 1 writes x = 5` sends `x = 5`. The state that is given must be left
-   * as it is. `mismatch` refuses: the client is told `cas-mismatch` with the answer, and the state
-   * it returns counts all the same.
+   * Returns the state after a command, and the answer for the client (default ''). It must not change
+   * `state`. `command` is the text that was sent: `client 1 writes x = 5` sends `x = 5`. With `mismatch`, the
+   * client gets `cas-mismatch` and the answer, but the returned state still takes effect.
    */
   apply(
     state: State,
@@ -26,23 +25,26 @@ export interface OwnStateMachine<State> {
   read?(state: State, query: string): string;
 }
 
-/** A state machine whose kind of state only its own functions know. */
+/** A user-defined state machine with the type of its state erased. See `defineStateMachine`. */
 export interface MachineDefinition {
   readonly initial: unknown;
   apply(state: unknown, command: string): { readonly state: unknown; readonly result: Applied };
   read(state: unknown, query: string): string;
 }
 
-/** What other people's code did wrong: it threw, or it broke what it had to promise. */
+/** The user's code, such as a state machine, has thrown or has broken its contract. */
 export class OwnCodeFailure extends Error {
   override readonly name = 'OwnCodeFailure';
 }
 
-/** Makes a definition of a state machine of one's own. Errors: throws when `initial` is not plain data. */
+/**
+ * Wraps a user-defined state machine for the simulator.
+ * Errors: throws if `initial` is not plain data.
+ */
 export function defineStateMachine<State>(own: OwnStateMachine<State>): MachineDefinition {
   stateText(own.initial);
   mustBePlain(own.initial);
-  // What comes in was made by the same functions, or read back from what they made.
+  // The casts are safe: every state comes from these functions, directly or through JSON.
   return {
     initial: own.initial,
     apply(state, command) {
@@ -57,7 +59,7 @@ export function defineStateMachine<State>(own: OwnStateMachine<State>): MachineD
   };
 }
 
-/** The state of a machine of one's own, with its text, which equal states share. */
+/** The state of a user-defined state machine. `text` is its JSON, for hashes and snapshots. */
 export interface OwnState {
   readonly definition: MachineDefinition;
   readonly state: unknown;
@@ -69,7 +71,7 @@ export function initialState(definition: MachineDefinition): OwnState {
   return { definition, state: definition.initial, text: stateText(definition.initial) };
 }
 
-/** A state from its text. */
+/** Parses a state from the JSON in a snapshot. */
 export function restoredState(definition: MachineDefinition, text: string): OwnState {
   return { definition, state: JSON.parse(text) as unknown, text };
 }
@@ -120,7 +122,7 @@ function stateText(state: unknown): string {
   throw notPlain(`it is ${kindOf(state)}`);
 }
 
-/** What `apply` returned, if it is what it must be: code that no compiler has seen may return anything. */
+/** Checks that `apply` returned an object with a `state`, because untyped code may return anything. */
 function mustBeApplied<Result extends object>(applied: Result): Result {
   const returned: unknown = applied;
   if (typeof returned === 'object' && returned !== null && 'state' in returned) return applied;
@@ -135,18 +137,18 @@ function mustBeText(answer: unknown, what: string, about: string): void {
   );
 }
 
-/** Refuses a state of which a copy by way of a text would lose something: a `Map` would come back empty. */
+/** Throws if a state would not survive a round trip through JSON. A `Map`, for example, would come back empty. */
 function mustBePlain(state: unknown): void {
   const problem = lostIn(state, '');
   if (problem !== undefined) throw notPlain(problem);
 }
 
-/** What a text would lose of a value; undefined when nothing. */
+/** Describes the first part of a value that JSON cannot hold; undefined if there is none. */
 function lostIn(value: unknown, path: string): string | undefined {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return undefined;
   if (typeof value === 'number' && Number.isFinite(value)) return undefined;
   if (Array.isArray(value)) {
-    // `Array.from` shows holes, which `map` and `find` pass over.
+    // `Array.from` visits the holes of a sparse array, which `map` skips.
     return firstLost(
       Array.from(value as unknown[], (item, offset) => [`${path}[${offset}]`, item]),
     );

@@ -44,10 +44,10 @@ const ZEROED_SNAPSHOT: Snapshot = {
 
 /** The damage on one disk. It lasts until the record is written again. Copied with the disk. */
 export class Damage {
-  /** What is read instead of the term and vote, or the snapshot; null if they are intact. */
+  /** What a read returns in place of the term and vote; null if they are intact. `snapshot` works alike. */
   termAndVote: TermAndVote | null = null;
   snapshot: Snapshot | null = null;
-  /** What is read instead of entries, with the index of each. */
+  /** The damaged entries that a read returns, each with the index of the entry that it replaces. */
   entries: readonly (readonly [LogIndex, Entry])[] = [];
 
   /** What the latest writes replaced. Stale records come from here. */
@@ -56,7 +56,7 @@ export class Damage {
   private formerSnapshot: Snapshot | null = null;
   formerEntries: readonly Entry[] = [];
 
-  /** A write replaces the term and vote of `old`, if they differ from these. */
+  /** Records a write of the term and vote. If they differ from `old`, the write repairs any damage to them. */
   overwriteTermAndVote(old: TermAndVote, term: number, votedFor: number): void {
     if (term === old.term && votedFor === old.votedFor) return;
     if (term !== old.term) this.formerTerm = { term: old.term, votedFor: old.votedFor };
@@ -64,18 +64,18 @@ export class Damage {
     this.termAndVote = null;
   }
 
-  /** A write replaces this snapshot. */
+  /** Records that a write replaces the snapshot `old`, which repairs any damage to it. */
   overwriteSnapshot(old: Snapshot | null): void {
     this.formerSnapshot = old;
     this.snapshot = null;
   }
 
-  /** The log now has only the entries after `base` and up to `last`. */
+  /** Forgets the damage to entries that the log no longer has: it keeps those after `base` and up to `last`. */
   keepEntries(base: LogIndex, last: LogIndex): void {
     this.entries = this.entries.filter(([index]) => index > base && index <= last);
   }
 
-  /** A zeroed or stale term comes with its vote. Returns false if nothing would change. */
+  /** Damages the term. `zeroed` and `stale` also replace the vote. Returns false if the term would not change. */
   damageTerm({ term, votedFor }: TermAndVote, kind: DamageKind): boolean {
     const changed = { term: term ^ 1, votedFor };
     const read = { changed, zeroed: ZEROED_TERM, stale: this.formerTerm }[kind];
@@ -114,7 +114,7 @@ export class Damage {
     return true;
   }
 
-  /** What is read from a disk to which `written` was written. */
+  /** Returns the state that a read finds: `written`, with the damaged records swapped in. */
   applyTo(written: DurableState): DurableState {
     const damaged = new Map(this.entries);
     return {

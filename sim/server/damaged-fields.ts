@@ -1,4 +1,5 @@
-// Stored records with one wrong field. Each list has an item for every field of its record.
+// Corrupt variants of a stored record. Each function returns one variant for each field, with only that field
+// wrong.
 
 import type { Configuration, Entry, Snapshot } from '../../core/index.ts';
 

@@ -1,6 +1,6 @@
-// A node's disk: a durable image of term, vote, snapshot and log, and the writes that are not
-// durable yet. Writes become durable in the order in which they were started, each in one step; a
-// crash loses the others, or tears one, which leaves a part of it after what was reported durable.
+// A node's disk: the durable term, vote, snapshot and log, and the pending writes. Writes become durable in
+// the order in which they began, each in one step. A crash loses the pending writes, or tears the oldest,
+// which leaves some of its entries after the end of the durable log.
 
 import {
   type DiskVerdict,
@@ -32,27 +32,36 @@ export interface PendingWrite extends WritePosition {
   readonly votedFor: NodeId;
   readonly state?: string | undefined;
   readonly partialState?: string | undefined;
-  /** The snapshot that takes the place of the one before; null leaves it alone. */
+  /** The new snapshot; null if the write has none. */
   readonly snapshot: Snapshot | null;
-  /** Where the log begins now; null leaves it alone. */
+  /** The new start of the log, after a compaction or a snapshot install; null if it is unchanged. */
   readonly base: LogBase | null;
-  /** The log is replaced from here on; 0 leaves it alone. */
+  /** `entries` replace the log from this index on; 0 if the write does not change the log. */
   readonly fromIndex: LogIndex;
   readonly entries: readonly Entry[];
   readonly commitIndex: LogIndex;
-  /** Tick in which it becomes durable. */
+  /** Tick in which the write becomes durable. */
   readonly due: number;
-  /** What may leave then. */
+  /** The messages that must not be sent until this write is durable. */
   readonly waiting: Packet[];
-  /** Trace event that began it; -1 without a trace. */
+  /** The trace event that began the write; -1 without a trace. */
   cause: number;
 }
 
-/** The disk of one node. Plain data; copied with the world. */
+/**
+ * The disk of one node. It is plain data, and is copied with the world.
+ *
+ * - `entries[0]` has the index `base.index + 1`, and the log has no holes.
+ * - `syncedIndex` is the end of the last completed write. Entries after it are a torn tail, which the node
+ *   never acknowledged, so a restart may cut them off.
+ * - The due ticks in `pending` never decrease, so no write overtakes another.
+ * - Lost entries and `damage` change what a restart reads, but not what `writtenAt` returns. The checks must
+ *   still know what the node had made durable when it sent an acknowledgement.
+ */
 export class Disk {
   term: Term = 0;
   votedFor: NodeId = NOBODY;
-  /** What else a library stores. */
+  /** Opaque data that a library stores besides the term, the vote, the log and the snapshot. */
   state: string | undefined = undefined;
   snapshot: Snapshot | null = null;
   /** Where the log begins. */
@@ -63,26 +72,29 @@ export class Disk {
   syncedIndex: LogIndex = 0;
   /** The commitIndex of the node when it began the last write that is durable. */
   commitIndex: LogIndex = 0;
-  /** How far a durable state machine had come when its node last crashed. */
+  /** The last entry that a durable state machine had applied when its node last crashed. */
   applied: AppliedEnd | null = null;
   /** @internal */
   storedMachine: StoredMachine | null = null;
-  /** Whether a library writes it apart from its memory, so that a snapshot may be ahead of the log. */
+  /**
+   * Whether the library reports its writes separately from its in-memory log, so that the stored snapshot may
+   * be ahead of the stored log.
+   */
   isWrittenApart = false;
   /** In the order in which they were started. */
   pending: PendingWrite[] = [];
 
-  /** Ticks a write takes of its own; null follows the world's setting. */
+  /** How many ticks a write takes on this disk; null for the world's `diskLatency`. */
   latency: Range | null = null;
-  /** Full: writes wait until there is room. Tick in which it filled up; -1 when there is room. */
+  /** The tick in which the disk filled up; -1 if it has room. Writes wait while it is full. */
   fullSince = -1;
   /** @internal Tick since which all writes fail; -1 when they do not. */
   failingSince = -1;
   /** The next write that would become durable fails instead. */
   failsNextSync = false;
-  /** The next start of the node cannot read it. */
+  /** The node's next start fails to read the disk. */
   failsNextRead = false;
-  /** @internal The write that fails is stored all the same. */
+  /** @internal The next failing write reaches the disk, although it returns an error. */
   storesFailingWrite = false;
   /** @internal The state machine cannot save its next snapshot, or load the next one. */
   failsNextSave = false;
@@ -91,38 +103,38 @@ export class Disk {
   errors = NO_ERRORS;
   /** Entries that were damaged, here or in the node's memory. Known by identity, since entries are shared. */
   private damagedEntries: readonly Entry[] = [];
-  /** Damage that is only on the disk, so that a node meets it when it starts. */
+  /** Corruption that is only on the disk, so that the node notices it only when it restarts. */
   damage = new Damage();
   /**
-   * The first and the last index whose entries are gone although they were reported durable; 0 when
-   * none are. What was written after them is there, but cannot be read without them.
+   * The range of entries that the disk has lost after it reported them durable; both are 0 if there is none.
+   * Later entries are still stored, but cannot be read across the hole.
    */
   private lostFrom: LogIndex = 0;
   private lostTo: LogIndex = 0;
   /** The whole content is gone. */
   wiped = false;
   /**
-   * What was durable when it was wiped, for checks: acknowledgements that are still under way were
-   * true when they were sent.
+   * The durable log at the time of a wipe. The checks need it to judge acknowledgements that are still in
+   * flight.
    */
   private lost: { readonly base: LogBase; readonly entries: readonly Entry[] } | null = null;
 
-  /** Index of the last entry that became durable, lost since or not. */
+  /** The index of the last entry that became durable, even if a fault has lost it since. */
   get lastIndex(): LogIndex {
     return this.base.index + this.entries.length;
   }
 
-  /** The same, or the end of a snapshot that a library has stored ahead of its log. */
+  /** `lastIndex`, or the snapshot's index if a library has stored a snapshot ahead of its log. */
   get coveredIndex(): LogIndex {
     return Math.max(this.lastIndex, this.snapshot?.index ?? 0);
   }
 
-  /** Index of the last entry that can be read: the one before what was lost. */
+  /** The index of the last entry that a restart can read. Reading stops at the first lost entry. */
   get readableIndex(): LogIndex {
     return this.hasLost ? this.lostFrom - 1 : this.lastIndex;
   }
 
-  /** Whether entries are gone that were reported durable. */
+  /** Whether the disk has lost entries that it had reported durable. */
   get hasLost(): boolean {
     return this.lostFrom > 0;
   }
@@ -163,7 +175,7 @@ export class Disk {
     return first;
   }
 
-  /** Whether a fault damaged it, or took away what was durable. */
+  /** Whether a fault has corrupted a record or lost durable entries. */
   get isSpoilt(): boolean {
     return this.damagedRecord !== undefined || this.hasLost;
   }
@@ -173,15 +185,15 @@ export class Disk {
     return this.hasLost && index >= this.lostFrom ? undefined : this.writtenAt(index);
   }
 
-  /** The entry that became durable at `index`, lost since or not: what a promise was kept by. */
+  /**
+   * The entry that became durable at `index`, even if a fault has lost it since. Acknowledgements are checked
+   * against it.
+   */
   writtenAt(index: LogIndex): Entry | undefined {
     return this.entries[index - this.base.index - 1];
   }
 
-  /**
-   * The entry at `index` that was durable until the disk was wiped, if it was wiped and no node has
-   * run from it since.
-   */
+  /** The entry that was durable at `index` before a wipe. Undefined once the node has started again. */
   lostEntryAt(index: LogIndex): Entry | undefined {
     if (!this.wiped || this.lost === null) return undefined;
     return this.lost.entries[index - this.lost.base.index - 1];
@@ -200,14 +212,14 @@ export class Disk {
     });
   }
 
-  /** Everything on it, including a torn tail, but without `damage`. */
+  /** The readable content of the disk, including a torn tail, without applying `damage`. */
   read(): DurableState {
     const { term, votedFor, snapshot, base, entries } = this;
     const readable = entries.slice(0, this.readableIndex - base.index);
     return { term, votedFor, snapshot, base, entries: readable };
   }
 
-  /** Writes a whole state, durable at once: a new disk, a repaired or a recovered one. */
+  /** Replaces the disk's content at once, for initial logs, a repair or a disaster recovery. */
   format(state: DurableState): void {
     this.term = state.term;
     this.votedFor = state.votedFor;
@@ -221,7 +233,7 @@ export class Disk {
     this.syncedIndex = this.lastIndex;
   }
 
-  /** Makes the node's present state durable at once: the path of a disk that takes no time. */
+  /** Makes the node's current state durable at once, as on a disk without latency. */
   syncNow(node: Node, asked: Write, stored: Stored = node): void {
     const { log, commitIndex } = stored.written ?? node;
     const write = stored.written?.write ?? asked;
@@ -290,9 +302,10 @@ export class Disk {
   }
 
   /**
-   * Loses what is not durable. Torn: the beginning of the oldest write's new entries stays, the
-   * last of it damaged. An opaque write says itself what it leaves. An atomic write that changes
-   * `state` tears in its first entry, because the state may describe the entries.
+   * Discards the pending writes in a crash. With `isTorn`, if the oldest write only appends, the first half
+   * of its entries stays, and the last of those is damaged. An atomic write that changes `state` tears in its
+   * first entry instead, because the state may describe the entries. A write with a `partialState` leaves
+   * that state behind.
    */
   losePending(isTorn: boolean, isAtomic = false): void {
     const [oldest] = this.pending;
@@ -314,7 +327,10 @@ export class Disk {
     this.damagedEntries = [...this.damagedEntries, damaged];
   }
 
-  /** Loses the last entries that were reported durable, at most `most`, and what follows them. Returns how many. */
+  /**
+   * Loses up to `most` entries from the end of the durable log, and any torn tail. Returns how many durable
+   * ones.
+   */
   loseTail(most: number): number {
     const count = Math.min(most, Math.min(this.syncedIndex, this.lastIndex) - this.base.index);
     if (count <= 0) return 0;
@@ -324,7 +340,7 @@ export class Disk {
     return count;
   }
 
-  /** @internal Ends every fault that is not damage: slow, full, failing. */
+  /** @internal Ends the faults that make the disk slow, full or failing. Corruption stays. */
   mend(): void {
     this.latency = null;
     this.fullSince = -1;
@@ -337,7 +353,7 @@ export class Disk {
     if (this.errors.due.length > 0) this.errors = { ...this.errors, due: [] };
   }
 
-  /** @internal The host gets the error that a flag has announced. */
+  /** @internal Records that the host has hit an injected error: clears its flag, and counts it. */
   raise(access: StorageAccess): void {
     this[ERROR_FLAGS[access]] = false;
     this.errors = counting(this.errors, access);
@@ -345,7 +361,7 @@ export class Disk {
 
   /** Loses everything. */
   wipe(): void {
-    // Wiped again, it loses nothing more.
+    // A second wipe must not overwrite the record of what the first one lost.
     if (!this.wiped) this.lost = { base: this.base, entries: this.entries };
     this.format({ term: 0, votedFor: NOBODY, snapshot: null, base: LOG_START, entries: [] });
     this.pending = [];
@@ -360,7 +376,7 @@ export class Disk {
     const copy = Object.assign(new Disk(), this);
     copy.damage = this.damage.copy();
     copy.entries = this.entries.slice();
-    // Optimized code makes another kind of array in `map`, which would slow down every reader.
+    // Not `map`: in optimized code, V8 would return another kind of array, which slows down every reader.
     copy.pending = this.pending.slice();
     for (const [at, write] of this.pending.entries())
       copy.pending[at] = { ...write, waiting: write.waiting.slice() };
@@ -372,7 +388,10 @@ export class Disk {
     this.snapshot = snapshot;
   }
 
-  /** Lets the log begin elsewhere. What follows the new base stays only if the log holds it. */
+  /**
+   * Moves the start of the log. Later entries stay only if the log has an entry with the new base's index and
+   * term.
+   */
   private moveBase(base: LogBase): void {
     const isHeld = this.writtenAt(base.index)?.term === base.term;
     this.entries = isHeld ? this.entries.slice(base.index - this.base.index) : [];
@@ -382,7 +401,10 @@ export class Disk {
     else if (this.hasLost) this.lostFrom = Math.max(this.lostFrom, base.index + 1);
   }
 
-  /** What was lost after `index` is not needed any more: it was written again, or a snapshot covers it. */
+  /**
+   * Ends the range of lost entries at `index`, because later ones were rewritten or are covered by a
+   * snapshot.
+   */
   private noteLostUpTo(index: LogIndex): void {
     this.lostTo = Math.min(this.lostTo, index);
     if (this.lostTo >= this.lostFrom) return;

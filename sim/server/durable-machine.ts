@@ -1,13 +1,13 @@
-// A state machine that survives a crash. That of a library is never ahead of the log on its disk, so
-// the disk only notes how far it has come, and the state follows from the entries. Since edition 1.1,
-// that of the built-in Raft is stored apart.
+// State machines that survive a crash. A library's state machine is never ahead of its durable log, so the
+// disk only records the last applied entry, and a restart replays the log up to it. Since edition 1.1, the
+// state machine of the built-in Raft has a separate store.
 
 import type { ConfigurationAt, DurableState, LogIndex, Node, Term } from '../../core/index.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 import { StateMachine } from './state-machine.ts';
 
-/** The last entry that a durable state machine has applied, and the members as of then. */
+/** The last entry that a durable state machine has applied, and the configuration at that entry. */
 export interface AppliedEnd {
   readonly index: LogIndex;
   readonly checksum: number;
@@ -15,7 +15,7 @@ export interface AppliedEnd {
   readonly generation: number;
 }
 
-/** Notes how far the state machine of a crashing node has come. */
+/** At a crash, records on the disk the last applied entry that the durable log has too. */
 export function keepApplied({ disk, machine, generation }: Server, core: Node): void {
   for (
     let index = Math.min(machine.lastApplied, disk.lastIndex);
@@ -31,7 +31,10 @@ export function keepApplied({ disk, machine, generation }: Server, core: Node): 
   }
 }
 
-/** That end, if it is after the snapshot, and the log that a node starts with has it. */
+/**
+ * The recorded last applied entry, if it is after the snapshot and still in the log that the node starts
+ * with.
+ */
 export function appliedIn(
   { disk, generation }: Server,
   durable: DurableState,
@@ -52,7 +55,7 @@ export function isStoredApart({ setup, edition, raft }: World): boolean {
   );
 }
 
-/** What such a store holds. The machine is never changed, so copies of a world share it. */
+/** The content of a state machine's separate store. `machine` is never changed, so copies of a world share it. */
 export interface StoredMachine {
   readonly machine: StateMachine;
   readonly term: Term;
@@ -60,18 +63,22 @@ export interface StoredMachine {
 }
 
 /**
- * The store of a crashing node keeps all that was applied, even if the log's write is lost. But if
- * the snapshot on disk covers that, the store loses its writes since the node started.
+ * Saves the state machine of a crashing node in its separate store, even if the log loses the applied
+ * entries. If the durable snapshot covers them all, the store loses its writes since the node started
+ * instead. So a restart may find the state machine ahead of the log, or behind the snapshot.
  */
 export function storeMachine({ disk, machine, generation }: Server, core: Node): void {
   const { lastApplied } = machine;
-  // Beyond the commit index, the machine is still the one that the node started with.
+  // A state machine that is ahead of the commit index has applied nothing since the node started.
   if (lastApplied <= (disk.snapshot?.index ?? 0) || lastApplied > core.commitIndex) return;
   const term = core.log.termAt(lastApplied);
   if (term !== undefined) disk.storedMachine = { machine, term, generation };
 }
 
-/** What a node finds in that store. A recovery empties it, because the new log may lack its entries. */
+/**
+ * The state machine that a starting node finds in its separate store. A disaster recovery empties the store,
+ * because the new log may lack its entries.
+ */
 export function storedMachineOf({ setup }: World, { disk, generation }: Server): StoredMachine {
   if (disk.storedMachine?.generation === generation) return disk.storedMachine;
   return { machine: new StateMachine(setup.sessionsMax, setup.machine), term: 0, generation };

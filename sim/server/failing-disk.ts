@@ -1,5 +1,5 @@
-// A disk on which all writes fail. An adapter holds one error at a time, so the host injects the
-// next one whenever the library has got the last. No call takes an error back, so a library that
+// A disk on which all writes fail. An adapter holds one error at a time, so the host injects the next one
+// whenever the library has hit the previous one. An injected error cannot be withdrawn, so a library that
 // keeps running gets one more after the fault has ended.
 
 import type { FailingAccess } from '../common/library.ts';
@@ -7,7 +7,7 @@ import type { World } from '../world.ts';
 import { afterInjection } from './injected-errors.ts';
 import type { Server } from './server.ts';
 
-/** Injects the next error if the disk fails all writes, and the running library holds none. */
+/** Injects another write error if the disk fails all writes, and the adapter has no such error pending. */
 export function keepWritesFailing(world: World, server: Server): void {
   const { core, disk } = server;
   const { library } = world.raft;
@@ -21,7 +21,10 @@ export function keepWritesFailing(world: World, server: Server): void {
   world.call(server, core, (out) => library.order(core, { call: 'failStorage', ...failing }, out));
 }
 
-/** The errors with which a node starts, including that of a disk which fails all writes. */
+/**
+ * The injected errors that are pending when a node starts, including a write error if its disk fails all
+ * writes.
+ */
 export function errorsAtStart(world: World, { disk }: Server): readonly FailingAccess[] {
   const { edition, raft } = world;
   const keepsErrors = edition.failsStarts === true && raft.about.can.has('start-errors');

@@ -5,21 +5,24 @@ import type { Goroutines, PausedGoroutine } from '../common/declared/places.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 
-/** Replaced, never changed. */
+/** The goroutine pauses of one node. Replaced, never changed. */
 export interface GoroutinePauses {
-  /** By place. They outlast a crash, so that they also catch the goroutines of a start. */
+  /** Which goroutines to pause, by place in the code. A pause survives a crash, so it can catch start-up code. */
   readonly wanted: ReadonlyMap<string, Exclude<Goroutines, 'none'>>;
-  /** Places whose change the node has yet to learn, because it is frozen. */
+  /**
+   * The places whose pause has changed, and that the adapter has not been told yet, as while the node is
+   * paused.
+   */
   readonly untold: readonly string[];
   /** How many goroutines wait now. */
   readonly waiting: number;
-  /** By place: how many have ever begun to wait there. */
+  /** By place: how many goroutines have been paused there so far. */
   readonly caught?: ReadonlyMap<string, number>;
 }
 
 export const NO_PAUSES: GoroutinePauses = { wanted: new Map(), untold: [], waiting: 0 };
 
-/** Tells a running node what has changed. */
+/** Sends the adapter of a running node the pauses that have changed. */
 export function tellPauses(world: World, server: Server): void {
   const { library } = world.raft;
   const { untold, wanted } = server.goroutines;
@@ -32,7 +35,7 @@ export function tellPauses(world: World, server: Server): void {
   }
 }
 
-/** A goroutine begins to wait, or goes on. */
+/** Records that a goroutine has paused or resumed. */
 export function notePaused(world: World, server: Server, goroutine: PausedGoroutine): void {
   const { id, goroutines } = server;
   const { place, where, waits } = goroutine;

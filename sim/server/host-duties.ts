@@ -1,5 +1,5 @@
-// What a host does for its node without being asked by a test, because the manuals of libraries
-// leave it to their hosts. None of it may hide what a library does wrong.
+// Work that libraries leave to the application, such as taking snapshots and stopping a removed leader. The
+// simulated host does it without a statement in the test. None of it may hide a library's bug.
 
 import {
   awaitsAddition,
@@ -15,16 +15,19 @@ import { crashNode } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
 import { isSnapshotWanted, snapshotByPolicy, snapshotNow } from './snapshot-policy.ts';
 
-/** If one removal stops a leader so often, the host itself keeps the cluster from recovering. */
+/**
+ * After this many stops of a leader for the same removal, the host itself is keeping the cluster from
+ * recovering.
+ */
 const STOPS_OF_A_CIRCLE = 3;
 
-/** The duties before a node learns that a write is durable. A removed leader may not survive that. */
+/** Stops a removed leader before its write is confirmed, because the library may crash on that confirmation. */
 export function beforeConfirming(world: World, server: Server, core: Node): void {
   const isDue = !world.raft.about.removedLeaderStepsDown && world.edition.stopsRemovedLeadersAtOnce;
   if (isDue && !world.halted) restartRemovedLeader(world, server, core);
 }
 
-/** The duties after the output of a call was carried out. */
+/** After a call's output is carried out: takes any snapshot that is due, and stops a removed leader. */
 export function afterOutput(world: World, server: Server, core: Node): void {
   const { about } = world.raft;
   if (world.halted) return;
@@ -36,7 +39,10 @@ export function afterOutput(world: World, server: Server, core: Node): void {
   if (!about.removedLeaderStepsDown) restartRemovedLeader(world, server, core);
 }
 
-/** Some implementations rely on their host to stop a leader that has applied its own removal. */
+/**
+ * Stops a leader that has applied its own removal, for libraries that leave this to the host. The node
+ * restarts one tick later, unless such restarts keep the cluster from recovering.
+ */
 function restartRemovedLeader(world: World, server: Server, core: Node): void {
   if (server.core !== core || core.role.kind !== 'leader') return;
   if (mayVote(core.configuration, server.id) || core.lastApplied < core.configurationIndex) return;
@@ -74,7 +80,10 @@ export function isStoppedInCircles(world: World, server: Server): boolean {
   return committed.index === index && !hasMajority(committed.configuration, knows);
 }
 
-/** With an older commit index, the node would start as a voter, and could be elected and stopped for ever. */
+/**
+ * Stores the commit index of a removed leader. With an older one, the node would restart as a voter, and
+ * could be elected and stopped for ever.
+ */
 function storeCommitIndex({ disk }: Server, { commitIndex, configurationIndex, log }: Node): void {
   const index = Math.min(commitIndex, disk.lastIndex);
   const hasEntry = disk.entryAt(index)?.term === log.termAt(index);
@@ -83,8 +92,8 @@ function storeCommitIndex({ disk }: Server, { commitIndex, configurationIndex, l
 }
 
 /**
- * Implementations in which members count once they are applied cannot bring in a new one by a
- * snapshot from before. Their hosts take another when one is needed, and so do we.
+ * Takes a new snapshot if the current one lacks a member. A library whose configurations take effect when
+ * applied cannot catch up a new member from an older snapshot, so its real hosts do the same.
  */
 function snapshotForNewcomers(world: World, server: Server, core: Node): void {
   const { snapshot, configuration, configurationIndex, lastApplied } = core;
@@ -96,7 +105,10 @@ function snapshotForNewcomers(world: World, server: Server, core: Node): void {
     noteHelp(world, server, 'takes a snapshot that has the new members');
 }
 
-/** `more` is only for the note, because `show` prints the trace. */
+/**
+ * Records the host's action in the trace and the report. Only the report gets `more`, because `show` prints
+ * the trace, and its output must not change.
+ */
 function noteHelp(world: World, { name }: Server, help: string, more = ''): void {
   const text = `the host of ${name} ${help}`;
   world.remark('note', text);
@@ -107,14 +119,18 @@ function noteHelp(world: World, { name }: Server, help: string, more = ''): void
 }
 
 /**
- * Whether a host keeps a message back. A real node that was wiped comes back under a new name. Ours
- * keeps its number, so until it knows that it was added, it must not campaign as the earlier member.
+ * Whether a message is a vote request that a wiped node sends as its old identity, which the host suppresses.
+ * A real node would come back under a new id. A simulated node keeps its id, so it must not campaign until it
+ * knows that it was added again.
  */
 export function isInFormerName(node: Node, { kind }: Pick<Message, 'kind'>): boolean {
   return (kind === 'vote-request' || kind === 'pre-vote-request') && awaitsAddition(node);
 }
 
-/** Whether such a node would win with its own vote. Its time stands still meanwhile. */
+/**
+ * Whether a wiped node that is not added again yet sees itself as the sole voter. Such a node gets no ticks,
+ * because it would win an election without a message.
+ */
 export function wouldElectItself(node: Node): boolean {
   if (!awaitsAddition(node)) return false;
   const { voters, outgoing } = node.configuration;

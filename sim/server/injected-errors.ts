@@ -1,8 +1,11 @@
-// What becomes of the errors that a test injects into a node's storage.
+// Tracks the storage errors that a test injects, from their injection until the node hits them.
 
 import type { FailingAccess, StorageAccess } from '../common/library.ts';
 
-/** The built-in Raft leaves its disk and its state machine to its host, which keeps these flags on the disk. */
+/**
+ * For each kind of storage access, the flag of `Disk` that makes the next one fail. They serve the built-in
+ * Raft, whose host does all storage access.
+ */
 export const ERROR_FLAGS = {
   write: 'failsNextSync',
   read: 'failsNextRead',
@@ -10,17 +13,17 @@ export const ERROR_FLAGS = {
   load: 'failsNextLoad',
 } as const;
 
-/** Replaced, never changed. */
+/** The injected storage errors of one node. Replaced, never changed. */
 export interface InjectedErrors {
-  /** Those that a library has yet to get. */
+  /** The injected errors that the library has not hit yet. */
   readonly due: readonly FailingAccess[];
-  /** Those that the running library's adapter holds. No call takes them back. */
+  /** The errors that the running node's adapter already holds. They cannot be withdrawn. */
   readonly told: readonly StorageAccess[];
-  /** Whether one was raised since the node started. */
+  /** Whether the node has hit an injected error since it started. */
   readonly hasRaised: boolean;
-  /** How often each kind was raised. */
+  /** How many errors the node has hit, by kind of access. */
   readonly raised: Readonly<Record<StorageAccess, number>>;
-  /** How often a library gave up, and its adapter did not say after which of several errors. */
+  /** How often the library stopped without its adapter saying which of several injected errors it had hit. */
   readonly unclearStops: number;
 }
 
@@ -32,7 +35,7 @@ export const NO_ERRORS: InjectedErrors = {
   unclearStops: 0,
 };
 
-/** It replaces an earlier error of its kind. */
+/** Adds an injected error, in place of any for the same access. `isTold`: the adapter already holds it. */
 export function afterInjection(
   errors: InjectedErrors,
   failing: FailingAccess,
@@ -42,7 +45,7 @@ export function afterInjection(
   return { ...errors, due: [...due, failing], told: isTold ? [...told, failing.access] : told };
 }
 
-/** A node has started with these errors, and has lost all others. */
+/** The state after a node starts with the errors `due`. All other pending errors are dropped. */
 export function afterBoot(errors: InjectedErrors, due: readonly FailingAccess[]): InjectedErrors {
   if (errors === NO_ERRORS && due.length === 0) return errors;
   return { ...errors, due, told: due.map(({ access }) => access), hasRaised: false };
@@ -52,19 +55,22 @@ export function counting(errors: InjectedErrors, access: StorageAccess): Injecte
   return { ...errors, raised: { ...errors.raised, [access]: errors.raised[access] + 1 } };
 }
 
-/** A library has got an error. */
+/** The state after the library has hit the error for `access`. */
 export function afterRaising(errors: InjectedErrors, access: StorageAccess): InjectedErrors {
   return { ...counting(without(errors, access), access), hasRaised: true };
 }
 
-/** A panic can cost an adapter its report. The errors are spent all the same, or the node would never start again. */
+/**
+ * The state after a library has stopped on a storage error. A panic can keep the adapter from reporting which
+ * error was hit. The pending errors are used up anyway, or the node could never start again.
+ */
 export function afterGivingUp(errors: InjectedErrors): InjectedErrors {
   if (errors.hasRaised) return errors;
   if (errors.told.length === 1) return afterRaising(errors, errors.told[0]);
   return { ...errors, due: [], told: [], unclearStops: errors.unclearStops + 1 };
 }
 
-/** A node that starts later does not get this error. The running library keeps it. */
+/** Withdraws the error for `access` from later starts. A running library will still hit it. */
 export function afterRepair(errors: InjectedErrors, access: StorageAccess): InjectedErrors {
   return { ...without(errors, access), told: errors.told };
 }

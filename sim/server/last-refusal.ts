@@ -1,4 +1,4 @@
-// A client that times out has often been told why. A report quotes the server's words.
+// Keeps the last error that each whole server gave a client, so that the report of a timeout can quote it.
 
 import type { Refusal } from '../../core/client/index.ts';
 import type { NodeId, RequestId } from '../../core/index.ts';
@@ -15,7 +15,10 @@ export function noteRefusal(world: World, by: NodeId, request: RequestId, refusa
   server.lastRefusal = { request, words: origin.words, tick: world.now, asLeader };
 }
 
-/** Among the requests that have not succeeded since. A leader's words come first, because followers only point to it. */
+/**
+ * The latest rejection of a request that has not succeeded since. A leader's rejection is preferred, because
+ * followers only redirect.
+ */
 export function lastRefusalIn({ nodes, clients }: World) {
   return nodes
     .flatMap(({ id, lastRefusal }) => (lastRefusal === undefined ? [] : { id, ...lastRefusal }))

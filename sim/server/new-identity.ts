@@ -1,5 +1,5 @@
-// A node that was wiped comes back under its old number. A real one would have a new name, so it must
-// not get what was meant for the old node, but it must get what is meant for the new one.
+// A wiped node rejoins under its old id, whereas a real one would get a new id. So the simulator must drop
+// the messages that are meant for the old identity, and deliver those for the new one.
 
 import { completeOptions, type Node, type NodeId, type Options } from '../../core/index.ts';
 import { CannotContinue } from '../common/findings/gaps.ts';
@@ -8,19 +8,28 @@ import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 
-/** Whether the node itself must tell which messages mean its old identity. */
+/**
+ * Whether the simulator delivers messages for a wiped node's old identity, which the node must then ignore
+ * itself.
+ */
 function isUnshielded({ edition, raft }: World): boolean {
   return edition.exposesReusedIds === true && raft.library === undefined;
 }
 
-/** What a node runs with. With `memberAfterIndex`, the operator has read its term from the leader. */
+/**
+ * The options that a node starts with. A node that must recognize messages for its old identity also gets the
+ * term of the entry at `memberAfterIndex`, which a real operator would read from the leader.
+ */
 export function optionsOf(world: World, { options }: Pick<Server, 'options'>): Options {
   if (options.memberAfterIndex === 0 || !isUnshielded(world)) return completeOptions(options);
   const memberAfterTerm = world.checker.committed.at(options.memberAfterIndex)?.term ?? 0;
   return completeOptions({ ...options, memberAfterTerm });
 }
 
-/** The built-in Raft gets a help that no real host can give. */
+/**
+ * Notes in the report that the simulator dropped a message for a wiped node of the built-in Raft, as no real
+ * host could.
+ */
 export function noteShield(world: World, { name }: Server, { from }: Packet): void {
   if (world.raft.library !== undefined) return;
   world.note(
@@ -29,10 +38,13 @@ export function noteShield(world: World, { name }: Server, { from }: Packet): vo
   );
 }
 
-/** A sender that knows only the members from before a node was wiped means its old identity, which is gone. */
+/**
+ * Whether a packet is meant for a wiped node's old identity, because its sender had not learnt of the new
+ * one.
+ */
 export function isForFormer(world: World, server: Server, packet: Packet): boolean {
   if (isUnshielded(world)) return false;
-  // An answer is for the new identity, because the old one's requests are gone.
+  // A response must be for the new identity, because the old identity's requests were dropped.
   if (packet.kind === 'fetch-request' || packet.kind.endsWith('-response')) return false;
   const sender = world.nodes[packet.from];
   if (knowsAddition(sender, server)) return false;
@@ -40,8 +52,9 @@ export function isForFormer(world: World, server: Server, packet: Packet): boole
 }
 
 /**
- * A node gets a message from a wiped one, or is asked to add it. If it has let go of the old identity, it
- * means the new one from now on. Some libraries add a node only after it has answered and caught up.
+ * Records that the node `to` knows the new identity of the wiped node `id`, unless its configuration still
+ * has the old one. Called when `to` hears from that node or is asked to add it, because some libraries add a
+ * node only after it has answered and caught up.
  */
 export function introduce(world: World, id: NodeId, to: Server): void {
   const server = world.nodes.at(id);

@@ -34,13 +34,13 @@ export function countEvent(
   kind: NodeEventKind,
   peer: NodeId = NOBODY,
 ): void {
-  // The released type of this map has only the kinds of 0.8.
+  // Widen the map's type, which is public and so lists only the event kinds of release 0.8.
   const counts: Map<NodeEventKind, number> = server.eventCounts;
   counts.set(kind, (counts.get(kind) ?? 0) + 1);
   world.onEvent?.({ kind, node: server.id, peer });
 }
 
-/** Counts the event that a packet stands for, if there is one. */
+/** Counts the node event that sending this packet amounts to, such as `vote-granted`, if there is one. */
 export function countSending(world: World, packet: Packet): void {
   const kind = eventOf(packet);
   if (kind !== undefined) countEvent(world, world.nodes[packet.from], kind, packet.to);
@@ -61,7 +61,10 @@ function eventOf(packet: Packet): NodeEventKind | undefined {
   }
 }
 
-/** After a call that changed the log from an index on. `world.before` must have been captured. */
+/**
+ * If a call has overwritten or removed entries from `changedFrom` on, counts the truncation and marks the
+ * proposals that it hit. `world.before` must have been captured.
+ */
 export function noteTruncation(world: World, server: Server, changedFrom: LogIndex): void {
   const { lastIndex } = world.before;
   if (changedFrom === 0 || changedFrom > lastIndex) return;

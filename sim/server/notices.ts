@@ -1,4 +1,5 @@
-// What a host does with the notices of a library, before the checks see what the call changed.
+// Handles notices: what a library's call reports besides its Raft output, such as log lines, late rejections
+// and storage errors. They are handled before the checks see what the call changed.
 
 import type { AppendResponse, Bag, Message, Node } from '../../core/index.ts';
 import { isBeingRemoved, whyMayStop } from './stops.ts';
@@ -142,8 +143,10 @@ function stop(world: World, server: Server, stopped: Stopped): void {
 }
 
 /**
- * A response that only says where a log ends acknowledges nothing, unless the leader has that entry.
- * A node that pulls also sends it to others, while it looks for the leader.
+ * Interprets responses that only report the end of the sender's log, as in pull-based replication. Such a
+ * response acknowledges entries only if its receiver was elected in that term, and has the same entry. Any
+ * other is rewritten as a rejection, because a node also sends them to followers while it looks for the
+ * leader.
  */
 function readLogEnds({ nodes, checker }: World, { items, count }: Bag<Message>): void {
   for (let offset = 0; offset < count; offset++) {

@@ -1,5 +1,5 @@
-// What follows every call of a node: listeners see what it changed, then the server carries out
-// what the node wants done, in the order that core/output.ts states.
+// Handles the result of every call into a node. The listeners see what the call changed, and then the host
+// carries out the node's output, in the order that core/output.ts states.
 
 import {
   checksumAfter,
@@ -35,10 +35,10 @@ import { crashNode, restoreMachine, retire } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
 import { isSnapshotWanted } from './snapshot-policy.ts';
 
-/** Code of what the hash covers of a call: a node that changed; the node's id is added to it. */
+/** The tag, plus the node's id, under which a change of a node's state enters the run's hash. */
 const HASH_STEP = 102;
 
-/** What the hash covers of a role. These numbers never change. */
+/** The number under which a role enters the run's hash. These numbers must never change. */
 function roleCode(kind: RoleKind): number {
   switch (kind) {
     case 'follower':
@@ -54,7 +54,10 @@ function roleCode(kind: RoleKind): number {
   }
 }
 
-/** What follows a call. `world.before` must have been captured; `peer` is whose answer the call took, -1 for none. */
+/**
+ * Tells the listeners what a call changed, and carries out its output. `world.before` must have been
+ * captured. `peer` is the sender of the response that the call delivered, or -1.
+ */
 export function afterCall(world: World, server: Server, core: Node, peer: NodeId): void {
   const { before, out, on } = world;
   if (world.eventOrdinal > world.eventsMax) extendTick(world);
@@ -106,7 +109,10 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
   if (isSnapshotWanted(world, server, core)) afterOutput(world, server, core);
 }
 
-/** Whether a call may have changed something that a rule depends on, such as ballots or a leader's progress. */
+/**
+ * Whether a call may have changed something that a rule depends on, such as a candidate's votes or a leader's
+ * progress.
+ */
 export function isOfNote(before: Before, core: Node, changedFrom: LogIndex, peer: NodeId): boolean {
   return (
     changedFrom > 0 ||
@@ -116,7 +122,10 @@ export function isOfNote(before: Before, core: Node, changedFrom: LogIndex, peer
   );
 }
 
-/** A host cannot go on with half a state. It starts again from the disk, which lacks that snapshot. */
+/**
+ * Crashes a node whose state machine fails to load a snapshot, because a half-loaded state is unusable. The
+ * node restarts in the next tick from its disk, which lacks that snapshot.
+ */
 function failLoad(world: World, server: Server): void {
   server.disk.raise('load');
   world.out.clear();
@@ -124,7 +133,7 @@ function failLoad(world: World, server: Server): void {
   server.restartAt = world.now + 1;
 }
 
-/** The state machine is replaced before the checks see the new log. */
+/** Installs a snapshot. The state machine is restored first, before the checks see the new log. */
 function install(world: World, server: Server, core: Node, snapshot: Snapshot): void {
   const { before } = world;
   if (server.applier.isSlow) answerSkippedChanges(world, server, before.commitIndex);
@@ -133,7 +142,10 @@ function install(world: World, server: Server, core: Node, snapshot: Snapshot): 
   replaceLog(world, server, core, snapshot);
 }
 
-/** What the call changed is seen from the end of the snapshot on. A durable state machine may be further. */
+/**
+ * Records that a snapshot has replaced the log, so that only later entries count as changes of this call. It
+ * leaves the state machine alone, because a durable one may be ahead of the snapshot.
+ */
 function replaceLog(world: World, server: Server, core: Node, snapshot: Snapshot): void {
   const { before, hash } = world;
   for (const listener of world.on.installed) listener.installed(server, core, snapshot, before);
@@ -143,7 +155,10 @@ function replaceLog(world: World, server: Server, core: Node, snapshot: Snapshot
   hash.add(snapshot.dataChecksum);
 }
 
-/** A library may change entries in the same call in which a snapshot then replaces them. */
+/**
+ * The first log index that a call says it changed; 0 for none. Entries that a snapshot replaced in the same
+ * call do not count.
+ */
 function reportedChange({ log }: Node, { install, write: { fromIndex } }: Output): LogIndex {
   if (install === null || fromIndex === 0 || fromIndex > log.baseIndex) return fromIndex;
   return log.lastIndex > log.baseIndex ? log.baseIndex + 1 : 0;
@@ -155,7 +170,10 @@ export function hashState({ hash }: World, server: Server, core: Node): void {
   hash.add(roleCode(core.role.kind));
 }
 
-/** The first index of the log that a call changed, seen from outside as well; 0 when none did. */
+/**
+ * The first log index that a call changed; 0 for none. It is the lower of the index that the node `reported`,
+ * and the index that a comparison with `before` shows.
+ */
 export function firstChange(before: Before, core: Node, reported: LogIndex): LogIndex {
   const { lastIndex } = core.log;
   let seen = 0;
@@ -167,8 +185,8 @@ export function firstChange(before: Before, core: Node, reported: LogIndex): Log
 }
 
 /**
- * Carries out what the node wants done, and empties the output. Calls the node again when a write
- * is durable at once.
+ * Carries out a node's output (write, send, apply, answer reads), and clears it. If the write is durable at
+ * once, this calls the node again to confirm it.
  */
 export function carryOut(world: World, server: Server, core: Node): void {
   const { out } = world;
@@ -229,7 +247,10 @@ function applySlowly(world: World, server: Server, core: Node): void {
   applyWaiting(world, server, core);
 }
 
-/** The same for a state machine that lags: it applies what waits, up to its limit. */
+/**
+ * Applies the waiting entries of a lagging state machine up to its limit, and answers the reads that are
+ * ready.
+ */
 export function applyWaiting(world: World, server: Server, core: Node): void {
   const { applier } = server;
   const count = applier.waiting.findLastIndex(({ index }) => index <= applier.limit) + 1;
@@ -241,7 +262,7 @@ export function applyWaiting(world: World, server: Server, core: Node): void {
 
 /** Whether a write that starts now is durable now, because the disk never takes any time. */
 export function syncsAtOnce(world: World, server: Server): boolean {
-  // The answer with such a write also has the messages that depend on it.
+  // If the kit cannot see a server's syncs, it cannot hold back the messages that depend on a write.
   if (world.raft.about.unseenSyncs !== undefined) return true;
   const { max } = server.disk.latency ?? world.settings.diskLatency;
   return max === 0 && isIdle(server) && !needsATick(world, server);
@@ -253,18 +274,18 @@ function needsATick(world: World, server: Server): boolean {
   return server.core !== null && world.raft.library?.delaysWrite?.(server.core) === true;
 }
 
-/** Whether a write that starts now is durable by a tick. */
+/** Whether a write that starts now is durable by `tick`. */
 export function isDurableBy(world: World, server: Server, tick: number): boolean {
   return isIdle(server) && world.now + drawWriteTicks(world, server) <= tick;
 }
 
-/** Whether nothing keeps a disk from the next write. */
+/** Whether a disk has no pending write, and no fault that would block or fail the next one. */
 function isIdle({ disk, crashesBeforeSync }: Server): boolean {
   const { pending, fullSince, failsNextSync } = disk;
   return pending.length === 0 && fullSince < 0 && !failsNextSync && !crashesBeforeSync;
 }
 
-/** How long a write takes that starts now. */
+/** Draws the latency of a write that starts now, in ticks. */
 function drawWriteTicks(world: World, server: Server): number {
   const { disk, diskSalt } = server;
   const { min, max } = disk.latency ?? world.settings.diskLatency;
@@ -325,7 +346,10 @@ export function completeDueWrites(
   }
 }
 
-/** The oldest write reaches the disk, but the node never learns of that, and sends nothing. */
+/**
+ * Stores the oldest write although it fails. The node gets no confirmation, and its waiting messages are not
+ * sent.
+ */
 function storeWrite(world: World, server: Server, core: Node): void {
   server.disk.storesFailingWrite = false;
   const write = server.disk.completeWrite();
@@ -346,15 +370,19 @@ function completeWrite(world: World, server: Server, core: Node): void {
   world.cause = cause;
 }
 
-/** What a write of a node's present state makes durable. */
+/** The term and the end of the log that a write of the node's current state makes durable. */
 export function positionOf(core: Node): WritePosition {
   return { term: core.currentTerm, lastIndex: core.log.lastIndex, lastTerm: core.log.lastTerm };
 }
 
-/** For each node that is in the loop of `confirmAtOnce`: its writes so far. */
+/** For each node inside `confirmAtOnce`: the queue of writes that the loop confirms. */
 const rows = new WeakMap<Node, WritePosition[]>();
 
-/** With unseen syncs, no write can wait for the next tick. So a loop confirms a row of them, which would overflow the stack. */
+/**
+ * Confirms a write that was durable at once. Each confirmation may cause another write, and with
+ * `unseenSyncs` none can be put off to the next tick. Such writes are confirmed in a loop, since recursion
+ * would overflow the stack.
+ */
 function confirmAtOnce(world: World, server: Server, core: Node): void {
   if (world.raft.about.unseenSyncs === undefined)
     return confirmWrite(world, server, core, positionOf(core));
@@ -375,7 +403,7 @@ function confirmWrite(world: World, server: Server, core: Node, position: WriteP
   afterCall(world, server, core, -1);
 }
 
-/** Whether an entry follows from the one before it. Only what faults have damaged does not. */
+/** Whether an entry's checksum continues the chain of the log. Only a corrupted entry fails this. */
 function fitsChecksum({ log }: Node, entry: Entry): boolean {
   const previous = log.checksumAt(entry.index - 1);
   return previous === undefined || entry.checksum === checksumAfter(previous, entry);

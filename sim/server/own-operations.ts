@@ -4,7 +4,7 @@
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 
-/** Does nothing unless that operation is open. */
+/** Records that an adapter-defined operation has returned. Does nothing if `request` is not pending. */
 export function endOperation(world: World, server: Server, request: string, error?: string): void {
   const ended = server.operations.find((one) => one.request === request);
   if (ended === undefined) return;

@@ -7,7 +7,10 @@ import { answerApplied, answerReads } from './request-handler.ts';
 import type { Server } from './server.ts';
 import { StateMachine } from './state-machine.ts';
 
-/** Replaces a state machine by one that has applied these commands, and answers those who wait for them. */
+/**
+ * Replaces a state machine by one that has applied these commands, and answers the clients that wait for
+ * them.
+ */
 export function restoreCommands(
   world: World,
   server: Server,

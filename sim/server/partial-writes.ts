@@ -13,7 +13,7 @@ export interface WriteParts {
   readonly entries: number;
 }
 
-/** What the oldest write under way changes. Undefined if there is none that has parts. */
+/** The parts that the oldest pending write changes. Undefined if there is no write, or it cannot be split. */
 export function partsOf(disk: Disk): WriteParts | undefined {
   const write = disk.pending.at(0);
   if (write?.snapshot !== null || write.base !== null) return undefined;
@@ -27,7 +27,10 @@ export function partsOf(disk: Disk): WriteParts | undefined {
   };
 }
 
-/** Whether a crash can leave these parts of a write that has `all`. Others make no difference. */
+/**
+ * Whether the write order allows a crash to leave only the parts `kept` of a write with the parts `all`.
+ * Parts that the write does not change are ignored.
+ */
 export function canLeave(order: WriteOrder, all: WriteParts, kept: WriteParts): boolean {
   const names = (['term', 'vote', 'commit'] as const).filter((name) => all[name]);
   const hasVoteAndTerm = names.every((name) => name === 'commit' || kept[name]);
@@ -46,13 +49,13 @@ export function canLeave(order: WriteOrder, all: WriteParts, kept: WriteParts): 
   }
 }
 
-/** Splits the oldest write in two, of which the first has these parts. */
+/** Splits the oldest pending write in two. The first has the parts `kept`. */
 export function splitWrite(disk: Disk, kept: WriteParts): void {
   const [write, ...later] = disk.pending;
   const entries = write.entries.slice(0, kept.entries);
   const isWhole = entries.length === write.entries.length;
   const last = entries.at(-1);
-  // Entries that are there already are not written again, so those after them stay.
+  // If the disk already has the kept entries, they are not rewritten, so the log after them is not truncated.
   const changesLog =
     last === undefined ? isWhole : isWhole || disk.writtenAt(last.index)?.term !== last.term;
   const term = kept.term ? write.term : disk.term;
@@ -69,6 +72,6 @@ export function splitWrite(disk: Disk, kept: WriteParts): void {
     waiting: [],
   };
   const rest = { ...write, entries: write.entries.slice(kept.entries) };
-  // Files that are stored whole cannot be torn any more.
+  // If the first half stores the opaque state in full, a crash must not replace it with the torn version.
   disk.pending = [first, hasVote ? { ...rest, partialState: undefined } : rest, ...later];
 }

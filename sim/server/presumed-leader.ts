@@ -1,12 +1,14 @@
-// Where faults and requests go that are meant for the leader, if no status says which node that is.
+// Picks the target of faults and requests that are aimed at the leader, even if nodes do not report their
+// role.
 
 import { isReported } from '../common/declared/model.ts';
 import type { World } from '../world.ts';
 import { isRunning, type RunningServer } from './server.ts';
 
 /**
- * The leader; or of a black box, a guess that no check and no report may use. A leader is the first to apply
- * a command, whereas any node may accept one and forward it. So accepting counts only if that node is gone.
+ * Returns the leader. For a black box it returns a guess, which no check or report may use: the node that
+ * first applied the latest command. If that node has crashed since, the guess is the node that last accepted
+ * a command, which is weaker evidence, because any node may accept a command and forward it.
  */
 export function presumedLeader(world: World): RunningServer | undefined {
   if (isReported(world.raft.about, 'status')) return world.leader();

@@ -1,5 +1,5 @@
-// A node's side of a client's request: it proposes, reads, changes the members or hands over, or
-// says why not; and answers when the time has come.
+// The host's side of client requests: writes, reads, membership changes and leadership transfers. The host
+// passes each request to its node, and answers the client once the outcome is known.
 
 import {
   type Answer,
@@ -32,7 +32,7 @@ import type { PendingProposal, PendingRead, Server } from './server.ts';
 import type { ApplyResult } from './state-machine.ts';
 import type { World } from '../world.ts';
 
-/** Passes a client's request on to the node, and answers at once if the node refuses it. */
+/** Passes a client's request on to the node, and answers at once if the node rejects it. */
 export function serveRequest(
   world: World,
   server: Server,
@@ -91,7 +91,7 @@ function serveRead(
   askForIndex(world, server, core, read);
 }
 
-/** Asks the node from where on a read may be answered. A server may ask more than once. */
+/** Requests a ReadIndex from the node, and passes a rejection on to the client. A read may be requested again. */
 export function askForIndex(world: World, server: Server, core: Node, read: PendingRead): void {
   const { packet, manner } = read;
   if (manner === 'lease') for (const listener of world.on.leaseUsed) listener.leaseUsed(server);
@@ -108,7 +108,7 @@ function serveChange(
   packet: ClientRequest,
   change: MemberChange,
 ): void {
-  // A joint configuration is on its way to its voters; the core refuses another change anyway.
+  // In a joint configuration, the change builds on the incoming voters. The built-in Raft rejects it anyway.
   const members = membersAfter(core.configuration, change);
   const hasReturned = (id: number): boolean => hasLeft(world, core.configuration, id);
   const reusesId =
@@ -125,12 +125,13 @@ function serveChange(
     );
     return;
   }
-  // A leader that tells nodes of their removal may still be talking to an old identity.
+  // Tell the leader the new identities of wiped nodes. That must wait if the library notifies removed nodes,
+  // because the leader may still be talking to an old identity.
   const introduceAll = (): void => {
     for (const id of [...members.voters, ...(members.learners ?? [])]) introduce(world, id, server);
   };
   if (core.role.kind === 'leader' && !world.raft.about.can.has('telling-removed')) introduceAll();
-  // An operator that asks again for the joint configuration in force has nothing to tell the node.
+  // If the requested joint configuration is already committed, the host answers without calling the node.
   const isThere =
     members.joint === 'stay' &&
     core.role.kind === 'leader' &&
@@ -144,7 +145,7 @@ function serveChange(
   let { configurationIndex: index } = core;
   if (outcome.ok) {
     ({ index } = outcome);
-    // One that accepts a change and appends nothing may first invite the new nodes.
+    // A leader that accepts a change without appending it may be contacting the new nodes first.
     if (index === UNPLACED && core.role.kind === 'leader') introduceAll();
     expectEntry(server, index, { packet, term: outcome.term });
     if (members.joint === 'leave' && index !== UNPLACED)
@@ -159,7 +160,11 @@ function serveChange(
   answer(world, server, packet, { ok: true, kind: 'accepted', index, term });
 }
 
-/** A deposed leader may find nothing to do only because it has missed a change. So this answer is a read. */
+/**
+ * Answers a membership change that would change nothing. A deposed leader may think so only because it has
+ * missed a change, so the answer is really a read. If the edition says so, the built-in Raft confirms it by
+ * ReadIndex.
+ */
 function answerNoChange(
   world: World,
   server: Server,
@@ -187,12 +192,12 @@ function answerConfirmed(world: World, server: Server, { request, ok }: ReadOutc
   else redirectRead(world, server, packet);
 }
 
-/** Whether a node is a learner already that the leader is going to promote: asked again, it is still to come. */
+/** Whether an `add-then-promote` is half done: its node is already a learner that the leader will promote. */
 function isUnderWay({ staged }: Configuration, change: MemberChange): boolean {
   return change.kind === 'add-then-promote' && staged.includes(change.node);
 }
 
-/** The core says from where on a read may be answered, or that it cannot vouch for it. */
+/** Handles the result of a ReadIndex request: the read waits until that index is applied, or is rejected. */
 export function takeReadOutcome(world: World, server: Server, outcome: ReadOutcome): void {
   // A read that was asked for again has several outcomes. The first one counts.
   const offset = server.reads.findIndex(
@@ -214,7 +219,7 @@ export function takeReadOutcome(world: World, server: Server, outcome: ReadOutco
   answer(world, server, read.packet, world.raft.library ? byHost(refusal, because) : refusal);
 }
 
-/** A library refuses a request that it had accepted. */
+/** Handles a library's rejection of a request that it had accepted in an earlier call. */
 export function refuseLate(
   world: World,
   server: Server,
@@ -227,10 +232,11 @@ export function refuseLate(
   const lists = [server.reads, server.unplaced, server.proposals];
   const list = lists.find((waiting) => waiting.some(isIt));
   if (list === undefined) return;
-  // An attempt of an earlier term may be left over from an entry that was replaced.
+  // Prefer the attempt of the current term. An older one may be left over from an entry that was overwritten.
   const current = list.findIndex((one) => isIt(one) && 'term' in one && one.term === currentTerm);
   const [{ packet }] = list.splice(current >= 0 ? current : list.findIndex(isIt), 1);
-  // Another attempt at the same write may still take effect. Those at a read are one to the library.
+  // Another attempt at the same write may still take effect, so the client must not see a rejection. All
+  // attempts at a read share one request in the library, and end together.
   if (server.unplaced.some(isIt) || server.proposals.some(isIt)) {
     // The client hears nothing, but the library owes no further answer to this attempt.
     world.checks.requests.sent(responseTo(server, packet, { ok: false, reason: 'refused', why }));
@@ -238,7 +244,8 @@ export function refuseLate(
   }
   server.reads = server.reads.filter((read) => !isIt(read));
   server.changes = server.changes.filter((change) => !isIt(change));
-  // A library may first confirm that it still leads. `refused` would make the client retry for ever.
+  // A library may report `no-change` late, after confirming its leadership. Passing that on as `refused`
+  // would make the client retry for ever.
   if (
     why === 'no-change' &&
     packet.ask.kind === 'change' &&
@@ -272,7 +279,7 @@ function answerRead(
   answer(world, server, packet, { ok: true, kind: 'read', value, index, staleTicks: age });
 }
 
-/** An entry was applied: answers the clients that wait for its place or for the change it makes. */
+/** Answers the clients that wait for an applied entry's index, or for the membership change that it completes. */
 export function answerApplied(
   world: World,
   server: Server,
@@ -290,13 +297,13 @@ function answerDecided(world: World, server: Server, entry: Entry, result: Apply
 }
 
 function answerConfiguration(world: World, server: Server, entry: Entry): void {
-  // Other implementations know the members only once they apply the entry.
+  // A library may report the configuration of an entry only when it applies that entry.
   const applied = server.core?.configurations.find(({ index }) => index === entry.index);
   const configuration = entry.configuration ?? applied?.configuration;
   if (configuration !== undefined) answerChanges(world, server, entry.index, configuration);
 }
 
-/** The client is answered when this entry is applied. */
+/** Registers a proposal, so that its client is answered when the entry at `index` is applied. */
 function expectEntry(
   server: Server,
   index: LogIndex,
@@ -305,7 +312,7 @@ function expectEntry(
   (index === UNPLACED ? server.unplaced : server.proposals).push({ packet, index, term });
 }
 
-/** The request of an entry shows which proposal it is. */
+/** Gives a proposal whose index was unknown the index and term of the entry that carries its request id. */
 function place({ unplaced, proposals }: Server, { index, term, request }: Entry): void {
   const at = unplaced.findIndex(({ packet }) => isSameRequest(packet.request, request));
   if (at >= 0) proposals.unshift({ ...unplaced.splice(at, 1)[0], index, term });
@@ -326,12 +333,12 @@ function takeDecided(
     server.proposals = proposals.filter((proposal) => !isDecided(proposal));
     return proposals.filter(isDecided);
   }
-  // Within one term, they are decided in order.
+  // All proposals have the same term, so the decided ones are a prefix of the list.
   const count = proposals.findIndex((proposal) => !isDecided(proposal));
   return proposals.splice(0, count < 0 ? proposals.length : count);
 }
 
-/** A snapshot replaced entries that clients wait for. Its sessions show what became of them. */
+/** Answers the proposals that an installed snapshot decides. Its client sessions show which were applied. */
 export function answerInstalled(world: World, server: Server, snapshot: Snapshot): void {
   const { index, term, configuration, configurationIndex } = snapshot;
   for (const { packet } of takeDecided(server, snapshot)) {
@@ -348,7 +355,10 @@ export function answerInstalled(world: World, server: Server, snapshot: Snapshot
   answerChanges(world, server, configurationIndex, configuration);
 }
 
-/** A state machine that lags never applies the changes that a snapshot covers, and may have undone since. */
+/**
+ * Answers the committed membership changes that a lagging state machine will skip by installing a snapshot.
+ * The snapshot's own configuration is not enough, because a later change may have undone them.
+ */
 export function answerSkippedChanges(world: World, server: Server, commitIndex: LogIndex): void {
   for (const { index, configuration } of server.configurations) {
     if (index > server.machine.lastApplied && index <= commitIndex)
@@ -365,14 +375,15 @@ function answerProposal(
 ): void {
   const { packet } = proposal;
   const { index, term } = entry;
-  // A leader may drop an entry that it could not write, and reuse its index and term. A truncated entry can meet
-  // such a twin too, which `log-matching` reports. The library has promised nothing, so the outcome is unknown.
+  // A leader may drop an entry that it could not write, and reuse its index and term. The index and term of a
+  // truncated entry can be reused too, which `log-matching` reports. The library has promised nothing, so the
+  // outcome is unknown.
   const mayBeReused = (server.hasStorageError || proposal.wasTruncated) && proposal.term === term;
   if (mayBeReused && !isSameRequest(entry.request, packet.request)) {
     if (packet.ask.kind === 'read') redirectRead(world, server, packet);
     return;
   }
-  // The place alone proves nothing: another leader may have filled it with another entry.
+  // The index alone proves nothing: another leader may have filled it with another entry.
   if (proposal.term !== term) {
     if (packet.ask.kind === 'read') return redirectRead(world, server, packet);
     server.changes = server.changes.filter(
@@ -388,13 +399,13 @@ function answerProposal(
   }
 }
 
-/** The entry of a read is gone. Unlike a write, the read can simply be repeated at the new leader. */
+/** Rejects a read with `not-leader`. Unlike a write, a read can always be repeated safely at the new leader. */
 function redirectRead(world: World, server: Server, packet: ClientRequest): void {
   const leader = server.core?.leaderId ?? -1;
   answer(world, server, packet, { ok: false, reason: 'not-leader', leader });
 }
 
-/** A configuration is committed: changes that asked for it are done. */
+/** Answers the pending membership changes that a committed configuration fulfils. */
 export function answerChanges(
   world: World,
   server: Server,
@@ -411,7 +422,6 @@ export function answerChanges(
     answer(world, server, packet, { ok: true, kind: 'changed', index });
 }
 
-/** Sends the response to a client's request. */
 function answer(world: World, server: Server, packet: ClientRequest, response: Answer): void {
   send(world, responseTo(server, packet, response));
 }

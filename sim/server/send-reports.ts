@@ -1,18 +1,18 @@
-// What a host tells its node about the messages that the node has sent.
+// Delivery reports: a host tells its node that a message was lost, or that a snapshot has arrived.
 
 import type { Node, NodeId } from '../../core/index.ts';
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 
-/** A server that sends a snapshot learns from the connection whether it arrived. */
+/** Tells the sender of a snapshot whether it arrived, as a real transport would. Ignores other packets. */
 export function reportSnapshot(world: World, packet: Packet, arrived: boolean): void {
   if (packet.kind !== 'snapshot-request') return;
   const sender = world.nodes[packet.from].core;
   if (sender !== null) world.raft.snapshotSent(sender, packet.to, arrived);
 }
 
-/** The network has lost a packet. Its sender learns that with its next tick, if it wants to. */
+/** Queues the report of a lost packet for its sender's next tick, if the sender would notice the loss. */
 export function reportLoss(world: World, packet: Packet, reaction?: 'refusal' | 'silence'): void {
   reportSnapshot(world, packet, false);
   const isTold = reaction ? reaction === 'refusal' : world.raft.library?.hearsOfLosses === true;
@@ -25,8 +25,9 @@ export function reportLoss(world: World, packet: Packet, reaction?: 'refusal' | 
 }
 
 /**
- * A packet is discarded before its receiver has read it. A leader may send that receiver nothing more
- * until it learns what became of a snapshot, as etcd's documentation of `ReportSnapshot` warns.
+ * Tells the sender of a snapshot that it was discarded before its receiver read it. A leader may send that
+ * receiver nothing more until it learns what became of a snapshot, as etcd's documentation of
+ * `ReportSnapshot` warns.
  */
 export function reportDiscarded(world: World, packet: Packet): void {
   if (world.edition.reportsDiscardedSnapshots === true) reportSnapshot(world, packet, false);

@@ -35,7 +35,7 @@ export function askServer(
   return true;
 }
 
-/** Call it once the checks have seen what the call has committed. */
+/** Passes a whole server's answers on to the clients. The checks must first have seen what the call committed. */
 export function takeServerAnswers(world: World, server: Server, core: Node): void {
   if (world.raft.about.server === undefined) return;
   for (const served of world.raft.library?.takeAnswers?.(core) ?? [])
@@ -68,8 +68,9 @@ function takeAnswer(world: World, server: Server, served: ServerAnswer): void {
 }
 
 /**
- * After a late error, a write may still take effect. A client that follows redirects tries again. Any other would
- * take the error for a rejection, so it gets none, and times out with an unknown outcome.
+ * Handles the error that a server returns for an accepted request. A write may still take effect after such
+ * an error. A client that follows redirects gets the error and retries. Any other writer would take it for a
+ * definite rejection, so it gets no answer, and times out with an unknown outcome.
  */
 function passError(
   world: World,

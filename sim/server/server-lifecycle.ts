@@ -1,5 +1,4 @@
-// The life of a server: it starts its node from the disk, refuses when the disk cannot be trusted,
-// and crashes.
+// Starts a node from its disk, keeps it out of service if the disk cannot be trusted, and crashes it.
 
 import {
   AssertionFailure,
@@ -32,7 +31,7 @@ import { reportDiscarded } from './send-reports.ts';
 import { NEVER_HELD_UP, type Server } from './server.ts';
 import { StateMachine } from './state-machine.ts';
 
-/** Starts a node from its disk, unless the disk is not to be trusted. */
+/** Starts a node from its disk, unless the node is fenced, or its disk is wiped or corrupt. */
 export function startNode(world: World, server: Server): void {
   server.restartAt = 0;
   server.incarnation += 1;
@@ -65,7 +64,7 @@ export function startNode(world: World, server: Server): void {
   else run(world, server, durable);
 }
 
-/** The host of the built-in Raft gets an injected error before its node runs. */
+/** Fails a start of the built-in Raft with an injected storage error. The host tries again in the next tick. */
 function failStart(world: World, server: Server, access: 'read' | 'load'): void {
   const what = access === 'read' ? 'read its disk' : 'load its snapshot';
   server.disk.raise(access);
@@ -82,7 +81,7 @@ function run(world: World, server: Server, durable: DurableState): void {
     ? appliedIn(server, durable)
     : undefined;
   const stored = isStoredApart(world) ? storedMachineOf(world, server) : undefined;
-  // Even a restart within one tick takes time, so the clock shows no moment twice.
+  // A restart takes at least one tick of the node's clock, so that two incarnations never see the same time.
   server.downTicks += Math.max(world.now - server.since, server.incarnation > 1 ? 1 : 0);
   server.choices = kitChoicesOf(world, server);
   const failing = errorsAtStart(world, server);
@@ -126,20 +125,23 @@ function withApplied(
   return { ...durable, applied, appliedTerm: entry?.term ?? 0 };
 }
 
-/** Goes on with a state machine that is stored apart. Only the node can ask for the snapshot instead. */
+/**
+ * Loads a durable state machine from its separate store. The snapshot replaces it only if the node asks for
+ * that.
+ */
 function openMachine(world: World, server: Server, core: Node, { machine }: StoredMachine): void {
   server.machine = machine.copy();
   if (machine.lastApplied === 0 && core.snapshot === null) return;
   const what = machine.lastApplied === 0 ? 'nothing' : `entry ${machine.lastApplied}`;
   world.remark('note', `the state machine of ${server.name} is durable, and has applied ${what}`);
   world.noteHost('state machines are durable');
-  // This call tells the node nothing new, and gets its first output before a client can read.
+  // An empty confirmation, only to collect the node's first output before any client can read.
   const out = new Output();
   world.raft.acknowledgeWrite(core, { term: 0, lastIndex: 0, lastTerm: 0 }, out);
   if (out.install !== null) restoreMachine(world, server, out.install);
 }
 
-/** Gives a durable state machine the state that it had. */
+/** Rebuilds a durable state machine by replaying the log up to `upTo`. */
 function resumeMachine(
   world: World,
   server: Server,
@@ -154,7 +156,7 @@ function resumeMachine(
   world.noteHost('state machines are durable');
 }
 
-/** Tells a library that wants to know it how far its state machine may apply. */
+/** Tells a library with the capability `slow-apply` the last index that it may apply. */
 export function tellLimit(world: World, server: Server, core: Node): void {
   const { library, about } = world.raft;
   if (library === undefined || !about.can.has('slow-apply')) return;
@@ -181,7 +183,7 @@ function bootOf(world: World, server: Server): Boot {
     edition: world.edition,
     clock: server.ownTicks + server.downTicks,
     isVerbose: world.on.said.length > 0,
-    // The core draws nothing by itself, and a salt takes a while.
+    // The built-in Raft makes no random choices of its own, so skip the cost of deriving a seed.
     seed:
       world.raft === CORE
         ? 0
@@ -189,7 +191,10 @@ function bootOf(world: World, server: Server): Boot {
   };
 }
 
-/** What the disk holds and may be trusted; undefined when the node must not serve, which is said then. */
+/**
+ * Reads and verifies the disk, and cuts off a torn tail. If it is corrupt, retires the node and returns
+ * undefined.
+ */
 function readDisk(world: World, server: Server): DurableState | undefined {
   const { disk } = server;
   const verdict = disk.inspect();
@@ -220,7 +225,10 @@ function damageText(verdict: Extract<DiskVerdict, { ok: false }>): string {
   }
 }
 
-/** Whether a disk that cannot be trusted was never damaged by a fault: then we wrote it that way. */
+/**
+ * Whether a disk fails verification although no fault has damaged it, which means that a bug wrote it so.
+ * Errors: throws `AssertionFailure` in that case, unless the world is lenient.
+ */
 function isOurFault(
   world: World,
   server: Server,
@@ -234,7 +242,7 @@ function isOurFault(
   return true;
 }
 
-/** A node that starts or crashes does not remember the clients that wait for an answer. */
+/** Drops the pending client requests, which do not survive a crash or a start. */
 function forgetAskers(server: Server): void {
   server.proposals = [];
   server.unplaced = [];
@@ -253,14 +261,14 @@ export function fence(world: World, server: Server): void {
   retire(world, server, { condition: 'fenced', during: 'recovery', reason });
 }
 
-/** Why a node does not run until something about it changes, and what showed that. */
+/** Why a node is out of service, and during which activity that was decided. */
 interface Retirement {
   readonly condition: 'wiped' | 'corrupt' | 'fenced';
   readonly during: 'start' | 'apply' | 'recovery';
   readonly reason: string;
 }
 
-/** Takes a node out until something about it changes. */
+/** Marks a node as wiped, corrupt or fenced, which keeps it out of service until an operator steps in. */
 export function retire(
   world: World,
   server: Server,
@@ -271,16 +279,16 @@ export function retire(
   for (const listener of world.on.retired) listener.retired(server, during);
 }
 
-/** Why a node is down when nothing but the scenario's will stopped it. */
+/** The `Server.reason` of a node that the scenario has crashed. */
 export const CRASHED_BY_SCENARIO = 'crashed by the scenario';
 
-/** Why a node is down whose library has ended it. An operator who adds it again starts it. */
+/** The `Server.reason` of a node whose library stopped when it was removed. Adding the node again restarts it. */
 export const STOPPED_AT_REMOVAL = 'it stops, because it was removed';
 
-/** Why a node is down whose shutdown has ended. */
+/** The `Server.reason` of a node after a clean shutdown. */
 export const SHUT_DOWN = 'it was shut down';
 
-/** Ends a node at once. What its disk had not made durable is lost, and so is all it held in memory. */
+/** Crashes a node, which loses its memory and its pending writes. `isTorn` leaves a part of the oldest write. */
 export function crashNode(world: World, server: Server, reason: string, isTorn = false): void {
   const text = reason === CRASHED_BY_SCENARIO ? 'crashes' : `crashes: ${reason}`;
   world.noteFault(server.id, 'crash', reason === SHUT_DOWN ? 'has shut down' : text);
@@ -313,7 +321,7 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
     world.remark('note', `the disk of ${server.name} keeps some of what was not synced`);
   const { writeOrder = HELLO_DEFAULTS.writeOrder } = world.raft.about;
   const isAtomic = world.edition.keepsEntriesWithState === true && writeOrder === 'atomic';
-  // A whole server's files tear instead, and it recovers no entry that they lack.
+  // For a whole server, only its files tear, because it recovers its log from them.
   server.disk.losePending(isTorn && world.raft.about.server === undefined, isAtomic);
   forgetAskers(server);
   server.machine = new StateMachine(world.setup.sessionsMax, world.setup.machine);

@@ -1,5 +1,4 @@
-// A node as the world holds it: the core while it runs, its disk, its clock, what its host
-// remembers.
+// The simulated machine of one node: the running Raft node, its disk, its clock and the state of its host.
 
 import type { MemberChange } from '../../core/client/index.ts';
 import type {
@@ -44,51 +43,54 @@ export interface PendingProposal {
   readonly packet: ClientRequest;
   readonly index: LogIndex;
   readonly term: Term;
-  /** Whether the node has removed that entry from its log. */
+  /** Whether the node has removed the proposal's entry from its log. */
   readonly wasTruncated?: boolean;
 }
 
-/** A change of the members that is not done yet. */
+/** A client's membership change that is not complete yet. */
 export interface PendingChange {
   readonly packet: ClientRequest;
   readonly change: MemberChange;
-  /** Configurations before this index were committed before the request, so they are no answer. */
+  /**
+   * Only a configuration from this index on completes the change. Earlier ones were committed before the
+   * request.
+   */
   readonly from?: LogIndex;
 }
 
-/** A read that waits for permission, and then for its index to be applied. */
+/** A read that waits for its ReadIndex, and then for that index to be applied. */
 export interface PendingRead {
   readonly packet: ClientRequest;
   readonly query: string;
   readonly manner: ReadManner;
-  /** From where on it may be answered; -1 until the core says. */
+  /** The index that must be applied before the read is answered; -1 until the node has confirmed it. */
   readIndex: LogIndex;
 }
 
-/** Why a node refused to vote, the last time. For diagnosis. */
+/** A node's latest rejection of a vote request. For diagnosis. */
 export interface VoteRefused {
   readonly tick: number;
   readonly reason: VoteRefusal;
   readonly term: Term;
   readonly pre: boolean;
-  /** End of the refused log, and of the refuser's. */
+  /** The end of the candidate's log. `ours` is the end of the voter's. */
   readonly theirs: { readonly index: LogIndex; readonly term: Term };
   readonly ours: { readonly index: LogIndex; readonly term: Term };
   readonly refuser: NodeId;
-  /** Its term, its vote in that term, and the leader it knew; -1 for none. */
+  /** The voter's term. `votedFor` and `leader` are its vote and the leader that it knew then, or -1. */
   readonly ownTerm: Term;
   /** Whether a pre-vote is known to carry the term after its sender's. A library's may carry either. */
   readonly asksAhead: boolean;
   readonly votedFor: NodeId;
   readonly leader: NodeId;
-  /** Whether the refuser was the leader. */
+  /** Whether the node that rejected the vote was the leader. */
   readonly leads: boolean;
-  /** Ticks since it heard of the leader, and for how many it hears no candidate. */
+  /** Ticks since the voter heard from its leader. It ignores candidates for the first `patienceTicks` of them. */
   readonly unheardTicks: number;
   readonly patienceTicks: number;
 }
 
-/** Why a node refused entries, the last time. For diagnosis. */
+/** A node's latest rejection of an AppendEntries. For diagnosis. */
 export interface AppendRefused {
   readonly tick: number;
   readonly leader: NodeId;
@@ -96,13 +98,13 @@ export interface AppendRefused {
   readonly index: LogIndex;
 }
 
-/** How a node last stood for election. For diagnosis. */
+/** A node's latest campaign. For diagnosis. */
 export interface Campaigned {
   readonly tick: number;
-  /** The term it asked for. */
+  /** The term for which the node requested votes. */
   readonly term: Term;
   readonly pre: boolean;
-  /** Whether a scenario ordered it; otherwise its timer ran out. */
+  /** Whether the scenario forced the campaign, rather than an election timeout. */
   readonly isOrdered: boolean;
 }
 
@@ -113,7 +115,7 @@ interface Revival {
   readonly incarnation: number;
 }
 
-/** A node's clock: how many of its ticks a world tick is worth. */
+/** A node's clock, which advances by `ratePercent` hundredths of a tick in each tick of the world. */
 export interface Clock {
   ratePercent: number;
   /** Hundredths of a tick not used yet. In [0, 100). */
@@ -125,22 +127,25 @@ export interface Clock {
 /** A clean shutdown that is under way. */
 export interface Shutdown {
   readonly since: number;
-  /** When the writes are due that were pending then. */
+  /** The tick by which the writes are due that were pending when the shutdown began. */
   readonly writesDue: number;
-  /** The node's own tick in which it last had to wait for a fault or its disk. */
+  /** The last tick, by the node's clock, in which a fault or the disk held up the shutdown. */
   readonly freeSince: number;
-  /** In how many of its own ticks nothing held it up, counted until the tick `at`. */
+  /** For how many of the node's ticks nothing has held up the shutdown, counted until the tick `at`. */
   readonly free?: { readonly ticks: number; readonly at: number };
-  /** @internal The end of the node's log at the last look. */
+  /** @internal The node's last log index when the shutdown was last checked. */
   readonly lastIndex?: number;
   /** Once the library's shutdown has returned: how many requests still wait for it. */
   readonly open?: number;
 }
 
-/** A time in which the same reasons held up a node (`sim/checks/hold-ups.ts`). Never changed, so copies share it. */
+/**
+ * A period in which the same reasons held up a node (`sim/checks/hold-ups.ts`). Never changed, so copies
+ * share it.
+ */
 export interface HoldUpPeriod {
   readonly reasons: number;
-  /** The node's own clock at the end of the earlier period, and in the first tick of this one. */
+  /** The node's clock at the end of the previous period. `from` is its clock in the first tick of this period. */
   readonly after: number;
   readonly from: number;
   readonly earlier: HoldUpPeriod | null;
@@ -152,75 +157,102 @@ const NO_SETTINGS: SettingValues = new Map();
 const NONE_OPEN: readonly OpenOperation[] = [];
 const KNOWN_TO_NOBODY: ReadonlyMap<NodeId, number> = new Map();
 
-/** Everything the world knows of one node. Plain data; copied with the world. */
+/**
+ * One node with its host. It is plain data, and is copied with the world.
+ *
+ * - A server lasts for the whole run, but each start gives it a new `core`. `core` is null unless `condition`
+ *   is `up`. Any call may crash the node, so callers compare `server.core` with their own `core` afterwards.
+ * - `crashNode` clears what a process holds in memory, such as `machine`, `backlog` and the pending requests.
+ * - `chain` and `configurations` are the simulator's own record of the log, so the checks need not trust the
+ *   node.
+ * - `copy` shares every field that it does not list. Such a field must be replaced, and never changed in
+ *   place.
+ */
 export class Server {
   readonly id: NodeId;
-  /** What the node is started with, each time. */
+  /** The options that the node gets at each start. */
   readonly options: Options;
   timerSalt: Salt = 0;
   diskSalt: Salt = 0;
 
-  /** The running core; null unless the node is up. */
+  /** The running Raft node; null unless `condition` is `up`. */
   core: Node | null = null;
   condition: Condition = 'down';
-  /** Tick and reason of the present condition. */
+  /** The tick in which `condition` began. `reason` says why. */
   since = 0;
   reason = '';
   /** Times the node was started. */
   incarnation = 0;
-  /** @internal Of a wiped node: who knows its new identity, with the last message id before that. Replaced, never changed. */
+  /**
+   * @internal For a wiped node: the peers that know its new identity, each with the last message id before it
+   * learnt that. Replaced, never changed.
+   */
   knownTo: ReadonlyMap<NodeId, number> = KNOWN_TO_NOBODY;
-  /** @internal For each time that its host stopped it as a removed leader: the index of the removal. Replaced, never changed. */
+  /**
+   * @internal One item for each time that the host stopped this node as a removed leader: the log index of
+   * the removal. Replaced, never changed.
+   */
   removalStops: readonly LogIndex[] = [];
-  /** @internal The last of these stops, if its disk did not show the removal as committed. For diagnosis. */
+  /**
+   * @internal The node's latest stop as a removed leader after which its disk did not show the removal as
+   * committed. For diagnosis.
+   */
   revival: Revival | null = null;
-  /** Tick in which it starts again by itself; 0 for never. */
+  /** The tick of the node's scheduled restart; 0 for none. */
   restartAt = 0;
-  /** Tick in which it was paused; -1 when it runs. What arrives meanwhile waits in `backlog`. */
+  /** The tick in which the node was paused; -1 if it is not. Packets for a paused node wait in `backlog`. */
   pausedSince = -1;
   backlog: Travelling[] = [];
-  /** The bodies of its messages that were lost since its last tick. Replaced, never changed. */
+  /** The bodies of the node's messages that were lost since its last tick. Replaced, never changed. */
   lostBodies: readonly unknown[] = [];
   /** @internal Those of `lostBodies` whose connection was refused. */
   refusedBodies: readonly unknown[] = [];
   /** @internal For a whole server on a network that duplicates: the incarnation that took each packet. */
   takenBy: Map<Travelling['packet'], number> | null = null;
-  /** @internal What its kit was told at its last start. */
+  /**
+   * @internal The behaviour of the operating system that the server kit simulates since the last start. See
+   * choices.ts.
+   */
   choices: KitChoices | undefined = undefined;
-  /** @internal Whether `elect` waits for it. */
+  /** @internal Whether the statement `elect` is steering an election to this node. */
   isFavoured = false;
-  /** @internal The steps that its clock has yet to make in its present tick. See `stepsPerTick`. */
+  /** @internal The steps that the node's clock has yet to make in its present tick. See `stepsPerTick`. */
   stepsLeft = 0;
-  /** The first sign that its adapter reports wrongly, which any later failure mentions. */
+  /** The first hint that the adapter reports wrong data. The report of any later failure quotes it. */
   adapterSign: string | undefined = undefined;
-  /** @internal Only for reports on a whole server. */
+  /** @internal The last error that a whole server gave a client. Only reports use it. */
   lastRefusal:
     Readonly<{ request: RequestId; words: string; tick: number; asLeader: boolean }> | undefined =
     undefined;
   /** Crash when the next write would become durable. */
   crashesBeforeSync = false;
-  /** Whether its library was told of a storage error since it started. */
+  /** Whether a storage error was injected into the library since the node started. */
   hasStorageError = false;
-  /** @internal Replaced, never changed. */
+  /** @internal The clean shutdown in progress, if any. Replaced, never changed. */
   shutdown: Shutdown | null = null;
-  /** @internal The hold-ups since the node started, newest first. */
+  /** @internal The periods in which faults have held up the node since it started, newest first. */
   holdUps = NEVER_HELD_UP;
   /** @internal The node's own tick up to which `holdUps` is recorded. */
   holdUpsUntil = 0;
-  /** @internal The node's terms when its last storage error began and ended (infinite until then), and its log's end at first. */
+  /**
+   * @internal The node's term when its last storage error began (`from`) and ended (`to`, infinite until
+   * then), and its last log index when the error began.
+   */
   errorTerms: Readonly<{ from: Term; to: Term; lastIndex: LogIndex }> | null = null;
-  /** What it starts with of the library's own settings. */
+  /** The values of library-specific settings for the node's next start. */
   ownSettings: SettingValues = NO_SETTINGS;
   /** @internal */
   goroutines: GoroutinePauses = NO_PAUSES;
-  /** @internal The adapter's own operations that it has begun and not ended, oldest first. Replaced, never changed. */
+  /**
+   * @internal The adapter-defined operations that have not returned yet, oldest first. Replaced, never
+   * changed.
+   */
   operations: readonly OpenOperation[] = NONE_OPEN;
-  /** @internal How many it has begun since it started. */
+  /** @internal How many adapter-defined operations the node has begun since it started. */
   operationCount = 0;
 
-  /** Whether its disk holds only a library's opaque `state`, and neither a term nor a log. */
+  /** Whether the disk holds only a library's opaque `state`, and neither a term nor a log. */
   hasOpaqueDisk = false;
-  /** Its term when it last crashed. */
   termAtCrash: Term = 0;
 
   disk = new Disk();
@@ -229,46 +261,52 @@ export class Server {
   applier = new Applier();
   /** The simulator's own chained hash per index of the running log; [0] is 0. */
   chain: number[] = [0];
-  /** The configurations in the running log by the simulator's own account, oldest first. */
+  /** The configurations in the node's log, as the simulator tracks them, oldest first. */
   configurations: ConfigurationAt[] = [];
   /** Clients waiting for an entry to be applied, by term and then by index. */
   proposals: PendingProposal[] = [];
-  /** The same for entries whose index is not known yet. */
+  /** Accepted proposals whose log index is not known yet. */
   unplaced: PendingProposal[] = [];
   changes: PendingChange[] = [];
   reads: PendingRead[] = [];
-  /** @internal Changes with nothing to do, until the node has confirmed that it leads. Replaced, never changed. */
+  /**
+   * @internal Membership changes that would change nothing, whose answer waits until the node has confirmed
+   * its leadership. Replaced, never changed.
+   */
   unconfirmed: readonly {
     readonly packet: ClientRequest;
     readonly configuration: Configuration;
   }[] = [];
-  /** The generation of the cluster it belongs to: a recovery begins another. */
+  /** The generation of the cluster that the node belongs to. Each disaster recovery begins a new one. */
   generation = 0;
-  /** What it is started with when its disk says nothing. */
+  /** The configuration that the node starts with if its disk has none. */
   initialConfiguration: Configuration;
 
   /** Ticks of the node's own clock since the world began. */
   ownTicks = 0;
-  /** Ticks that have passed before its starts, which `ownTicks` leaves out. */
+  /** The ticks for which the node was down, up to its latest start. `ownTicks` does not include them. */
   downTicks = 0;
-  /** The last election timeout that the simulator drew for it or a scenario set, in ticks; -1 before the first. */
+  /**
+   * The last election timeout that the simulator drew for the node or a scenario set, in ticks; -1 before the
+   * first.
+   */
   timeoutGiven = -1;
-  /** World tick in which its clock last had the chance to move. */
+  /** The last tick of the world in which the node was live, even if its clock was stopped. */
   lastTick = 0;
-  /** By node: the tick in which its last response to entries, a snapshot or a vote request arrived. */
+  /** By peer: the tick of the last response from it to AppendEntries, InstallSnapshot or RequestVote. */
   answeredAt: (number | undefined)[] = [];
   voteRefusals = new Map<NodeId, VoteRefused>();
   appendRefused: AppendRefused | null = null;
   steppedDown: { tick: number; reason: StepDownReason } | null = null;
   transferAborted: { tick: number; target: NodeId } | null = null;
-  /** The entry up to which the test last told it to drop its log; 0 for none. */
+  /** The index up to which the test last told the node to compact its log; 0 for none. */
   toldToDrop: LogIndex = 0;
   campaigned: Campaigned | null = null;
-  /** Ticks in which it asked for votes or pre-votes lately, the last one last. */
+  /** The ticks of the node's latest campaigns, including pre-votes, oldest first. */
   campaigns: readonly number[] = [];
-  /** By kind of core event: how often it happened here. */
+  /** How often each kind of event has happened on this node. */
   eventCounts = new Map<CoreEvent['kind'] | 'vote-granted', number>();
-  /** Tick in which it last accepted a command; -1 before the first. */
+  /** Tick in which the node last accepted a command; -1 before the first. */
   acceptedAt = -1;
   /** Tick in which the present role began. */
   roleSince = 0;
@@ -279,23 +317,26 @@ export class Server {
     this.options = options;
   }
 
-  /** Lets all random choices follow from a seed. */
+  /** Seeds the node's election timeouts and disk latencies. */
   seed(seed: string): void {
     this.timerSalt = saltOf(seed, `timer/${this.id}`);
     this.diskSalt = saltOf(seed, `disk/${this.id}`);
   }
 
-  /** `n0`. */
+  /** The node's name, such as `n0`. */
   get name(): string {
     return endpointName(this.id);
   }
 
-  /** Whether it runs and is not paused. */
+  /** Whether the node runs and is not paused. */
   get isLive(): boolean {
     return this.core !== null && this.pausedSince < 0;
   }
 
-  /** Whether it has run since a tick, with no fault of its disk, clock or state machine now, or was never started. */
+  /**
+   * Whether the node has been up since `tick`, and has no fault of its disk, clock or state machine now. Also
+   * true for a node that was never started.
+   */
   isHealthySince(tick: number): boolean {
     if (this.condition === 'absent') return true;
     const { disk, clock } = this;
@@ -316,7 +357,7 @@ export class Server {
     );
   }
 
-  /** Index of the first damaged entry on its disk or in its memory; 0 when there is none. */
+  /** Index of the first damaged entry on the node's disk or in its memory; 0 when there is none. */
   get damagedIndex(): LogIndex {
     const { core, disk } = this;
     const stored = disk.corruptIndex;
@@ -324,13 +365,12 @@ export class Server {
     return stored === 0 || (held > 0 && held < stored) ? held : stored;
   }
 
-  /** The role by name; the condition when it does not run. */
+  /** The node's Raft role, or its condition if it is not running. */
   get state(): Role['kind'] | Exclude<Condition, 'up'> {
     if (this.core !== null) return this.core.role.kind;
     return this.condition === 'up' ? 'down' : this.condition;
   }
 
-  /** A copy that continues the same way. */
   copy(raft: Raft): Server {
     const { id, options, initialConfiguration } = this;
     const { ratePercent, carry, stoppedUntil } = this.clock;

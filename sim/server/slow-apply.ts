@@ -1,4 +1,4 @@
-// Moves the limit of a state machine that lags or pauses: see applier.ts.
+// Advances the index up to which a lagging or paused state machine may apply. See applier.ts.
 
 import type { LogIndex } from '../../core/index.ts';
 import { NEVER } from '../common/latency.ts';
@@ -9,10 +9,16 @@ import { applyWaiting } from './output-handler.ts';
 import { tellLimit } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
 
-/** Keeps the draws of a lag apart from those of writes, which have the same salt. */
+/**
+ * The first ordinal for draws of apply lag. It keeps them apart from draws of write latency, which share the
+ * salt.
+ */
 const FIRST_DRAW = 1 << 20;
 
-/** Applies what is due at the end of a tick, which is after the reads of that tick. */
+/**
+ * Draws a lag for each newly committed entry, and applies the entries that are due. Runs after the tick's
+ * reads.
+ */
 export function tickApplier(world: World, server: Server): void {
   const { applier, core, diskSalt } = server;
   const { lag, limit } = applier;
@@ -30,7 +36,7 @@ export function tickApplier(world: World, server: Server): void {
   world.afterEvent?.();
 }
 
-/** Sets the limit that follows from a new lag or pause. */
+/** Updates the apply limit after a lag or a pause has begun or ended. */
 export function resetLimit(world: World, server: Server): void {
   const { applier, machine } = server;
   const isSlow = applier.lag !== null || applier.pausedSince >= 0;
@@ -46,7 +52,7 @@ export function setLimit(world: World, server: Server, limit: LogIndex): void {
   else followLimit(world, server);
 }
 
-/** Applies what the limit allows, and tells it to a library that wants to know. */
+/** Applies the waiting entries up to the apply limit, and tells that limit to a library that supports it. */
 export function followLimit(world: World, server: Server): void {
   const { core } = server;
   if (core === null) return;

@@ -1,5 +1,5 @@
-// When a host takes snapshots and compacts the log. To a library that decides this itself, both are
-// only offered.
+// When a host takes snapshots and compacts the log. A library that decides this itself may ignore both
+// requests.
 
 import type { LogIndex, Node } from '../../core/index.ts';
 import { designOf } from '../common/declared/design.ts';
@@ -27,10 +27,11 @@ export function snapshotByPolicy(world: World, server: Server, core: Node): void
   const { snapshotKeep } = world.settings;
   const isDue = isSnapshotDue(world, core, core.lastApplied);
   if (isDue) snapshotNow(world, server, core);
-  // The disk may have failed over it.
+  // Writing the snapshot may have crashed the node.
   if (server.core !== core) return;
   if (designOf(world.raft.about).snapshots === 'library') {
-    // It may have stored an earlier offer only now.
+    // Compact even if no snapshot is due, because the library may only now have stored one that was offered
+    // earlier.
     const upTo = (core.snapshot?.index ?? 0) - snapshotKeep;
     if (upTo > core.log.baseIndex) compactNow(world, server, core, upTo);
   } else if (isDue) compactNow(world, server, core, core.lastApplied - snapshotKeep);
@@ -41,12 +42,18 @@ export function isSnapshotWanted(world: World, server: Server, core: Node): bool
   return world.raft.library?.wantsSnapshot(core) === true && !isBehindLibrary(world, server);
 }
 
-/** A library that takes snapshots by itself expects the state after all that it has handed out. */
+/**
+ * Whether the state machine lags behind a library that takes its own snapshots. Such a library expects a
+ * snapshot to include every entry that it has handed out.
+ */
 function isBehindLibrary({ raft }: World, { applier }: Server): boolean {
   return applier.waiting.length > 0 && designOf(raft.about).snapshots === 'library';
 }
 
-/** Takes a snapshot of all a node has applied. Returns false when the one before covers as much. */
+/**
+ * Takes a snapshot of all that a node has applied. Returns false if there is none to take, as when the last
+ * one is current. An injected failure to save returns true.
+ */
 export function snapshotNow(world: World, server: Server, core: Node): boolean {
   if (isBehindLibrary(world, server)) return false;
   if (server.disk.failsNextSave && core.lastApplied > (core.snapshot?.index ?? 0)) {

@@ -1,7 +1,6 @@
-// The replicated state machine of the simulator: the last command's value, a map of keys, and the
-// client sessions. Its state goes into snapshots as text, and has a digest that costs the same
-// whatever its size. A machine of one's own takes the place of the keys; sessions and answers stay
-// the simulator's business.
+// The replicated state machine of the simulator: the last command's value, a map of keys, and the client
+// sessions. Its state goes into snapshots as text, and has a digest that costs the same whatever its size. A
+// user-defined state machine replaces only the map of keys.
 
 import type { Applied } from '../../core/client/index.ts';
 import { type Entry, type RequestId, SessionTable } from '../../core/index.ts';
@@ -23,37 +22,45 @@ import {
   restoredState,
 } from './custom-state-machine.ts';
 
-/** What applying an entry came to. `expired`: its session is over, and it had no effect. */
+/** The result of applying an entry. `expired`: the client's session has expired, so the entry had no effect. */
 export type ApplyResult = Applied | { readonly outcome: 'expired'; readonly value: string };
 
 const DONE: Applied = { outcome: 'done', value: '' };
 const EXPIRED: ApplyResult = { outcome: 'expired', value: '' };
 
-/** Sessions a state machine remembers unless a cluster says otherwise. */
+/** How many client sessions a state machine keeps by default. */
 export const SESSIONS_DEFAULT = 1000;
 
-/** The volatile state a node builds by applying its committed entries in order. */
+/**
+ * The state that a node builds by applying its committed entries in order. `digest` is the XOR of one hash
+ * for each key, each session, the last value and any user-defined state. Every change must XOR the old hash
+ * out and the new one in, so that a machine restored from a snapshot has the same digest as one that applied
+ * the log.
+ */
 export class StateMachine {
   /**
-   * Value of the last command that took effect, or what a machine of one's own answered it;
-   * undefined before the first.
+   * Value of the last command that took effect, or a user-defined machine's answer to it; undefined before
+   * the first.
    */
   data: string | undefined = undefined;
   /** Index of the last entry applied. */
   lastApplied = 0;
   /** Number of commands that took effect. */
   effects = 0;
-  /** Over all of the state: equal states have equal digests. */
+  /** A hash of the whole state: equal states have equal digests. */
   digest = 0;
   private keys = new Map<string, string>();
   private sessions: SessionTable;
   /** What each session, and the value of the last command, add to the digest. */
   private sessionDigests = new Map<number, number>();
   private dataDigest = 0;
-  /** The client of the last command. The digest of its session is here, and not yet in the map. */
+  /**
+   * A cache for the client of the last command: its session's digest is `lastDigest`, and stale in
+   * `sessionDigests`.
+   */
   private lastClient = -1;
   private lastDigest = 0;
-  /** The machine in the place of the keys; null for the built-in one. */
+  /** The user-defined state machine that replaces `keys`; null for the built-in one. */
   private own: OwnState | null = null;
 
   constructor(sessionsMax = SESSIONS_DEFAULT, definition: MachineDefinition | null = null) {
@@ -61,17 +68,17 @@ export class StateMachine {
     if (definition !== null) this.takeOwn(initialState(definition));
   }
 
-  /** The value of a key, if it was ever written; what a machine of one's own answers when it is read. */
+  /** The value of a key, or undefined if it has none. A user-defined machine gets the key as a query. */
   valueOf(key: string): string | undefined {
     return this.own === null ? this.keys.get(key) : readState(this.own, key);
   }
 
-  /** The state of a machine of one's own; undefined with the built-in one. */
+  /** The state of a user-defined machine; undefined with the built-in one. */
   get ownState(): unknown {
     return this.own?.state;
   }
 
-  /** Applies one entry. A request that was applied before answers what it answered then, without effect. */
+  /** Applies one entry. A duplicate request has no effect, and returns its original result. */
   apply(entry: Entry): ApplyResult {
     this.lastApplied = entry.index;
     if (entry.kind !== 'command') return DONE;
@@ -137,7 +144,7 @@ export class StateMachine {
     return copy;
   }
 
-  /** Replaces the state. */
+  /** Replaces the state of the user-defined machine, and updates the digest. */
   private takeOwn(own: OwnState): void {
     if (this.own !== null) this.digest ^= foldText(4, this.own.text);
     this.own = own;
@@ -145,7 +152,7 @@ export class StateMachine {
   }
 
   private executeOwn(own: OwnState, { command, request }: Entry): Applied {
-    // A probe only tests whether a write succeeds, so the machine need not know its command.
+    // A write of the checks' own client only tests for progress, so the user's machine never sees it.
     if (isProbe(request.client)) return DONE;
     const { after, result } = appliedState(own, commandText(command));
     this.takeOwn(after);
@@ -231,7 +238,7 @@ function sessionDigest(client: number, sequence: number, response: string): numb
   return foldText(foldNumber(foldNumber(3, client), sequence), response);
 }
 
-/** A result as the session remembers it. */
+/** Encodes a result as the string that the session table stores. */
 function responseOf({ outcome, value }: Applied): string {
   if (outcome === 'mismatch') return `!${value}`;
   return value === '' ? '' : `=${value}`;
@@ -242,7 +249,7 @@ function resultOf(response: string): Applied {
   return { outcome: response.startsWith('!') ? 'mismatch' : 'done', value: response.slice(1) };
 }
 
-/** The nodes apply the same value one after the other. */
+/** Caches the digest of the last value, because all nodes apply the same value one after the other. */
 const lastStored = { value: '', digest: foldText(1, '') };
 
 function valueDigest(value: string): number {

@@ -10,7 +10,13 @@ import {
 import type { Server } from './server.ts';
 import type { World } from '../world.ts';
 
-/** The exemption of the rule `crash` that applies, if any. */
+/**
+ * Returns the exemption from the rule `crash` that lets a node stop itself, or undefined if the stop is a
+ * failure.
+ * - `storage-error`: the node got an injected storage error.
+ * - `removed`: its removal is committed, or is in a log that may have reached the node.
+ * - `lost-addition`: its log has an entry that adds it, but another entry was committed at that index.
+ */
 export function whyMayStop(
   world: World,
   server: Server,
@@ -42,7 +48,10 @@ export function isBeingRemoved(world: World, { id }: Server): boolean {
   return !hasGone && willGo.includes(true);
 }
 
-/** Whether an entry can still follow the committed ones. */
+/**
+ * Whether an uncommitted configuration can still commit: its term is not below that of the last committed
+ * entry.
+ */
 function mayCommit({ nodes, checker }: World, { holder, index }: ActiveConfiguration): boolean {
   const { committed, committedIndex } = checker;
   if (holder === null || index <= committedIndex) return false;

@@ -1,5 +1,4 @@
-// Clocks and timers: every node has a clock of its own, and each of its ticks is a tick of the
-// core.
+// Drives the nodes' timers. Every node has its own clock, and each tick of that clock is one call of `tick`.
 
 import { type Node, UNDRAWN } from '../../core/index.ts';
 import { drawBetween } from '../common/determinism/random.ts';
@@ -8,7 +7,7 @@ import { tellLosses } from './send-reports.ts';
 import type { Server } from './server.ts';
 import type { World } from '../world.ts';
 
-/** Code of what the hash covers of a timer: that it changed the role of a node. */
+/** The tag under which a timeout that changed a node's role enters the run's hash. */
 const HASH_TIMER = 101;
 
 /** By how many ticks a node's clock moves in this tick of the world. */
@@ -23,7 +22,7 @@ export function tickCore(world: World, server: Server, core: Node): void {
   stepCore(world, server, core);
 }
 
-/** Moves a node's clock by one step, which is a whole tick unless its adapter asks for a faster network. */
+/** Moves a node's clock by one step, which is a whole tick unless its adapter sets `stepsPerTick`. */
 export function stepCore(world: World, server: Server, core: Node): void {
   world.before.capture(core, -1);
   world.raft.tick(core, nextElectionTimeout(server, core), world.out);
@@ -31,7 +30,7 @@ export function stepCore(world: World, server: Server, core: Node): void {
   if (server.lostBodies.length > 0) tellLosses(world, server, core);
 }
 
-/** What follows that call. */
+/** Handles the result of a node's tick: records a change of role as a timeout, and carries out the output. */
 export function afterTimer(world: World, server: Server, core: Node): void {
   if (core.role.kind !== world.before.role) {
     world.hash.add(HASH_TIMER);
@@ -41,7 +40,7 @@ export function afterTimer(world: World, server: Server, core: Node): void {
   afterCall(world, server, core, -1);
 }
 
-/** How long a node waits that has restarted its timer, drawn by its own clock; 0 for other nodes. */
+/** Draws a new election timeout, in ticks, if the node has reset its timer. Otherwise returns 0. */
 export function nextElectionTimeout(server: Server, core: Node): number {
   if (core.electionTimeout !== UNDRAWN) return 0;
   const { electionTimeoutTicksMin: min, electionTimeoutTicksMax: max } = core.options;
