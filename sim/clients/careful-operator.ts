@@ -22,28 +22,36 @@ import { freeOperator, prepareChange, type Route, sendOrder } from './operators.
 import { effectSince, type Outset, outsetOf } from './order-effects.ts';
 import { clientOf } from './simulated-clients.ts';
 
-/** What one line of a test asks for. */
+/** A membership change or a leadership transfer that one statement of a test asks for. */
 export interface Order extends Route {
   readonly ask: Extract<Ask, { kind: 'change' | 'transfer' }>;
-  /** Whether it waits only until the earlier orders are sent, and takes a rejection as final. */
+  /**
+   * Whether the order may overlap earlier ones: it waits only until they are sent, and takes a rejection as
+   * final.
+   */
   readonly overlaps: boolean;
 }
 
 interface OpenOrder extends Order {
-  /** Its first request. An order that adds a wiped node has two, because it removes the node first. */
+  /** The order's first request. An order that adds a wiped node has two, because it removes the node first. */
   readonly request: RequestId;
   /** The cluster as it was when the current request was first sent; null while the order waits. */
   sent: Outset | null;
-  /** Set once the current request has taken effect. It stays if a later change undoes that. */
+  /**
+   * The success answer, set once the current request has taken effect. It stays if a later change undoes the
+   * effect.
+   */
   effect: Answer | undefined;
-  /** Whether a leader was too busy for the current request, and none has accepted it since. */
+  /** Whether a leader has rejected the current request as busy, and no leader has accepted it since. */
   isPutOff: boolean;
 }
 
 /**
- * `given-up`: the leader was busy until the order timed out. `abandoned`: an order is never sent, because
- * an earlier one has timed out. The others say what an older edition has done instead of waiting, trying
- * again, or leaving out a repeat.
+ * Something that went wrong with an order.
+ * - `given-up`: the leader was busy until the order timed out.
+ * - `abandoned`: the order was never sent, because an earlier one timed out.
+ * - `sent-early`, `not-retried`, `repeated`: what an edition before 1.1 did, where the operator would have
+ *   waited, retried, or left out a repeat.
  */
 export interface Incident {
   readonly kind: 'given-up' | 'abandoned' | 'sent-early' | 'not-retried' | 'repeated';
@@ -52,14 +60,17 @@ export interface Incident {
   readonly earlier?: Ask;
 }
 
-/** Election timeouts for the target of a transfer to take over, and for a learner to catch up. */
+/**
+ * How many election timeouts the operator waits for a transfer's target to take over, or a learner to catch
+ * up.
+ */
 const GRACE_TIMEOUTS = 2;
 
 export class CarefulOperator {
-  /** Replaced, never changed. */
+  /** What has gone wrong with orders so far. Replaced, never changed. */
   incidents: readonly Incident[] = [];
   private readonly world: World;
-  /** In the order of their lines. Those that were sent come first. */
+  /** The open orders, in the order of the test's statements. Those that were sent come first. */
   private orders: OpenOrder[] = [];
   /** Requests that are over, and that the next order will make obsolete. */
   private finished: RequestId[] = [];
@@ -104,7 +115,8 @@ export class CarefulOperator {
     this.orders.push(order);
     const earlier = this.obstacleOf(order)?.ask;
     if (earlier !== undefined && this.stepsIn('sent-early', order.request, earlier)) {
-      // Clients act in the order of their creation, which must not depend on who asks for them first.
+      // Create the client now. Clients act in the order of their creation, which must not depend on who looks
+      // them up first.
       clientOf(world, client);
       world.remark('note', `\`${askText(order.ask)}\` waits for \`${askText(earlier)}\``);
     } else this.send(order);
@@ -133,7 +145,10 @@ export class CarefulOperator {
     return this.orders.some(({ request, sent }) => sent === null && request.client === client);
   }
 
-  /** Whether that order is no removal, so that a removal by its client can only be that of a wiped newcomer. */
+  /**
+   * Whether a client is reserved for a membership change other than a removal. If that client sends a
+   * removal, it is the first step of adding a wiped node again.
+   */
   mayRejoin(client: number): boolean {
     const ask = this.orders.findLast(({ request }) => request.client === client)?.ask;
     return this.reserves(client) && ask?.kind === 'change' && ask.change.kind !== 'remove';
@@ -146,7 +161,7 @@ export class CarefulOperator {
     return this.acts && this.orders.some(isDue);
   }
 
-  /** The members once all open orders have taken effect. */
+  /** The configuration once all open orders have taken effect. */
   afterOrders(from: Configuration): Configuration {
     return this.orders.reduce((configuration, { ask }) => {
       if (ask.kind !== 'change') return configuration;
@@ -155,7 +170,10 @@ export class CarefulOperator {
     }, from);
   }
 
-  /** Called before each attempt of a client. Returns the answer that ends a request which has taken effect. */
+  /**
+   * Called before each attempt of a client. If the request has already taken effect, returns a success
+   * answer, which the client gets instead of repeating the request.
+   */
   beforeAttempt(client: Client): Answer | undefined {
     const order = this.orderOf(client);
     if (order === undefined || client.outstanding === null) return undefined;
@@ -165,7 +183,10 @@ export class CarefulOperator {
     return undefined;
   }
 
-  /** What to make of a node's answer to a client's current request: an answer, or a retry at that node. */
+  /**
+   * Filters a node's answer to an order. Returns the answer that the client should see, or `retry` to ask
+   * that node again.
+   */
   interpret(client: Client, from: NodeId, answer: Answer): Answer | 'retry' {
     const order = this.orderOf(client);
     if (order === undefined || order.overlaps || order.through !== null) return answer;
@@ -173,7 +194,8 @@ export class CarefulOperator {
       order.isPutOff = false;
       return answer;
     }
-    // The target was elected while this attempt was on its way, or a deposed leader has answered.
+    // A rejected order may have taken effect: a transfer's target was elected while this attempt was in
+    // flight, or the rejection comes from a deposed leader.
     const isFinal = answer.reason !== 'no-change' && endsRequest(client, from, answer);
     const confirmation = isFinal ? this.confirmation(order) : undefined;
     if (confirmation !== undefined) return confirmation;
@@ -190,7 +212,7 @@ export class CarefulOperator {
     return isObsolete && this.stepsIn('repeated', request);
   }
 
-  /** Whether the operator acts in this edition. If not, it records that it would have. */
+  /** Whether this edition lets the operator intervene. If not, records the missed intervention as an incident. */
   private stepsIn(kind: Incident['kind'], request: RequestId, earlier?: Ask): boolean {
     if (!this.acts) this.record(kind, request, earlier);
     return this.acts;
@@ -276,7 +298,7 @@ export class CarefulOperator {
     if (order.through === null) this.abandonAfter(order);
   }
 
-  /** The waiting orders counted on one that has not taken effect. */
+  /** Drops all unsent orders, because they relied on this order, which timed out without effect. */
   private abandonAfter({ ask }: OpenOrder): void {
     for (const { request } of this.waiting) this.record('abandoned', request, ask);
     this.orders = this.orders.filter(({ sent }) => sent !== null);
@@ -289,7 +311,7 @@ export class CarefulOperator {
       order.effect ??= effectSince(this.world, sent);
   }
 
-  /** The answer that a request has earned, if it has taken effect. */
+  /** The success answer for an order that has taken effect; undefined otherwise, and in editions before 1.1. */
   private confirmation(order: OpenOrder): Answer | undefined {
     this.lookForEffect(order);
     if (order.effect === undefined || !this.stepsIn('repeated', order.request)) return undefined;
@@ -316,7 +338,10 @@ export class CarefulOperator {
   }
 }
 
-/** Whether the client library would give up on this answer. It goes on by itself if the change may be its own. */
+/**
+ * Whether this answer would end the client's request, as tried on a copy of the client. The client library
+ * retries by itself if the change in progress may be its own.
+ */
 function endsRequest(client: Client, from: NodeId, answer: Answer): boolean {
   if (client.outstanding === null) return false;
   const out = { requests: [], ended: [] };

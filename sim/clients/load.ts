@@ -5,11 +5,14 @@ import { commandAsk } from '../common/command.ts';
 import { readsThroughLog } from '../common/declared/model.ts';
 import type { World } from '../world.ts';
 
-/** Their numbers begin here, far from those that tests use. */
+/** The number of the first load client, far above the numbers that tests use. */
 const FIRST = 901;
 export const LOAD_KEY = 'x';
 
-/** Each client reads once in three requests, in turns. Every write has a value of its own. */
+/**
+ * Gives each idle load client its next request. Every third request is a read, and every write has a unique
+ * value.
+ */
 export function tickLoad(world: World): void {
   const { about } = world.raft;
   const canRead = about.can.has('reads') || readsThroughLog(about, world.edition);

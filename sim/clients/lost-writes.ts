@@ -1,5 +1,6 @@
-// The writes that were acknowledged to clients, but that the recovered cluster does not have. Old
-// members can add to them long after the recovery, so the note that lists them is kept up to date.
+// The writes that were acknowledged to clients, but that the cluster lacks after a disaster recovery. Old
+// members can acknowledge more writes long after the recovery, so the note that lists them is kept up to
+// date.
 
 import type { Ended } from '../../core/client/index.ts';
 import type { Entry, LogIndex } from '../../core/index.ts';
@@ -10,15 +11,18 @@ import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import type { World } from '../world.ts';
 
-/** By the name of a request: its index in the log of a generation. */
+/** The log index of each write in one generation of the cluster, by the name of its request. */
 type Writes = Map<string, LogIndex>;
 
-/** Must start to listen just before the first recovery. */
+/**
+ * Tracks the acknowledged writes that a disaster recovery loses. It must be added just before the first
+ * recovery.
+ */
 export class LostWrites implements Listener {
   private readonly world: World;
-  /** By generation. A snapshot does not say which requests it covers, but their indexes do. */
+  /** The writes of each generation. Their indexes tell which of them a snapshot covers. */
   private readonly writes: Writes[];
-  /** By the name of a request: its description. */
+  /** The description of each lost write, by the name of its request. */
   private readonly missing: Map<string, string>;
   private note: string;
 
@@ -47,7 +51,7 @@ export class LostWrites implements Listener {
     if (!hadEffect) return;
     const name = requestName(entry.request);
     this.writes[generation].set(name, entry.index);
-    // The client has repeated the request to the recovered cluster.
+    // A lost write is back if its client has repeated it to the recovered cluster.
     if (generation === this.world.generation && this.missing.delete(name)) this.updateNote();
   }
 

@@ -1,6 +1,6 @@
-// Operators: clients that change the members and hand leadership over. Each request has an operator
-// of its own, so that several may be under way at once; and what only an operator with hands on the
-// machines can do: start a new node, or give a wiped one a new identity.
+// Operators are the clients that request membership changes and leadership transfers. Each request has its
+// own operator, so several can be in progress at once. Operators also work on the machines: they start new
+// nodes, and give a wiped node a new identity.
 
 import type { Ask, MemberChange } from '../../core/client/index.ts';
 import {
@@ -29,7 +29,7 @@ import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { traceCuts } from '../faults/later-nodes.ts';
 
-/** A wiped node on its way back: what to ask for when its removal is done. */
+/** A wiped node that is being added again: `change` is requested once its old identity is removed. */
 export interface Rejoining {
   readonly node: NodeId;
   readonly change: MemberChange;
@@ -42,8 +42,8 @@ export interface Route {
 }
 
 /**
- * Asks for a change of the members. Starts the nodes it names if they have never run. Returns the
- * operator's number.
+ * Requests a membership change. Starts the nodes it names if they have never run. Returns the operator's
+ * number.
  */
 export function changeMembers(world: World, change: MemberChange, route: Route): number {
   prepareChange(world, change, world.checker.committedConfiguration.configuration);
@@ -64,15 +64,15 @@ export function prepareChange(world: World, change: MemberChange, members: Confi
   for (const server of newcomers) if (server.condition === 'absent') startNew(world, server);
 }
 
-/** Sends a transfer, or a change that has been prepared. */
+/** Sends a leadership transfer, or a membership change for which `prepareChange` was called. */
 export function sendOrder(world: World, operator: number, ask: Ask, route: Route): void {
   if (ask.kind === 'change') begin(world, operator, ask.change, route);
   else request(world, operator, ask, route);
 }
 
 /**
- * Whether a change may bring back a node that has left. Requests are repeated and may overtake each
- * other, so the servers ask again when one arrives.
+ * Whether a change may bring back a node that has left. Requests are repeated and may overtake each other, so
+ * the host checks again when a request arrives.
  */
 function reusesId(world: World, change: MemberChange, members: Configuration): boolean {
   return newcomersOf(change).some(
@@ -80,7 +80,10 @@ function reusesId(world: World, change: MemberChange, members: Configuration): b
   );
 }
 
-/** Prepares the nodes that a change brings in, one wiped one after the other, and asks for it. */
+/**
+ * Requests a membership change. New members that had stopped at their removal are restarted first, and wiped
+ * ones get a new identity, one at a time.
+ */
 function begin(world: World, operator: number, change: MemberChange, route: Route): void {
   const newcomers = newcomersOf(change).map((id) => world.node(id));
   for (const server of newcomers) {
@@ -92,7 +95,7 @@ function begin(world: World, operator: number, change: MemberChange, route: Rout
   else rejoin(world, operator, wiped, change, route);
 }
 
-/** Asks the leader to hand over. Returns the operator's number. */
+/** Requests a leadership transfer. Returns the operator's number. */
 export function transferLeadership(world: World, target: NodeId, route: Route): number {
   return request(world, freeOperator(world), { kind: 'transfer', target }, route);
 }
@@ -105,7 +108,7 @@ function request(world: World, operator: number, ask: Ask, { through }: Route): 
   return operator;
 }
 
-/** The first operator that has nothing to do. */
+/** The client number of the first idle operator, or of the first operator if all are busy. */
 export function freeOperator(world: World): number {
   for (let number = OPERATORS_FIRST; number < OPERATORS_FIRST + OPERATORS_MAX; number++) {
     const client = world.clients.get(number);
@@ -137,7 +140,10 @@ function roomFor(world: World, id: NodeId): Server {
   return world.node(id);
 }
 
-/** Starts a node that never ran, with an empty disk: it knows no members and waits to be fed. */
+/**
+ * Starts a node for the first time, with an empty disk and no configuration. It waits for a leader to contact
+ * it.
+ */
 function startNew(world: World, server: Server): void {
   traceCuts(world, server.id);
   world.noteFault(server.id, 'start', 'is started for the first time');
@@ -177,7 +183,7 @@ function isCountedOn(world: World, id: NodeId): boolean {
   );
 }
 
-/** The operators' part of a tick: wiped nodes whose removal is done come back as new ones. */
+/** Runs each tick, and adds again the wiped nodes whose removal has completed. */
 export function tickOperators(world: World): void {
   for (const operator of [...world.rejoining.keys()]) {
     const client = clientOf(world, operator);
@@ -193,7 +199,7 @@ function finishRejoin(world: World, operator: number): void {
   world.rejoining.delete(operator);
   if (plan === undefined) return;
   const server = world.node(plan.node);
-  // A cluster that an operator has since replaced may have removed it.
+  // The removal may have happened in a generation that a disaster recovery has since replaced.
   if (server.condition === 'wiped' && isCountedOn(world, plan.node)) return;
   if (server.condition === 'wiped') renew(world, server);
   if (world.halted || server.condition === 'wiped') return;
@@ -223,7 +229,10 @@ function forgetMessages(world: World, id: NodeId): void {
   }
 }
 
-/** Attaches a read-only node to another one, and starts it if it has never run. `down`: it does not run. */
+/**
+ * Makes a read-only node replicate from `source`, and starts it if it has never run. Fails with `down` if the
+ * node is not live, and with `loop` if `source` replicates from it.
+ */
 export function attach(
   world: World,
   id: NodeId,
@@ -242,7 +251,7 @@ export function attach(
   return world.guarded(() => callNode(world, server, core, attach)) ?? { ok: true };
 }
 
-/** Whether what `source` knows comes from `id`. */
+/** Whether `source` replicates from the node `id`, directly or through other read-only nodes. */
 function feeds(world: World, id: NodeId, source: NodeId): boolean {
   let at = source;
   for (let steps = 0; steps <= world.nodes.length; steps++) {

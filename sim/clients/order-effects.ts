@@ -12,7 +12,10 @@ export interface Outset {
   readonly term: Term | undefined;
   /** The index of the committed configuration. */
   readonly index: LogIndex;
-  /** Whether the request asked for what was so already, so that seeing it proves nothing. */
+  /**
+   * Whether the requested state held already, so that seeing it later does not prove that the request took
+   * effect.
+   */
   readonly wasSo: boolean;
 }
 
@@ -23,7 +26,7 @@ export function outsetOf(world: World, ask: Ask): Outset {
   return { ask, tick: world.now, term: world.currentLeader()?.core.currentTerm, index, wasSo };
 }
 
-/** The answer that a request has earned since its outset. Undefined if it has not taken effect. */
+/** The success answer for a request that has taken effect since it was first sent; otherwise undefined. */
 export function effectSince(world: World, { ask, index: since }: Outset): Answer | undefined {
   if (ask.kind !== 'change')
     return targetLeads(world, ask) ? { ok: true, kind: 'transferring' } : undefined;
@@ -39,7 +42,10 @@ function targetLeads(world: World, ask: Ask): boolean {
   return ask.kind === 'transfer' && world.currentLeader()?.id === ask.target;
 }
 
-/** Whether a configuration has a change, or is the joint one that ends in it without a further request. */
+/**
+ * Whether a configuration fulfils a change, or is a joint configuration that will do so when it ends by
+ * itself.
+ */
 function headsFor(configuration: Configuration, change: MemberChange): boolean {
   const settled = configuration.staysJoint ? configuration : { ...configuration, outgoing: [] };
   return isDone(settled, change);

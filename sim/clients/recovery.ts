@@ -12,7 +12,7 @@ import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { LostWrites } from './lost-writes.ts';
 
-/** Properties that can break when an operator decides what was committed. */
+/** The properties that a disaster recovery can break, because it may lose committed entries. */
 const VOIDED_BY_RECOVERY: readonly PropertyId[] = ['linearizability', 'exactly-once'];
 
 /**
@@ -38,8 +38,8 @@ export function recover(
 }
 
 /**
- * The same as with a peers file: each voter keeps its own log, which must be intact, and appends the new
- * configuration. An election then decides which log counts.
+ * Like `recover`, but in the manner of a peers file: each voter keeps its own log, which must be intact, and
+ * appends the new configuration. An election then decides which log counts.
  */
 export function recoverEach(
   world: World,
@@ -50,7 +50,8 @@ export function recoverEach(
   const survivors = voters.map((id) => world.node(id));
   const behind = (server: Server): number =>
     survivors.filter((other) => newestFirst(server, other) < 0).length;
-  // Logs that differ get configurations of different terms, in their order, or log matching would not hold.
+  // Give the configuration entry a higher term on a more up-to-date log. With the same term on logs that
+  // differ, it would break Log Matching.
   const first = newestTerm(survivors);
   const term = first + 1 + Math.max(...survivors.map(behind));
   const states = new Map(
@@ -66,8 +67,9 @@ export function recoverEach(
 }
 
 /**
- * The survivor whose committed entries the new cluster must keep: of those that can win an election, the one with
- * the fewest. What a snapshot or a durable state machine holds cannot be taken back, so it must have that, too.
+ * The survivor whose committed entries the new cluster is sure to keep: among those that can win an election,
+ * the one with the fewest. It must also have all that any survivor's snapshot or durable state machine holds,
+ * because that cannot be undone.
  */
 function surestOf({ checker }: World, survivors: readonly Server[]): Server {
   const held = (server: Server): number => checker.heldBy(server) ?? 0;
@@ -92,12 +94,12 @@ function stopAll(world: World, voters: readonly NodeId[], fencing: readonly Node
 
 interface Recovery {
   readonly survivors: readonly Server[];
-  /** The committed entries on its disk stay committed. */
+  /** The survivor whose committed entries stay committed. */
   readonly source: Server;
   readonly stateOf: (survivor: Server) => DurableState;
-  /** Ends the sentence of the note. */
+  /** The end of the report's sentence, such as ", each with its own disk". */
   readonly how: string;
-  /** What is lost, if that is known already. */
+  /** Clauses for the report about lost and kept entries, if they are known already. */
   readonly facts?: readonly string[];
   readonly fencing: readonly NodeId[];
 }
@@ -132,7 +134,7 @@ function endChecks(world: World, why: string, fencing: readonly NodeId[]): void 
     'change-not-committed',
   ] as const)
     rules.waive(`${rule}/recovery`);
-  // Where old members stop only on contact, the line asks for two clusters until then.
+  // In an edition that fences old members only on contact, a recovery without fencing implies a split brain.
   if (
     world.edition.fencesOnContact &&
     fencing.length === 0 &&
@@ -146,7 +148,7 @@ function endChecks(world: World, why: string, fencing: readonly NodeId[]): void 
 
 function stop(world: World, { id, disk }: Server): void {
   crash(world, id, 'an operator recovers it');
-  // No node counted on a torn tail, and nothing can follow it.
+  // Cut off a torn tail. No node relied on it, and the new configuration cannot be appended after it.
   const verdict = disk.inspect();
   if (verdict.ok) disk.format(verdict.state);
 }

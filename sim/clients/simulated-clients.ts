@@ -1,5 +1,4 @@
-// The simulated clients: what the client library wants is sent through the simulated network, in
-// ticks.
+// Runs the client library on the simulated network and clock.
 
 import {
   type Answer,
@@ -17,17 +16,17 @@ import { noteRefusal } from '../server/last-refusal.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
-/** Ticks a client waits before it asks again when a node could not do it just now. */
+/** Ticks that a client waits before it retries after a temporary rejection. */
 const PAUSE = 2;
 
-/** A probe asks again after this many ticks, or after the messages and disk writes of a request. */
+/** The fewest ticks before one of the checks' own clients retries. It waits longer on a slow network or disk. */
 const PROBE_RETRY = 20;
 const REQUEST_TRIPS = 4;
 
-/** By count: the ids of so many nodes. */
+/** A cache of the lists of node ids from 0 to n - 1, indexed by n. */
 const FIRST_NODES: (readonly NodeId[] | undefined)[] = [];
 
-/** The client with a number; made on first use. */
+/** Returns the client with this number, and creates it on first use. */
 export function clientOf(world: World, number: number): Client {
   let client = world.clients.get(number);
   if (client === undefined) {
@@ -45,7 +44,10 @@ export function submit(world: World, number: number, operation: Operation): numb
   return sequence;
 }
 
-/** Makes a client repeat its last request under the same number. Returns the number; 0 when there is none. */
+/**
+ * Makes a client repeat its last request under the same sequence number. Returns that number; 0 when there is
+ * none.
+ */
 export function retryLast(world: World, number: number): number {
   // Do not create a client that has nothing to repeat: the world must stay as it is.
   const client = world.clients.get(number);
@@ -64,12 +66,12 @@ export function repeatRequest(world: World, number: number, to: NodeId): void {
   send(world, { kind: 'client-request', from, to, id: 0, request, ask: operation.ask });
 }
 
-/** Begins what waits, if nothing is under way. */
+/** Starts a client's next queued operation, unless one is outstanding. */
 function startNext(world: World, client: Client): void {
   if (client.outstanding === null) advance(world, client);
 }
 
-/** The clients' part of a tick: a client that waited long enough asks another node, or gives up. */
+/** Runs each tick, and lets the clients whose wait has expired retry or give up. */
 export function tickClients(world: World): void {
   world.cause = -1;
   for (const client of world.clients.values()) {
@@ -83,7 +85,7 @@ function advance(world: World, client: Client): void {
   emptyOutbox(world, client, out);
 }
 
-/** An answer reaches its client. */
+/** Gives a response to its client. The operator of a written test first filters the answers to its orders. */
 export function deliverToClient(world: World, { from, to, request, answer }: ClientResponse): void {
   const client = clientOf(world, clientNumber(to));
   const { outstanding } = client;
@@ -94,12 +96,13 @@ export function deliverToClient(world: World, { from, to, request, answer }: Cli
   const meant = carefulOperator.interpret(client, from, answer);
   if (meant !== 'retry') receive(world, client, from, request, meant);
   else if (!answer.ok) {
-    // After `refused`, the client library pauses, and then asks the node after `chosen`.
+    // Make the client retry at the same node: after `refused`, it pauses and then asks the node after
+    // `chosen`.
     receive(world, client, from, request, { ok: false, reason: 'refused', why: answer.reason });
     outstanding.refused = { by: from, answer };
     outstanding.chosen = from - 1;
   }
-  // No tick passes during `settle`, so an answer also lets the next order go.
+  // No tick passes during `settle`, so the next order must be sent from here too.
   carefulOperator.advance();
 }
 
@@ -120,12 +123,18 @@ function receive(
   emptyOutbox(world, client, out);
 }
 
-/** A library may reject a change that it has passed on to its leader. */
+/**
+ * Whether a rejection proves that an attempt had no effect. A library may reject a change that it has
+ * forwarded.
+ */
 function trustsRefusals({ edition, raft }: World): boolean {
   return edition.trustsRefusals === true && raft.library === undefined;
 }
 
-/** Earlier editions followed every hint. Their clients still leave a circle, but so late that other runs stay the same. */
+/**
+ * How many redirects in a row a client follows in editions that trust every leader hint. The limit ends a
+ * redirect loop, but is so high that other runs keep their hashes.
+ */
 function redirectsFrom({ id, state }: Server, hint: NodeId): number {
   return hint === id && state !== 'leader' ? 10 : 300;
 }
@@ -149,8 +158,8 @@ function emptyOutbox(world: World, client: Client, out: Outbox): void {
 }
 
 /**
- * The nodes that a client may ask: all that were ever started. Operators skip those that a recovery
- * left out. Probes also skip stopped nodes, because waiting for each would use up the check's time.
+ * The nodes that a client may ask: all that were ever started. Operators skip those that a recovery left out.
+ * The checks' own clients also skip stopped nodes, because waiting for each would use up the check's time.
  */
 function nodesOf({ nodes, generation }: World, { number }: Client): readonly NodeId[] {
   if (generation === 0 && !isProbe(number) && nodes.every(isPresent)) {
@@ -168,7 +177,7 @@ function isPresent({ condition }: Server): boolean {
   return condition !== 'absent';
 }
 
-/** A probe never gives up, because its check has a deadline of its own. */
+/** A client's timeouts. The checks' own clients never give up, because each check has its own deadline. */
 function patienceOf({ settings, network }: World, { number }: Client): Patience {
   const { clientTimeout, clientRetry, diskLatency } = settings;
   if (!isProbe(number))

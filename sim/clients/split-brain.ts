@@ -1,4 +1,4 @@
-// Makes a split brain show: after a recovery, only one generation of the cluster may serve clients.
+// Exposes a split brain: after a disaster recovery, only one generation of the cluster may serve clients.
 
 import { hasRunningQuorum } from '../checks/facts/generations.ts';
 import { commandAsk } from '../common/command.ts';

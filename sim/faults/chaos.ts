@@ -6,7 +6,7 @@ import { crash, restart } from './nodes.ts';
 import { drawBetween, saltOf, type Salt } from '../common/determinism/random.ts';
 import type { World } from '../world.ts';
 
-/** When the next death is due. Plain data; copied with the world. */
+/** The schedule of repeated leader crashes. Plain data; copied with the world. */
 export interface Chaos {
   readonly every: Range;
   readonly salt: Salt;
@@ -25,7 +25,7 @@ export function beginChaos(world: World, every: Range): void {
   );
 }
 
-/** The part of a tick. A time without a leader waits for one. */
+/** Crashes the leader if that is due. Without a live leader, the crash waits for one. */
 export function tickChaos(world: World, chaos: Chaos): void {
   if (world.now < chaos.nextAt) return;
   const leader = world.leader();
@@ -33,7 +33,7 @@ export function tickChaos(world: World, chaos: Chaos): void {
   const id: NodeId = leader.id;
   const { electionTimeoutTicksMax } = leader.options;
   crash(world, id, 'the leader kills itself');
-  // It comes back when the others had the time to elect another.
+  // The node restarts once the others have had time to elect a new leader.
   restart(world, id, electionTimeoutTicksMax);
   const { min, max } = chaos.every;
   chaos.nextAt = world.now + drawBetween(chaos.salt, world.now, 0, min, max);

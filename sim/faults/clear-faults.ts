@@ -11,10 +11,9 @@ import { release } from './messages.ts';
 import type { World } from '../world.ts';
 
 /**
- * Clears all faults and restarts crashed nodes, as at the end of a random run. Wiped and corrupt
- * nodes do not rejoin, nor does any at a stage without restarts.
- * With `among`, only these nodes are mended and started; links and chances
- * heal everywhere.
+ * Clears all faults and restarts crashed nodes, as at the end of a random run. Wiped and corrupt nodes stay
+ * out, and no node restarts if the Raft does not support restarts. `among` limits which nodes are repaired
+ * and started; the network heals everywhere.
  */
 export function clearFaults(world: World, among: readonly NodeId[] | null = null): void {
   world.noteFault(WORLD, 'calm', 'all faults end');
@@ -23,7 +22,8 @@ export function clearFaults(world: World, among: readonly NodeId[] | null = null
   world.busyClients = 0;
   world.network.clearFaults(world.now);
   endLinkFaults(world);
-  // The test never asked for what is still held, so losing that is better than skipping the test.
+  // Releasing held packets could reorder a FIFO link, which would skip the test as outside the fault model.
+  // The test never asked for those packets, so the overtaken ones are dropped instead.
   if (world.setup.staysInModel === true) world.network.order?.tighten();
   if (world.network.held.length > 0) release(world);
   for (const server of world.nodes) {

@@ -62,13 +62,16 @@ export function cut(world: World, connection: Connection): void {
   world.noteFault(from, `cut ${text}`, `the link ${text} is cut`);
 }
 
-/** Mends all cut links, or those that touch one of some endpoints. Chances, delays and rules stay. */
+/**
+ * Heals all cut links, or only those that touch `endpoints`. Random loss, delays, and drop or hold rules
+ * stay.
+ */
 export function heal(world: World, endpoints: readonly Endpoint[] | null = null): void {
   world.network.mend(
     (from, to) => endpoints === null || endpoints.includes(from) || endpoints.includes(to),
     world.now,
   );
-  // Healing one side of a partition ends it, so later nodes no longer form a group either.
+  // Healing one side of a partition ends it, so nodes that join later are not cut off either.
   if (endpoints !== null && world.edition.coversLaterNodes === true && isWhole(world))
     world.network.mend((from, to) => isOfLater({ from, to }) && isOfNodes({ from, to }), world.now);
   const named = endpoints?.filter((end) => end !== LATER);

@@ -6,7 +6,7 @@ import { filterText } from '../network/packet-filter.ts';
 import type { World } from '../world.ts';
 import { noteDeparture } from './outside-model.ts';
 
-/** Delays or duplicates the next packets that are sent and match. */
+/** Delays or duplicates the next packets that are sent and match the detour's filter. */
 export function addDetour(world: World, detour: Detour): void {
   const { action, filter, remaining, ticks } = detour;
   if (action === 'duplicate') noteDeparture(world, 'duplication');

@@ -10,7 +10,7 @@ import { completeDueWrites } from '../server/output-handler.ts';
 import type { Range } from '../common/latency.ts';
 import type { World } from '../world.ts';
 
-/** Gives a disk a latency of its own; null follows the setting again. */
+/** Sets the write latency of one disk; null restores the world's `diskLatency`. */
 export function slowDisk(world: World, id: NodeId, latency: Range | null): void {
   world.node(id).disk.latency = latency;
   const code = latency === null ? 'default' : `${latency.min}..${latency.max}`;
@@ -43,7 +43,7 @@ export function completeWrites(world: World, id: NodeId, count: number): boolean
   return true;
 }
 
-/** Ends every fault of a disk that is not damage: slow, full, failing. */
+/** Ends the faults that make a disk slow, full or failing. Corruption stays. */
 export function mendDisk(world: World, id: NodeId): void {
   world.node(id).disk.mend();
   world.noteFault(id, 'disk-ok', 'its disk is in order');
@@ -64,14 +64,17 @@ export function corrupt(world: World, id: NodeId, index: LogIndex): boolean {
     const { damage } = server.disk;
     damage.entries = [...damage.entries, [index, drawOne(world, id, damagedEntries(stored))]];
   }
-  // A log that was cut off in memory may still be whole on the disk, until that write is durable.
+  // The entry may be only on the disk, if the node has truncated its log and that write is still pending.
   const { core } = server;
   if (core?.log.entryAt(index) !== undefined) world.raft.damageEntry(core, damaged);
   world.noteFault(id, `corrupt ${index}`, `its entry ${index} is damaged`);
   return true;
 }
 
-/** For a library, the host checks the disk, so another field would show nothing new. */
+/**
+ * Whether corruption hits a random field of a record. For a library that would test nothing new, because the
+ * host verifies the disk.
+ */
 function damagesAnyField({ edition, raft }: World): boolean {
   return edition.damagesAnyField === true && raft.library === undefined;
 }
@@ -100,7 +103,7 @@ export function corruptStoredEntry(
   return true;
 }
 
-/** Damages another record on a disk. Returns false when there is none, or nothing would change. */
+/** Damages the snapshot, term or vote on a disk. Returns false if it is missing, or nothing would change. */
 export function corruptRecord(
   world: World,
   id: NodeId,
@@ -125,9 +128,8 @@ export function corruptRecord(
 }
 
 /**
- * Takes the last entries from a disk, at most `most`, although they were reported durable. The node
- * goes on while it runs, and finds them missing when it starts again. Returns false when there is
- * no entry.
+ * Makes a disk lose up to `most` of its last entries, although they were reported durable. The node goes on
+ * while it runs, and finds them missing when it starts again. Returns false when there is no entry.
  */
 export function loseSynced(world: World, id: NodeId, most: number): boolean {
   const count = world.node(id).disk.loseTail(most);
@@ -147,7 +149,7 @@ export function acceptLoss(world: World, id: NodeId): boolean {
   if (server.core !== null || !disk.hasLost) return false;
   const { damage } = disk;
   disk.format(disk.read());
-  // Other damage is still noticed.
+  // `format` has cleared the corruption, so put it back for the next start to find.
   damage.keepEntries(disk.base.index, disk.lastIndex);
   disk.damage = damage;
   const text = `its host does not notice that the log ends early, at index ${disk.lastIndex}`;

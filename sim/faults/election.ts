@@ -1,6 +1,7 @@
-// Steers an election to one node, by means that every implementation must bear: messages are lost,
-// and nodes that do not lead wait longer. No clock runs early and no leader's clock stops, so leases
-// stay valid, and no check needs an excuse. Only a leader that gives way to nothing else is restarted.
+// Steers an election to one node, for the statement `elect`. It uses only legal faults: messages are lost,
+// and the clocks of nodes that do not lead are stopped. No clock runs fast and no leader's clock stops, so
+// leases stay valid, and no check needs an exemption. A leader is restarted only if nothing else makes it
+// step down.
 
 import { type Node, NOBODY, type NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
@@ -18,8 +19,8 @@ export function electionRound({ nodes }: World): number {
 }
 
 /**
- * Favours a node during the next tick. `ticks` have passed since that began. From the tick `deposesFrom` on, a leader that
- * rejects its requests for votes is deposed.
+ * Sets the faults that help the node `id` win an election during the next tick. `ticks` have passed since the
+ * steering began. Once they exceed `deposesFrom`, a leader that blocks the election is deposed.
  */
 export function favour(world: World, id: NodeId, ticks: number, deposesFrom: number): void {
   const { network, nodes, now } = world;
@@ -29,7 +30,8 @@ export function favour(world: World, id: NodeId, ticks: number, deposesFrom: num
     for (const leader of blockingLeaders(world, id)) depose(world, leader);
   const rivals = nodes.filter((server) => server.id !== id);
   const to = rivals.map((server) => server.id);
-  // Their requests still arrive, so that the node learns which term it has to beat.
+  // Drop only the responses to rivals. Their vote requests still arrive, so the favoured node learns the term
+  // to beat.
   const lost: PacketFilter[] = isReported(world.raft.about, 'messages')
     ? [
         { kind: 'pre-vote-response', to },
@@ -52,7 +54,10 @@ export function favour(world: World, id: NodeId, ticks: number, deposesFrom: num
   world.lastFaultAt = now;
 }
 
-/** On a faster network, a rival could become a candidate and win within one tick. */
+/**
+ * Blocks new rival candidates between the steps of a tick (`stepsPerTick`), or one could win within that
+ * tick.
+ */
 export function favourInStep(world: World): void {
   const { network, nodes, now } = world;
   const favoured = nodes.find(({ isFavoured }) => isFavoured);
@@ -72,7 +77,10 @@ export function favourInStep(world: World): void {
   network.rules = [...network.rules, ...added];
 }
 
-/** Where votes cannot be told from other messages, a rival that asks for them hears nobody but a candidate that beats it. */
+/**
+ * The packets to drop if votes cannot be told from other messages. A rival candidate then hears only from
+ * leaders, and from the favoured node while that campaigns in the same or a higher term.
+ */
 function againstCandidates(world: World, id: NodeId, rivals: readonly Server[]): PacketFilter[] {
   const { core } = world.node(id);
   const asks = core !== null && core.role.kind !== 'follower';
@@ -93,7 +101,10 @@ export function endFavour({ network, nodes, now }: World): void {
   for (const { clock } of nodes) if (now > 0 && clock.stoppedUntil === now) clock.stoppedUntil -= 1;
 }
 
-/** A leader gets no new requests. Once it has brought the node up to date, it is no longer heard. */
+/**
+ * The packets to drop so that a rival leader loses its followers: client requests to it, and its own messages
+ * once the favoured node has caught up.
+ */
 function againstLeader(
   world: World,
   id: NodeId,
@@ -105,7 +116,7 @@ function againstLeader(
   const { core } = world.node(id);
   if (core === null || !mayVote(core.configuration, id)) return [requests];
   const { hasOpaqueDisk, roleSince } = world.node(leader.id);
-  // A log that is not reported gets some time to arrive.
+  // If logs are not reported, allow one election timeout for the favoured node to catch up.
   const hasAll = hasOpaqueDisk
     ? core.leaderId === leader.id &&
       core.lastApplied >= leader.lastApplied &&
@@ -127,7 +138,7 @@ function againstLeader(
   return [requests, ...kinds.map((kind) => ({ kind, ...link }))];
 }
 
-/** The rivals that lead, if the node could win with their votes, and cannot without them. */
+/** The rival leaders whose votes the node `id` needs: it can win with them, and cannot without them. */
 export function blockingLeaders({ network, nodes }: World, id: NodeId): readonly RunningServer[] {
   const { core, isLive } = nodes[id];
   if (core === null || !isLive || !mayVote(core.configuration, id)) return [];

@@ -1,4 +1,4 @@
-// Pauses goroutines at places in a library's code, while their node goes on.
+// Pauses goroutines at named places in a library's code, while the rest of their node keeps running.
 
 import type { NodeId } from '../../core/index.ts';
 import type { Goroutines } from '../common/declared/places.ts';

@@ -1,5 +1,5 @@
-// What only some hosts do to their nodes: they apply late, store a write in parts, report peers as
-// unreachable, and choose the library's own settings.
+// Legal behaviour that only some hosts have: applying late, storing a write in parts, reporting peers as
+// unreachable, and changing library-specific settings.
 
 import type { NodeId } from '../../core/index.ts';
 import { HELLO_DEFAULTS } from '../common/declared/contract.ts';
@@ -25,7 +25,7 @@ export function lagApply(world: World, id: NodeId, lag: Range | null): void {
   world.guarded(() => resetLimit(world, server));
 }
 
-/** Keeps a node from applying, also after a restart. Returns false if it is kept already. */
+/** Pauses a node's state machine, even across restarts. Returns false if it is paused already. */
 export function pauseApply(world: World, id: NodeId): boolean {
   const server = world.node(id);
   if (server.applier.pausedSince >= 0) return false;
@@ -36,7 +36,10 @@ export function pauseApply(world: World, id: NodeId): boolean {
   return true;
 }
 
-/** Ends the pause of a state machine, and unless it `keepsLag` its lag. Returns false if it has neither. */
+/**
+ * Resumes a paused state machine, and ends its lag unless `keepsLag`. Returns false if it was neither paused
+ * nor lagging.
+ */
 export function resumeApply(world: World, id: NodeId, keepsLag = false): boolean {
   const server = world.node(id);
   const { applier } = server;
@@ -60,8 +63,9 @@ export function applyEntries(world: World, id: NodeId, count: number): boolean {
 }
 
 /**
- * Crashes a node when these parts of its oldest write are stored. Returns false if it has no such
- * write under way. Errors: throws `Unsupported` if the implementation forbids its host that order.
+ * Crashes a node in the middle of its oldest pending write, so that only the parts `kept` are stored. Returns
+ * false if there is no such write.
+ * Errors: throws `Unsupported` if the implementation's `writeOrder` rules out that result.
  */
 export function crashKeeping(world: World, id: NodeId, kept: WriteParts): boolean {
   const server = world.node(id);
@@ -119,7 +123,7 @@ export function chooseSetting(world: World, id: NodeId, name: string, value: num
   noteSetting(world, name, value);
 }
 
-/** A value other than the usual one is a trait of the host. */
+/** Records a setting that differs from its default, so that a report can say that a failure may depend on it. */
 export function noteSetting(world: World, name: string, value: number): void {
   const { about } = world.raft;
   const setting = ownSetting(about, name);

@@ -1,6 +1,5 @@
-// What a scenario can do to the world, one function per verb; this is the list of them. Each takes
-// effect at once, between two events; none lets time pass. Each is noted in the hash and in the
-// trace.
+// All faults that a scenario can inject, one function for each. A fault takes effect at once, between two
+// events, and lets no time pass. Each is recorded in the hash and in the trace.
 
 export { clearFaults } from './clear-faults.ts';
 export { setClockRate, stopClock } from './clocks.ts';

@@ -1,4 +1,5 @@
-// Faults on nodes that join later. They are set on the stand-in `LATER`, from which each new node inherits them.
+// Faults on nodes that join later. They are set on the placeholder `LATER`, from which each new node inherits
+// them.
 
 import type { NodeId } from '../../core/index.ts';
 import { endpointName, LATER } from '../common/endpoint.ts';
@@ -6,14 +7,14 @@ import { isOfLater } from '../network/link.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
-/** All nodes, and `LATER` if the edition lets faults cover it. */
+/** The ids of all nodes, and the placeholder `LATER` if faults cover future nodes in this edition. */
 export function everyNode({ nodes, edition }: World): readonly NodeId[] {
   const ids = nodes.map(({ id }) => id);
   if (edition.coversLaterNodes === true) ids.push(LATER);
   return ids;
 }
 
-/** Gives a new node the faults that are in effect on later nodes. */
+/** Gives a new node the faults that were set on the placeholder `LATER`. */
 export function inheritFaults({ network, now, laterNode }: World, server: Server): void {
   network.inherit(server.id, now);
   if (laterNode === null) return;

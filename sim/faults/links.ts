@@ -1,5 +1,5 @@
-// What a scenario does to how messages travel: chances, latencies, clogs and bounds of links, and
-// a random order of deliveries. Cut links are in cuts.ts.
+// Faults of links: random loss, duplication and reordering, latency, clogs, queue limits, and shuffled
+// deliveries. Cut links are in cuts.ts.
 
 import { endpointName, WORLD } from '../common/endpoint.ts';
 import type { Latency, Range } from '../common/latency.ts';
@@ -10,7 +10,7 @@ import { Shuffle } from '../common/determinism/shuffle.ts';
 import type { World } from '../world.ts';
 import { noteDeparture } from './outside-model.ts';
 
-/** What a chance does that a library's model may exclude. */
+/** For each random network fault: its effects that a library's fault model may exclude. */
 const CAUSED: Readonly<Record<Chance, readonly ExcludableFault[]>> = {
   lose: [],
   duplicate: ['duplication'],
@@ -19,8 +19,8 @@ const CAUSED: Readonly<Record<Chance, readonly ExcludableFault[]>> = {
 };
 
 /**
- * Sets a chance for every packet between nodes, or for those of one direction. `percent` from 0 to
- * 100; 0 ends it.
+ * Sets the probability of a random network fault, on `link` or on all links between nodes. `percent` is from
+ * 0 to 100.
  */
 export function setChance(
   world: World,
@@ -70,7 +70,7 @@ export function clog(world: World, link: Connection, ticks: number): void {
   world.noteFault(from, `clog ${text} ${ticks}`, `the link ${text} is clogged until tick ${until}`);
 }
 
-/** At the beginning of a tick: links whose time is over are free again. */
+/** Frees the links whose clog has expired. Runs at the beginning of a tick. */
 export function endClogs(world: World): void {
   const { network, now } = world;
   const links = network.clogs.count;
@@ -82,21 +82,27 @@ export function endClogs(world: World): void {
   world.remark('note', `clogged links are free again: ${what} on`);
 }
 
-/** Bounds how many messages are under way on each link between two nodes; what is sent beyond is lost. 0 ends it. */
+/**
+ * Limits the messages in flight on each link between two nodes. Further messages are lost. 0 removes the
+ * limit.
+ */
 export function setQueue(world: World, most: number): void {
   world.network.setQueue(most);
   const text = most === 0 ? 'as many messages as there are' : `${most} messages at most`;
   world.noteFault(WORLD, `queue ${most}`, `a link takes ${text}`);
 }
 
-/** Draws the order of deliveries and timers in each tick, or leaves it as it comes. */
+/** Turns the random order of deliveries and timers within each tick on or off. */
 export function setShuffle(world: World, isOn: boolean): void {
   world.shuffle = isOn ? new Shuffle(world.seed) : null;
   const text = isOn ? 'is random in each tick' : 'is as it comes';
   world.noteFault(WORLD, `shuffle ${isOn}`, `the order of deliveries and timers ${text}`);
 }
 
-/** Ends clogs and the drawn order, which `Network.clearFaults` leaves. What waits on clogged links arrives first of all. */
+/**
+ * Ends clogs and shuffling, which `Network.clearFaults` does not. Packets that were clogged arrive before all
+ * others.
+ */
 export function endLinkFaults(world: World): void {
   world.shuffle = null;
   world.network.unclog(Infinity, world.now);

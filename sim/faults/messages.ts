@@ -1,5 +1,4 @@
-// What a scenario does to single messages: they are caught as they arrive, let go, delivered by
-// hand or dropped.
+// Faults on single messages: a scenario holds, releases, delivers or drops the packets that match a filter.
 
 import { handOver, lose } from '../deliver.ts';
 import { endpointCodes, WORLD } from '../common/endpoint.ts';
@@ -10,7 +9,10 @@ import type { Packet, Travelling } from '../common/packet.ts';
 import { reportDiscarded } from '../server/send-reports.ts';
 import type { World } from '../world.ts';
 
-/** Catches packets as they arrive: the next `count`, or all (Infinity) until the rule ends. */
+/**
+ * Adds a rule that drops or holds the next `count` matching packets as they arrive. Infinity means until the
+ * rule ends.
+ */
 export function addRule(
   world: World,
   action: Rule['action'],
@@ -65,8 +67,8 @@ export function release(world: World): void {
 }
 
 /**
- * Delivers the first packet that matches, held ones first, now and past any rule or cut. False when
- * there is none.
+ * Delivers the first matching packet now, past any rule or cut. Held packets come first. Returns false if
+ * none matches.
  */
 export function deliverByHand(world: World, filter: PacketFilter): boolean {
   const travelling = takeByHand(world, filter);
@@ -79,7 +81,7 @@ export function deliverByHand(world: World, filter: PacketFilter): boolean {
   return true;
 }
 
-/** The same, but on a link that keeps its order, it delivers the oldest packet on the link of that one. */
+/** Like `deliverByHand`, but if links are FIFO, it delivers the oldest packet on the matching packet's link. */
 export function deliverInTurn(world: World, filter: PacketFilter): boolean {
   const packet = world.network.order === null ? undefined : firstOnItsWay(world, filter);
   return deliverByHand(world, packet ? { from: [packet.from], to: [packet.to] } : filter);
