@@ -4,20 +4,23 @@
 import type { World } from './world.ts';
 
 const IN_FLIGHT_MAX = 1_000_000;
-/** Events that every tick may have for each link. A busy link has about one. */
+/** The budget of events per link and tick. A busy link needs about one. */
 const EVENTS_PER_LINK = 10;
-/** Events that a node may need to catch up, for each entry and each character of a snapshot. */
+/** The budget of events for a node that catches up, per log entry and per character of a snapshot. */
 const EVENTS_PER_PIECE = 10;
 
-/** Ticks between two looks at the logs of a quiet cluster. */
+/** Ticks between two checks of the logs' growth, while traffic is normal. */
 const LOG_INTERVAL = 16;
 
-/** What has not ended within its bound. */
+/**
+ * Which bound was exceeded: the output of one call, the events of one tick, the traffic over many ticks, or
+ * the deliveries of one `settle`.
+ */
 export type Overrun =
   | { readonly of: 'call' | 'tick' | 'traffic' }
   | { readonly of: 'settle'; readonly deliveries: number };
 
-/** Leaves a call or a tick in the middle, from wherever it goes in circles. */
+/** Thrown to break out of a call or a tick that is in a livelock. guard.ts turns it into a violation. */
 export class BoundReached extends Error {
   readonly overrun: Overrun;
 
@@ -32,30 +35,43 @@ export function reportOverrun(world: World, overrun: Overrun): void {
   world.out.clear();
 }
 
-/** Called for each packet. Errors: throws long after a flood has begun that only the end of its tick would show. */
+/**
+ * Called for each packet that is sent, so that a flood cannot fill the memory before `checkTraffic` sees it
+ * at the end of the tick.
+ * Errors: throws `BoundReached` at twice the limit on packets in flight.
+ */
 export function checkInFlight({ network }: World): void {
   if (network.wheel.count > 2 * IN_FLIGHT_MAX) throw new BoundReached({ of: 'traffic' });
 }
 
-/** Called when the output of one call is long. Errors: throws if nothing explains its length. */
+/**
+ * Called when one call of a node has produced `count` items, which is unusually many.
+ * Errors: throws `BoundReached` if no correct node needs so many.
+ */
 export function checkOutput(world: World, count: number): void {
   // A node may answer every request so far, and send each peer all that it has, piece by piece.
   if (count > world.lastMessageId + catchUpEvents(world)) throw new BoundReached({ of: 'call' });
 }
 
-/** The number of the last event that the next tick may have. */
+/** How many events the next tick may have before `extendTick` has to raise the limit. */
 export function eventsAllowed(world: World): number {
   return Math.min(world.eventsPerTick, usualEvents(world) + world.edition.spareEvents);
 }
 
-/** Called when a tick has had the events that it was allowed. Errors: throws unless it can have more. */
+/**
+ * Raises the event limit of the current tick by what lagging nodes may need to catch up.
+ * Errors: throws `BoundReached` if the limit cannot rise any further.
+ */
 export function extendTick(world: World): void {
   const most = Math.min(world.eventsPerTick, eventsAllowed(world) + catchUpEvents(world));
   if (most <= world.eventsMax) throw new BoundReached({ of: 'tick' });
   world.eventsMax = most;
 }
 
-/** At the end of a tick. Quiet ticks make up for busy ones. */
+/**
+ * Reports a message flood at the end of a tick. Events beyond the usual budget add up across ticks, and quiet
+ * ticks reduce that sum, so a short burst passes and a sustained flood fails.
+ */
 export function checkTraffic(world: World): void {
   const { spareEvents } = world.edition;
   const { count } = world.network.wheel;

@@ -1,11 +1,14 @@
-// A call of a node that is neither a delivery nor a timer, such as a proposal or an order.
+// Calls into a node for anything but a delivery or a timer, such as a proposal or a forced campaign.
 
 import type { Node, Output } from '../core/index.ts';
 import { endCall } from './fast-path.ts';
 import type { Server } from './server/server.ts';
 import type { World } from './world.ts';
 
-/** Calls a node, and does what follows. Messages and timers do the same without a closure, since they are so many. */
+/**
+ * Runs `call` on a node, then checks what it changed and carries out its output. Deliveries and timers are so
+ * frequent that they do the same without a closure.
+ */
 export function callNode<Result>(
   world: World,
   server: Server,

@@ -1,7 +1,7 @@
-// The events that most of a run consists of: timers, entries and their acknowledgements. Each is one
-// function here, for a world in which only the checks listen. It tells them of every event that the
-// general path would, and leaves anything unusual to that path (deliver.ts, server/timers.ts and
-// server/output-handler.ts). A traced run always takes that path, and must come to the same hash.
+// A fast path for the events that make up most of a run: timers, AppendEntries and their responses. It is
+// used for the built-in Raft, if only the checks listen to these events. The checks get every event that the
+// general path (deliver.ts, server/timers.ts and server/output-handler.ts) would raise, and anything unusual
+// falls back to that path. A traced run always takes the general path, and must reach the same hash.
 
 import type { AppendRequest, AppendResponse, Node, NodeId, Output } from '../core/index.ts';
 import { hashAppendRequest, hashAppendResponse } from './common/determinism/packet-hash.ts';
@@ -43,7 +43,7 @@ export function allowsFastPath({ raft, on, checks }: World): boolean {
   );
 }
 
-/** A tick of a node's own clock. The core is always called, because its timer is under test too. */
+/** Gives a node one tick of its own clock. No tick is skipped, because the node's timer is under test too. */
 export function takeTick(world: World, server: Server, core: Node): void {
   const { before, checks, out } = world;
   checks.timerDue(server);
@@ -54,8 +54,8 @@ export function takeTick(world: World, server: Server, core: Node): void {
 }
 
 /**
- * A node gets entries or a heartbeat, or the answer to that. As two small functions, V8 would inline
- * these into their caller instead of inlining the many that they call.
+ * Steps a node with an AppendEntries request or response. Both cases share one function on purpose: V8 would
+ * inline two small functions into their caller, instead of inlining the many that they call.
  */
 export function takeAppend(
   world: World,
@@ -68,7 +68,7 @@ export function takeAppend(
   let peer = -1;
   if (message.kind === 'append-request') {
     hashAppendRequest(world.hash, now, message);
-    // No other keeper of facts notes that the built-in Raft gets such a request.
+    // Of the checks' fact trackers, only `causes` needs to see an AppendEntries reach the built-in Raft.
     checks.checker.causes.delivered(message, world.nodes);
   } else {
     peer = message.from;
@@ -86,7 +86,7 @@ export function takeAppend(
   else checks.progressed(server, core, before, peer);
 }
 
-/** What follows any other call that took no answer of a peer, on whichever path can do it. */
+/** Handles the effects of a call that delivered no peer's response, on the fast path if possible. */
 export function endCall(world: World, server: Server, core: Node): void {
   const isOrdinary =
     world.isFast && world.eventOrdinal <= world.eventsMax && world.before.hasSameRole(core);
@@ -94,7 +94,7 @@ export function endCall(world: World, server: Server, core: Node): void {
   else afterCall(world, server, core, -1);
 }
 
-/** The twin of `afterCall`, for a call that changed at most the log and the commitIndex. */
+/** The fast version of `afterCall`, for a call that changed at most the log and the commitIndex. */
 function finish(world: World, server: Server, core: Node, peer: NodeId): void {
   const { before, checks, out } = world;
   if (out.install !== null) return afterCall(world, server, core, peer);
@@ -136,7 +136,7 @@ function confirmWrite(world: World, server: Server, core: Node): void {
   if (!isUnchanged) afterCall(world, server, core, -1);
 }
 
-/** The twin of `send`. */
+/** Sends a node's messages as `send` does, with a shortcut for AppendEntries requests and responses. */
 function sendAll(world: World, server: Server, { items, count }: Output['messages']): void {
   for (let offset = 0; offset < count; offset++) {
     const message = items[offset];

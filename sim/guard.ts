@@ -1,5 +1,5 @@
-// What stands around everything that a world does: failed assertions of the core become a
-// violation, and so does work that does not end. No run goes on after any exception from in here.
+// Exception handling around everything that advances a world. A failed assertion of the built-in Raft becomes
+// a violation, and so does work that exceeds a bound. An exception that escapes from here ends the run.
 
 import { AssertionFailure, continueAfterFailures } from '../core/index.ts';
 import { BoundReached, reportOverrun } from './bounds.ts';
@@ -12,7 +12,10 @@ const UNREPORTED: Lack = {
   reason: 'a call of a node did not finish; enable the property `assertion` to see why',
 };
 
-/** See `World.guarded`. */
+/**
+ * Runs `run`, and turns a failed assertion or an exceeded bound into a violation. Returns undefined in that
+ * case.
+ */
 export function guarded<Result>(world: World, run: (world: World) => Result): Result | undefined {
   if (world.breakOff !== null) throw world.breakOff;
   try {
@@ -23,11 +26,14 @@ export function guarded<Result>(world: World, run: (world: World) => Result): Re
   }
 }
 
-/** Halts a world whose work an exception has interrupted. Errors: throws if that is no violation. */
+/**
+ * Reports the exception that interrupted a world as a violation.
+ * Errors: throws if the exception is of a kind that is no violation.
+ */
 function endHalfway(world: World, error: unknown): void {
   if (error instanceof BoundReached) reportOverrun(world, error.overrun);
   else {
-    // The next node would inherit this output.
+    // All nodes share one output buffer, so the next call would inherit what the interrupted call left there.
     world.out.clear();
     if (error instanceof ImplementationFailure) noteCircumstances(world, error);
     if (error instanceof Unsupported)
@@ -44,7 +50,10 @@ function endHalfway(world: World, error: unknown): void {
     breakOff(world, new CannotContinue(UNREPORTED));
 }
 
-/** The innermost world comes first, and is the one in which the implementation has failed. */
+/**
+ * Attaches the earlier known bugs and the facts of the crash to a failure. Existing values stay: the
+ * exception may come from a nested copy of the world, which has already described it.
+ */
 function noteCircumstances(world: World, failure: ImplementationFailure): void {
   const crash = { said: failure.ownWords, message: failure.message, expected: '', observed: '' };
   failure.after ??= world.tolerated;

@@ -1,5 +1,5 @@
-// What happens in a world, as events. The world reports each once; coverage, the trace and the checks
-// listen. To watch one more thing, write a listener and pass it to `World.listen`.
+// The events that a world raises. Coverage, the trace and the checks listen to them. To observe something
+// else, write a listener and pass it to `World.listen`.
 
 import type { Client, Ended } from '../core/client/index.ts';
 import type {
@@ -28,89 +28,107 @@ import type { PendingWrite } from './server/disk.ts';
 import type { PendingRead, RunningServer, Server } from './server/server.ts';
 import type { ApplyResult } from './server/state-machine.ts';
 
-/** What a peer answers its leader. */
+/** A response to AppendEntries or InstallSnapshot. */
 export type PeerResponse = Extract<Packet, { kind: 'append-response' | 'snapshot-response' }>;
-/** What a node must answer for a client. */
+/** A client's request, or a read that another node forwards for a client. */
 export type Request = Extract<Packet, { kind: 'client-request' | 'read-request' }>;
 
 /** The events of a world. */
 export interface Events {
-  /** There is one more node, which has never run. */
+  /** The world has made room for a new node, which has not started yet. */
   nodeAdded(id: NodeId): void;
-  /** A node runs, with what its disk held. */
+  /** A node has started or restarted from its disk. */
   started(server: Server, core: Node): void;
-  /** A node comes back without its disk, as if nothing had happened. */
+  /** A wiped node restarts under its old identity with an empty disk (`unsafeRejoin`). */
   rejoinedUnsafely(server: Server): void;
   /** A node is about to crash. */
   crashing(server: Server): void;
-  /** A node will not run until something about it changes; its condition says what. `during`: what showed that. */
+  /**
+   * A node is out of service as wiped, corrupt or fenced; see `server.condition`. `during`: when that was
+   * decided.
+   */
   retired(server: Server, during: 'start' | 'apply' | 'recovery'): void;
-  /** `voters` are about to start a new generation from the disk of `source`, which is one of them. */
+  /**
+   * A disaster recovery is about to restart `voters` as a new generation. `source` is the voter whose log
+   * counts.
+   */
   recovered(source: Server, voters: readonly NodeId[]): void;
 
-  /** The scenario, an operator or a disk did something. `code` begins with a word for it and never changes. */
+  /**
+   * A fault or an operator's action happened. `code` is its stable name with arguments, and `text` is for
+   * people.
+   */
   faulted(endpoint: Endpoint, code: string, text: string): void;
   /** The options of a node changed. */
   optionsChanged(server: Server, before: Options): void;
   /** A node's clock is about to move by one tick while all others stand still. */
   hurried(server: Server): void;
-  /** Something to tell people; with a `phase`, a check of something else begins. */
+  /**
+   * A line of commentary for the trace. The kind `phase` marks the start of a new phase, such as the final
+   * check.
+   */
   remarked(kind: 'note' | 'phase', text: string): void;
   /** A property does not hold. */
   violated(violation: Violation): void;
 
   /** A packet leaves its sender. */
   sent(packet: Packet): void;
-  /** A leader tells another node to campaign in its place. */
+  /** A leader sends TimeoutNow to transfer its leadership. */
   handedOver(order: TimeoutNow): void;
-  /** The network does not simply let a packet arrive. */
+  /** The network has dropped or duplicated a packet as it was sent. */
   diverted(packet: Packet, sending: Exclude<Sending, 'once'>): void;
-  /** A packet waits where it should arrive. */
+  /** A packet has reached the end of its link, and is held back there. */
   held(packet: Packet, why: 'clogged' | 'rule' | 'paused'): void;
-  /** A packet is lost where it should arrive. */
+  /** A packet is dropped on arrival. `isRefused`: its sender sees a refused connection. */
   lost(packet: Packet, reason: LossReason, isRefused?: boolean): void;
   /** A packet arrives, and its receiver is about to take it. */
   delivered(packet: Packet): void;
 
-  /** A node's clock moved, and its timer is about to. */
+  /** A node is about to get one tick of its own clock. */
   timerDue(server: Server): void;
-  /** The timer changed the role of its node. */
+  /** A tick of a node's clock has changed the node's role, as an election timeout does. */
   timedOut(server: Server): void;
-  /** A node is about to read a request for its vote. */
+  /** A node is about to handle a RequestVote. */
   voteRequested(server: Server, core: Node, request: VoteRequest): void;
-  /** A node read a request for its vote. */
+  /** A node has handled a RequestVote. */
   voteConsidered(server: Server, core: Node, request: VoteRequest, before: Before): void;
-  /** A node took entries, a heartbeat or a snapshot from the leader of a term. */
+  /** A node has handled an AppendEntries or an InstallSnapshot from the leader of `term`. */
   heardLeader(server: Server, core: Node, term: Term): void;
-  /** A node took another node's answer to such a message. */
+  /** A node has handled a response of the peer `by` to AppendEntries or InstallSnapshot. */
   answered(server: Server, core: Node, by: NodeId, term: Term, response: PeerResponse): void;
   /** A node is about to take a client's request, or a read that another node forwards. */
   requested(server: Server, core: Node, request: Request): void;
   /** A node is about to take the response to a read that it forwarded. */
   readReturned(server: Server, by: NodeId, request: RequestId): void;
-  /** A client asks a node for a read by lease. */
+  /** A client asks a node for a lease read. */
   leaseUsed(server: Server): void;
-  /** A node was called by anything. What it wants done is still to be carried out, also in the next two events. */
+  /**
+   * A call into a node has returned. Its output is not carried out yet, nor is it in `installed` and
+   * `advanced`.
+   */
   called(server: Server, core: Node, before: Before): void;
   /** The call replaced the log by a snapshot. */
   installed(server: Server, core: Node, snapshot: Snapshot, before: Before): void;
   /** The call changed the term, the vote, the role or the commitIndex. */
   advanced(server: Server, core: Node, before: Before): void;
   /**
-   * The call may have changed something that a property depends on. `changedFrom`: the first index
-   * of the log that is new; 0 for none. `peer`: whose answer the node took; -1 for none.
+   * The call may have changed something that a property depends on. `changedFrom`: the first index of the log
+   * that is new; 0 for none. `peer`: the sender of the response that the node handled; -1 for none.
    */
   changed(server: Server, core: Node, before: Before, changedFrom: LogIndex, peer: NodeId): void;
-  /** A node says what happened inside it. */
+  /** A node reports an internal event, such as a rejected vote or a step-down. */
   coreEvent(server: Server, event: CoreEvent): void;
-  /** A library logged a line, described its state, or changed an own value. Foreign text, which no check reads. */
+  /**
+   * A library has logged a line, described its state, or changed a library-specific value. No check reads the
+   * text.
+   */
   said(server: Server, kind: 'log' | 'view' | 'own', text: string): void;
 
-  /** A write began that takes time. */
+  /** A disk write has begun, and will become durable later. */
   writing(server: Server, core: Node, write: PendingWrite): void;
-  /** A write became durable at once. `fromIndex`: where the log continues in it; 0 leaves the log alone. */
+  /** A disk write became durable at once. `fromIndex`: the first log index that it wrote; 0 for none. */
   synced(server: Server, core: Node, fromIndex: LogIndex): void;
-  /** A write that took time became durable. */
+  /** A pending disk write became durable. */
   written(server: Server, core: Node, write: PendingWrite): void;
   /** A write failed, and its node is about to crash. */
   writeFailed(server: Server): void;
@@ -120,7 +138,7 @@ export interface Events {
   restoring(server: Server, snapshot: Snapshot): void;
   /** A node is about to apply an entry. */
   applying(server: Server, core: Node, entry: Entry): void;
-  /** A node applied an entry. `hadEffect`: its state machine did what the entry says. */
+  /** A node applied an entry. `hadEffect`: the command took effect, unlike a no-op or a duplicate. */
   applied(server: Server, entry: Entry, result: ApplyResult, hadEffect: boolean): void;
   /** A node may answer a read, once it has applied the read's index. */
   readAllowed(server: Server, read: PendingRead): void;
@@ -133,26 +151,29 @@ export interface Events {
   tickEnded(): void;
 }
 
-/** Hears of the events it has a method for. It may report violations, and changes nothing else about the run. */
+/**
+ * Gets the events for which it has a method. A listener may report violations, but must not otherwise affect
+ * the run.
+ */
 export interface Listener extends Partial<Events> {
-  /** The listener of a copied world, which knows what this one knows; null when the copy needs none. */
+  /** Returns a listener with the same state for a copy of the world, or null if the copy needs none. */
   copy(world: WorldView): Listener | null;
 }
 
 /** What listeners can see of a world. */
 export interface WorldView {
   readonly now: number;
-  /** What all nodes run. */
+  /** The Raft implementation that all nodes run. */
   readonly raft: { readonly about: Implementation };
   readonly nodes: readonly Server[];
-  /** Counts recoveries. */
+  /** The number of disaster recoveries so far. */
   readonly generation: number;
-  /** The trace event that what happens now is due to; -1 for none. */
+  /** The trace event that caused the current event; -1 for none. */
   cause: number;
   readonly network: Network;
-  /** By number. */
+  /** The clients, by client number. */
   readonly clients: ReadonlyMap<number, Client>;
-  /** A node before the last call, and what that call wants done. */
+  /** The state of the last called node before that call. `out` is the call's output. */
   readonly before: Before;
   readonly out: Output;
   readonly checker: { readonly committedIndex: LogIndex };
@@ -161,16 +182,19 @@ export interface WorldView {
   readonly reportViolation: ReportViolation;
   /** Stops checking a property, and says why in the report. */
   suspend(property: PropertyId, why: string, reason?: GapReason): void;
-  /** Notes something that is not tested. */
+  /** Records something that the run does not check, for the report. */
   noteGap?(gap: Gap): void;
-  /** Adds a remark to the report, unless it has one about the same thing. */
+  /** Adds the note `what: why` to the report, unless there is already a note with the same `what`. */
   note(what: string, why: string): void;
 }
 
-/** By event: the listeners that have a method for it. Loops that run for every message count, which is faster. */
+/**
+ * For each event, the listeners that have a method for it. Hot paths loop over them by index, which is
+ * faster.
+ */
 export type Audience = { readonly [Event in keyof Events]: readonly Pick<Events, Event>[] };
 
-/** Sorts listeners by the events they hear; their order stays. */
+/** Groups listeners by the events that they handle, and keeps their order. */
 export function audienceOf(listeners: readonly (Partial<Events> | null)[]): Audience {
   const audience = emptyAudience();
   for (const listener of listeners) {
@@ -194,8 +218,7 @@ function eventsOf(listener: Partial<Events>): readonly (keyof Events)[] {
 }
 
 function emptyAudience(): Record<keyof Events, Partial<Events>[]> {
-  // A literal: the engine finds its lists faster than those of an object that is put together from
-  // names.
+  // V8 reads the fields of a literal faster than those of an object that is built from a list of names.
   return {
     nodeAdded: [],
     started: [],

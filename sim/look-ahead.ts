@@ -1,8 +1,10 @@
-// Other implementations run in processes of their own, where every call costs a round trip. What
-// nodes get in a tick is mostly known when it begins, and nodes share nothing, so they can take it
-// in one go. The world still hands out what follows in its own order. If something else comes first,
-// a node starts again from before the wrong guess, which changes nothing, but is so slow that
-// protocol/guess-budget.ts limits it.
+// Predicts the next calls of each node, so that they can go to the adapter in one batch.
+//
+// A library runs in another process, where every call costs a round trip. Most of what nodes get in a tick is
+// known when the tick begins, and nodes share no state, so the adapter can execute those calls ahead of time.
+// The world still processes the outputs in its own order. If a guess was wrong, because another call comes
+// first, the node is rebuilt from its calls before that guess. This changes no result, but it is so slow that
+// protocol/guess-budget.ts limits the guesses.
 
 import type { Node, NodeId } from '../core/index.ts';
 import { isClient } from './common/endpoint.ts';
@@ -17,24 +19,24 @@ import { isSnapshotDue } from './server/snapshot-policy.ts';
 import { ticksDue } from './server/timers.ts';
 import type { World } from './world.ts';
 
-/** What comes next. */
+/** The upcoming events, from which the next calls are predicted. */
 interface Prospect {
   /** Packets that are about to be delivered one after the other. */
   readonly due: readonly Packet[];
-  /** Servers whose clocks move after that. */
+  /** Servers whose clocks tick after the packets are delivered. */
   readonly ticking: readonly Server[];
   /** Writes that are due by this tick are durable before the next packet arrives. */
   readonly writesUntil: number;
 }
 
-/** More packets than these are looked at only once, or the time would grow with their square. */
+/** With more due packets than this, there is only one look-ahead. Repeating it would take quadratic time. */
 const PACKETS_MAX = 200;
 /** The most entries that are searched for a membership change. */
 const ENTRIES_MAX = 16;
 
 /**
- * Lets nodes take the packets that are due in a tick, and then a tick of their clocks if those move
- * next. Returns after how many packets it is worth looking again.
+ * Lets the adapter execute the deliveries that are due in `tick` ahead of time, and the clock ticks too if
+ * they come next. Returns how many packets to deliver before the next look-ahead.
  */
 export function lookAtDue(world: World, tick: number, precedesClocks: boolean): number {
   const { network, shuffle, nodes } = world;
@@ -50,10 +52,13 @@ export function lookAtDue(world: World, tick: number, precedesClocks: boolean): 
   return lookAhead(world, { due, ticking, writesUntil: tick });
 }
 
-/** Lets nodes take what comes next. Returns after how many packets it is worth looking again. */
+/**
+ * Lets the adapter execute the predictable calls ahead of time. Returns how many packets to deliver before
+ * the next look-ahead.
+ */
 export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect): number {
   const steps: Ahead[] = [];
-  /** Nodes that may get something in between. */
+  /** Nodes that may get an unpredictable call, so that none of their later calls is guessed. */
   const waiting: NodeId[] = [];
   /**
    * Nodes that get a message of the kind `other`. Their later calls are guessed, but enter their
@@ -94,7 +99,7 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect)
   return looksAgain ? seen : due.length;
 }
 
-/** Lets a node take up to so many ticks in a row, unless another call may come between them. */
+/** Lets the adapter run up to `count` ticks of a node in one batch, unless another call may come between them. */
 export function lookAtClock(world: World, server: Server, count: number): void {
   const { core, disk, lostBodies } = server;
   const isUndisturbed = disk.pending.length === 0 && lostBodies.length === 0;
@@ -102,7 +107,10 @@ export function lookAtClock(world: World, server: Server, count: number): void {
     world.raft.library?.tickAhead?.(core, count);
 }
 
-/** Whether no test can step in between two events, and no rule can run out and let a packet pass. */
+/**
+ * Whether predictions are safe: no hook of a test can act between two events, and no drop or hold rule can
+ * expire.
+ */
 function isCalm(world: World, due: readonly Packet[]): boolean {
   const { beforeEvent, afterEvent, isOnlyWatched, network } = world;
   if (beforeEvent !== null || (afterEvent !== null && !isOnlyWatched)) return false;
@@ -111,7 +119,10 @@ function isCalm(world: World, due: readonly Packet[]): boolean {
   );
 }
 
-/** The order of shuffled packets, up to a read, or to where the end of a write may change the draws. */
+/**
+ * Predicts the order in which shuffled packets will be delivered. The list ends before a read, or where a
+ * completed write may count as an event and so change the later draws.
+ */
 function inDrawnOrder(world: World, due: readonly Packet[], salt: Salt): readonly Packet[] {
   const { now, eventOrdinal } = world;
   const order = due.slice();
@@ -130,10 +141,10 @@ function inDrawnOrder(world: World, due: readonly Packet[], salt: Salt): readonl
   return order;
 }
 
-/** Whether a packet gets to its node, as far as the network and the server can tell now. */
+/** Whether a packet will reach the Raft node, given the current faults. */
 function arrives({ network }: World, { isLive }: Server, packet: Packet): boolean {
   if (!isLive || (network.hasObstacles && isInTheWay(network, packet))) return false;
-  // A server answers stale reads without its node.
+  // The host answers a stale read without calling the node.
   return !(
     packet.kind === 'client-request' &&
     packet.ask.kind === 'read' &&
@@ -148,32 +159,39 @@ function isInTheWay(network: World['network'], packet: Packet): boolean {
   return network.rules.some(({ filter }) => matches(filter, packet));
 }
 
-/** Whether the call is known that follows from a packet. */
+/** Whether the call that a packet will cause can be predicted. */
 function isCertain({ nodes, generation, onArrival }: World, packet: AheadPacket): boolean {
   if (packet.kind === 'client-request') {
     return packet.ask.kind === 'command' || isRead(packet);
   }
-  // Nodes that came back, or were left behind, do not get everything.
+  // After a disaster recovery, or if the receiver was wiped and added again, the packet may be dropped.
   const isOld = generation > 0 || nodes[packet.to].options.memberAfterIndex > 0;
   return onArrival === null && !isOld;
 }
 
 /**
- * A read gets its name when it is listed, and reads are refused in the order of their names, on which
- * stored replay ids rely. So they are listed only in the first look at packets that are not shuffled.
+ * Whether a packet is a client's read. A read gets its name when the look-ahead lists it, and pending reads
+ * are rejected in the order of their names. Stored replay ids rely on that order, so reads are listed only in
+ * the first look-ahead, and only if packets are not shuffled.
  */
 function isRead(packet: Packet): boolean {
   return packet.kind === 'client-request' && packet.ask.kind === 'read';
 }
 
-/** Whether a server may call its node after a packet: at the end of a write, with a snapshot, or with an error. */
+/**
+ * Whether the host may call its node between two packets, to confirm a write, take a snapshot or inject an
+ * error.
+ */
 function mayInterrupt(world: World, server: RunningServer): boolean {
   const { core, disk } = server;
   if (disk.failingSince >= 0) return true;
   return hasDueWrite(world, server) || isSnapshotDue(world, core, core.log.lastIndex);
 }
 
-/** The same because of what a packet may commit, after at most so many other proposals. */
+/**
+ * Whether a packet may commit entries that make the host take a snapshot. At most `others` proposals come
+ * first.
+ */
 function mayLeadToSnapshot(world: World, core: Node, packet: AheadPacket, others: number): boolean {
   const { log, lastApplied, snapshot } = core;
   const isAppend = packet.kind === 'append-request';
@@ -183,7 +201,7 @@ function mayLeadToSnapshot(world: World, core: Node, packet: AheadPacket, others
   if (reach <= lastApplied) return false;
   if (isSnapshotDue(world, core, reach)) return true;
   if (snapshot === null || world.raft.about.membersCountOn !== 'apply') return false;
-  // A host takes a snapshot for a new member. Entries that the node lacks may add one.
+  // A host takes a snapshot when a member is added, and any entry that is not inspected here may add one.
   if (reach > lastApplied + ENTRIES_MAX || (isAppend && reach > log.lastIndex)) return true;
   for (let index = lastApplied + 1; index <= reach; index++)
     if (log.entryAt(index)?.kind === 'configuration') return true;
@@ -194,7 +212,7 @@ function hasDueWrite({ now }: World, { disk: { pending, fullSince } }: Server): 
   return pending.length > 0 && pending[0].due <= now && fullSince < 0;
 }
 
-/** Whether the call after a node's tick says that a write is durable. */
+/** Whether the first call after a node's tick will be the confirmation of a durable write. */
 function endsWriteNext(world: World, server: Server): boolean {
   const { crashesBeforeSync, disk } = server;
   const mayFail = crashesBeforeSync || disk.failsNextSync || disk.failingSince >= 0;

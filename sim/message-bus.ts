@@ -17,7 +17,7 @@ import type { World } from './world.ts';
 interface Waiting {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The caller's incarnation: another life of the same node is another caller. */
+  /** The caller's incarnation. After a restart, the node gets no response to its earlier requests. */
   readonly incarnation: number;
   readonly onResponse: OnResponse;
   readonly deadline: number;
@@ -63,14 +63,14 @@ export class SimulatedMessageBus implements MessageBus {
     this.settle(id, 'cancelled', null);
   }
 
-  /** Tells every outcome that became known to callers that still live, in the order of sending. */
+  /** Calls `onResponse` for each request that has ended, in the order of sending. */
   poll(): void {
     for (const [id, waiting] of [...this.waiting]) {
       if (
         this.world.node(waiting.from).incarnation !== waiting.incarnation ||
         this.world.node(waiting.from).core === null
       ) {
-        // A caller that died hears nothing.
+        // The caller has crashed since it sent the request, so it gets no callback.
         this.waiting.delete(id);
         continue;
       }
@@ -83,7 +83,10 @@ export class SimulatedMessageBus implements MessageBus {
     }
   }
 
-  /** An arriving message: the first answer to a living caller is kept for it. Returns whether it was. */
+  /**
+   * Intercepts the first response to a pending request, for the next `poll`. Returns whether it took the
+   * message.
+   */
   private takeArrival(message: Message): boolean {
     const waiting = this.waiting.get(message.id);
     if (waiting === undefined || waiting.outcome !== null) return false;
@@ -93,7 +96,7 @@ export class SimulatedMessageBus implements MessageBus {
     return true;
   }
 
-  /** A message that a partition stopped: the request, or its answer. */
+  /** Ends a request as `unreachable`, because a cut link has stopped the request or its response. */
   private takeLoss({ kind, id }: Packet): void {
     if (kind === 'client-request' || kind === 'client-response') return;
     this.settle(id, 'unreachable', null);

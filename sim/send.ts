@@ -1,4 +1,4 @@
-// Packets leave: they get an id, listeners see them, and the network takes or loses them.
+// Sending of packets: each gets an id, is shown to the listeners, and goes to the network.
 
 import { checkInFlight } from './bounds.ts';
 import type { Endpoint } from './common/endpoint.ts';
@@ -9,7 +9,7 @@ import { countSending } from './server/node-events.ts';
 import { reportLoss } from './server/send-reports.ts';
 import type { World } from './world.ts';
 
-/** Sends a packet. Requests get an id; answers carry the one of their request, and an order needs none. */
+/** Sends a packet. A request gets a new id, a response keeps the id of its request, and TimeoutNow needs none. */
 export function send(world: World, packet: Packet): void {
   const { kind, from, to } = packet;
   const { cause, on } = world;
@@ -24,7 +24,7 @@ export function send(world: World, packet: Packet): void {
   world.cause = cause;
 }
 
-/** Gives a packet to the network. `from` and `to` are its ends, which the caller has read already. */
+/** Gives a packet to the network. The caller passes `from` and `to`, because reading them again is slow. */
 export function dispatch(world: World, packet: Packet, from: Endpoint, to: Endpoint): void {
   const sending = world.network.send(packet, linkKey(from, to), world.cause, world.now);
   if (sending !== 'once') divert(world, packet, sending);

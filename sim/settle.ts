@@ -1,4 +1,4 @@
-// Delivers what is under way without any time passing.
+// `settle`: delivers all packets in flight, and all that they cause, without advancing any clock.
 
 import type { NodeId } from '../core/index.ts';
 import { deliver } from './deliver.ts';
@@ -10,19 +10,28 @@ import type { Server } from './server/server.ts';
 import type { World } from './world.ts';
 
 /**
- * `polling`: nodes keep asking each other, as for a leader, which only time can end. The deliveries did not suffice
- * for the requests of clients (`busy`), or for what nodes send by themselves (`endless`).
+ * How `settle` ended.
+ * - `settled`: nothing is left to deliver.
+ * - `polling`: nodes keep polling each other, say for a leader, which only a timeout can end.
+ * - `busy`: the limit on deliveries was reached while clients were still sending requests.
+ * - `endless`: the limit was reached by the nodes' own traffic.
  */
 export type Settling = 'settled' | 'polling' | 'busy' | 'endless';
 
-/** So many messages in a row, each caused by the one before, show that nodes poll. */
+/** After this many rounds of deliveries without progress, the nodes count as polling. */
 const POLLS_MAX = 50;
-/** Duplicated polls multiply, so a round would otherwise grow with each one. */
+/**
+ * The most packets in one round. Duplicated polls multiply, so each round would otherwise be longer than the
+ * last.
+ */
 const ROUND_PACKETS_MAX = 100;
-/** A client's request explains so many of the deliveries that follow it. */
+/** Up to this many deliveries after a client's request count as work for that request, and not as a livelock. */
 const DELIVERIES_PER_REQUEST = 1_000;
 
-/** See `World.settle`. */
+/**
+ * Delivers packets until none is in flight, or `most` is exceeded. `only` limits the receivers. See
+ * `World.settle`.
+ */
 export function settle(world: World, only: readonly NodeId[] | null, most: number): Settling {
   const accepts = only === null ? undefined : ({ to }: Packet): boolean => only.includes(to);
   const { wheel } = world.network;
@@ -31,13 +40,13 @@ export function settle(world: World, only: readonly NodeId[] | null, most: numbe
   const polls = world.raft.library === undefined ? null : new Polls(world);
   const looksAhead = world.raft.workAhead !== null;
   let lastRequest = -DELIVERIES_PER_REQUEST;
-  /** How many of the next packets the nodes had the chance to take ahead of their turn. */
+  /** Packets to deliver before the next look-ahead. */
   let seen = 0;
   for (let count = 0; count <= most; count++) {
     if (world.halted) return 'settled';
     if (polls?.isCertain === true && wheel.count > 0) return 'polling';
     if (looksAhead && seen <= 0) {
-      // What is sent from now on arrives after these.
+      // Predict only the packets that arrive before anything that is sent from now on.
       const last = world.now + world.network.latencyMin;
       const due = wheel.dueNext(world.now, last).filter((packet) => accepts?.(packet) ?? true);
       seen = lookAhead(world, { due, ticking: [], writesUntil: Infinity });
@@ -58,18 +67,21 @@ function completeWrites(world: World, server: Server): void {
   if (server.disk.pending.length > 0) completeDueWrites(world, server, Number.MAX_SAFE_INTEGER);
 }
 
-/** Counts the rounds in which nobody votes, nothing is committed, and no leader sends one of Raft's messages. */
+/**
+ * Detects nodes that poll each other for ever. It counts consecutive rounds of deliveries with no vote, no
+ * commit, and no Raft message from a leader.
+ */
 class Polls {
   private readonly world: World;
   private rounds = 0;
-  /** Those at the end in which no leader took part at all. */
+  /** The latest rounds in a row in which no leader sent or received anything. */
   private roundsWithoutLeader = 0;
   /**
    * The latest rounds in a row that had only replication messages, so that nobody was looking for a
    * leader.
    */
   private roundsWithoutPoll = 0;
-  /** A round delivers as many packets as were in flight when it began. */
+  /** Deliveries left in this round. A round delivers as many packets as were in flight when it began. */
   private left: number;
   private committedIndex: number;
 
@@ -79,7 +91,10 @@ class Polls {
     this.committedIndex = world.checker.committedIndex;
   }
 
-  /** Whether more deliveries are pointless. A leader may be sending a long snapshot, so it gets them all. */
+  /**
+   * Whether the nodes surely poll, so that `settle` can stop early. Never while a leader takes part, because
+   * it may be sending a long snapshot.
+   */
   get isCertain(): boolean {
     return this.roundsWithoutLeader >= POLLS_MAX && this.roundsWithoutPoll < POLLS_MAX;
   }

@@ -1,4 +1,4 @@
-// What a world can begin with, and every rule that a setup breaks, a sentence each.
+// The parameters of a new world, and their validation.
 
 import { DEFAULT_OPTIONS, optionProblems, type Options } from '../core/index.ts';
 import { failOnProblem, waiverProblem } from './checks/catalogue.ts';
@@ -16,23 +16,25 @@ import { isStage, type Stage, STAGES } from './common/declared/stage.ts';
 
 /** Settings of the world that scenarios may change; none of them is a fault. */
 export interface Settings {
-  /** Ticks a write takes. */
+  /** How many ticks a disk write takes. */
   diskLatency: Range;
   /** Ticks until a client gives up and calls the outcome unknown. */
   clientTimeout: number;
   /** Ticks of silence until a client asks another node. */
   clientRetry: number;
-  /** A node takes a snapshot after applying so many entries, and drops what it covers; 0 for never. */
+  /** A node takes a snapshot and compacts its log each time it has applied this many entries; 0 for never. */
   snapshotEvery: number;
-  /** Entries it leaves in its log then, for followers that lag a little. */
+  /** How many entries a compaction keeps before the snapshot's index, for followers that lag a little. */
   snapshotKeep: number;
-  /** Characters that a node adds to each snapshot, plus its id; 0 or missing for none. */
+  /** Pads each snapshot by this many characters plus the node's id; 0 or missing for no padding. */
   snapshotPadding?: number;
-  /** Whether hosts do unasked what the manuals of libraries leave to them. Default true. */
+  /**
+   * Whether hosts do what libraries leave to the application, such as stopping a removed leader. Default
+   * true.
+   */
   hostsHelp?: boolean;
 }
 
-/** Their values until a scenario changes them. */
 export const DEFAULT_SETTINGS: Readonly<Settings> = {
   diskLatency: { min: 0, max: 0 },
   clientTimeout: 500,
@@ -42,7 +44,7 @@ export const DEFAULT_SETTINGS: Readonly<Settings> = {
   hostsHelp: true,
 };
 
-/** How a world begins. */
+/** The parameters of a new world. */
 export interface WorldSetup {
   /** Number of voters, from 1 to `NODES_MAX` with the learners. They are n0 to n(nodes-1). */
   readonly nodes: number;
@@ -50,53 +52,59 @@ export interface WorldSetup {
   readonly learners?: number;
   /** Client sessions every state machine remembers at most. */
   readonly sessionsMax?: number;
-  /** Every draw of the run follows from it. */
+  /** The seed of all random choices in the run. */
   readonly seed: string;
-  /** Default '0.5'. */
+  /** The edition, which keeps old seeds reproducible. Default '0.5'. */
   readonly edition?: EditionName | undefined;
   readonly options?: Partial<Options>;
-  /** The implementation of Raft that all nodes run; the core that ships without it. */
+  /** The Raft implementation that all nodes run. Default: the built-in Raft. */
   readonly raft?: Raft;
   /** Terms of the entries each node starts with; see `logsProblem`. Nodes without a list start empty. */
   readonly logs?: readonly LogShape[];
-  /** A wiped node comes back as if nothing had happened, to show the hazard. */
+  /** Lets a wiped node restart under its old identity with an empty disk, to show why that is unsafe. */
   readonly unsafeRejoin?: boolean;
-  /** State machines keep in a crash what they have applied, as far as the log on the disk reaches. */
+  /** State machines survive a crash with what they have applied. See server/durable-machine.ts. */
   readonly hasDurableMachines?: boolean;
-  /** What all nodes start with of the library's own settings. */
+  /** The initial values of library-specific settings, for all nodes. */
   readonly ownSettings?: SettingValues;
   /** Keep a trace. Changes nothing about the run. */
   readonly trace?: boolean;
-  /** Note which situations come up. Changes nothing about the run. */
+  /** Record which coverage points are reached. Changes nothing about the run. */
   readonly coverage?: boolean;
-  /** Failed assertions and integrity refusals of the core are noted and do not stop the run. */
+  /** Failed assertions and integrity checks of the built-in Raft are recorded, and do not stop the run. */
   readonly lenient?: boolean;
-  /** @internal A recovery and `settle` get far less than a healthy cluster may need, so their failure is only a suspicion. */
+  /**
+   * @internal Gives recovery checks and `settle` far smaller budgets than a healthy cluster may need. A
+   * failure then proves nothing until a normal run confirms it.
+   */
   readonly impatient?: boolean | undefined;
   /**
-   * Events one tick may have, from 1; more break the property `assertion`, since such a tick hardly
-   * ends. Default 1,000,000. At least four for each pair of nodes, so that all may campaign at
+   * The most events in one tick, from 1. More count as a livelock, and violate the property `assertion`.
+   * Default 1,000,000. The limit is raised to four for each pair of nodes, so that all nodes can campaign at
    * once.
    */
   readonly eventsPerTick?: number;
-  /** A fault outside the library's model throws `Unsupported`, instead of being carried out. */
+  /** A fault outside the library's fault model throws `Unsupported`, instead of being carried out. */
   readonly staysInModel?: boolean | undefined;
   /**
-   * @internal A call that is left halfway throws `CannotContinue` if it is no violation, because
-   * its property is listed in `off`.
+   * @internal Throw `CannotContinue` if a call of a node is interrupted, and `off` keeps that from being a
+   * violation.
    */
   readonly needsWholeCalls?: boolean;
   /** Properties that are not checked. */
   readonly off?: readonly PropertyId[];
-  /** Rules and expectations that are known to break, and do not halt the world. Harm always does. */
+  /**
+   * Known bugs. A violation that the list accepts does not halt the world, unless it is a user-visible
+   * failure.
+   */
   readonly known?: readonly FindingPattern[] | undefined;
-  /** The weakest evidence that halts the world. Default: what the implementation asks for. */
+  /** Rules with weaker evidence than this only warn. Default: what the implementation asks for. */
   readonly failOn?: EvidenceKind | undefined;
-  /** How far the Raft is tested. Default: everything is. */
+  /** For an unfinished Raft: the stage up to which its features are tested. Default: all features. */
   readonly stage?: Stage | undefined;
   /** A property that the test expects to break. That halts the world, whatever the evidence. */
   readonly expected?: PropertyId | undefined;
-  /** Codes of rules that do not apply, besides those that the adapter waives. */
+  /** The codes of the rules that the user waives, in addition to the adapter's waivers. */
   readonly waive?: readonly string[] | undefined;
   /**
    * The state machine of all nodes. Without it they run the built-in one, the only one checked for
@@ -105,7 +113,7 @@ export interface WorldSetup {
   readonly machine?: MachineDefinition;
 }
 
-/** What is wrong with a setup, which may come from untyped code; empty when a world can begin with it. */
+/** Validates a setup, which may come from untyped code. Returns one sentence for each problem. */
 export function setupProblems(setup: WorldSetup): readonly string[] {
   const { nodes, learners = 0, seed, options = {}, logs = [], off = [], sessionsMax = 1 } = setup;
   const { eventsPerTick = 1 } = setup;
@@ -158,7 +166,7 @@ export function setupProblems(setup: WorldSetup): readonly string[] {
   return problems;
 }
 
-/** A text in quotes, since '3' is not 3. */
+/** Formats a value for an error message. Strings are quoted, to tell '3' from 3. */
 function gotten(value: unknown): string {
   return typeof value === 'string' ? `'${value}'` : String(value);
 }

@@ -1,4 +1,4 @@
-// A world goes on past a violation that is waived, known, or only a warning.
+// Decides which violations do not halt a world: those of waived rules, known bugs, and warnings.
 
 import { evidenceOf, findRule, guardsSafety, levelOf } from './checks/catalogue.ts';
 import { findingOf } from './common/findings/finding.ts';
@@ -8,7 +8,7 @@ import type { Violation } from './common/findings/violation.ts';
 import { acceptorsOf, matchesFinding } from './same-bug/index.ts';
 import type { World } from './world.ts';
 
-/** Whether the world goes on past a violation. Notes why. */
+/** Whether a violation is waived, a known bug, or only a warning, so that the run continues. Records which. */
 export function tolerates(world: World, violation: Violation): boolean {
   return isWaived(world, violation) || isKnown(world, violation) || warns(world, violation);
 }
@@ -31,7 +31,8 @@ function warns(world: World, violation: Violation): boolean {
   const isExpected = expected !== undefined && answersTo(property, expected);
   const failOn = violation.failsOnRequest ? (world.setup.failOn ?? 'outcome') : world.failOn;
   if (!onlyWarns && (isExpected || fails(evidence, failOn))) return false;
-  // A known user-visible failure ends its run as it did when it was listed, so that nothing behind it comes up.
+  // A listed user-visible failure still ends the run, as it did when it was listed. Continuing would expose
+  // later failures that the list has never seen.
   if (levelOf(property, rule) === 'harm' && isListed(world, violation)) return false;
   const hasLeases = world.nodes.some(({ options }) => options.leaseReads);
   const warning = {
@@ -61,7 +62,7 @@ function addWarning(world: World, warning: RuleWarning): boolean {
   return true;
 }
 
-/** Takes over the known findings that a copy of the world went on past, because the result relies on them. */
+/** Records in `world` the known bugs that were accepted in `copy`, because the run's result relies on them. */
 export function takeKnown(world: World, copy: World): void {
   for (const one of [...copy.tolerated, ...copy.toleratedInCopies]) {
     const earlier = [...world.tolerated, ...world.toleratedInCopies];
@@ -70,7 +71,7 @@ export function takeKnown(world: World, copy: World): void {
   }
 }
 
-/** Takes over all that a copy of the world went on past: known findings, warnings, and waivers. */
+/** Records in `world` the known bugs, warnings and waivers that came up in `copy`. */
 export function takeTolerated(world: World, copy: World): void {
   takeKnown(world, copy);
   for (const warning of copy.warnings)
@@ -85,13 +86,16 @@ export function takeWaivers(world: World, copy: World): void {
   }
 }
 
-/** Notes the first of each kind, and again if it continues the chain of another entry. */
+/**
+ * Whether the list of known bugs accepts a violation. Records the first finding of each kind, and a repeated
+ * finding only if another entry of the list accepts it.
+ */
 function isKnown(world: World, violation: Violation): boolean {
   const { setup, tolerated } = world;
   const { name } = propertyOf(violation.property);
   const level = levelOf(violation.property, violation.rule);
   if (setup.known === undefined || level === 'harm' || world.halted) return false;
-  // What cannot fail needs no entry, and must not show among the findings that a later one comes after.
+  // A mere warning needs no entry in the list, and must not count as a predecessor of later findings.
   if (violation.onlyWarns) return false;
   const finding = findingOf(violation, tolerated);
   const acceptors = acceptorsOf(setup.known, [...tolerated, finding]);
