@@ -14,7 +14,11 @@ process.on('unhandledRejection', (error) => void fail(error));
 const words = process.argv.slice(2);
 const colours = !words.includes('--no-color');
 const isDebugged = words.includes('--debugger');
-const host = { ...createProcessHost({ colours, isDebugged }), script: process.argv[1] };
+const host = {
+  ...createProcessHost({ colours, isDebugged }),
+  script: process.argv[1],
+  isNpmStart: process.env.WHITEWATER_NPM_START !== undefined,
+};
 // Also accepted after a command: `whitewater run --no-color`.
 const rest = words.filter((word) => word !== '--no-color');
 void runCommandLine(rest, host).then((status) => {

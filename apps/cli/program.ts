@@ -81,7 +81,7 @@ async function refuseUnknownTopic(
   );
 }
 
-const EXIT_HELP = `
+export const EXIT_HELP = `
 Exit status: 0 everything passed, 1 a test failed, 2 an invalid command or file,
 3 an error in Whitewater or a nondeterministic run, 130 interrupted or the
 output was closed.`;
@@ -94,7 +94,7 @@ Add the line for your shell to its start-up file:
   powershell  whitewater complete powershell | Out-String | Invoke-Expression`;
 
 /** `onStatus` is called with the exit status of the command that ran. */
-function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Command {
+export function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Command {
   let built: BuiltCode | undefined;
   const program = newProgram('whitewater', host)
     .description(

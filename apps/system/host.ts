@@ -43,6 +43,8 @@ export interface Host {
   readonly folder: string;
   /** Absolute path by which the command was started. Without it, reports call it `whitewater`. */
   readonly script?: string;
+  /** Whether plain `npm start` started the command, whose report must then fit one screen. */
+  readonly isNpmStart?: boolean;
   /** In a job of GitHub Actions, the absolute path of its repository. */
   readonly workspace?: string | undefined;
   /** In such a job, how many bytes the summary of the step has so far. */

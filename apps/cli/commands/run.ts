@@ -26,6 +26,8 @@ import {
   waiveOption,
 } from '../shared-options.ts';
 
+const RULE_COVERAGE_HELP = 'list each rule as on, waived or off, and why';
+
 const RUN_HELP = `
 A seed gives the same run every time. When it searches a folder, \`run\` skips the
 paths in that folder's .whitewaterignore.
@@ -47,7 +49,7 @@ export function addRun({ program, host, onStatus }: Setting): void {
     )
     .summary('run the tests in .raft files')
     .argument('[path...]', '', ['.']);
-  withRunOptions(run)
+  withRunOptions(run, RULE_COVERAGE_HELP)
     .addHelpText('after', RUN_HELP)
     .action(async (paths, options, command) => {
       const { runCommand } = await import('../run/command.ts');
@@ -57,7 +59,6 @@ export function addRun({ program, host, onStatus }: Setting): void {
 
 const SUITE_HELP = `
 Without --adapter or whitewater.config.json, it tests the built-in Raft.
---coverage also lists the cases of the protocol that no node was in.
 With --bail and --watch, cheap tests run first.
 
 Examples:
@@ -74,7 +75,10 @@ export function addSuite({ program, host, onStatus }: Setting): void {
     )
     .summary('run the bundled test suite on a library')
     .argument('[topic...]', 'such as elections, or one file: commit/figure-8.raft (default: all)');
-  withRunOptions(suite)
+  withRunOptions(
+    suite,
+    `${RULE_COVERAGE_HELP}; also list the cases of the protocol that no node reached`,
+  )
     .option('-j, --jobs <count>', 'threads (default: one for each core)', wholeNumber(1, 256))
     .addHelpText('after', SUITE_HELP)
     .action(async (topics, options, command) => {
@@ -84,7 +88,7 @@ export function addSuite({ program, host, onStatus }: Setting): void {
 }
 
 /** Adds what `run` and `suite` take. */
-function withRunOptions(command: Command<[string[]]>) {
+function withRunOptions(command: Command<[string[]]>, coverageHelp: string) {
   return command
     .addOption(adapterOption())
     .addOption(builtInOption())
@@ -125,7 +129,7 @@ function withRunOptions(command: Command<[string[]]>) {
     )
     .addOption(htmlOption().conflicts('update'))
     .option('--strict', 'fail on statements that have no effect, and on checks that cannot fail')
-    .option('--coverage', 'list each rule as on, waived or off, and why')
+    .option('--coverage', coverageHelp)
     .option('--check-determinism', 'run each test twice and compare')
     .addOption(
       new Option('--repl-on-failure', 'open the REPL at the first failure').conflicts([

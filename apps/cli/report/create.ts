@@ -14,6 +14,7 @@ import { createJsonReporter } from './json.ts';
 import { JunitReporter } from './junit.ts';
 import { createMarkdownReporter } from './markdown.ts';
 import type { Reporter } from './reporter.ts';
+import { StartScreenReporter } from './start-screen.ts';
 import { TapReporter } from './tap.ts';
 import { TextReporter, type TextReporterOptions } from './text.ts';
 
@@ -34,7 +35,9 @@ export function openReporter(
   const onOutput = (out: Output, name: ReporterName): Reporter => {
     if (name === 'markdown') return createMarkdownReporter(out, host);
     const made = reporterOn(out, name, engine, { ...options, codeChanged: host.codeChanged });
-    return made instanceof TextReporter ? new ByCauseReporter(made) : made;
+    if (!(made instanceof TextReporter)) return made;
+    const byCause = new ByCauseReporter(made);
+    return host.isNpmStart === true ? new StartScreenReporter(out, byCause) : byCause;
   };
   if (output === undefined) {
     const all = annotated(host, onOutput(host.out, reporter), ...others);
