@@ -1,8 +1,8 @@
 // Every example of the pages is run. A `raft` block without a `cluster of` line stands in a test of five
 // nodes that n0 leads; one with the word `error` is refused and one with `fails` fails, both in the words of
 // the next `text` block; one with a file's name is a file for the blocks and commands of its page. A line
-// `…` in what is shown stands for lines that are left out. test/install runs the blocks with the word `installed`,
-// and readme.long.ts those with the word `adapters`.
+// `…` in what is shown stands for lines that are left out. test/install runs the blocks with the word `installed`
+// or `clone`, and readme.long.ts those with the word `adapters`.
 
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -129,11 +129,16 @@ for (const page of withExamples) {
         for (const each of parsed(page, block).tests) {
           const { verdict, failure, golden } = runTest(each, { random: createRandomPort() });
           expect({ verdict, failure: failure?.message, golden }).toEqual({
-            ...{ verdict: 'passed', failure: undefined, golden: [] },
+            verdict: 'passed',
+            failure: undefined,
+            golden: [],
           });
         }
       });
-    } else if (block.language === 'console' && !['installed', 'adapters'].includes(block.word)) {
+    } else if (
+      block.language === 'console' &&
+      !['installed', 'clone', 'adapters'].includes(block.word)
+    ) {
       test.each(commandsOf(block.text))(`${place}: $command`, async (typed) => {
         if (hasSweep) tier('long');
         if (isNpmLine(typed.command)) return;

@@ -52,7 +52,7 @@ test.each(UNIX_ONLY)('%s finds `%s`', (pattern, example) => {
 test('a fresh clone needs two commands', () => {
   const [first, second, third] = typedOn('README.md');
   expect([first, second]).toEqual(['npm start', 'npm test']);
-  expect(third).toMatch(/^whitewater run /);
+  expect(third).toBe('node bin/whitewater.js run replace.raft');
 });
 
 describe.each(['README.md', 'docs/connecting.md', ...numberedGuides()])('%s', (page) => {

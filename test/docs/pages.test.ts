@@ -46,8 +46,21 @@ test('the README has the count of defects that the table has', () => {
   const [, found, known] = /found (\d+) of the defects[^]*know of (\d+)/.exec(
     read('docs/bugs-found.md'),
   )!;
-  expect(read('README.md')).toContain(`random runs found ${found} of them`);
+  expect(read('README.md')).toContain(`random runs found ${found} of the defects`);
   expect(read('README.md')).toContain(`reported or fixed ${known}.`);
+});
+
+test('the README has the total of the blind benchmark', () => {
+  const groups = [...read('docs/internals/benchmarks.md').matchAll(/(\d+) \| +\*\*(\d+)\*\* \|/g)];
+  const bugs = groups.reduce((sum, group) => sum + Number(group[1]), 0);
+  const found = groups.reduce((sum, group) => sum + Number(group[2]), 0);
+  expect(read('README.md')).toContain(`finds ${found} of ${bugs} bugs`);
+});
+
+// A guide may link to a kit's README, because `init` copies that page into the user's project.
+test.each([...GUIDES, 'docs/connecting.md'])('%s links into no source folder', (page) => {
+  const links = [...read(page).matchAll(/\]\(\.\.\/([^)#]+)/g)].map(([, path]) => path);
+  expect(links.filter((path) => !/^(adapters\/.+|[A-Z]+)\.md$/.test(path))).toEqual([]);
 });
 
 describe.each(PAGES)('%s', (page) => {

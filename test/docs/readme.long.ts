@@ -38,7 +38,7 @@ test.each(adapters)('the first test passes on %s', async (name) => {
 describe.skipIf(!adapters.includes('etcd-3.7.0'))('the output is real', () => {
   const typed = blocks.flatMap(({ word, text }) => (word === 'adapters' ? commandsOf(text) : []));
   test.each(typed)('$command', async ({ command, shown }) => {
-    const { status, out } = await typeIn(command.replace(/^whitewater /, ''));
+    const { status, out } = await typeIn(command.replace('node bin/whitewater.js ', ''));
     assertShown(shown, out);
     expect(status).toBe(1);
   });

@@ -11,6 +11,7 @@ import { checkGuide } from './guide.ts';
 import { checkKit, checkSteps } from './kits.ts';
 import { checkLab } from './lab.ts';
 import { checkClone, checkLinks, checkSize, gitUrl, pack } from './package.ts';
+import { checkReadme } from './readme.ts';
 import { checkTap } from './reports.ts';
 import { HOME, programsOf, projectWith, Shell } from './shell.ts';
 import { partsForSystems } from './systems/parts.ts';
@@ -49,6 +50,7 @@ const PACKAGE: Parts = {
   size: () => checkSize(packed),
   links: () => checkLinks(packed),
   clone: () => checkClone(home),
+  readme: () => checkReadme(home.in('readme')),
   node24: async () => checkInstall(packed.file, await onNode(24, 'node24')),
   node22: async () => checkInstall(packed.file, await onNode(22, 'node22'), checkMainCommands),
   async git() {

@@ -18,7 +18,7 @@ type Rule = (typeof RULES)[number];
 export const RULE_TABLES: Readonly<Record<string, () => string>> = {
   rules: () =>
     table(
-      ['rule', 'what must hold', 'evidence', 'source', 'needs', 'waivers'],
+      ['rule', 'what must hold', 'evidence', 'source', 'needs', 'exemptions'],
       PROPERTIES.flatMap(({ id, name, level, statement }) => [
         [
           `**${name}**${id === name.replaceAll(' ', '-') ? '' : ` (${code(id)})`}`,
@@ -28,7 +28,7 @@ export const RULE_TABLES: Readonly<Record<string, () => string>> = {
         ...RULES.filter(({ property }) => property === id).map((rule) => ruleCells(rule, level)),
       ]),
     ),
-  waivers: () => table(['waiver', 'rules', 'applies when', 'still checked'], exemptionRows()),
+  exemptions: () => table(['exemption', 'rules', 'applies when', 'still checked'], exemptionRows()),
   excuses: () => reasons('reason', Object.entries(EXCUSES)),
   omissions: () => reasons('reason', Object.entries(OMISSIONS)),
 };

@@ -24,10 +24,12 @@ import { CAPABILITIES as DECLARED } from '../../sim/protocol/messages.ts';
 import { EXIT } from '../../apps/system/exit.ts';
 import { STORIES } from '../../apps/web/content/index.ts';
 import { BEHAVIOUR_TABLES } from './behaviours.ts';
+import { commandReference } from './commands.ts';
 import * as glossary from './glossary.ts';
 import { withLinks } from './links.ts';
 import { PAGES, read } from './pages.ts';
 import { PROTOCOL_TABLES } from './protocol.ts';
+import { recordingHost } from './recording-host.ts';
 import { RULE_TABLES } from './rules.ts';
 import { type Cells, code, codes, inline, list, table } from './table.ts';
 
@@ -44,6 +46,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   'server adapter in JavaScript': () => listing('js', 'adapters/javascript/server/adapter.mjs'),
   'server adapter in Go': () => listing('go', 'adapters/go/server/adapter.go'),
   'server adapter in Python': () => listing('python', 'adapters/python/server/adapter.py'),
+  commands: commandReference,
   statements: () =>
     [
       table(
@@ -231,19 +234,6 @@ export const PICTURES = PAGES.flatMap((page) =>
 /** The picture that a command draws. */
 export async function drawn(command: string): Promise<string> {
   const written: string[] = [];
-  const plain = {
-    ready: () => Promise.resolve(),
-    terminal: false,
-    columns: 80,
-    colours: 0,
-  } as const;
-  await runCommandLine([...command.split(' '), '--format', 'svg'], {
-    folder: process.cwd(),
-    out: { ...plain, write: (text) => void written.push(text) },
-    err: { ...plain, write: () => undefined },
-    interrupted: new AbortController().signal,
-    now: () => 0,
-    readInput: () => Promise.resolve({ ok: true, text: '' }),
-  });
+  await runCommandLine([...command.split(' '), '--format', 'svg'], recordingHost(written));
   return written.join('');
 }
