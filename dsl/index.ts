@@ -1,6 +1,6 @@
-// The scenario language. `parseFile` turns a text into tests and says everything that is wrong with it;
-// `runTest` and `TestRun` run a test against the simulator; `formatSource` lays a text out; `commands` is
-// the list that help, completion and the language's pages come from.
+// The scenario language. `parseFile` turns a text into tests and diagnostics, `runTest` and `TestRun` run a
+// test in the simulator, and `formatSource` formats a text. Help, completion and the language reference are
+// generated from `commands`.
 
 export { currentName, OLD_NAMES } from './run/random/old-names.ts';
 export { causes, departureOf } from './run/needs/departures.ts';

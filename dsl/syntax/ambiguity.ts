@@ -1,6 +1,9 @@
-// Lines that have several meanings. They are errors from edition 0.7 on. In older editions they run with the meaning that
-// they always had, and get a warning. So does a usual form in a recorded run, which has lost the variables and later lines
-// that made it clear. Some wordings are errors only from a later edition on.
+// Reports ambiguous lines, such as `crash 2 followers`, as errors or warnings.
+//
+// Such a line is an error from edition 0.7 on, or for some wordings from a later edition on. Older editions
+// keep their interpretation of the line, and warn. In a recorded run, a line in standard form only gets a
+// warning in every edition, because the recording has lost the variables and later lines that made it
+// unambiguous.
 
 import { DEFAULT_EDITION, type EditionName, EDITIONS } from '../../sim/index.ts';
 import type { Definition } from './ast.ts';
@@ -17,39 +20,39 @@ import { AMBIGUOUS, SINGULAR } from './operand-checker.ts';
 import type { LaterRejection } from './review/suspicion.ts';
 import type { TestCase, TestGrouper, TestTemplate } from './test-case.ts';
 
-/** A line with several meanings, before its edition is known. */
+/** An ambiguous line. The edition of its test later decides whether it is an error or a warning. */
 export interface Ambiguity {
   readonly file: string;
   readonly code: string;
   readonly span: Span;
   readonly message: string;
   readonly hint?: string | Hint | undefined;
-  /** The usual form that older editions run, unless the message says that. */
+  /** The standard form of the line that older editions run. Absent if `message` already explains that. */
   readonly readAs?: string;
-  /** Whether it is in other words than the usual form, which Whitewater never writes. */
+  /** Whether the line uses an alternative wording. Recorded runs never do, so a person wrote such a line. */
   readonly isReworded?: boolean;
   readonly rejectedBy?: LaterRejection | undefined;
 }
 
-/** Whether a diagnostic is about a line with several meanings that older editions run. */
+/** Whether a diagnostic reports an ambiguous line, which older editions still run. */
 export function isAmbiguity({ code }: Diagnostic): boolean {
   return [AMBIGUOUS, SINGULAR, COUNT, 'client-name', 'has-stage'].includes(code);
 }
 
-/** What was found while a file and those that it uses were read. */
+/** The ambiguous lines and the definitions of a file and of the files that it imports with `use`. */
 interface Loaded {
   readonly ambiguities: readonly Ambiguity[];
   definitions(): readonly Definition[];
 }
 
-/** Reports each such line in the edition of the tests that reach it. */
+/** Reports each ambiguous line as an error or a warning, by the edition of the tests that reach the line. */
 export class AmbiguousLines {
   private readonly grouper: TestGrouper;
   private readonly sink: DiagnosticSink;
-  /** Those that no test has reached so far are left in `unreached`. */
+  /** The ambiguous lines of each definition and test. A line also stays in `unreached` until it is reported. */
   private readonly byOwner = new Map<Definition['body'] | TestTemplate | undefined, Ambiguity[]>();
   private readonly unreached: Set<Ambiguity>;
-  /** By the line of the test's `cluster of`. */
+  /** The warnings of each test, keyed by the line number of its `cluster of`. */
   private readonly warnings = new Map<number, readonly Diagnostic[]>();
 
   constructor(loaded: Loaded, grouper: TestGrouper, sink: DiagnosticSink) {
@@ -68,7 +71,10 @@ export class AmbiguousLines {
     }
   }
 
-  /** `checked` are those that the checks of the test have found. */
+  /**
+   * Reports the ambiguous lines of a test and of the definitions that it calls. `checked` adds the
+   * ambiguities that `TestValidator` found.
+   */
   reportFor(
     test: TestTemplate,
     checked: readonly Ambiguity[],
@@ -77,7 +83,7 @@ export class AmbiguousLines {
     const { path, linesAbove = 0 } = this.grouper.source;
     const owners = [test, ...called.map(({ body }) => body)];
     const found = [...owners.flatMap((owner) => this.byOwner.get(owner) ?? []), ...checked]
-      // Those above were reported when they were typed.
+      // In the REPL, earlier lines were reported when they were typed.
       .filter(({ file, span }) => file !== path || span.line > linesAbove)
       .flatMap((ambiguity) => {
         const diagnostic = this.report(ambiguity, test.edition, test.plan);
@@ -86,12 +92,12 @@ export class AmbiguousLines {
     if (found.length > 0) this.warnings.set(test.clusterSpan.line, found);
   }
 
-  /** Reports those in definitions that no test calls. */
+  /** Reports the ambiguous lines that no test reaches, such as those in an unused definition. */
   reportRest(): void {
     for (const ambiguity of this.unreached) this.report(ambiguity, this.grouper.edition);
   }
 
-  /** A test with the warnings that fail a strict run. */
+  /** Returns the test with its ambiguity warnings attached, so that `--strict` can fail it. */
   addTo(test: TestCase): TestCase {
     const ambiguities = this.warnings.get(test.clusterSpan.line);
     return ambiguities === undefined ? test : { ...test, ambiguities };

@@ -1,5 +1,5 @@
-// The tree of a scenario. Every value is an `Operand`, so that it can also be a variable. Which kinds of operand a
-// place takes is checked later.
+// The syntax tree of a scenario. Every value is an `Operand`, so that a variable can stand in for it.
+// `OperandChecker` later checks that each operand has the right type.
 
 import type { predicates } from '../conditions/condition.ts';
 import type { Action } from '../statements/kinds.ts';
@@ -12,7 +12,7 @@ import type { amount, link } from './values.ts';
 export type Operand =
   NumberOperand | WordOperand | StringOperand | ListOperand | RangeOperand | VariableOperand;
 
-/** A length of time is in ticks, unless it has this unit. */
+/** A duration counts ticks by default, and election timeouts if `unit` is set, as in `tick 3 timeouts`. */
 interface WithUnit {
   readonly unit?: 'timeouts';
 }
@@ -34,7 +34,7 @@ export interface StringOperand {
   readonly text: string;
   readonly span: Span;
 }
-/** `[1 1 2]`, in order, or `{0 1 2}`, without. */
+/** An ordered list such as `[1 1 2]`, or an unordered set such as `{0 1 2}`. */
 export interface ListOperand {
   readonly kind: 'list' | 'set';
   readonly items: readonly Operand[];
@@ -54,18 +54,18 @@ export interface VariableOperand extends WithUnit {
   readonly span: Span;
 }
 
-/** A word that names something of the language: a property, an event, an option. */
+/** An identifier with its source position, such as the name of a property, an event or an option. */
 export interface Name {
   readonly text: string;
   readonly span: Span;
 }
 
-/** `leader.commitIndex`, or `stateMachine.data`, which is of no node. */
+/** A dotted path to a value: `leader.commitIndex` for nodes, or `stateMachine.data` for the whole cluster. */
 export interface Path {
   readonly selector: Operand;
   readonly names: readonly Name[];
 }
-/** A path as a value. */
+/** A path in the position of an operand, such as the right side of `0.term is leader.term`. */
 export interface PathOperand extends Path {
   readonly kind: 'path';
   readonly span: Span;
@@ -85,22 +85,22 @@ export type { Action };
 
 type ValueOf<P> = P extends Part<infer T> ? T : never;
 
-/** `0 -> 1` or, both ways, `0 <-> 1`. */
+/** A network link as written: `0 -> 1` for one direction, or `0 <-> 1` for both. */
 export type Link = ValueOf<typeof link>;
 
-/** Which messages: a kind (null is any) and, optionally, where they come from and go to, and what is in them. */
+/** Selects messages by kind, sender, receiver and contents. A null field matches any message. */
 export type MessageFilter = ValueOf<typeof filter>;
 
-/** How much of something: `next`, `next 3`, `all`. */
+/** How many messages a statement affects: `next`, `next 3` or `all`. */
 export type Amount = ValueOf<typeof amount>;
 
-/** What `show` shows. */
+/** The argument of a `show` statement, such as `state` or `log 0`. */
 export type Shown = Extract<Action, { kind: 'show' }>['shown'];
 
 /** `cluster of`, which begins a test. */
 export type ClusterAction = Extract<Action, { kind: 'cluster' }>;
 
-/** A request of a client with a number. */
+/** A request statement that names its client, such as `client 1 reads x`. */
 export type ClientAction = Extract<Action, { client: NumberOperand }>;
 
 /** One statement. The span of a block is its first line. */
@@ -109,13 +109,13 @@ export interface Statement {
   readonly action: Action;
 }
 
-/** A line `> …` after a `show`: its line number and the text after `> `. */
+/** A line of expected output (`> …`) below a `show`: its line number and the text after `> `. */
 export interface GoldenLine {
   readonly line: number;
   readonly text: string;
 }
 
-/** A named block, and its file. */
+/** A `define` block, with the path of the file that contains it. */
 export interface Definition {
   readonly name: Name;
   readonly parameters: readonly VariableOperand[];

@@ -1,5 +1,5 @@
-// Lines to blocks: the lines between `repeat` or `define` and their `end`, and golden lines under their
-// `show`. An explicit stack, so that no depth of nesting can exhaust ours.
+// Nests parsed lines: statements go into their `repeat` or `define` block, and lines of expected output under
+// their `show`. Open blocks are kept on an explicit stack, so deep nesting cannot overflow the call stack.
 
 import type { GoldenLine, Statement } from './ast.ts';
 import { kinds } from '../statements/kinds.ts';
@@ -13,7 +13,7 @@ interface OpenBlock {
   readonly opening: Statement;
   readonly word: string;
   readonly body: Statement[];
-  /** Deeper than allowed: reported, and its statements belong to the block around it. */
+  /** Whether the block exceeds the nesting limit. Its statements then go into the enclosing block. */
   readonly flat: boolean;
 }
 
@@ -85,7 +85,7 @@ function reportUnclosed(block: OpenBlock, accept: Accept, met?: Statement): void
   accept('missing-end', block.opening.span, message, hintOfEnd(block));
 }
 
-/** If the block is indented, it ends where that does. */
+/** The hint for a missing `end`. If the body is indented, a fix inserts `end` where the indentation stops. */
 function hintOfEnd({ opening, body }: OpenBlock): string | Hint {
   const text = 'close the block with a line `end`';
   const { column } = opening.span;

@@ -1,10 +1,13 @@
-// Everything about one statement that can be known before it runs.
+// Static validation of one statement.
 
 import { kinds, leavesOf } from '../statements/kinds.ts';
 import type { Statement } from './ast.ts';
 import type { OperandChecker } from './operand-checker.ts';
 
-/** Checks a statement and the one after its colon. The caller walks blocks. */
+/**
+ * Validates a statement, including the nested statement in `when …: crash 0`. The caller must visit the
+ * bodies of blocks. `after` is the kind of the enclosing statement, if there is one.
+ */
 export function checkStatement(
   { action, span }: Statement,
   check: OperandChecker,

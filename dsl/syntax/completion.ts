@@ -1,5 +1,5 @@
-// What may follow the beginning of a line: commands, nodes, properties and values, for prompts. It is read off
-// the tables of commands, properties and words, so that nothing is listed twice.
+// Tab completion of statements, nodes, properties and values. The candidates are derived from the
+// declarations of statements and properties, so nothing is listed twice.
 
 import { CAPABILITIES, PROPERTIES, RULES, STAGES, waiverProblem } from '../../sim/index.ts';
 import { predicates } from '../conditions/condition.ts';
@@ -26,25 +26,25 @@ import {
 } from './vocabulary.ts';
 import { candidatesFor } from './read-statement.ts';
 
-/** What is there to be named. */
+/** The names from the current test that completion can offer. */
 export interface Surroundings {
   /** Ids of the nodes. */
   readonly nodes: readonly number[];
-  /** What may begin a line besides the commands. */
+  /** Extra words that can begin a line, such as the names of definitions. */
   readonly names: readonly string[];
   /** Keys that clients write. */
   readonly keys: readonly string[];
 }
 
-/** What the last word of a line may become. */
+/** The completions of the last word of a line. */
 export interface Completion {
-  /** The beginning of the word that is there. */
+  /** The prefix that has been typed so far. */
   readonly word: string;
-  /** What it may become, in the order of the tables. */
+  /** The words that start with that prefix, in declaration order. */
   readonly candidates: readonly string[];
 }
 
-/** Completes the last word of a line; it is empty after a blank. */
+/** Completes the last word of a line. After a trailing space, offers every word that can come next. */
 export function complete(line: string, around: Surroundings): Completion {
   const colon = line.search(/:\s/);
   const head = line.trimStart().split(/\s/, 1)[0]?.toLowerCase() ?? '';
@@ -64,12 +64,12 @@ export function complete(line: string, around: Surroundings): Completion {
   };
 }
 
-/** What may follow some words. */
+/** The candidates for the word after `words`, not yet filtered by the typed prefix `word`. */
 function following(words: readonly string[], word: string, around: Surroundings): string[] {
   if (words.length === 0) return [...around.names, ...firstWords.map(beginning)];
   const lower = words.map((each) => each.toLowerCase());
   const [first = ''] = lower;
-  // The prompt's `watch` takes a condition like `check`.
+  // The REPL's `watch` takes a condition, as `check` does.
   const forms = candidatesFor(first === 'watch' ? 'check' : first).flatMap(({ form }) =>
     allForms(form),
   );
@@ -84,7 +84,7 @@ function following(words: readonly string[], word: string, around: Surroundings)
   });
 }
 
-/** A first word with all that follows it in every form: `cluster of`, since nothing else can follow `cluster`. */
+/** Extends the first word of a statement by the keywords that always follow it: `cluster` gives `cluster of`. */
 function beginning(first: string): string {
   const forms = commandsAt(first).flatMap((command) =>
     command.forms.map((form) => form.split(' ')),
@@ -101,7 +101,10 @@ function isLiteral(part: string | undefined): boolean {
 
 const TERMS = allForms(predicates.form).map((form) => form.split(' '));
 
-/** The parts that may follow some words of a condition. `after` is what can follow the whole condition. */
+/**
+ * The keywords and placeholders that can continue a partly typed condition. `after` is the keyword that may
+ * follow a complete condition, such as `within`.
+ */
 function nextInCondition(words: readonly string[], after = ''): readonly string[] {
   const begin = words.findLastIndex(
     (word, at) =>
@@ -110,7 +113,7 @@ function nextInCondition(words: readonly string[], after = ''): readonly string[
   );
   const term = words.slice(begin + 1).map((word) => (word === '=' ? 'is' : word));
   const forms = term.reduce((fitting, word, at) => {
-    // A word of the language is meant as that, although a node could have its name.
+    // Prefer forms that have this word as a keyword over those in which it only fits a placeholder.
     const exact = fitting.filter((form) => form[at] === word);
     return exact.length > 0 ? exact : fitting.filter((form) => fits(form[at] ?? '', word));
   }, TERMS);
@@ -118,7 +121,7 @@ function nextInCondition(words: readonly string[], after = ''): readonly string[
   return term.length === 0 ? [...next, 'not'] : next;
 }
 
-/** The parts of a form that may follow some words; empty when they do not fit. */
+/** The keywords or placeholders of `form` that can follow `words`. Empty if the words do not match the form. */
 function nextParts(form: readonly string[], words: readonly string[]): readonly string[] {
   let at = 0;
   let last = '';
@@ -133,7 +136,7 @@ function nextParts(form: readonly string[], words: readonly string[]): readonly 
   const next = form[at];
   if (next !== '…') return next === undefined ? [] : [next];
   if (last.endsWith(',')) {
-    // Another item of a list, which begins after the last fixed word.
+    // In a comma-separated list, offer the start of another item, which follows the form's last keyword.
     const word = form.findLastIndex((part, offset) => offset < at && isLiteral(part));
     return form.slice(word + 1, word + 2);
   }
@@ -141,7 +144,10 @@ function nextParts(form: readonly string[], words: readonly string[]): readonly 
   return beyond === undefined ? [last] : [last, beyond];
 }
 
-/** Whether a part of a form can be this word. Capitals match anything, but nodes and their properties look different. */
+/**
+ * Whether a typed word matches a keyword or placeholder. Only `N` and the `NODE` placeholders check its
+ * shape.
+ */
 function fits(part: string, word: string): boolean {
   if (part === 'N') return /^[\d$][\w-]*$/.test(word);
   if (part.startsWith('NODE.')) return word.includes('.');
@@ -159,7 +165,7 @@ const WORDS_OF_PARTS: ReadonlyMap<string, readonly string[]> = new Map([
   ['ANSWER', ['ok', ...REQUEST_ERRORS]],
 ]);
 
-/** What a part of a form can be. */
+/** Expands a placeholder of a form, such as `NODE` or `EVENT`, into the words that can fill it. */
 function wordsFor(
   written: string,
   words: readonly string[],
@@ -188,7 +194,7 @@ function nodeWords({ nodes }: Surroundings): string[] {
   return [...nodes.map(String), ...SELECTOR_WORDS];
 }
 
-/** What `set` can change. */
+/** The property paths that completion offers after `set`. */
 function settable(word: string, around: Surroundings): string[] {
   const owner = /^(.*)\.[^.]*$/.exec(word)?.[1];
   const ofWorld = WORLD_PROPERTIES.map(({ name }) => name);
@@ -197,18 +203,18 @@ function settable(word: string, around: Surroundings): string[] {
   return [...own.map(({ name }) => `${owner}.${name}`), ...ofWorld];
 }
 
-/** The paths that a condition can read. */
+/** The property paths that completion offers in a condition. */
 function readable(word: string, around: Surroundings): string[] {
   const owner = /^(.*)\.[^.]*$/.exec(word)?.[1];
   if (owner === undefined) return [...nodeWords(around), `${STATE_MACHINE}.`];
   if (owner.split('.').at(-1)?.toLowerCase() === STATE_MACHINE.toLowerCase())
     return around.keys.map((key) => `${owner}.${key}`);
-  // Only a run knows the names of own values.
+  // The names after `.own` are chosen by the adapter, and are only known at run time.
   if (/\.own$/i.test(owner)) return [];
   return [...NODE_PROPERTIES.map(({ name }) => `${owner}.${name}`), `${owner}.${STATE_MACHINE}`];
 }
 
-/** What the property of a path such as `0.state` can be. */
+/** The values to offer for a path such as `0.state`. Empty unless the property has a fixed set of values. */
 function valuesOf(path: string | undefined): readonly string[] {
   const name = path?.slice(path.lastIndexOf('.') + 1) ?? '';
   const property: Property | undefined = nodeProperty(name);

@@ -1,5 +1,5 @@
-// Which definition a name means. A definition is visible from its header to the end of the file;
-// a later one of the same name takes its place for the tests that follow.
+// Resolves the names of `define` blocks. A definition is visible until the end of the file, unless a later
+// one of the same name shadows it for the tests that follow.
 
 import type { Definition } from './ast.ts';
 
@@ -8,11 +8,14 @@ interface Placed {
   readonly definition: Definition;
 }
 
-/** All definitions of a file, by the number of the test from which each is visible. */
+/**
+ * The definitions of a file by lower-case name. Each name's definitions are sorted by the first test that
+ * sees them, which `find` needs for its binary search.
+ */
 export class DefinitionTable {
   private readonly placed = new Map<string, Placed[]>();
 
-  /** Makes a definition visible from test number `from` on. Tests come in order. */
+  /** Makes a definition visible from test number `from` on. Calls must come in the order of the tests. */
   add(definition: Definition, from: number): void {
     const name = definition.name.text.toLowerCase();
     const list = this.placed.get(name);
@@ -20,7 +23,7 @@ export class DefinitionTable {
     else list.push({ from, definition });
   }
 
-  /** What `name` means in test number `test`. */
+  /** The definition of `name` that is visible in test number `test`. */
   find(name: string, test: number): Definition | undefined {
     const list = this.placed.get(name.toLowerCase()) ?? [];
     let low = 0;
@@ -33,7 +36,7 @@ export class DefinitionTable {
     return list[low - 1]?.definition;
   }
 
-  /** Whether `name` is defined, perhaps only after the test in question. */
+  /** The first definition of `name` in the file, whichever tests can see it. */
   first(name: string): Definition | undefined {
     return this.placed.get(name.toLowerCase())?.[0]?.definition;
   }

@@ -1,4 +1,4 @@
-// What a file's author got wrong: where, what was expected, what is there, what to type instead.
+// Errors and warnings about a scenario file: collecting them, printing them, and suggesting corrections.
 
 import { cellsOf } from '../../sim/index.ts';
 
@@ -10,7 +10,7 @@ export interface Span {
   readonly endColumn: number;
 }
 
-/** One mistake, or one remark, about a file. */
+/** An error or warning about a scenario file. */
 export interface Diagnostic {
   /** A stable name of the rule, such as `unknown-property`. */
   readonly code: string;
@@ -21,32 +21,35 @@ export interface Diagnostic {
   readonly message: string;
   /** What to type instead. */
   readonly hint?: string;
-  /** The hint as changes of the text, the likeliest first. One of them is enough. */
+  /** Alternative edits that apply the hint, the likeliest first. */
   readonly fixes?: readonly Fix[];
 }
 
-/** A text that replaces a stretch of the source. Either can be empty. */
+/** An edit that replaces `span` by `text`. An empty span inserts, and an empty text deletes. */
 export interface Fix {
   readonly span: Span;
   readonly text: string;
 }
 
-/** A hint that a program can follow. */
+/** A hint with replacements that an editor can apply as quick fixes. */
 export interface Hint {
   readonly text: string;
-  /** What can replace the marked text. */
+  /** Alternative texts for the diagnostic's span. */
   readonly replacements: readonly string[];
-  /** What they replace, if that is not the marked text. */
+  /** The span to replace, if it differs from the diagnostic's span. */
   readonly span?: Span;
 }
 
-/** How checks report: they say what is wrong and go on. */
+/** A callback that reports a diagnostic. It does not throw, so validation continues after an error. */
 export type Accept = (code: string, span: Span, message: string, hint?: string | Hint) => void;
 
-/** For a caller that only asks whether something is right. Checks can then skip the search for a hint. */
+/** Discards diagnostics. The parser recognises this callback, and skips the costly search for a hint. */
 export const SILENT: Accept = () => undefined;
 
-/** Collects diagnostics of any number of files, each mistake once, up to a limit. */
+/**
+ * Collects the diagnostics of any number of files, without duplicates. Errors and warnings each have their
+ * own count up to `limit`, so that warnings can never crowd out an error.
+ */
 export class DiagnosticSink {
   private readonly found: Diagnostic[] = [];
   private readonly seen = new Set<string>();
@@ -57,12 +60,12 @@ export class DiagnosticSink {
     this.limit = limit;
   }
 
-  /** Whether anything that forbids running was reported. */
+  /** Whether any error was reported, in which case no test may run. */
   get failed(): boolean {
     return this.counts.error > 0;
   }
 
-  /** Whether what is reported from here on is not kept. No number of warnings stops a file. */
+  /** Whether the error limit is reached, so that further diagnostics are dropped. Warnings do not count. */
   get isFull(): boolean {
     return this.counts.error >= this.limit;
   }
@@ -83,7 +86,7 @@ export class DiagnosticSink {
       this.add(makeDiagnostic('error', file, code, span, message, hint));
   }
 
-  /** Everything reported, by file in the order of their first diagnostic, then by place. */
+  /** All diagnostics, grouped by file in order of first appearance, and sorted by position within each file. */
   list(): readonly Diagnostic[] {
     const files = [...new Set(this.found.map((diagnostic) => diagnostic.file))];
     const sorted = [...this.found].sort(
@@ -150,7 +153,7 @@ function codeFrame(span: Span, source: string): string[] {
   return frame;
 }
 
-/** As many spaces as a text has columns. Tabs stay tabs, so that what follows is aligned for any width of tabs. */
+/** Whitespace as wide as `text`. Tabs are kept, so that the caret lines up with any tab width. */
 function blankLike(text: string): string {
   const parts = visible(text).split('\t');
   return parts.map((part) => ' '.repeat(cellsOf(part))).join('\t');
@@ -181,15 +184,12 @@ const UNPRINTABLE =
   // eslint-disable-next-line no-control-regex -- control characters are exactly what this is about
   /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200b-\u200f\u2028-\u202e\ufeff]/g;
 
-/** Replaces what a terminal would act upon by a dot. */
+/** Replaces control and invisible characters by a dot, so that the text is safe to print in a terminal. */
 function visible(text: string): string {
   return text.replace(UNPRINTABLE, '·');
 }
 
-/**
- * The candidate that `word` most probably meant, or undefined when none is within `most` edits. Case does not
- * count.
- */
+/** The candidate closest to `word` by edit distance, ignoring case. Undefined if none is within `most` edits. */
 export function nearest(
   word: string,
   candidates: Iterable<string>,
@@ -210,7 +210,7 @@ export function nearest(
   return best;
 }
 
-/** All candidates that are as near to a word as the nearest one. */
+/** Like `nearest`, but returns all candidates that tie for the smallest edit distance. */
 export function nearestOf(word: string, candidates: Iterable<string>): readonly string[] {
   const all = [...candidates];
   const near = nearest(word, all);
@@ -219,22 +219,25 @@ export function nearestOf(word: string, candidates: Iterable<string>): readonly 
   return all.filter((other) => nearest(word, [other], distance) !== undefined);
 }
 
-/** Suggests another statement for the one at a span. `remark` follows it in the sentence. */
+/** A hint to replace the statement at `span` by `line`. `remark` is appended to the hint's text. */
 export function writeInstead(span: Span, line: string, remark = ''): Hint {
   return { text: `write \`${line}\`${remark}`, replacements: [line], span };
 }
 
-/** The part of a hint that puts a new line above the one of a span. */
+/** A quick fix that inserts `text` as a new line above a span. */
 export function lineAbove({ line }: Span, text: string): Omit<Hint, 'text'> {
   return { span: { line, column: 1, endLine: line, endColumn: 1 }, replacements: [`${text}\n`] };
 }
 
-/** Suggests some words for the marked one. */
+/** A "did you mean …?" hint, with a quick fix for each replacement. */
 export function didYouMean(...replacements: readonly string[]): Hint {
   return { text: `did you mean \`${replacements.join('` or `')}\`?`, replacements };
 }
 
-/** `did you mean …?`, or else what begins alike, or else all that is possible if that is a short list. */
+/**
+ * A hint for an unknown word. It suggests the closest spellings, or else the candidates with the same prefix,
+ * or else all candidates. Undefined if that list would be empty or too long.
+ */
 export function nearestHint(word: string, candidates: readonly string[]): Hint | undefined {
   const near = nearestOf(word, candidates);
   if (near.length > 0) return didYouMean(...near.slice(0, 2));
@@ -246,12 +249,12 @@ export function nearestHint(word: string, candidates: readonly string[]): Hint |
   return { text: `use one of: ${listed.join(', ')}`, replacements: [] };
 }
 
-/** The same as a sentence. */
+/** The text of the hint for an unknown word, such as "did you mean `leader`?". See `nearestHint`. */
 export function suggestion(word: string, candidates: readonly string[]): string | undefined {
   return nearestHint(word, candidates)?.text;
 }
 
-/** Edits (insert, delete, replace, swap neighbours) from `a` to `b`; at least `bound` when there are that many. */
+/** The edit distance, counting a swap of neighbours as one edit. May return `bound` for any greater distance. */
 function editDistance(a: string, b: string, bound: number): number {
   if (Math.abs(a.length - b.length) >= bound) return bound;
   let beforePrevious: number[] = [];

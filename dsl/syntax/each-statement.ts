@@ -2,7 +2,7 @@
 
 import type { Definition, Statement } from './ast.ts';
 
-/** Every statement, those of `repeat` blocks included. */
+/** Visits every statement, including those inside `repeat` blocks. */
 export function eachStatement(
   statements: readonly Statement[],
   visit: (statement: Statement) => void,
@@ -13,7 +13,7 @@ export function eachStatement(
   }
 }
 
-/** Some statements with those in their blocks, after their colons, and in the definitions that they call. */
+/** Flattens statements, including `repeat` bodies, statements after a colon, and each called definition once. */
 export function reachable(
   statements: readonly Statement[],
   define: (name: string) => Definition | undefined = () => undefined,
@@ -33,7 +33,7 @@ export function reachable(
   return found;
 }
 
-/** The number of the client whose request a statement is. */
+/** The number of the client that makes a request, as text. Undefined if the statement is no client request. */
 export function clientOf({ action }: Statement): string | undefined {
   return 'client' in action ? action.client.text : action.kind === 'client' ? '0' : undefined;
 }

@@ -1,4 +1,4 @@
-// Which messages a statement means: `append-request from 0 to 1 of term 2 with entries`.
+// The syntax of message filters, such as `append-request from 0 to 1 of term 2 with entries`.
 
 import type { Range } from '../../sim/index.ts';
 import type { Name, Operand } from './ast.ts';
@@ -21,7 +21,7 @@ import { count, end, name, valueOf } from './values.ts';
 import { MESSAGES } from './vocabulary.ts';
 
 const size = count('the number of entries');
-// Not checked as a range, because nothing is drawn from it.
+// Avoids `OperandChecker.range`, because `traitsOf` would then take `of term 2..3` for a random draw.
 const terms = valueOf('N', 'range', operandText, (written, by) => {
   for (const value of by.valuesOf(written)) {
     const ends = value.kind === 'range' ? [value.low, value.high] : [value];
@@ -62,12 +62,16 @@ const written = sequence([
   { last: contents },
 ]);
 
-/** Messages by their kind, their ends and what is in them. The last can be said before, between or after the ends. */
+/**
+ * The syntax of a message filter. Clauses such as `of term 2` may come before, between or after `from` and
+ * `to`.
+ */
 export const filter = checked(
   shared(
     made(
       written,
-      // While Chevrotain records the grammar, these are not arrays, so they cannot be spread.
+      // While Chevrotain records the grammar, `first`, `second` and `last` are no arrays, and cannot be
+      // spread.
       ({ message, from, to, first, second, last }) => ({
         message,
         from,
@@ -80,7 +84,7 @@ export const filter = checked(
   ({ message, contents }, by) => checkContents(message, contents, by),
 );
 
-/** How many entries a message may carry; undefined if that does not matter. */
+/** The range of entry counts that a message filter allows. Undefined if the filter says nothing about entries. */
 export function entriesIn(
   contents: readonly Content[],
   numberOf: (size: Operand) => number,
@@ -92,7 +96,8 @@ export function entriesIn(
     if (bound === null) return { max: Infinity, min: 1 };
     const size = numberOf(bound.size);
     const isAbove = bound.how === 'larger than' || bound.how === 'more than';
-    // With `max` first, Infinity does not make V8 box the numbers of all other ranges.
+    // V8 shares one layout among all `{ min, max }` objects, and an Infinity would make it box their numbers.
+    // Putting `max` first gives this object a layout of its own.
     return isAbove ? { max: Infinity, min: size + 1 } : { min: 0, max: size - 1 };
   });
   if (ranges.length === 0) return undefined;
@@ -105,7 +110,7 @@ export function entriesIn(
 const WITH_ENTRIES = ['append-request', 'fetch-response'];
 const WITHOUT_TERM = /^(?:client|read|fetch)-/;
 
-/** Refuses filters that no message can match. */
+/** Reports an error for a filter that no message can match. */
 function checkContents(
   message: Name | null,
   contents: readonly Content[],

@@ -1,6 +1,13 @@
-// A line that is right as it is written means that. Only a line that would be an error is read again, with the wordings
-// in `wordings/`. So no wording can change what a valid file means. Either way, the line is then reviewed for words with
-// a second meaning.
+// Reads one line of a scenario, in standard form (`crash leader`) or in an alternative wording
+// (`kill the leader`).
+// 1. The grammar parses the line. A valid line keeps that meaning, so a new wording never changes a valid
+//    file.
+// 2. An invalid line is matched against the patterns in `wordings/`. Each match is a reading: a translation
+//    into standard form. The line is accepted if it has exactly one reading, which needs no confirmation.
+// 3. `review/` checks the accepted line for a second meaning, as in `check 2 are down`.
+//
+// One step comes before these: a line that names a `let` variable without its `$` is first tried with the
+// `$`.
 
 import type { IToken } from 'chevrotain';
 import { kinds } from '../statements/kinds.ts';
@@ -31,54 +38,60 @@ import {
 import { review } from './review/review.ts';
 import { Surroundings } from './review/surroundings.ts';
 
-/** A statement of a line, or another thing that a line can be. */
+/** One parsed statement, `end` or line of expected output. An alternative wording can expand to several. */
 export interface Understood {
   readonly parsed: ParsedLine;
-  /** Those of its usual form. */
+  /** The tokens of the standard form. */
   readonly tokens: readonly IToken[];
 }
 
-/** What a line says. */
+/** The result of reading one source line. */
 export interface LineRead {
-  /** After an error, what the hint suggests, so that the lines below are checked as they would be after the fix. */
+  /**
+   * The statements of the line. After an error, these are the statements that the hint suggests, so that
+   * later lines are validated as if the error were fixed.
+   */
   readonly parts: readonly Understood[];
-  /** The comment that the line is meant as. */
+  /** Set if the line translates to a comment, as `-- text` does. */
   readonly comment?: string | undefined;
-  /** The likeliest reading of a line in other words. */
+  /** The likeliest translation into standard form, if the line uses an alternative wording. */
   readonly reading?: LineReading;
-  /** Present if it has another meaning, too. */
+  /** Set if the line could also mean something else. */
   readonly ambiguity?: Omit<Ambiguity, 'file'> | undefined;
 }
 
-/** Errors that are about a value or the test around it, and not about the wording. */
+/** Codes of errors about a value or the enclosing test. Trying other wordings would not fix these. */
 const OF_VALUES = ['out-of-range', 'unknown-variable', 'no-such-node', 'duplicate', 'logs'];
-/** Longer lines are not read again. */
+/** Lines with more characters are not matched against alternative wordings. */
 const LENGTH_MAX = 400;
-/** Reading a line again takes milliseconds, so after so many different ones, only the usual form is read. */
+/** The most distinct lines of a file that are matched against wordings, since each match takes milliseconds. */
 const REREAD_MAX = 2_000;
-/** Readings by their line and all that they depend on, because an editor reads the same lines after every key. */
+/** Caches readings by line and context, because an editor parses the same lines after every keystroke. */
 const known = new Map<string, readonly LineReading[]>();
-/** With more definitions, keys and clients than these, readings are not kept. */
+/** The cache is bypassed for a file with more definitions, keys and clients, because its keys list them all. */
 const WORDS_MAX = 500;
 const CHOICES_MAX = 3;
 const NO_VARIABLES = new Map<string, never>();
 
-/** A word that follows a verb of clients. */
+/** Captures the key after a request verb, such as `x` in `client 1 writes x = 5`. */
 const KEY =
   /\b(?:writes?|wrote|sets?|puts?|cas|deletes?|reads?|gets?|appends? \S+ to)[ (]+(?:key )?["']?([\p{L}_][\p{L}\d_-]*)(?![.\p{L}\d_-])/giu;
 
-/** Reads the lines of one text. */
+/**
+ * Reads the lines of one file. Call `read` in source order: the reader tracks the nodes, clients and
+ * variables of the current test, and wordings such as `all but 0` or `the last write` depend on them.
+ */
 export class LineReader {
   private readonly names: KnownNames;
   private readonly limits: Limits;
   private readonly context: Context & { nodes: number };
   private readonly checker: OperandChecker;
-  /** What the checker has found in the last statement. */
+  /** The worst diagnostic that `checker` reported for the last statement. */
   private found: 'nothing' | 'warning' | 'error' = 'nothing';
-  /** The variables of the `let` lines of this test. People leave out their `$`. */
+  /** The names of this test's `let` variables, so that they are recognised without their `$`. */
   private readonly remembered = new Set<string>();
   private readonly clients = new Map<string, Statement>();
-  /** Whether the last statement was one of a test, or its `cluster of`. */
+  /** Whether the reader is in the body of a test, as opposed to the header lines above a `cluster of`. */
   private isInTest = false;
   private readonly surroundings: Surroundings;
   private readonly text: () => string;
@@ -86,7 +99,7 @@ export class LineReader {
   private keys: ReadonlySet<string> | undefined;
   private readonly usualForms = new Map<string, string | undefined>();
 
-  /** `text` returns the whole text, with all that is above it. */
+  /** `text` returns the whole source, including earlier input of the REPL. */
   constructor(names: KnownNames, limits: Limits, text: () => string) {
     this.names = names;
     this.limits = limits;
@@ -102,12 +115,12 @@ export class LineReader {
       if (!OF_VALUES.includes(code)) this.found = 'error';
     };
     this.checker = new OperandChecker(onError, limits, 0, NO_VARIABLES, (code) => {
-      // These are reported with their test, whatever the wording is.
+      // An ambiguity does not disqualify a reading, because `TestValidator` reports it later.
       if (code !== AMBIGUOUS && this.found === 'nothing') this.found = 'warning';
     });
   }
 
-  /** Reads a line. If it has no single meaning, reports that with what may have been meant. */
+  /** Reads a line. If it is invalid or has several readings, reports an error with suggestions. */
   read(tokens: IToken[], accept: Accept): LineRead {
     const read = this.understand(tokens, accept);
     for (const { parsed } of read.parts)
@@ -115,7 +128,7 @@ export class LineReader {
     return read;
   }
 
-  /** Notes the nodes, clients and variables that a statement brings. */
+  /** Records the nodes, clients and variables that a statement introduces, as context for later lines. */
   count(statement: Statement): void {
     const { context } = this;
     const { action } = statement;
@@ -164,7 +177,7 @@ export class LineReader {
       accept('unclear', span, message, hintOf(readings));
       return { ...this.placed(first.text, tokens), reading: first };
     }
-    // The checks of the test report the rest, and know more about it.
+    // The line parses, so leave its error to `TestValidator`, which has more context.
     if (parsed !== undefined) return asWritten;
     const corrected = isOpen ? this.corrected(text, span, accept) : undefined;
     if (corrected !== undefined) return this.placed(corrected, tokens);
@@ -181,7 +194,7 @@ export class LineReader {
     return { ...read, reading, ambiguity: this.ambiguityIn(read, tokens, reading) };
   }
 
-  /** `reading` is absent for a line in its usual form. */
+  /** Checks an accepted line for a second meaning. `reading` is absent if the line is in standard form. */
   private ambiguityIn(
     { parts }: LineRead,
     tokens: readonly IToken[],
@@ -232,7 +245,7 @@ export class LineReader {
     return readings;
   }
 
-  /** The readings of a line with a `$` before each remembered name; none if it has no such name. */
+  /** Reads a line after adding the missing `$` to each `let` variable. Empty if no `$` is missing. */
   private readingsWithVariables(tokens: readonly IToken[]): readonly LineReading[] {
     const isBare = ({ image }: IToken, at: number): boolean =>
       at > 0 &&
@@ -248,7 +261,7 @@ export class LineReader {
     return text.length > LENGTH_MAX ? [] : this.readings(changed);
   }
 
-  /** Reports a line that has no reading. */
+  /** Reports the syntax error of a line that matches neither the grammar nor any wording. */
   private refuse(tokens: IToken[], accept: Accept): void {
     parseLine(tokens, this.names, this.limits, (code, span, message, hint) => {
       const word = tokens[0].image.toLowerCase();
@@ -260,7 +273,10 @@ export class LineReader {
     });
   }
 
-  /** Reports the misspelt or strange word without which a line can be read. Returns what the line then means. */
+  /**
+   * Tries to repair a line by respelling one word, or by deleting an unknown adverb. On success, reports that
+   * word as an error, and returns the standard form of the repaired line.
+   */
   private corrected(text: string, line: Span, accept: Accept): string | undefined {
     for (const { start, end, meant } of correctionsOf(text, this.context)) {
       const changed = text.slice(0, start) + meant + text.slice(end);
@@ -310,7 +326,8 @@ export class LineReader {
       const parsed = parseLine(tokens, this.names, this.limits, SILENT);
       if (parsed === undefined || this.findingIn(parsed) !== 'nothing') return undefined;
       if (parsed.kind !== 'statement') return parsed.kind === 'end' ? 'end' : undefined;
-      // A file may give `elect` a meaning of its own, which `make 0 leader` does not have.
+      // If the file has its own `define elect`, `make 0 leader` must not translate to a call of that
+      // definition.
       const { action } = parsed.statement;
       if (action.kind === 'call' && t.isKeyword(action.name.text.toLowerCase())) return undefined;
       return printStatements([parsed.statement])[0];
@@ -320,7 +337,7 @@ export class LineReader {
     return this.usualForms.get(text);
   }
 
-  /** A usual form as if it stood in the place of some tokens. */
+  /** Parses a line's standard form, with source positions that point at the `written` tokens. */
   private placed(usual: string, written: readonly IToken[]): LineRead {
     if (usual.startsWith('#')) return { parts: [], comment: usual };
     const parts = [...t.linesOf(usual)].flatMap(({ tokens }) => {
@@ -335,7 +352,7 @@ export class LineReader {
 function keysIn(text: string): ReadonlySet<string> {
   const keys = new Set<string>();
   for (const [, key] of text.replace(/#.*|^\s*test\b.*/gim, '').matchAll(KEY)) keys.add(key);
-  // In `the write is done`, `is` is no key.
+  // Drop keywords that merely follow a verb, such as `is` in `the write is done`.
   for (const word of keys)
     if (word !== 'a' && t.isKeyword(word) && !new RegExp(`\\b${word} ?=`).test(text))
       keys.delete(word);

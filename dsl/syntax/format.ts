@@ -1,6 +1,6 @@
-// The formatter. It works on tokens, so that nothing that was written can get lost: spacing, indentation,
-// the case of keywords and blank lines between tests change, and nothing else. Only a line in other words becomes its usual form,
-// unless it has several meanings.
+// The formatter behind `whitewater fmt`. It works on tokens, so it cannot lose any text. It normalises
+// spacing, indentation, the case of keywords and blank lines, and moves a misplaced `seed` above its
+// `cluster of`. It also rewrites alternative wordings in standard form, unless they are ambiguous.
 
 import type { IToken } from 'chevrotain';
 import type { Action } from './ast.ts';
@@ -16,7 +16,7 @@ import { canonicalName } from '../conditions/properties.ts';
 import { HEADS, isReadable } from './source.ts';
 import * as t from './tokens.ts';
 
-/** A formatted text, or why it could not be read. */
+/** The formatted text, or the errors that prevented formatting. */
 export type Formatted =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly diagnostics: readonly Diagnostic[] };
@@ -31,7 +31,7 @@ interface Line {
   readonly action: Action | null;
 }
 
-/** Formats a text. Files that it uses are not looked at. Formatting twice changes nothing. */
+/** Formats a scenario file, without reading the files that it imports. Formatting is idempotent. */
 export function formatSource(path: string, written: string): Formatted {
   const text = withMessageInComments(written);
   const sink = new DiagnosticSink(DEFAULT_LIMITS.diagnostics);
@@ -52,7 +52,8 @@ export function formatSource(path: string, written: string): Formatted {
     const { parts, comment, ambiguity }: LineRead =
       call === undefined ? reader.read(tokens, accept) : { parts: [{ parsed: call, tokens }] };
     if (ambiguity !== undefined) {
-      // Its statements are whole blocks, so the first one can stand for all.
+      // Keep an ambiguous line as written. It closes any block that it opens, so one plain statement can
+      // represent it in the layout.
       const parsed = parts.find(({ parsed }) => !isOfBlock(parsed))?.parsed;
       codes.set(line, [{ parsed, code: lineText(tokens) }]);
       continue;
@@ -70,9 +71,9 @@ export function formatSource(path: string, written: string): Formatted {
   return { ok: true, text: print(withSeedsAbove(layOut(codes, comments))) };
 }
 
-/** A line as it was understood, and as it is to be written. */
+/** A parsed line with its formatted text. */
 interface ParsedCode {
-  /** Absent for a line that means no statement. */
+  /** Absent if an ambiguous line translates to no statement, but to a comment, for example. */
   readonly parsed: ParsedLine | undefined;
   readonly code: string;
 }
@@ -81,7 +82,10 @@ function isOfBlock(line: ParsedLine): boolean {
   return line.kind !== 'statement' || 'body' in line.statement.action;
 }
 
-/** Names that may begin a line: what is defined here, and what the files that it uses may define. */
+/**
+ * The names that a file can call. `defined` has its own definitions. The formatter reads no imports, so if
+ * the file has a `use`, `possible` has every unreserved word that begins a line.
+ */
 function namesOf(text: string): Record<'defined' | 'possible', ReadonlySet<string>> {
   const names = new Set<string>();
   const unknown = new Set<string>();
@@ -134,7 +138,7 @@ function withSeedsAbove(lines: Line[]): Line[] {
 
 const BLANK: Line = { code: '', comment: '', indent: 0, action: null };
 
-/** Tokens with canonical spacing and case. */
+/** Prints the tokens of a line with canonical spacing and case. */
 function codeOf(tokens: readonly IToken[]): string {
   let code = '';
   tokens.forEach((token, offset) => {
@@ -164,7 +168,7 @@ function imageOf(token: IToken, tokens: readonly IToken[], offset: number): stri
   if (!isWord || token.payload === AUTHORED) return image;
   const word = image.toLowerCase();
   const name = canonicalName(image) ?? word;
-  // Elsewhere, `batch` or `window` may be a word of its own.
+  // Expand an alias such as `batch` or `window` only where it names a property. Elsewhere it is a plain word.
   const isProperty = tokens[offset - 1]?.tokenType === t.Dot || isOfCluster(tokens);
   return isProperty || name.toLowerCase() === word ? name : word;
 }
@@ -209,7 +213,7 @@ function withComments(lines: readonly Line[], start: number): number {
   return first;
 }
 
-/** Lines to text; comments after statements on neighbouring lines are aligned. */
+/** Joins the lines into the final text, and aligns the trailing comments of consecutive lines. */
 function print(laidOut: readonly Line[]): string {
   const lines = separateTests(laidOut);
   const texts: string[] = [];

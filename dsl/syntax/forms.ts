@@ -1,13 +1,13 @@
-// How statements look, for help and hints: fixed words, and capitals for what the author fills in.
+// Usage forms of statements for help and hints, such as `crash NODE for N`. Capitals are placeholders.
 
 import type { IToken } from 'chevrotain';
 
-/** A text, several forms in a row, or one of several. An empty text is what may be left out. */
+/** A usage pattern: a text, a sequence, or alternatives. An empty alternative makes the others optional. */
 export type Form = string | readonly Form[] | { readonly either: readonly Form[] };
 
 /**
- * The forms that help shows: the plainest, the one with everything that may be left out, and those with another choice in
- * one place.
+ * The usage lines that help shows: the shortest, one with all optional parts, and one for each further
+ * alternative. `allForms` would list too many combinations.
  */
 export function formsOf(form: Form): readonly string[] {
   const places = flat(form).map((place) =>
@@ -25,7 +25,7 @@ function flat(form: Form): readonly Exclude<Form, readonly Form[]>[] {
   return typeof form === 'string' || 'either' in form ? [form] : form.flatMap(flat);
 }
 
-/** Every form there is. */
+/** Expands a usage pattern into every combination of its alternatives. */
 export function allForms(form: Form): readonly string[] {
   if (typeof form === 'string') return [form];
   if ('either' in form) return form.either.flatMap(allForms);
@@ -35,7 +35,7 @@ export function allForms(form: Form): readonly string[] {
   );
 }
 
-/** Texts with blanks between them, except where the language has none. */
+/** Joins texts with spaces, except around punctuation that takes none, as in `0.term` or `10%`. */
 export function joined(texts: readonly string[]): string {
   return texts.reduce((line, text) => {
     const isTight = text === '' || line === '' || /^[.:,%)]/.test(text) || /[.(]$/.test(line);
@@ -43,7 +43,10 @@ export function joined(texts: readonly string[]): string {
   }, '');
 }
 
-/** How to write what a line was meant to be. `isUnfinished`: whether more must follow. */
+/**
+ * The hint for a syntax error: "write it like …" with the usage forms closest to the line. `isUnfinished`
+ * means that the line ended too early.
+ */
 export function writeItLike(
   forms: readonly Form[],
   tokens: readonly IToken[],
@@ -57,7 +60,7 @@ export function writeItLike(
   return `write it like ${[all.slice(0, -1).join(', '), ...all.slice(-1)].filter(Boolean).join(' or ')}`;
 }
 
-/** Examples of conditions, after the words that show which kind is meant. */
+/** Example conditions for hints, each with a pattern for the invalid lines that it suits. */
 const CONDITIONS: readonly (readonly [RegExp, string])[] = [
   [/\bclient\b/i, '`client 1 is answered`, `client 1 is waiting` or `client 1 got not-leader`'],
   [/\bhears?\b/i, '`leader hears a quorum` or `leader hears no quorum`'],
@@ -81,7 +84,7 @@ function conditionsLike(tokens: readonly IToken[]): string {
   );
 }
 
-/** The forms with the most of the line's words and the fewest that it lacks; of those the ones of its length. */
+/** The usage forms closest to a line, ranked by shared and missing keywords, and then by length. */
 function nearestForms(
   forms: readonly Form[],
   tokens: readonly IToken[],

@@ -1,4 +1,4 @@
-// Grammar, part 1: values, selectors and paths.
+// The Chevrotain rules for values, node selectors and paths. `grammar.ts` adds the rules for statements.
 
 import {
   EmbeddedActionsParser,
@@ -23,7 +23,7 @@ import { fewOf, SELECTOR_ALIASES } from './vocabulary.ts';
 
 const keyword = t.keywordsOf(['and', 'or', 'not', 'is', 'within']);
 
-/** Marks tokens whose case and spelling belong to the author. */
+/** The payload of a token that is user data, such as a key, so that the formatter keeps its case and spelling. */
 export const AUTHORED = 'authored';
 
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -34,7 +34,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\\': '\\',
 };
 
-/** Signs that compare, with what each means. */
+/** The comparison that each operator token stands for. */
 const COMPARISONS: readonly (readonly [TokenType, Comparison])[] = [
   [t.Equals, 'is'],
   [t.SameAs, 'is'],
@@ -45,7 +45,7 @@ const COMPARISONS: readonly (readonly [TokenType, Comparison])[] = [
   [t.AtMost, '<='],
 ];
 
-/** Values. The parser of statements extends it. */
+/** The parser rules for values. `Grammar` extends this class with the rules for statements. */
 export class ValueGrammar extends EmbeddedActionsParser {
   private readonly aWord = { ALT: () => wordOperand(this.authored(this.CONSUME(t.Word))) };
   private readonly aNumber = { ALT: () => numberOperand(this.CONSUME(t.Numeral)) };
@@ -59,7 +59,7 @@ export class ValueGrammar extends EmbeddedActionsParser {
     ...[this.aWord, this.aNumber, this.aText, this.aVariable, this.aList, this.aSet],
   ]);
 
-  /** What a list or a set holds. */
+  /** One element of a list or set. */
   readonly item = this.anyOf('item', [this.aNumber, this.aWord, this.aText, this.aVariable]);
 
   /** One or several nodes: `0`, `n0`, `leader`, `{0 1}`, `$node`. */
@@ -70,7 +70,10 @@ export class ValueGrammar extends EmbeddedActionsParser {
     this.aSet,
   ]);
 
-  /** One or several nodes in a place that a keyword ends. */
+  /**
+   * Like `selector`, but takes `a follower` too, and no other keywords, so `for` ends the list in
+   * `crash 0 for 5`.
+   */
   readonly node = this.anyOf('node', [
     this.aNumber,
     { ALT: () => this.namedNodes() },
@@ -81,10 +84,10 @@ export class ValueGrammar extends EmbeddedActionsParser {
   /** A number or a variable that holds one. */
   readonly count = this.anyOf('count', [this.aNumber, this.aVariable]);
 
-  /** `[1 1 2]` */
+  /** An ordered list, such as `[1 1 2]`. */
   readonly list = this.itemsRule('list', t.OpenSquare, t.CloseSquare);
 
-  /** `{0 1 2}` */
+  /** An unordered set, such as `{0 1 2}`. */
   readonly set = this.itemsRule('set', t.OpenCurly, t.CloseCurly);
 
   /** A value or a range. */
@@ -92,7 +95,7 @@ export class ValueGrammar extends EmbeddedActionsParser {
 
   readonly string = this.RULE('string', (): StringOperand => textOperand(this.CONSUME(t.Text)));
 
-  /** A name that the author chose. */
+  /** A user-defined name, such as that of a definition. The formatter keeps its spelling. */
   readonly ownName = this.RULE('ownName', (): Name => nameOf(this.authored(this.CONSUME(t.Word))));
 
   readonly numeral = this.RULE('numeral', (): NumberOperand =>
@@ -114,13 +117,13 @@ export class ValueGrammar extends EmbeddedActionsParser {
   /** `10..20`, or one number for both ends. */
   readonly range = this.rangeRule('range', () => this.count);
 
-  /** A name that no keyword can be. */
+  /** An identifier that is not a keyword. */
   readonly freeName = this.RULE('freeName', (): Name => nameOf(this.CONSUME(t.FreeWord)));
 
-  /** A word of the language's own vocabulary. */
+  /** A built-in name, such as that of an event. It may also be a keyword. */
   readonly name = this.RULE('name', (): Name => nameOf(this.CONSUME(t.Word)));
 
-  /** `leader.commitIndex`; `network.latency`; `stateMachine.data`. */
+  /** A dotted path, such as `leader.commitIndex`, `network.latency` or `stateMachine.data`. */
   readonly path = this.RULE('path', (): PathOperand => {
     const first = this.LA(1);
     const selector = this.SUBRULE(this.selector);
@@ -129,8 +132,8 @@ export class ValueGrammar extends EmbeddedActionsParser {
   });
 
   /**
-   * The properties that follow the selector of a path, in their canonical spelling. A key of the
-   * state machine, or the name of an own value, stays as it was written.
+   * The `.name` segments of a path, in canonical spelling. Names after `stateMachine` and `own` are user
+   * data, and keep their spelling.
    */
   readonly properties = this.RULE('properties', (): readonly Name[] => {
     const names: Name[] = [];
@@ -173,7 +176,7 @@ export class ValueGrammar extends EmbeddedActionsParser {
     return { kind: 'path', selector: ownerOf(operand), names, span };
   });
 
-  /** One word, or two such as `a follower`. */
+  /** Parses a selector of one word, such as `leader`, or of two, such as `a follower`. */
   private namedNodes(): Operand {
     const first = this.CONSUME(t.FreeWord);
     const both = (): string => `${first.image} ${this.LA(1).image}`.toLowerCase();
@@ -204,7 +207,7 @@ export class ValueGrammar extends EmbeddedActionsParser {
     });
   }
 
-  /** `end`, or `end..end`. */
+  /** Defines a rule for a single value or a range `A..B`. `end` returns the rule that parses each bound. */
   private rangeRule(name: string, end: () => ParserMethod<[], Operand>): ParserMethod<[], Operand> {
     return this.RULE(name, (): Operand => {
       const first = this.LA(1);
@@ -218,13 +221,16 @@ export class ValueGrammar extends EmbeddedActionsParser {
     });
   }
 
-  /** Marks a token as the author's own word. */
+  /** Marks a token as user data, whose spelling the formatter must keep. */
   private authored(token: IToken): IToken {
     if (!this.RECORDING_PHASE) token.payload = AUTHORED;
     return token;
   }
 
-  /** Whether the token after the next can be a value, so that the next need not be one itself. */
+  /**
+   * Whether the token after the next one can start a value. If so, a `not` is a keyword, as in `is not 3`.
+   * Otherwise the word `not` is itself the value.
+   */
   valueFollows(): boolean {
     const type = this.LA(2).tokenType;
     if (type === t.Numeral || type === t.Text || type === t.Variable) return true;
@@ -235,8 +241,9 @@ export class ValueGrammar extends EmbeddedActionsParser {
 }
 
 /**
- * What a path or a condition begins with. `stateMachine` gets the table's spelling, by which it is recognised. A condition
- * on `follower` is about all followers in every edition.
+ * Normalises the selector of a path or condition. `stateMachine` gets its canonical spelling, by which later
+ * code recognises it. `follower` becomes `followers`, because a condition on a role covers all its nodes in
+ * every edition.
  */
 function ownerOf(operand: Operand): Operand {
   if (operand.kind !== 'word') return operand;
@@ -249,7 +256,6 @@ function isStateMachine(text: string): boolean {
   return text.length === STATE_MACHINE.length && text.toLowerCase() === 'statemachine';
 }
 
-/** The name that a token spells. */
 function nameOf(token: IToken): Name {
   return { text: token.image, span: t.spanOf(token) };
 }
@@ -265,7 +271,7 @@ function numberOperand(token: IToken): NumberOperand {
   return { kind: 'number', value, text: token.image, span: t.spanOf(token) };
 }
 
-/** The operand that a quoted token spells. */
+/** Converts a quoted token to a string operand, and resolves its escapes. */
 function textOperand(token: IToken): StringOperand {
   const text = token.image
     .slice(1, -1)

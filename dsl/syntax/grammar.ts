@@ -1,5 +1,5 @@
-// The one parser: a rule for each kind of statement. A line is a statement, and the parser is given one rule for it, so
-// that every line has errors of its own and all errors of a file are found.
+// The Chevrotain parser, with one rule for each kind of statement. Each line is parsed separately, so that
+// one syntax error does not hide the others in a file.
 
 import {
   type ILookaheadStrategy,
@@ -33,7 +33,7 @@ export class Grammar extends ValueGrammar {
     spanFrom: (first) => t.spanBetween(first, this.LA(0)),
   };
 
-  /** `isTrusted` leaves out the grammar's own checks, which take longer than most files; the tests make them. */
+  /** `isTrusted` skips Chevrotain's validation of the grammar, which is slow. The tests run that validation. */
   constructor(messages: IParserErrorMessageProvider, isTrusted = false, wanted = kinds) {
     super(t.vocabulary(), {
       errorMessageProvider: messages,
@@ -47,7 +47,7 @@ export class Grammar extends ValueGrammar {
     this.performSelfAnalysis();
   }
 
-  /** Prepares the reading of a part in a rule of its own. */
+  /** Compiles a part as the body of a new rule, whose Chevrotain call indexes start at 0. */
   private compile<T>(part: Part<T>): () => T {
     const outer = this.places;
     this.places = 0;
@@ -59,7 +59,7 @@ export class Grammar extends ValueGrammar {
   private sharedRule<T>(part: Part<T>): ParserMethod<[], T> {
     const known = this.sharedRules.get(part) as ParserMethod<[], T> | undefined;
     if (known !== undefined) return known;
-    // The rule is known before its part is compiled, because a condition can contain conditions.
+    // Register the rule before compiling its body, because conditions are recursive.
     const rule = this.RULE(`shared${this.sharedRules.size}`, (): T => read());
     this.sharedRules.set(part, rule);
     const read = this.compile(part);
@@ -67,7 +67,7 @@ export class Grammar extends ValueGrammar {
   }
 }
 
-/** Works out each choice of the grammar when it is first made, because most files need few. */
+/** Builds each lookahead function on first use. That speeds up the start, because most files need only a few. */
 function lazyLookahead(): ILookaheadStrategy {
   const eager = new LLkLookaheadStrategy({ maxLookahead: 1 });
   const lazy = <This, Given extends unknown[], Choice>(
@@ -88,13 +88,13 @@ function lazyLookahead(): ILookaheadStrategy {
 
 let built: Grammar | undefined;
 
-/** A parser that reads this kind of statement. Building one takes some milliseconds. */
+/** Returns a parser for this kind of statement. The parser is cached, because building it takes milliseconds. */
 export function grammarFor(kind: string): Grammar {
   if (built?.statements.has(kind) !== true) built = new Grammar(errorMessages, true);
   return built;
 }
 
-/** Before the first text is read: builds a parser for the kinds of statements in it, which is faster than for all. */
+/** Speeds up the start by building the first parser for only the given kinds. Does nothing if a parser exists. */
 export function prepareFor(kindsInText: () => readonly string[]): void {
   if (built !== undefined) return;
   const wanted = new Set(kindsInText());

@@ -1,4 +1,4 @@
-// What the files in `dsl/statements/` are written with.
+// The building blocks with which the files in `dsl/statements/` declare their syntax.
 
 export { condition } from '../conditions/condition.ts';
 export { filter } from './filter.ts';

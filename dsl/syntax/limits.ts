@@ -1,30 +1,30 @@
-// What a file may cost. A file is data, so everything it can make the program do is bounded here.
+// Resource limits. A scenario file is untrusted data, so the time and memory that it can consume are bounded.
 
-/** Bounds on a file and on a run of it. Every one of them can be overridden by the caller. */
+/** Resource limits for parsing and running a scenario file. The caller can override each of them. */
 export interface Limits {
-  /** Statements one test may execute, every round of a `repeat` counted. */
+  /** The most statements that one test may execute, counting every round of a `repeat`. */
   readonly statements: number;
-  /** Ticks one test may take. */
+  /** The most ticks that one test may take. */
   readonly ticks: number;
-  /** Events one tick may have; see `WorldSetup`. */
+  /** The most events in one tick; see `WorldSetup`. */
   readonly eventsPerTick: number;
-  /** Levels of `repeat` and parentheses, and of definitions that call definitions. */
+  /** The deepest nesting of `repeat` blocks, parentheses, imports, and calls of definitions. */
   readonly nesting: number;
-  /** Nodes of one cluster. */
+  /** The most nodes in one cluster. */
   readonly nodes: number;
-  /** Size of one file, in UTF-16 code units. */
+  /** The largest file, in UTF-16 code units. */
   readonly fileSize: number;
-  /** Length of one line, in UTF-16 code units. */
+  /** The longest line, in UTF-16 code units. */
   readonly lineLength: number;
-  /** Tests that the `for` lines before one `cluster of` may multiply to. */
+  /** The most combinations of `for` values that one test may have. */
   readonly combinations: number;
-  /** Tests of one file, every combination of `for` values counted. */
+  /** The most tests in one file, counting each combination of `for` values. */
   readonly tests: number;
-  /** Diagnostics kept of one file and what it uses; a last one says that there were more. */
+  /** The most errors, and the most warnings, that are reported for a file and its imports. */
   readonly diagnostics: number;
 }
 
-/** The limits of docs/reference/language.md. */
+/** The default limits, as documented in docs/reference/language.md. */
 export const DEFAULT_LIMITS: Limits = {
   statements: 1_000_000,
   ticks: 10_000_000,
@@ -38,7 +38,7 @@ export const DEFAULT_LIMITS: Limits = {
   diagnostics: 200,
 };
 
-/** What is wrong with limits that a program passes, one sentence each. */
+/** Validates limits that were passed to the API. Returns one message for each invalid limit. */
 export function limitProblems(limits: Partial<Limits>): readonly string[] {
   return Object.entries(limits).flatMap(([name, limit]) => {
     const known = Object.keys(DEFAULT_LIMITS);
@@ -48,7 +48,7 @@ export function limitProblems(limits: Partial<Limits>): readonly string[] {
   });
 }
 
-/** Ticks that `tick until` and `eventually` wait when no `within` says otherwise. */
+/** The timeout of `tick until` and `eventually` without `within`. */
 export const DEFAULT_WAIT_TICKS = 1_000;
 
 /** Ticks that `expect` and `expecting` wait for an answer. */

@@ -1,4 +1,5 @@
-// Names of nodes that the grammar takes, although English reads them in another way.
+// Flags node lists that parse, but mean something else in English: `crash 2 followers` parses as n2 plus all
+// followers.
 
 import type { Operand } from './ast.ts';
 import { didYouMean } from './diagnostics.ts';
@@ -9,13 +10,13 @@ const ROLE = /^(?:follower|candidate|voter|learner)s?$/i;
 const SEVERAL =
   /^(?:all|running|crashed|(?:two|three|four) .*|(?:follower|candidate|voter|learner)s)$/i;
 
-/** Checks a list for neighbours that may be one name: `all followers`, `2 followers`, `follower 2`. */
+/** Reports a node list whose first two items read as one phrase: `all followers`, `2 followers`, `follower 2`. */
 export function checkNeighbours(nodes: readonly Operand[], by: OperandChecker): void {
   const [first, second] = nodes.map((one) => ('text' in one ? one.text.toLowerCase() : ''));
   if (second === undefined) return;
   const span = { ...nodes[0].span, endColumn: nodes[1].span.endColumn };
   if (first === 'all' && SEVERAL.test(second) && second !== 'all') {
-    // The line is then read again, as a wording.
+    // This error makes `LineReader` try the alternative wordings, which accept `all followers`.
     by.accept('wrong-kind', span, `\`all\` includes the ${second}`, didYouMean(second));
   } else if (nodes[0].kind === 'number' && ROLE.test(second)) {
     const isPlural = second.endsWith('s');
@@ -30,10 +31,10 @@ export function checkNeighbours(nodes: readonly Operand[], by: OperandChecker): 
   }
 }
 
-/** The code of the warning about `crash 2 followers`. */
+/** The diagnostic code for a number that may be a node id or a count, as in `crash 2 followers`. */
 export const COUNT = 'count';
 
-/** Checks the word in a place that takes one node. */
+/** Warns if a plural such as `followers` is given where a statement takes one node. */
 export function checkSingle(node: Operand, by: OperandChecker): void {
   for (const value of by.valuesOf(node)) {
     if (value.kind !== 'word' || !SEVERAL.test(value.text)) continue;

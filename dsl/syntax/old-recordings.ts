@@ -1,16 +1,18 @@
-// Whitewater 0.6.0 and 0.7.0 wrote the message of a failure above its recorded run, but made only the first line a
-// comment. Their checksum covers the other lines, so it proves that nobody has put a statement among them.
+// Repairs failure files saved by Whitewater 0.6.0 and 0.7.0, which commented out only the first line of a
+// multi-line failure message. The file's checksum covers the other lines, so a matching checksum proves that
+// no user has added a statement among them.
 
 import { foldText } from '../../sim/index.ts';
 import { commentOf } from './comments.ts';
 
 const SEAL = /^(edition [\d.]+\s+# saved by Whitewater 0\.[67]\.0, checksum )(\w+)/m;
-/** The message, which ends at the replay id and the profile of the run. */
+/** Matches the failure message at the top of the file, up to the comments with the replay id and the profile. */
 const MESSAGE = /^# [\w-]+: [^]*(?=^# (?:replay id|ticket) \S+\r?\n# (?:stepwise|steady): )/m;
 
 /**
- * Such a file with its whole message in comments, on the same lines, and with the checksum of that. Any other text is
- * returned as it is, and so is such a file if it was changed or cut off.
+ * Comments out the whole failure message in a file saved by 0.6.0 or 0.7.0, and updates the checksum. Line
+ * numbers do not change. Returns any other text as it is, including a saved file that was edited or
+ * truncated.
  */
 export function withMessageInComments(text: string): string {
   const seal = text.startsWith('# ') ? SEAL.exec(text) : null;
@@ -23,7 +25,7 @@ export function withMessageInComments(text: string): string {
   return checksum === seal[2] ? text : mended.replace(SEAL, (_, start: string) => start + checksum);
 }
 
-/** As those releases computed it. */
+/** The checksum of a saved file, as releases 0.6.0 and 0.7.0 computed it. */
 function checksumOf(text: string): string {
   const statements = text.replace(/#.*|\s/g, '').toLowerCase();
   return (foldText(0, statements) >>> 0).toString(16).padStart(8, '0');

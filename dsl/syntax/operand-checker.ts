@@ -1,5 +1,4 @@
-// What each kind of place takes: nodes, numbers, ranges, settings. A variable is checked with every value that it
-// can have.
+// Static checks of the types and bounds of operands. A variable is checked with every value that it can have.
 
 import type { Name, Operand } from './ast.ts';
 import { type Accept, didYouMean, type Hint, nearest, nearestHint } from './diagnostics.ts';
@@ -18,10 +17,13 @@ export type Candidates = ReadonlyMap<string, readonly Operand[]>;
  */
 export class OperandChecker {
   readonly accept: Accept;
-  /** Reports a line with several meanings. The edition decides whether that is an error. */
+  /** Reports an ambiguous line. The test's edition decides whether that is an error or a warning. */
   readonly warn: Accept;
   readonly limits: Limits;
-  /** Nodes in the smallest cluster that the test can have; 0 while that is unknown. */
+  /**
+   * Node ids must be below this count, which includes nodes that the test adds. 0 means unknown, and allows
+   * any.
+   */
   readonly nodes: number;
   private variables: Candidates;
 
@@ -39,12 +41,12 @@ export class OperandChecker {
     this.variables = variables;
   }
 
-  /** Makes a variable known whose value only a run can tell. */
+  /** Declares a `let` variable, whose value is only known at run time. */
   declare(name: string): void {
     this.variables = new Map(this.variables).set(name, []);
   }
 
-  /** Every value that an operand may have, with the text that shows where it comes from. */
+  /** The possible values of a variable, or else the operand itself. Reports an unknown variable. */
   valuesOf(operand: Operand): readonly Operand[] {
     if (operand.kind !== 'variable') return [operand];
     const values = this.variables.get(operand.name);
@@ -58,14 +60,14 @@ export class OperandChecker {
     return [];
   }
 
-  /** A value of any kind; only its variables can be wrong. */
+  /** Accepts an operand of any type, and checks only that its variables exist. */
   any(operand: Operand): void {
     if (operand.kind === 'variable') this.valuesOf(operand);
     if (operand.kind === 'list' || operand.kind === 'set')
       operand.items.forEach((item) => this.any(item));
   }
 
-  /** A value that is one word, number, string, list or set. */
+  /** Checks for a single word, number, string, list or set. A range is an error. */
   value(operand: Operand): void {
     this.any(operand);
     for (const value of this.valuesOf(operand)) {
@@ -75,7 +77,7 @@ export class OperandChecker {
     }
   }
 
-  /** A whole number from `least` to `most`. `hint` is for what is no number. */
+  /** Checks for an integer from `least` to `most`. `hint` is shown if the operand is not a number. */
   count(operand: Operand, what: string, least: number, most: number, hint?: string | Hint): void {
     for (const value of this.valuesOf(operand)) {
       if (value.kind !== 'number') {
@@ -94,12 +96,12 @@ export class OperandChecker {
     }
   }
 
-  /** A share of the messages, in percent. */
+  /** Checks for a percentage from 0 to 100. */
   share(operand: Operand): void {
     this.count(operand, 'the share', 0, 100);
   }
 
-  /** `A..B` or one number, both within bounds and in order. */
+  /** Checks for a number or an ascending range `A..B`, between `least` and `most`. */
   range(operand: Operand, what: string, least: number, most: number): void {
     for (const value of this.valuesOf(operand)) {
       if (value.kind !== 'range') {
@@ -113,7 +115,7 @@ export class OperandChecker {
     }
   }
 
-  /** Refuses a range that runs backwards. */
+  /** Reports a range whose lower bound exceeds its upper bound. */
   inOrder(value: Operand): void {
     if (value.kind !== 'range') return;
     const { low, high } = value;
@@ -124,7 +126,7 @@ export class OperandChecker {
     }
   }
 
-  /** What a property takes when it is set. */
+  /** Checks the value that `set` or `cluster of … with` assigns to a property. */
   setting(operand: Operand, property: string, kind: SetKind): void {
     switch (kind) {
       case 'ticks':
@@ -148,12 +150,12 @@ export class OperandChecker {
     }
   }
 
-  /** One or several nodes. */
+  /** Checks that an operand selects one or more nodes. */
   nodesIn(operand: Operand): void {
     for (const value of this.valuesOf(operand)) this.checkNodes(operand, value, true);
   }
 
-  /** Nodes, or a client such as `c1`, as ends of links. */
+  /** Checks that an operand can be the end of a link: nodes, or a client such as `c1`. */
   endpointsIn(operand: Operand): void {
     for (const value of this.valuesOf(operand)) {
       if (value.kind === 'word' && clientIndex(value.text) !== undefined) continue;
@@ -161,7 +163,7 @@ export class OperandChecker {
     }
   }
 
-  /** Exactly one node; a word may turn out to mean none or several only when the test runs. */
+  /** Checks that an operand names one node. How many nodes a role matches is only known at run time. */
   node(operand: Operand): void {
     for (const value of this.valuesOf(operand)) this.checkNodes(operand, value, false);
   }
@@ -203,7 +205,7 @@ export class OperandChecker {
     this.warn(SINGULAR, span, message, didYouMean(`a ${word}`, plural));
   }
 
-  /** What a word that names no node may have meant: `node0`, `server`, `leadr`. `more` are other words. */
+  /** The hint for an invalid node name, such as `node0` or `leadr`. `more` lists further valid words. */
   hintOfNode(word: string, more: readonly string[] = []): string | Hint {
     const number = /^[a-z]+[_-]?([0-9]{1,4})$/i.exec(word)?.[1];
     const index = number === undefined ? undefined : Number(number);
@@ -233,7 +235,7 @@ export class OperandChecker {
     this.accept('no-such-node', value.span, message, hint);
   }
 
-  /** Reports that `value`, which `place` is or stands for, is of the wrong kind. */
+  /** Reports that `value` has the wrong type. `place` is the operand as written, which may be a variable. */
   wrong(place: Operand, value: Operand, expected: string, hint?: string | Hint): void {
     const message = `expected ${expected}, but ${described(place, value, kindText(value))}`;
     this.accept('wrong-kind', value.span, message, listingHint(place, value) ?? hint);
@@ -250,7 +252,7 @@ export class OperandChecker {
     this.accept('wrong-kind', value.span, message, hint);
   }
 
-  /** Looks a name up in a list of names. Answers whether it is there. */
+  /** Returns whether `name` is one of `names`, and reports an error if it is not. */
   oneOf(name: Name, names: readonly string[], what: string, advice?: string | Hint): boolean {
     const word = name.text.toLowerCase();
     if (names.includes(word)) return true;
@@ -261,22 +263,22 @@ export class OperandChecker {
   }
 }
 
-/** The code of the warning about `crash follower`. */
+/** The diagnostic code for `crash follower`, which crashes all followers before edition 0.6, and one since. */
 export const SINGULAR = 'singular';
 
-/** The code of other lines with several meanings. */
+/** The diagnostic code for ambiguous lines that have no more specific code. */
 export const AMBIGUOUS = 'ambiguous';
 
-/** Numbers of clients are below this. */
+/** The exclusive upper bound of client ids. */
 export const CLIENTS_MAX = 1_000;
 
 /** The longest delay of a message or a write, and the longest timeout. */
 export const MAX_DELAY = 100_000;
 
-/** More numbers than these are abbreviated in a hint. */
+/** The most numbers that a hint lists in full. */
 const LISTED_MAX = 20;
 
-/** For `for $t in 0..8`, which gives the variable one value: the range. */
+/** A hint to list the numbers, for an author who expected `for $t in 0..8` to iterate. A range is one value. */
 function listingHint(place: Operand, value: Operand): string | undefined {
   if (place.kind !== 'variable' || value.kind !== 'range') return undefined;
   const { low, high } = value;

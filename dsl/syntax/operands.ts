@@ -1,4 +1,4 @@
-// Operands as text, and variables replaced by their values.
+// Prints operands, and substitutes their variables.
 
 import type { Operand } from './ast.ts';
 
@@ -21,12 +21,12 @@ export function operandText(operand: Operand): string {
   }
 }
 
-/** An operand as a command, a key or a value: what is in the quotes of a string, the text of the others. */
+/** The text of an operand as client data. Unlike `operandText`, it leaves out the quotes of a string. */
 export function valueText(operand: Operand): string {
   return operand.kind === 'string' ? operand.text : operandText(operand);
 }
 
-/** A text in double quotes, so that it reads back as the same text. */
+/** Quotes and escapes a text as a string literal of the scenario language. */
 export function quoted(text: string): string {
   const escaped = text
     .replace(/[\\"]/g, '\\$&')

@@ -1,12 +1,15 @@
-// The words for errors of the grammar: what was expected, and what is there.
+// Describes tokens for syntax errors of the form "expected X, but found Y".
 
 import { EOF, type IParserErrorMessageProvider, type IToken, type TokenType } from 'chevrotain';
 import { nearest } from './diagnostics.ts';
 import * as t from './tokens.ts';
 
-/** Keeps what the parser expected when it failed last. The sentences are made later, when all kinds were tried. */
+/**
+ * Records which tokens Chevrotain expected at its last error, instead of building a message. `readStatement`
+ * builds the message after it has tried every kind of statement.
+ */
 class ExpectedTokens implements IParserErrorMessageProvider {
-  /** Empty when the statement was complete. */
+  /** Empty if the parser expected the end of the line. */
   expected: readonly TokenType[] = [];
 
   buildMismatchTokenMessage({ expected }: { expected: TokenType }): string {
@@ -30,7 +33,7 @@ class ExpectedTokens implements IParserErrorMessageProvider {
 
 export const errorMessages = new ExpectedTokens();
 
-/** A token the way a sentence names it. */
+/** Describes the token that was found, for an error message. */
 export function describeToken(token: IToken | undefined): string {
   if (token === undefined || token.tokenType === EOF) return 'the end of the line';
   if (token.tokenType === t.OpenText) return 'a string without its closing quote';
@@ -38,12 +41,12 @@ export function describeToken(token: IToken | undefined): string {
   return `\`${image}\``;
 }
 
-/** `a number`, or `a comparison such as is`, or `a, b or c`. */
+/** Describes the expected token types for an error message, as in "a number or `all`". */
 export function describeTypes(types: readonly TokenType[]): string {
   const expected = new Set(types);
   if (expected.has(t.OpenRound)) return 'a condition';
   const labels: string[] = [];
-  // Groups first: what belongs to a group is named by the group.
+  // If all token types of a group are expected, name the group, such as "a value", instead of each type.
   for (const [name, members] of GROUPS) {
     if (!members.every((member) => expected.has(member))) continue;
     labels.push(name);
@@ -56,7 +59,7 @@ export function describeTypes(types: readonly TokenType[]): string {
   return known.length === 0 ? last : `${known.join(', ')} or ${last}`;
 }
 
-/** Token types that mean one thing, the larger groups before what they contain. */
+/** Names for groups of token types. A group must come before its subsets. */
 const GROUPS: readonly (readonly [string, readonly TokenType[]])[] = [
   ['a value', [t.Word, t.Numeral, t.Text, t.Variable, t.OpenSquare, t.OpenCurly]],
   ['a node such as 0 or leader', [t.Word, t.Numeral, t.Variable, t.OpenCurly]],

@@ -1,4 +1,4 @@
-// The front end as one function: a file's text to its tests and everything that is wrong with it.
+// The entry point of the parser: turns the text of a file into tests and diagnostics.
 
 import type { EditionName } from '../../sim/index.ts';
 import { AmbiguousLines } from './ambiguity.ts';
@@ -17,19 +17,20 @@ import { checkDefinition, TestValidator } from './validate.ts';
 export interface ParsedFile {
   readonly path: string;
   readonly text: string;
-  /** All problems of this file and of what it uses. */
+  /** The errors and warnings of this file and of the files that it imports. */
   readonly diagnostics: readonly Diagnostic[];
   /** The tests in order, `for` lines expanded. Empty when there is any error. */
   readonly tests: readonly TestCase[];
-  /** Its statements outside blocks, after those above the text. */
+  /** The top-level statements, starting with those of the earlier text that was passed as `above`. */
   readonly statements: readonly Statement[];
-  /** The text of this file and of everything it uses, by path. */
+  /** The text of this file and of each imported file, by path. */
   readonly sources: ReadonlyMap<string, string>;
 }
 
 /**
- * Parses and checks a file. `files` is what `use` reads from. `above` is for a text that continues another one. `edition` is
- * that of tests without an `edition` line. Never throws, whatever the text is.
+ * Parses and validates a scenario file, and never throws. `files` reads the imports of `use` lines. `above`
+ * is earlier text that this one continues, as in the REPL. `edition` applies to tests without an `edition`
+ * line.
  */
 export function parseFile(
   path: string,
@@ -50,7 +51,7 @@ export function parseFile(
   grouper.edition = edition;
   grouper.run();
   for (const definition of loader.definitions()) {
-    // Those above were checked when they were typed.
+    // In the REPL, earlier definitions were validated when they were typed.
     if (definition.file === path && definition.name.span.line <= (above?.lines ?? 0)) continue;
     checkDefinition(definition, sink.errorsIn(definition.file), all);
   }
@@ -76,13 +77,13 @@ export function parseFile(
 }
 
 const NO_NAMES: ReadonlySet<string> = new Set();
-/** Statements by their text. Random runs and searches repeat most of their lines. */
+/** Caches parsed statements by their text, because random runs and searches repeat most of their lines. */
 const statements = new Map<string, Statement>();
 const STATEMENTS_MAX = 20_000;
 
 /**
- * The statement in a line that the program itself wrote. It is not checked against a test, which
- * makes this several times faster than `parseFile`. Errors: the line is not a statement.
+ * Parses one generated line in standard form. Skips validation against a test, which makes it several times
+ * faster than `parseFile`. Throws if the line is not a statement.
  */
 export function parseStatement(text: string): Statement {
   const known = statements.get(text);
@@ -90,7 +91,7 @@ export function parseStatement(text: string): Statement {
   for (const { tokens } of linesOf(text)) {
     const line = parseLine(tokens, NO_NAMES, DEFAULT_LIMITS, () => undefined);
     if (line?.kind !== 'statement') continue;
-    // The most common lines come first, so later ones are not worth forgetting them.
+    // A full cache evicts nothing, because the most common lines tend to be cached first.
     if (statements.size < STATEMENTS_MAX) statements.set(text, line.statement);
     return line.statement;
   }

@@ -1,4 +1,4 @@
-// Lines to statements. Each line is parsed by itself, so an error never hides another one on a later line.
+// Parses lines in standard form. Each line is parsed separately, so an error never hides one on a later line.
 
 import type { IToken } from 'chevrotain';
 import { firstWords, kinds } from '../statements/kinds.ts';
@@ -11,18 +11,18 @@ import { describeToken } from './parse-errors.ts';
 import { candidatesFor, readStatement } from './read-statement.ts';
 import * as t from './tokens.ts';
 
-/** What one line turned out to be. */
+/** A parsed line: a statement, the `end` of a block, or expected output (`> …`). */
 export type ParsedLine =
   | { readonly kind: 'statement'; readonly statement: Statement }
   | { readonly kind: 'end'; readonly token: IToken }
   | { readonly kind: 'golden'; readonly token: IToken };
 
-/** The words that may begin a line besides the commands: names of definitions, in lower case. */
+/** The lower-case names of the definitions that a line may call. */
 export type KnownNames = ReadonlySet<string>;
 
 /**
- * Parses one line in its usual form; `forgiving.ts` knows the others. Returns undefined after reporting what is wrong.
- * `after` is the kind of the statement whose colon it follows.
+ * Parses one line in standard form, or reports an error and returns undefined. `LineReader` handles the
+ * alternative wordings. For a statement after a colon, `after` is the kind of the enclosing statement.
  */
 export function parseLine(
   tokens: IToken[],
@@ -37,7 +37,8 @@ export function parseLine(
   if (!isSound(tokens, limits, accept)) return undefined;
   const word = first.image.toLowerCase();
   if (word === 'end') return readEnd(tokens, accept);
-  // No value of a call has a dot, so a file that defines `edition` can still name its own.
+  // `edition 0.7` stays the built-in statement even after `define edition`, since no argument of a call has a
+  // dot.
   const isCall = names.has(word) && !(word === 'edition' && tokens[2]?.tokenType === t.Dot);
   const candidates = candidatesFor(isCall ? '' : word);
   if (candidates.length === 0) {
@@ -77,7 +78,7 @@ function readEnd(tokens: readonly IToken[], accept: Accept): ParsedLine | undefi
 const NO_CANCELLING =
   'a request cannot be taken back, because another leader may commit it; wait for the end of a change, and then change the configuration back';
 
-/** Refuses a line that begins with no statement. */
+/** Reports a line whose first word is neither a statement nor a definition. */
 function refuseBeginning(tokens: readonly IToken[], names: KnownNames, accept: Accept): void {
   const [first, second] = tokens;
   if (first === undefined) return;
@@ -98,8 +99,8 @@ function refuseBeginning(tokens: readonly IToken[], names: KnownNames, accept: A
       hint,
     );
   }
-  // With a statement of the language, more than this word is wrong, or the line would have been corrected.
-  // Any word of two letters is near another one.
+  // If respelling this word were enough, `LineReader` would have suggested that, so show the whole usage.
+  // Skip words of two letters, which are always close to some keyword.
   const near = first.image.length > 2 ? nearest(first.image, firstWords) : undefined;
   const forms = candidatesFor(near ?? '-').map(({ form }) => form);
   const general = /^(cancel|abort)$/i.test(first.image)
@@ -113,13 +114,13 @@ function refuseBeginning(tokens: readonly IToken[], names: KnownNames, accept: A
   accept('unknown-command', t.spanOf(first), `there is no command \`${first.image}\``, hint);
 }
 
-/** A line as its author wrote it, without its comment and with a space for each blank. */
+/** Rebuilds the source text of a line from its tokens, without the comment. Each tab becomes a space. */
 export function lineText(tokens: readonly IToken[]): string {
   const start = tokens.at(0)?.startOffset ?? 0;
   return tokens.reduce((text, token) => text.padEnd(token.startOffset - start) + token.image, '');
 }
 
-/** How a line of its own gets the timing that it would have after the colon of a statement. */
+/** Advice for a statement that cannot follow a colon: how to get the same timing on a separate line. */
 const WAITS: Readonly<Record<string, string>> = {
   when: ', after a `tick until` with this condition',
   whenever: ', after a `tick until` with this condition; `repeat` can repeat both',
@@ -128,7 +129,12 @@ const WAITS: Readonly<Record<string, string>> = {
   every: ', after a `tick` with this number; `repeat` can repeat both',
 };
 
-/** Refuses blocks, header lines and colons after a colon, and between two events whatever lets time pass. */
+/**
+ * Whether `action` may follow the colon of a statement of kind `after`. Reports an error if not.
+ *
+ * Blocks, header lines, calls and second colons are rejected, except for a nested `allow error`. Triggers
+ * such as `when` fire between two events of a tick, so their statement also must not advance time.
+ */
 function mayFollowColon(
   action: Action,
   after: string,
@@ -151,7 +157,7 @@ function mayFollowColon(
   return false;
 }
 
-/** Refuses characters and strings that no rule could take, and parentheses too deep to follow. */
+/** Reports a stray character, a malformed string or too many parentheses, and returns false if it finds one. */
 function isSound(tokens: readonly IToken[], limits: Limits, accept: Accept): boolean {
   let depth = 0;
   for (const token of tokens) {

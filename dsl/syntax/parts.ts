@@ -1,5 +1,6 @@
-// What the syntax of a statement is made of. A part says how it is read and what it consists of when it is written.
-// Grammar, types, printed form, checks, completion and help all follow from that.
+// Combinators for declaring the syntax of a statement, as in `['crash', { nodes }, { duration }]`. The
+// parser, the TypeScript type, the printer, validation, completion and help are all derived from that one
+// declaration.
 
 import type { DSLMethodOpts, IOrAlt, IToken, ParserMethod, TokenType } from 'chevrotain';
 import type { Statement } from './ast.ts';
@@ -9,27 +10,30 @@ import type { OperandChecker } from './operand-checker.ts';
 import type { Form } from './forms.ts';
 import { typeOf } from './tokens.ts';
 
-/** A piece of a statement whose value is a `T`. */
+/**
+ * A piece of syntax that parses to a `T`. `compile` and `leaves` must be inverses: the printed leaves of a
+ * value must parse back to that value, because recorded runs are saved as text.
+ */
 export interface Part<T> {
   readonly form: Form;
-  /** Its tokens, if it is always written the same way. */
+  /** The token types that this part always starts with, if they are fixed. */
   readonly tokens?: readonly TokenType[];
-  /** Among alternatives that begin with the same token: whether the token after that one means this part. */
+  /** Chooses among alternatives with the same first token: returns whether the second token selects this part. */
   readonly isMeantBy?: (second: IToken) => boolean;
-  /** Prepares its reading at one place of a rule. */
+  /** Returns the function that parses this part at one position in a Chevrotain rule. */
   compile(by: Reader): () => T;
-  /** Adds its words and values, in the order of the text. */
+  /** Appends the keywords and operands of a parsed value to `found`, in source order. */
   leaves(value: T, found: Leaf[]): void;
 }
 
-/** A value with what writes and checks it. */
+/** A parsed value, with the functions that print and validate it. */
 interface ValueLeaf {
   readonly value: unknown;
   write(value: unknown): string;
   readonly check?: ((value: unknown, by: OperandChecker) => void) | undefined;
 }
 
-/** What a part consists of: fixed words, a value, lines of text below the statement, or other statements. */
+/** One printable element of a statement: keywords, a value, lines of expected output, or nested statements. */
 export type Leaf =
   | { readonly words: string; readonly singular?: string }
   | ValueLeaf
@@ -37,7 +41,10 @@ export type Leaf =
   | { readonly statement: Statement }
   | { readonly block: readonly Statement[] };
 
-/** Chevrotain's methods. Each call needs a number, its `place`, that no other call in the same rule has. */
+/**
+ * The Chevrotain methods that parts parse with. Each call needs an index `at` that is unique within its rule,
+ * and `place` allocates one.
+ */
 export interface Reader {
   readonly values: ValueGrammar;
   place(): number;
@@ -48,15 +55,16 @@ export interface Reader {
   or<T>(at: number, alternatives: IOrAlt<T>[]): T;
   /** The next token, or the one that is `skipped` tokens after it. */
   next(skipped?: number): IToken;
-  /** From a token to the one that was read last. */
+  /** The span from `first` to the last consumed token. */
   spanFrom(first: IToken): Span;
-  /** The rule of a part that many statements have. */
+  /** The Chevrotain rule of a `shared` part, which is defined on first use. */
   ruleOf<T>(part: Part<T>): ParserMethod<[], T>;
 }
 
-/** Fixed words as they are written, or the name of a field and the part that it holds. */
+/** A syntax declaration. A string stands for keywords, and `{ field: part }` parses a part into that field. */
 export type Items = readonly (string | { readonly [field: string]: Part<unknown> })[];
 type ValueOf<P> = P extends Part<infer T> ? T : never;
+/** The type of the object that a syntax declaration parses to. */
 export type FieldsOf<S extends Items> = [Exclude<S[number], string>] extends [never]
   ? unknown
   : [Extract<S[number], LaterField>] extends [never]
@@ -66,20 +74,23 @@ export type FieldsOf<S extends Items> = [Exclude<S[number], string>] extends [ne
 type ValuesOf<Item> = { readonly [F in Item as keyof F]: ValueOf<F[keyof F]> };
 type LaterField = Readonly<Record<string, { readonly isLater: true }>>;
 
-/** A flag that a released statement gains. Its field is optional, because programs make statements too. */
+/**
+ * A `flag` that was added to a statement after its release. The field is optional in the type, so that
+ * existing programs that construct the statement still compile.
+ */
 export function laterFlag(words: string): Part<boolean> & { readonly isLater: true } {
   return { ...flag(words), isLater: true };
 }
 
-/** The same for a value that may be left out. */
+/** An `optional` value that was added to a statement after its release. See `laterFlag`. */
 export function laterValue<T>(part: Part<T>): Part<T | null> & { readonly isLater: true } {
   const whole = optional(part);
   return { ...whole, leaves: (value, found) => whole.leaves(value ?? null, found), isLater: true };
 }
 
 /**
- * Fixed words and signs. A word with a question mark may be left out. A word can have a synonym, as in `entries/entry`;
- * the first of them is the one that is printed, unless the second is its singular and there is only one.
+ * A part for fixed keywords and punctuation. `word?` is optional, and `ticks/tick` lists synonyms. The
+ * printer uses the first synonym, but the singular after a count of one.
  */
 export function phrase<const P extends string>(words: P): Part<P> {
   const all = words.split(' ');
@@ -129,7 +140,7 @@ function readerOf(word: string, by: Reader): () => unknown {
   return () => by.or(at, alternatives);
 }
 
-/** The parts of a sequence, with the names of their fields; fixed words have none. */
+/** The parts of a sequence, each with its field name. The name is empty for keywords. */
 type Row = readonly (readonly [field: string, part: Part<unknown>])[];
 type Fields = Record<string, unknown>;
 
@@ -139,7 +150,7 @@ function rowOf(items: Items): Row {
   );
 }
 
-/** Several items in a row. */
+/** A part that parses its items in order, into an object with their fields. */
 export function sequence<const S extends Items>(items: S): Part<FieldsOf<S>> {
   const row = rowOf(items);
   return {
@@ -163,7 +174,10 @@ function readerOfRows<T>(by: Reader, rows: readonly Row[]): () => T {
   };
 }
 
-/** Reads one of several rows. Rows that begin with the same part are told apart after it. */
+/**
+ * Compiles a choice between sequences. A common prefix is parsed once before the parser branches, so that one
+ * token of lookahead is enough.
+ */
 function compileRows(by: Reader, rows: readonly Row[]): (fields: Fields) => void {
   const groups = new Map<Part<unknown> | undefined, Row[]>();
   for (const row of rows) {
@@ -188,7 +202,8 @@ function compileRows(by: Reader, rows: readonly Row[]): (fields: Fields) => void
   if (only !== undefined && reads.length === 1) return only;
   let current: Fields = {};
   const at = by.place();
-  // A value can be any word, so it comes after what begins with a certain one.
+  // A value can be any word, so its alternative overlaps with the keyword alternatives declared before it.
+  // Chevrotain is told to ignore that ambiguity.
   const parts = [...groups.keys()];
   const last = parts.findLastIndex((part) => part?.tokens === undefined);
   const alternatives = reads.map((read, offset) => {
@@ -210,7 +225,7 @@ function openingOf(parts: readonly Part<unknown>[]): readonly TokenType[] {
   return parts.slice(0, end < 0 ? parts.length : end).flatMap(({ tokens = [] }) => tokens);
 }
 
-/** Reads one of several parts that begin differently. */
+/** Compiles a choice between parts that start with different tokens. */
 export function choice<T>(by: Reader, parts: readonly Part<T>[]): () => T {
   const at = by.place();
   const alternatives = parts.map((part) => ({ ALT: part.compile(by) }));
@@ -227,7 +242,7 @@ export function oneOf<const P extends string>(...texts: readonly P[]): Part<P> {
   };
 }
 
-/** One of several sequences; `kind` says which. */
+/** A choice between named sequences. The parsed value has the name of the matching one in `kind`. */
 export function either<const A extends Readonly<Record<string, Items>>>(alternatives: A) {
   type Chosen = { [K in keyof A]: { readonly kind: K } & FieldsOf<A[K]> }[keyof A];
   const rows = new Map(
@@ -244,7 +259,7 @@ export function either<const A extends Readonly<Record<string, Items>>>(alternat
   return part;
 }
 
-/** The same part with another value: `make` gets what was read and can ask where; `take` is the reverse. */
+/** Maps the value of a part. `make` converts it after parsing, and `take` converts it back for printing. */
 export const made = <T, U>(
   part: Part<T>,
   make: (value: T, span: () => Span) => U,
@@ -261,7 +276,7 @@ export const made = <T, U>(
   leaves: (value, found) => part.leaves(take(value), found),
 });
 
-/** The same part with a check of its whole value. */
+/** Adds a validation of the whole parsed value to a part. */
 export const checked = <T>(
   part: Part<T>,
   check: (value: T, by: OperandChecker) => void,
@@ -273,7 +288,7 @@ export const checked = <T>(
   },
 });
 
-/** A part that may be left out, which makes it null. */
+/** Makes a part optional. Its value is null if it is absent. */
 export const optional = <T>(part: Part<T>): Part<T | null> => ({
   form: { either: ['', part.form] },
   compile(by) {
@@ -284,7 +299,10 @@ export const optional = <T>(part: Part<T>): Part<T | null> => ({
   leaves: (value, found) => (value === null ? undefined : part.leaves(value, found)),
 });
 
-/** The same for words that a value can also be. The last of them is the value: `has not` asks for the command `not`. */
+/**
+ * An optional keyword that only counts as one if a value follows. In `0 has not foo`, `not` negates, while
+ * `0 has not` asks for a command named `not`.
+ */
 export const beforeValue = <T>(part: Part<T>): Part<T | null> => ({
   ...optional(part),
   compile(by) {
@@ -295,7 +313,7 @@ export const beforeValue = <T>(part: Part<T>): Part<T | null> => ({
   },
 });
 
-/** Words that may be left out. `meaning` is the value when they are there. */
+/** Optional keywords as a boolean, which equals `meaning` if they are present. */
 export const flag = (words: string, meaning = true): Part<boolean> =>
   made(
     optional(phrase(words)),
@@ -311,7 +329,7 @@ export const after = <T>(words: string, part: Part<T>): Part<T> =>
     (part) => ({ part }),
   );
 
-/** One or more, with a sign between them or nothing. */
+/** One or more repetitions of a part, separated by `sign` if it is given. */
 export function list<T>(part: Part<T>, sign?: string): Part<readonly T[]> {
   const next = sign === undefined ? part : after(sign, part);
   return {
@@ -331,7 +349,7 @@ export function list<T>(part: Part<T>, sign?: string): Part<readonly T[]> {
   };
 }
 
-/** A list that may be left out, which makes it empty. */
+/** Makes a list optional. Its value is empty if it is absent. */
 export const orNone = <T>(some: Part<readonly T[]>): Part<readonly T[]> =>
   made(
     optional(some),
@@ -339,7 +357,7 @@ export const orNone = <T>(some: Part<readonly T[]>): Part<readonly T[]> =>
     (values) => (values.length === 0 ? null : values),
   );
 
-/** The same part with a rule of its own, which many statements share: that makes the parser faster to build. */
+/** Compiles a part once, as a rule that many statements share. That makes the parser faster to build. */
 export const shared = <T>(part: Part<T>): Part<T> => ({
   ...part,
   compile(by) {

@@ -1,5 +1,5 @@
-// Statements to text: the way recorded plans, shrunk tests and prompts write them. What is printed reads
-// back as the same statement.
+// Prints statements in standard form, for recorded runs, shrunk tests and the REPL. The printed text parses
+// back to the same statements.
 
 import { leavesOf } from '../statements/kinds.ts';
 import type { Action, Statement } from './ast.ts';
@@ -15,7 +15,7 @@ function isOne(words: readonly string[]): boolean {
   return /(^| )(1|one|no)( [a-z-]*[a-rt-z])?$/.test(words.slice(-2).join(' '));
 }
 
-/** One statement. Blocks and golden lines take lines of their own. */
+/** Prints one statement, followed by the lines of its block or of its expected output. */
 function printAction(action: Action, indent: string): string[] {
   const words: string[] = [];
   const below: string[] = [];

@@ -1,5 +1,5 @@
-// One line to the fields of a statement. Of the kinds that the line may be, the first that fits is meant. If none does,
-// the error is where the one that came furthest could not go on.
+// Parses a line by trying each kind of statement that starts with its first word. The first kind that parses
+// wins. If none does, the error comes from the kind that got furthest.
 
 import { EOF, type IToken, type TokenType } from 'chevrotain';
 import { type Action, kinds } from '../statements/kinds.ts';
@@ -9,13 +9,13 @@ import { grammarFor, prepareFor } from './grammar.ts';
 import { describeToken, describeTypes, errorMessages, misspelt } from './parse-errors.ts';
 import * as t from './tokens.ts';
 
-/** A kind of statement as a line is compared with it. */
+/** A kind of statement that a line may be, with the data to rank it against other kinds. */
 interface Candidate {
   readonly name: string;
   readonly form: Form;
-  /** The tokens that it always begins with. */
+  /** The tokens that this kind of statement always starts with. */
   readonly opening: readonly TokenType[];
-  /** The words in its plainest form. */
+  /** The keywords of the statement's shortest form. */
   readonly words: readonly TokenType[];
 }
 
@@ -30,12 +30,12 @@ for (const [name, { syntax }] of kinds) {
   ]);
 }
 
-/** The kinds of statements that begin with a word, in lower case; calls of definitions without one. */
+/** The kinds of statements that start with a lower-case word. The empty word gives the call of a definition. */
 export function candidatesFor(word: string): readonly Candidate[] {
   return byFirstWord.get(word) ?? [];
 }
 
-/** Makes reading a first text faster. */
+/** Speeds up the first parse, by building a parser for only the statements whose first word is in `text`. */
 export function prepareToRead(text: string): void {
   prepareFor(() => {
     const lower = text.toLowerCase();
@@ -44,7 +44,7 @@ export function prepareToRead(text: string): void {
   });
 }
 
-/** Of some kinds that begin with the same word those that a line may be, the likeliest first. */
+/** The candidates with the longest opening that matches the line, the likeliest first. */
 function likeliest(
   candidates: readonly Candidate[],
   tokens: readonly IToken[],
@@ -60,7 +60,7 @@ function likeliest(
     likely.push(candidate);
   }
   if (likely.length < 2) return likely;
-  // A line with all words of a longer form is meant as that.
+  // Prefer a kind whose later keywords are all in the line too, such as `slow` in `disk 0 slow 5`.
   const [first] = likely.filter(({ words }) => words.length > longest && hasAll(tokens, words));
   return first === undefined ? likely : [first, ...likely.filter((other) => other !== first)];
 }
@@ -76,7 +76,7 @@ function hasAll(tokens: readonly IToken[], words: readonly TokenType[]): boolean
   return words.every((word) => tokens.some(({ tokenType }) => tokenType === word));
 }
 
-/** Reads a line as one of some kinds of statements. Returns undefined after reporting what is wrong. */
+/** Parses a line as one of the candidate kinds, or reports a syntax error and returns undefined. */
 export function readStatement(
   tokens: IToken[],
   candidates: readonly Candidate[],
@@ -90,7 +90,7 @@ export function readStatement(
     failures.push(read);
   }
   if (accept === SILENT) return undefined;
-  // The others say what else is possible there.
+  // Also try the unlikely kinds, so that the error can list everything that was expected.
   for (const candidate of candidates) {
     if (likely.includes(candidate)) continue;
     const read = readAs(candidate.name, tokens);
@@ -100,7 +100,7 @@ export function readStatement(
   return undefined;
 }
 
-/** Where a line cannot go on as some statement, and what it expects there: nothing at the end of the statement. */
+/** The index of the token at which parsing failed, and the token types expected there: none at the line's end. */
 interface Failure {
   readonly at: number;
   readonly expected: readonly TokenType[];
@@ -132,7 +132,7 @@ function explain(
   const last = tokens.at(-1);
   if (last === undefined) return;
   const found = describeToken(wrong);
-  // The client of a request is read like a node.
+  // In `show request c1.3`, the rule for nodes parses `c1`, so the default message would ask for a node.
   const isRequest = tokens[furthest - 1]?.tokenType === t.typeOf('request');
   const wanted = isRequest ? 'a request such as c1.3' : describeTypes(expected);
   const message =
@@ -141,7 +141,8 @@ function explain(
       : `expected ${wanted}, but found ${found}`;
   const near = wrong === undefined ? undefined : misspelt(expected, wrong);
   const forms = candidates.map(({ form }) => form);
-  // A line that only had this word misspelt is repaired elsewhere, so here more than that is wrong.
+  // `LineReader` handles a line with only one typo, so this line has more errors. Show the usage forms that
+  // are closest to the respelt line.
   const meant = tokens.map((token) =>
     token === wrong && near !== undefined ? { ...token, image: near } : token,
   );

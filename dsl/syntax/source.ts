@@ -1,4 +1,4 @@
-// A file and what it uses: reading, size and sanity of the text, and the definitions that `use` brings.
+// Loads a scenario file and the files that it imports with `use`, and rejects oversized or binary text.
 
 import type { IToken } from 'chevrotain';
 import type { Ambiguity } from './ambiguity.ts';
@@ -12,22 +12,22 @@ import type { ParsedLine } from './parser.ts';
 import { linesOf, NOWHERE } from './tokens.ts';
 
 /**
- * How `use` reaches other files. Paths are relative to the folder of the run, separated by `/`, already
- * normalised and inside that folder. Answers undefined when there is no such file.
+ * Reads the files that `use` imports, or returns undefined if a file does not exist. Paths are normalised,
+ * separated by `/`, and relative to the folder of the run, which they cannot leave.
  */
 export interface FilePort {
   read(path: string): string | undefined;
 }
 
-/** The text above one that continues it. */
+/** Earlier input that the text being parsed continues, as in the REPL. */
 export interface TextAbove {
-  /** Whole lines. */
+  /** The earlier input, which ends at a line break. */
   readonly text: string;
-  /** The number of those lines. */
+  /** The number of lines in `text`. */
   readonly lines: number;
-  /** The statements among them that the text can refer to. */
+  /** The earlier statements that new lines can depend on, such as definitions and `cluster of`. */
   readonly statements: readonly Statement[];
-  /** The last request of each client in the last test, the latest last. */
+  /** Each client's last request in the current test, oldest first. */
   readonly requests?: readonly Statement[];
 }
 
@@ -37,17 +37,20 @@ export interface Source {
   readonly text: string;
   /** Statements outside blocks, in order. */
   readonly statements: readonly Statement[];
-  /** Lines above the text, which were read before. */
+  /** The number of earlier lines, if this text continues input that was already parsed. */
   readonly linesAbove?: number | undefined;
-  /** What each `use` line brings, by its statement. */
+  /** The definitions that each `use` line imports, keyed by the path as written. */
   readonly imports: ReadonlyMap<string, readonly Definition[]>;
 }
 
-/** Loads files, each once, and reports what is wrong with them. */
+/**
+ * Parses a file and its imports, each once. `loading` is the chain of files that are being parsed, and never
+ * has a path twice: that would be an import cycle, which is reported instead.
+ */
 export class SourceLoader {
   /** The text of every file that was read. */
   readonly texts = new Map<string, string>();
-  /** The lines whose words have several meanings. */
+  /** The ambiguous lines of all loaded files. */
   readonly ambiguities: Ambiguity[] = [];
   private readonly loaded = new Map<string, Source>();
   private readonly loading: string[] = [];
@@ -57,7 +60,7 @@ export class SourceLoader {
   private readonly sink: DiagnosticSink;
   private readonly above: TextAbove | undefined;
 
-  /** `above` is the text above the one that is loaded first. */
+  /** `above` is the earlier input that the main file continues. */
   constructor(
     mainPath: string,
     files: FilePort | undefined,
@@ -65,7 +68,7 @@ export class SourceLoader {
     sink: DiagnosticSink,
     above?: TextAbove,
   ) {
-    // A file that itself lies outside the folder of the run may use what lies beside and below it.
+    // A main file outside the folder of the run may import from its own folder and that folder's subfolders.
     const outside =
       mainPath.startsWith('/') || mainPath.startsWith('../') || mainPath.includes(':');
     this.root = outside ? folderOf(mainPath) : '';
@@ -82,7 +85,7 @@ export class SourceLoader {
     );
   }
 
-  /** Parses a text; what it uses is loaded through the port. */
+  /** Parses a file's text, and loads its imports through the `FilePort`. */
   load(path: string, text: string): Source {
     const above = this.loading.length === 0 ? this.above : undefined;
     this.texts.set(path, `${above?.text ?? ''}${text}`);
@@ -105,7 +108,7 @@ export class SourceLoader {
     const imports: Imports = new Map();
     const accept = this.sink.errorsIn(path);
     if (!isReadable(text, this.limits, accept)) return { lines: [], imports };
-    // `use` and `define` first: the names they bring begin statements anywhere in the file.
+    // Parse `use` and `define` lines first, so that a call is recognised anywhere in the file.
     const names = new Set<string>();
     const learn = ({ action, span }: Statement): void => {
       if (action.kind === 'use')
@@ -139,7 +142,10 @@ export class SourceLoader {
     return { lines: parsed, imports };
   }
 
-  /** The definitions of the file that `from` calls `written`. */
+  /**
+   * Imports the path `written` into the file `from`. Returns its definitions, or none after reporting an
+   * error.
+   */
   private use(from: string, written: string, span: Span): readonly Definition[] {
     const accept = this.sink.errorsIn(from);
     const path = resolvePath(folderOf(from), written);
@@ -185,7 +191,10 @@ export class SourceLoader {
   }
 }
 
-/** Refuses an unknown edition. The lines below it are not read, because they may be in a later language. */
+/**
+ * Reports an `edition` line with an unknown edition, and returns false. The caller then stops parsing,
+ * because the later lines may use newer syntax.
+ */
 function isKnownEdition(line: ParsedLine | undefined, accept: Accept): boolean {
   if (line?.kind !== 'statement' || line.statement.action.kind !== 'edition') return true;
   const { text, span } = line.statement.action.name;
@@ -195,12 +204,12 @@ function isKnownEdition(line: ParsedLine | undefined, accept: Accept): boolean {
   return problems.length === 0;
 }
 
-/** Whether a text can hold a line that must be read before the others. */
+/** Matches a text that may have `use` or `define` lines, which need a first pass. */
 export const HEADS = /\b(?:use|define)\b/i;
 
 type Imports = Map<string, readonly Definition[]>;
 
-/** What a statement defines, or brings from another file. */
+/** The definitions that a `define` declares, or that a `use` imports. */
 function definedBy(
   action: Action,
   path: string,
@@ -210,14 +219,14 @@ function definedBy(
   return action.kind === 'define' ? [{ ...action, file: path }] : [];
 }
 
-/** All definitions a file makes and brings, later ones of a name in place of earlier ones. */
+/** The definitions that a file declares or imports. Of several with the same name, the last one wins. */
 function exportsOf({ statements, path, imports }: Source): readonly Definition[] {
   const all = statements.flatMap(({ action }) => definedBy(action, path, imports));
   const found = new Map(all.map((each) => [each.name.text.toLowerCase(), each]));
   return [...found.values()];
 }
 
-/** Whether a text can be a scenario at all. Reports why not. */
+/** Whether a file is text, and within the limits on size and line length. Reports an error if not. */
 export function isReadable(text: string, limits: Limits, accept: Accept): boolean {
   if (text.length > limits.fileSize) {
     const message = `the file has ${grouped(text.length)} characters; at most ${grouped(limits.fileSize)} are read`;
@@ -264,7 +273,7 @@ function isInside(path: string, root: string): boolean {
   return path.startsWith(`${root}/`);
 }
 
-/** `written` as seen from `folder`, normalised; undefined when it is absolute or climbs out of everything. */
+/** Resolves the path `written` against `folder`. Undefined if it is absolute, or has too many `..` segments. */
 function resolvePath(folder: string, written: string): string | undefined {
   if (written.startsWith('/') || written.includes('\\') || /^[a-z]+:/i.test(written))
     return undefined;

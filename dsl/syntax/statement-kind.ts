@@ -1,4 +1,4 @@
-// All there is to say about a kind of statement. Each has a file in `dsl/statements/`.
+// The interface with which the files in `dsl/statements/` declare a statement's syntax, help and behaviour.
 
 import type { Implementation, Requirement, World } from '../../sim/index.ts';
 import type { Change } from '../run/actions/changes.ts';
@@ -13,7 +13,7 @@ import type { TestGrouper } from './test-case.ts';
 import { type FieldsOf, type Items, type Part, sequence } from './parts.ts';
 import type { Wordings } from './wordings/wording.ts';
 
-/** Where statements belong in help, in its order. */
+/** The categories of statements, in the order in which help lists them. */
 export const FAMILIES = [
   ...(['files and tests', 'time', 'conditions', 'clients', 'nodes', 'network'] as const),
   ...(['disks and clocks', 'membership', 'snapshots', 'transfer', 'read-only peers'] as const),
@@ -21,61 +21,69 @@ export const FAMILIES = [
 ];
 export type Family = (typeof FAMILIES)[number];
 
-/** The place of a statement. */
+/** Where a statement stands in the source. */
 export interface Position {
   readonly span: Span;
-  /** The name of the statement whose colon it follows; null for one that has a line of its own. */
+  /** The kind of the enclosing statement, such as `when` in `when …: crash 0`. Null if there is none. */
   readonly after: string | null;
 }
 
-/** A kind of statement whose fields are a `T`. */
+/**
+ * The declaration of a kind of statement, whose parsed fields are a `T`.
+ *
+ * A kind has at most one of `describe`, `act` and `ask`. `describe` marks a header line, which takes effect
+ * during parsing and never runs. One declaration serves all runs, so it must keep no state of its own.
+ */
 export interface StatementKind<T> {
   readonly family: Family;
   readonly syntax: Part<T>;
-  /** One or two sentences. */
+  /** The description in help: one or two sentences. */
   readonly help: string;
-  /** What can follow its plainest form, and what that changes. Without it, help lists all forms. */
+  /** Help for each optional clause, such as `for N`. If absent, help lists the statement's forms instead. */
   readonly options?: Readonly<Record<string, string>>;
-  /** Lines that are legal without changes, inside a test of five nodes. */
+  /** An example for help, which must be valid in a test with five nodes. */
   readonly example: string;
-  /** Other ways to write it. Other names for its nodes, times and conditions need no entry here. */
+  /** Alternative wordings of the statement. Those of nodes, times and conditions work without an entry here. */
   readonly also?: Wordings;
-  /** Reports what can be wrong beyond what its parts check. */
+  /** Static validation in addition to the checks of the individual operands. */
   check?(fields: T, by: OperandChecker, at: Position): void;
-  /** Carries it out. Returns why it could not. */
+  /** Executes the statement. Returns a problem if that was not possible. */
   act?(fields: T, run: Run): Problem | undefined | void;
   /**
-   * For what the cluster answers later, in place of `act`: asks for it. Returns the number of the client that gets the
-   * answer, so that `expect error` can wait for it.
+   * Replaces `act` for a request that the cluster answers later, such as a membership change. Sends the
+   * request, and returns the id of the client that gets the answer, so that `expect error` can wait for it.
    */
   ask?(fields: T, run: Run): number | Problem;
-  /** What it is about to change, so that this can be undone when its field `duration` is over. */
+  /** The state that the statement is about to change, so that `for N` can restore it afterwards. */
   changes?(fields: T, run: Scope): readonly Change[];
-  /** How a run shows that its fault took effect. A test gets a note if it never did. */
+  /** How to detect that the statement's fault took effect. The test gets a note if it never did. */
   readonly effect?: Effect<T> | undefined;
-  /** How a run shows that it got another node or method than it names. Called just before it acts. */
+  /** Probes that detect if another node or read method than the named one is used. Called just before `act`. */
   substitutes?(fields: T, run: Run): readonly Probe[];
-  /** What an implementation must be able to do for it, or its adapter must report. */
+  /** The capabilities and reports that the statement requires of the implementation. */
   needs?(fields: T, about: Implementation, edition: World['edition']): readonly Requirement[];
-  /** Nodes that it brings into the cluster. */
+  /** The nodes that the statement adds to the cluster. */
   brings?(fields: T): readonly Operand[];
-  /** False if it lets time pass or changes the seed, so that it cannot run between two events. Default true. */
+  /**
+   * Whether the statement may run between two events of a tick, as after `when …:`. Defaults to true.
+   * Statements that advance time or change the seed must set it to false.
+   */
   readonly isBetweenEvents?: boolean;
-  /** Whether it may stand above `cluster of`. It is then the first thing that its test does. */
+  /** Whether the statement may stand above `cluster of`, in which case it runs at the start of the test. */
   readonly isSetting?: boolean;
-  /** Whether it draws at random even without a range or a share. */
+  /** Whether the statement makes random draws even if it has no range or percentage. */
   readonly isRandom?: boolean;
-  /** In place of `act`, for lines that begin or describe a test, and so cannot be in a block. */
+  /** Replaces `act` for header lines such as `test` or `seed`. Runs during parsing, and never inside a block. */
   describe?(fields: T, tests: TestGrouper, span: Span): void;
 }
 
 type FaultFamily = 'nodes' | 'network' | 'disks and clocks' | 'snapshots' | 'random runs';
 
-/** Every statement of a family with faults must declare its effect. */
+/** Makes the compiler require an `effect` of each statement in a category that has faults. */
 type Declared =
   { readonly family: Exclude<Family, FaultFamily> } | { readonly effect: NonNullable<unknown> };
 
-/** Describes a kind of statement. The types of its fields follow from `syntax`. */
+/** Declares a kind of statement. The types of its fields are inferred from `syntax`. */
 export const statement = <const S extends Items>(
   kind: { readonly syntax: S } & Omit<StatementKind<FieldsOf<S>>, 'syntax'> & Declared,
 ): StatementKind<FieldsOf<S>> => ({ ...kind, syntax: sequence(kind.syntax) });

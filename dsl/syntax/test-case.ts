@@ -1,4 +1,5 @@
-// Statements to tests: headers, `cluster of`, and the combinations of `for` values.
+// Groups the statements of a file into tests, and expands `for` lines into one test per combination of
+// values.
 
 import { kinds } from '../statements/kinds.ts';
 import type { ClusterAction, Definition, Name, Operand, Statement } from './ast.ts';
@@ -23,54 +24,57 @@ import { NOWHERE } from './tokens.ts';
 /** Values of variables by name, without the `$`. */
 export type Variables = ReadonlyMap<string, Operand>;
 
-/** A test before its `for` lines are expanded: what is between a `cluster of` and the next header. */
+/** A test as written, with its header and body, before its `for` lines are expanded. */
 export interface TestTemplate extends Strictness {
-  /** Its place among the tests of the file before any is expanded, from 0. */
+  /** The index of this template in its file, from 0. */
   readonly number: number;
-  /** Its `test` line; null when it has none. */
+  /** The name from the `test` line, or null without one. */
   readonly name: string | null;
-  /** Line of its `test` line, or else of its `cluster of`. */
+  /** The line number of the `test` line, or else of `cluster of`. */
   readonly line: number;
   /** The value of its `seed` line; null when it has none. */
   readonly seed: Operand | null;
-  /** The last `edition` line above it, if there is one. */
+  /** The edition from the nearest `edition` line above the test, or else the one passed to `parseFile`. */
   readonly edition?: EditionName | undefined;
   readonly loops: readonly Loop[];
   readonly cluster: ClusterAction;
   readonly clusterSpan: Span;
-  /** What follows `cluster of`. */
+  /** The body of the test. */
   readonly statements: readonly Statement[];
   readonly convergence: boolean;
-  /** Whether it was recorded, so that an action is skipped when no node matches. */
+  /** Whether the test is a recorded run (`plan`), in which a statement that matches no node is skipped. */
   readonly plan: boolean;
   /** The property of `expect violation of`, as written. */
   readonly expectedViolation: { readonly name: string; readonly span: Span } | null;
-  /** What its `needs` lines ask of the implementation. */
+  /** The capabilities that the test's `needs` lines require of the implementation. */
   readonly needs: readonly Name[];
-  /** The text of its `source` line. */
+  /** The citation from the `source` line, such as "paper 5.4.2". */
   readonly source?: string | undefined;
 }
 
-/** One test: a template with one combination of `for` values. */
+/**
+ * A runnable test: a template with one combination of `for` values. The tests of one template share their
+ * statements, so those are never modified, and operands are resolved against `variables` at run time.
+ */
 export interface TestCase extends Omit<TestTemplate, 'number' | 'loops'> {
   readonly file: string;
   /** Its name, or `test at line N`, followed by its `for` values in brackets. */
   readonly name: string;
-  /** Its place among the tests of the file, from 0. */
+  /** The index of this test in its file after `for` lines are expanded, from 0. */
   readonly index: number;
   readonly variables: Variables;
-  /** What a called name means in this test. */
+  /** Looks up a definition that is visible in this test. */
   readonly define: (name: string) => Definition | undefined;
-  /** The text of this file and of all it uses, by path. */
+  /** The text of this file and of each imported file, by path. */
   readonly sources: ReadonlyMap<string, string>;
   readonly limits: Limits;
-  /** The warnings about its lines with several meanings, if it has any. A strict run fails on them. */
+  /** The warnings about the test's ambiguous lines. They fail a run with `--strict`. */
   readonly ambiguities?: readonly Diagnostic[] | undefined;
-  /** @internal Whether it is a saved failure, whose `stage` line is missing only if it was found without a stage. */
+  /** @internal Set for a saved failure. If that has no `stage` line, it was found without `--stage`. */
   readonly isSaved?: true;
   /** @internal The line of an earlier test of this file that has the same name. */
   readonly namesakeLine?: number;
-  /** Present if it runs as a test of the suite. `knownLines` are its failed lines in a list of known findings. */
+  /** Set if the test runs in `whitewater suite`. `knownLines` are failures that a list of known bugs accepts. */
   readonly suite?: { readonly knownLines: readonly FindingPattern[] } | undefined;
 }
 
@@ -81,7 +85,7 @@ export interface Loop {
   readonly span: Span;
 }
 
-/** What the lines above a `cluster of` say about its test. */
+/** Collects the header lines above a `cluster of`, such as `test`, `seed` and `for`. */
 class Header {
   name: string | null = null;
   source: string | undefined;
@@ -95,11 +99,11 @@ class Header {
   stage: Stage | undefined;
   /** Statements such as `no host help`, with which the test begins. */
   readonly settings: Statement[] = [];
-  /** The places of `test`, `seed` and `plan`, which say nothing inside a test. */
+  /** The spans of header lines such as `test` and `seed`, by keyword, to report duplicate or misplaced ones. */
   readonly lines = new Map<string, Span>();
-  /** What is defined here or comes from other files, in order. */
+  /** The definitions that this header declares or imports, in order. */
   readonly definitions: Definition[] = [];
-  /** Names defined here, to refuse a second definition. */
+  /** The lower-case names that this header defines, to detect duplicates. */
   readonly defined = new Set<string>();
 }
 
@@ -111,7 +115,12 @@ interface OpenTest extends TestTemplate {
   expectedViolation: TestTemplate['expectedViolation'];
 }
 
-/** Groups the statements of a file into tests, and finds the definitions that each of them sees. */
+/**
+ * Groups the statements of a file into tests, and records which definitions each test sees.
+ *
+ * Header lines collect in `header` until a `cluster of` turns them into the `open` test. That test joins
+ * `templates` only when the next one begins or the file ends, so its number is always `templates.length`.
+ */
 export class TestGrouper {
   readonly templates: TestTemplate[] = [];
   readonly definitions = new DefinitionTable();
@@ -120,7 +129,7 @@ export class TestGrouper {
   header = new Header();
   edition: EditionName | undefined;
   private open: OpenTest | null = null;
-  /** Whether no header line has come since the last statement. */
+  /** False while `header` may have lines that `settleHeader` has not handled. */
   private isSettled = true;
   private complained = false;
 
@@ -149,7 +158,7 @@ export class TestGrouper {
     this.closeTest();
   }
 
-  /** Notes a header line. Refuses it and returns false if the test has such a line already. */
+  /** Records a header line. Reports an error and returns false if the test already has such a line. */
   isFirst(word: string, span: Span): boolean {
     const earlier = this.header.lines.get(word);
     if (earlier === undefined) this.header.lines.set(word, span);
@@ -160,7 +169,7 @@ export class TestGrouper {
     return earlier === undefined;
   }
 
-  /** Begins a test with what the lines above say about it. */
+  /** Starts a new test at `cluster of`, with the header lines collected so far. */
   begin(cluster: ClusterAction, span: Span): void {
     this.closeTest();
     const { name, seed, loops, convergence, expectedViolation, needs, lines } = this.header;
@@ -190,7 +199,7 @@ export class TestGrouper {
     this.open = null;
   }
 
-  /** Takes a statement that stands above the `cluster of` of its test. */
+  /** Handles a statement above its test's `cluster of`. Settings are kept, and anything else is an error. */
   private addEarly(statement: Statement, { line }: Span): void {
     if (kinds.get(statement.action.kind)?.isSetting === true) this.header.settings.push(statement);
     else if (!this.complained) {
@@ -214,7 +223,10 @@ export class TestGrouper {
     }
   }
 
-  /** Header lines that no `cluster of` followed: some are allowed inside a test, the others are lost. */
+  /**
+   * Handles header lines that no `cluster of` follows. Some, such as `no convergence`, apply to the open
+   * test, and the others are errors. `next` is the statement below them, or null at the end of the file.
+   */
   private settleHeader(next: Statement | null): void {
     const { lines, loops, convergence, expectedViolation } = this.header;
     const problem = next === null ? 'none follows' : 'this is inside a test';
@@ -245,7 +257,10 @@ export class TestGrouper {
     this.isSettled = true;
   }
 
-  /** A `seed` that is the first line inside a test can only be meant for it, unless the test is running already. */
+  /**
+   * Applies a `seed` directly below `cluster of` to that test, and returns whether it did. In the REPL, that
+   * is too late if the cluster has already started.
+   */
   private takesSeed(next: Statement): boolean {
     const { open, header, source } = this;
     if (open?.seed !== null || open.statements.length > 0 || header.name !== null) return false;
@@ -256,8 +271,8 @@ export class TestGrouper {
   }
 
   /**
-   * Makes what the header defines known from test number `from` on. A definition in the middle of a test is known in
-   * it, unless it has the name already: there a name means one thing only.
+   * Makes the header's definitions visible from test number `from` on. A redefinition in the middle of a test
+   * only applies from the next test on, so that a name has one meaning throughout a test.
    */
   private takeDefinitions(from: number): void {
     for (const definition of this.header.definitions) {
@@ -317,7 +332,10 @@ export function expandTests(
   return tests;
 }
 
-/** The `cluster of` line without one or the other of the options that contradict each other. */
+/**
+ * A hint for conflicting options: up to two versions of the `cluster of` line that are valid without one
+ * option.
+ */
 function hintOfSettings(cluster: ClusterAction, variables: Variables): Hint | undefined {
   const changed = cluster.options
     .map((_, at) => ({ ...cluster, options: cluster.options.toSpliced(at, 1) }))

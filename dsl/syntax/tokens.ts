@@ -1,5 +1,5 @@
-// Text to tokens. The lexer knows shapes only; words that mean something somewhere are marked as keywords
-// afterwards, and every keyword is still a word, so that a value may be any word.
+// The lexer. It matches all words with one pattern, and marks keywords afterwards. Every keyword also counts
+// as a `Word`, so any word can be used as a value.
 
 import { createToken, type IToken, Lexer, type TokenType } from 'chevrotain';
 import type { Span } from './diagnostics.ts';
@@ -8,10 +8,10 @@ import { FEW_WORDS, SELECTOR_ALIASES, SELECTOR_WORDS } from './vocabulary.ts';
 /** Any word, keyword or not. */
 export const Word = createToken({ name: 'Word', pattern: Lexer.NA, label: 'a word' });
 
-/** A word that is no keyword or selects nodes. Other keywords end a list of nodes. */
+/** A word that may appear in a list of nodes: a non-keyword, or a selector such as `leader`. */
 export const FreeWord = createToken({ name: 'FreeWord', pattern: Lexer.NA, label: 'a word' });
 
-// Everything outside ASCII counts as a letter, except the blocks of spaces, punctuation, arrows and signs.
+// Everything outside ASCII counts as a letter, except the Unicode blocks of spaces, punctuation and symbols.
 const LETTER =
   'A-Za-z_\\u00aa\\u00b5\\u00ba\\u00c0-\\u1fff\\u2c00-\\u2dff\\u3040-\\ufdff\\ufe70-\\ufefc';
 const wordPattern = new RegExp(`[0-9]*[${LETTER}](?:[0-9${LETTER}-]*[0-9${LETTER}])?`);
@@ -43,7 +43,7 @@ const Blank = createToken({
   pattern: /[ \t\f\v\u00a0\u2000-\u200d\u3000\ufeff]+/,
   group: Lexer.SKIPPED,
 });
-/** A line of golden output. Only the first thing on a line can be one; elsewhere `>` compares. */
+/** A line of expected output, `> …`. It only matches at the start of a line; elsewhere `>` is a comparison. */
 export const Golden = createToken({
   name: 'Golden',
   pattern: (text: string, offset: number, matched: IToken[]) => {
@@ -56,7 +56,7 @@ export const Golden = createToken({
   start_chars_hint: ['>'],
   line_breaks: false,
 });
-/** A character that means nothing in the language. */
+/** Any character that no other token matches. The parser reports it as an error. */
 export const Stray = createToken({ name: 'Stray', pattern: /[^\r\n]/, line_breaks: false });
 
 const signs = new Map<string, TokenType>();
@@ -91,7 +91,7 @@ export const Percent = sign('Percent', '%');
 
 const keywords = new Map<string, TokenType>();
 
-/** The token type of a word that the language gives a meaning somewhere. The first use of a word makes it one. */
+/** Returns the token type of a keyword, and registers the keyword on first use. */
 function keywordOf(word: string): TokenType {
   const known = keywords.get(word);
   if (known !== undefined) return known;
@@ -99,7 +99,7 @@ function keywordOf(word: string): TokenType {
   const type = createToken({
     name: `Keyword ${word}`,
     pattern: Lexer.NA,
-    // `joint` is also the short name of an option.
+    // `joint` must be a `FreeWord`, because it is also an alias of the option `jointConsensus`.
     categories: selects || word === 'joint' ? [Word, FreeWord] : Word,
     label: `\`${word}\``,
   });
@@ -112,17 +112,16 @@ export function typeOf(text: string): TokenType {
   return signs.get(text) ?? keywordOf(text);
 }
 
-/** The token types of some words. */
+/** Registers keywords, and returns their token types by word. */
 export function keywordsOf<const W extends string>(words: readonly W[]): Record<W, TokenType> {
   return Object.fromEntries(words.map((word) => [word, keywordOf(word)])) as Record<W, TokenType>;
 }
 
-/** Whether the language gives a word a meaning somewhere. */
 export function isKeyword(word: string): boolean {
   return keywords.has(word);
 }
 
-// Order decides between patterns that match at the same place.
+// If several patterns match at the same position, the first one wins.
 const LEXED: TokenType[] = [
   ...[Blank, Newline, Golden, Comment, PlainWord, Numeral, Text, OpenText, Variable, DotDot, Dot],
   ...[Comma, Colon, Bar, OpenRound, CloseRound, OpenSquare, CloseSquare, OpenCurly, CloseCurly],
@@ -136,7 +135,7 @@ let lexer: Lexer | undefined;
 
 /** The tokens of one line that is not empty. */
 export interface SourceLine {
-  /** From 1. */
+  /** The line number, from 1. */
   readonly line: number;
   readonly tokens: IToken[];
 }
@@ -145,8 +144,8 @@ export interface SourceLine {
 const CHUNK_SIZE = 65_536;
 
 /**
- * The lines of a text that hold tokens, in order. Any text is accepted: what means nothing becomes `Stray`
- * tokens. Comments are handed to `onComment`. `linesAbove`: how many lines are above the text.
+ * Tokenises a text, and yields its non-empty lines. Never fails: invalid characters become `Stray` tokens.
+ * Comments go to `onComment`, and `linesAbove` is added to all line numbers.
  */
 export function* linesOf(
   text: string,
@@ -171,7 +170,7 @@ export function tokensIn(text: string): { readonly image: string; readonly start
   return [...linesOf(text)].flatMap(({ tokens }) => tokens);
 }
 
-/** The tokens of whole lines, their places counted from the beginning of the file. */
+/** Tokenises a chunk of whole lines, with line numbers relative to the start of the file. */
 function readChunk(
   chunk: string,
   linesBefore: number,
@@ -221,16 +220,15 @@ function markKeyword(token: IToken): void {
   token.tokenTypeIdx = type.tokenTypeIdx ?? token.tokenTypeIdx;
 }
 
-/** The span of what has no place. */
+/** An empty span at the start of the file, for anything without a source position. */
 export const NOWHERE: Span = { line: 1, column: 1, endLine: 1, endColumn: 1 };
 
-/** The place right after a token. */
+/** The span of the one column after a token, for errors about something missing. */
 export function spanAfter(token: IToken): Span {
   const { endLine, endColumn } = spanOf(token);
   return { line: endLine, column: endColumn, endLine, endColumn: endColumn + 1 };
 }
 
-/** The place of a token. */
 export function spanOf(token: IToken): Span {
   return spanBetween(token, token);
 }

@@ -1,4 +1,4 @@
-// What a statement does to a test, as far as its syntax says. The shrinker needs this for every statement.
+// Static properties of a statement that the shrinker needs, derived from the statement's declaration.
 
 import { kinds } from '../statements/kinds.ts';
 import type { Action, Operand } from './ast.ts';
@@ -10,15 +10,15 @@ import { operandText } from './operands.ts';
 import { NOWHERE } from './tokens.ts';
 
 export interface Traits {
-  /** Whether its effect depends on random draws, such as a share of the messages or a range of times. */
+  /** Whether the statement's effect depends on random draws, as with `lose 10%` or `delay 1..20`. */
   readonly isRandom: boolean;
-  /** Whether it changes the network, disks, clocks or settings, which then stay that way. */
+  /** Whether the statement makes a lasting change to the network, disks, clocks or settings. */
   readonly isLasting: boolean;
   /** The operands that name nodes. */
   readonly nodes: ReadonlySet<unknown>;
 }
 
-/** Visits the operands of a statement like any check, but reports nothing. */
+/** Reuses the validator's traversal to collect node operands and detect randomness. It reports no errors. */
 class TraitFinder extends OperandChecker {
   readonly named = new Set<Operand>();
   isRandom = false;
@@ -52,7 +52,7 @@ class TraitFinder extends OperandChecker {
 const LASTING_FAMILIES = ['network', 'disks and clocks', 'time'];
 const known = new WeakMap<Action, Traits>();
 
-/** The traits of a statement. Those of a block include what is in it. */
+/** Whether a statement is random or lasting, and which operands name nodes. Looks inside `repeat` blocks too. */
 export function traitsOf(action: Action): Traits {
   let traits = known.get(action);
   if (traits === undefined) {

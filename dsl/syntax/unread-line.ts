@@ -1,5 +1,5 @@
-// One mistake gets one error. A line that cannot be read may still begin a test or a block, or add a node, and without
-// it the lines below would seem wrong, too.
+// Error recovery. An invalid line may have been meant to begin a test or block, or to add a node. A
+// placeholder statement takes its place, so that one mistake causes no follow-up errors in later lines.
 
 import type { IToken } from 'chevrotain';
 import { nearest } from './diagnostics.ts';
@@ -9,14 +9,17 @@ import { nodeIndex } from './vocabulary.ts';
 
 const BRINGING = ['add', 'attach', 'replace', 'reconfigure'];
 
-/** A definition without a name can be neither called nor defined twice. */
+/** Blanks the name of a placeholder `define`, so that it cannot be called or reported as a duplicate. */
 export function unnamed(line: ParsedLine): ParsedLine {
   if (line.kind !== 'statement' || line.statement.action.kind !== 'define') return line;
   const { action, span } = line.statement;
   return { ...line, statement: { span, action: { ...action, name: { text: '', span } } } };
 }
 
-/** A statement that has the same effect on the lines below; undefined if the line has none. */
+/**
+ * A placeholder for an invalid line that keeps later lines valid. Undefined if they cannot depend on the
+ * line.
+ */
 export function inPlaceOf(tokens: readonly IToken[], limits: Limits): string | undefined {
   const words = tokens.map(({ image }) => image.toLowerCase());
   const [first] = words;

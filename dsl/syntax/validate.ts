@@ -1,5 +1,4 @@
-// Everything that can be known about a test before it runs. Definitions are checked with the values that
-// their parameters get anywhere in the test.
+// Static validation of a test. A definition is validated with every argument that the test passes to it.
 
 import {
   CAPABILITIES,
@@ -26,9 +25,10 @@ import type { Limits } from './limits.ts';
 import { operandText } from './operands.ts';
 import type { TestTemplate } from './test-case.ts';
 
-/** More values than these of one parameter are not looked at one by one before the run. */
+/** The most distinct values of one parameter that are validated before the run. */
 const CANDIDATES_MAX = 64;
 
+/** A definition that the test calls, with the distinct values that each parameter gets. */
 interface Reached {
   readonly definition: Definition;
   readonly parameters: Map<string, Map<string, Operand>>;
@@ -42,7 +42,7 @@ export class TestValidator {
   private readonly limits: Limits;
   private readonly sink: DiagnosticSink;
   private readonly reached = new Map<Definition, Reached>();
-  /** The files in which the values of variables are written. */
+  /** The file in which each argument or `for` value is written, so that its errors are reported there. */
   private readonly files = new Map<Span, string>();
   private readonly above: TextAbove | undefined;
   private readonly ambiguities: Ambiguity[] = [];
@@ -64,7 +64,7 @@ export class TestValidator {
     this.sink = sink;
   }
 
-  /** Reports errors. Returns the lines with several meanings, and the definitions that the test calls. */
+  /** Reports the test's errors. Returns its ambiguous lines, and the definitions that it calls. */
   run(): { ambiguities: readonly Ambiguity[]; called: readonly Definition[] } {
     const { template, file, sink, limits } = this;
     const accept = sink.errorsIn(file);
@@ -80,7 +80,7 @@ export class TestValidator {
       const message = `a cluster has at most ${grouped(limits.nodes)} nodes, learners included, and this one has ${grouped(size)}`;
       accept('out-of-range', template.clusterSpan, message);
     }
-    // In a plan, a statement is skipped when no node matches.
+    // A recorded run may name any node, because it skips statements that match none.
     this.nodes = template.plan ? limits.nodes : this.roomFor(size, variables);
     if (template.seed !== null) checkSeed(template.seed, head);
     this.checkExpectedViolation(accept);
@@ -105,7 +105,7 @@ export class TestValidator {
     return { ambiguities: this.ambiguities, called: [...this.reached.keys()] };
   }
 
-  /** A test that names an edition in which `follower` is one node needs no warning of that. */
+  /** A reporter of ambiguous lines. It ignores `crash follower` in editions where that means one node. */
   private warningsIn(file: string): Accept {
     const { singularsPickOne } = EDITIONS[this.template.edition ?? DEFAULT_EDITION];
     return (code, span, message, hint) => {
@@ -114,7 +114,7 @@ export class TestValidator {
     };
   }
 
-  /** The nodes a test can have, with those that its statements and the definitions it may call bring in. */
+  /** The number of node ids in the test, including nodes that its statements and called definitions add. */
   private roomFor(size: number, variables: Candidates): number {
     const { number, statements } = this.template;
     const silent = new OperandChecker(() => undefined, this.limits, 0, variables);
@@ -122,7 +122,10 @@ export class TestValidator {
     return roomOf(all, size, silent);
   }
 
-  /** Remarks on the test's statements and on those of the definitions that it reaches. */
+  /**
+   * Warns of `has` conditions on commands that no client sends, in the test and the definitions that it
+   * calls.
+   */
   private warn(): void {
     const bodies = [{ body: this.template.statements, file: this.file }];
     for (const { definition } of this.reached.values()) bodies.push(definition);
@@ -165,7 +168,7 @@ export class TestValidator {
     accept('unknown-name', expected.span, message, nearestHint(expected.name, names));
   }
 
-  /** Checks statements and follows calls. `chain` are the definitions that are being called. */
+  /** Validates statements and follows their calls. `chain` is the call stack of definitions. */
   private walk(
     statements: readonly Statement[],
     file: string,
@@ -229,7 +232,7 @@ export class TestValidator {
       value.items.forEach((item) => this.noteFile(item, file));
   }
 
-  /** Adds what the parameters may be. Answers whether there was anything new. */
+  /** Records a call's arguments as possible values of the parameters. Returns whether anything was new. */
   private bind(definition: Definition, values: readonly Operand[], check: OperandChecker): boolean {
     let reached = this.reached.get(definition);
     let grew = reached === undefined;
@@ -301,7 +304,7 @@ function valuesBy(parameters: Reached['parameters']): Candidates {
   return new Map([...parameters].map(([name, values]) => [name, [...values.values()]]));
 }
 
-/** A seed is any value with something in it. */
+/** Checks that a seed is a single value, and not the empty string. */
 function checkSeed(seed: Operand, check: OperandChecker): void {
   check.value(seed);
   for (const value of check.valuesOf(seed)) {
@@ -321,8 +324,8 @@ function smallest(sizes: readonly Operand[]): number {
 }
 
 /**
- * How many nodes a test can have: those it begins with, and those its statements add, attach or put in the
- * place of others. `size` is the number it begins with; 0 when that is not known.
+ * The number of node ids in a test: the initial `size`, raised to cover every node that a statement such as
+ * `add` or `attach` names. A size of 0 means unknown, and gives 0.
  */
 function roomOf(statements: readonly Statement[], size: number, check: OperandChecker): number {
   if (size === 0) return 0;
@@ -340,7 +343,7 @@ function roomOf(statements: readonly Statement[], size: number, check: OperandCh
   return most;
 }
 
-/** What is wrong with a definition in every test, even if none calls it. */
+/** Reports the errors of a definition that do not depend on its arguments, even if no test calls it. */
 export function checkDefinition(definition: Definition, accept: Accept, limits: Limits): void {
   const { name, parameters, body } = definition;
   if (isReserved(name.text.toLowerCase())) {

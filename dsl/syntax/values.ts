@@ -1,4 +1,5 @@
-// The values that statements are made of: how each is read and written, and what can be wrong with it.
+// The syntax parts for operands, such as nodes, counts and links. Each one parses, prints and validates its
+// value.
 
 import type { ParserMethod } from 'chevrotain';
 import type {
@@ -40,7 +41,7 @@ type ReadBy = {
   [K in keyof ValueGrammar]: ValueGrammar[K] extends ParserMethod<[], infer T> ? T : never;
 };
 
-/** A kind of value: the rule that reads it, its text, and what can be wrong with it. */
+/** Makes a syntax part from its placeholder in help, its grammar rule, its printer and its validation. */
 export const valueOf = <K extends keyof ValueGrammar>(
   form: Form,
   rule: K & keyof ReadBy,
@@ -55,7 +56,7 @@ export const valueOf = <K extends keyof ValueGrammar>(
   leaves: (value, found) => found.push({ value, write: text, check } as Leaf),
 });
 
-/** A whole number; `what` names it in messages. */
+/** An integer operand from `least` to `most`. `what` names it in error messages. */
 export const count = (
   what: string,
   least = 0,
@@ -79,10 +80,10 @@ export const time = (what: string, least = 0): Part<Operand> => ({
   form: 'N',
 });
 
-/** A share of the messages, in percent. */
+/** A percentage from 0 to 100, without the `%`. */
 export const share = valueOf('P', 'count', operandText, (one, by) => by.share(one));
 
-/** A number of ticks, or a range that it is drawn from. */
+/** A number of ticks, or a range `A..B` to draw that number from. */
 export const range = (what: string, least = 0): Part<Operand> =>
   valueOf('A..B', 'range', operandText, (one, by) => by.range(one, what, least, MAX_DELAY));
 
@@ -90,7 +91,7 @@ export const range = (what: string, least = 0): Part<Operand> =>
 export const node = valueOf('NODE', 'node', operandText, (one, by) => by.nodesIn(one));
 export const nodes = checked(list(node), checkNeighbours);
 
-/** Nodes that are asked for together. */
+/** Like `node`, but help shows it as `NODES`, for a statement about a group as a whole. */
 export const several = valueOf('NODES', 'node', operandText, (one, by) => by.nodesIn(one));
 
 /** Several nodes in braces. */
@@ -104,23 +105,23 @@ export function checkOneNode(operand: Operand, by: OperandChecker): void {
   checkSingle(operand, by);
 }
 
-/** The node that is asked; null lets the operator find the leader. */
+/** The optional `through NODE`, which receives the request. If null, the request goes to the leader. */
 export const through = shared(optional(after('through', one)));
 
 /** One word, number, string, list or set. */
 export const value = valueOf('VALUE', 'value', operandText, (operand, by) => by.value(operand));
 
-/** The same under another name in help. */
+/** Like `value`, with another placeholder in help, such as `KEY`. */
 export const valueCalled = (form: string): Part<Operand> => ({ ...value, form });
 
-/** Nodes, or a client such as `c1`. */
+/** One end of a link: nodes, or a client such as `c1`. */
 export const end = valueOf('NODE', 'node', operandText, (one, by) => by.endpointsIn(one));
 
 /** `0 -> 1`, or `0 <-> 1` for both ways. */
 export const link = shared(sequence([{ from: end }, { way: oneOf('->', '<->') }, { to: end }]));
 export const onLink = shared(optional(after('on', link)));
 
-/** One of some words; `what` names them in messages. */
+/** A name that must be one of `words`. `what` describes it in error messages. */
 export const name = (
   form: string,
   what: string,
@@ -145,14 +146,14 @@ export const duration = shared(
   ),
 );
 
-/** `[1 1 2]` */
+/** A list in square brackets, such as `[1 1 2]`. */
 export const listValue = valueOf('[TERM …]', 'list', operandText, (one, by) => by.any(one));
 
-/** A name that no keyword can be, and that the statement checks. */
+/** The name of an option. It cannot be a keyword, and the statement must validate it. */
 export const newName = (form: string): Part<Name> =>
   valueOf(form, 'freeName', ({ text }) => canonicalName(text) ?? text);
 
-/** A word of several that make up a name. */
+/** One word of a property's name, as in `expect violation of election safety`. */
 export const word = valueOf('PROPERTY', 'name', ({ text }) => text);
 
 /** A client as reports name it: `c1`. */
@@ -176,7 +177,7 @@ export const client: Part<NumberOperand> = {
 };
 /** The node that a client asks first; null lets it find the leader. */
 export const askedTo = shared(optional(after('to/from', one)));
-/** The same, as reads put it. */
+/** Like `askedTo`, but printed as `from NODE`, for reads. */
 export const askedFrom = shared(optional(after('from/to', one)));
 /** Whether a client follows redirects. */
 export const redirects = shared(flag('without redirects', false));
@@ -191,15 +192,15 @@ export const ownValue = valueOf('VALUE', 'value', operandText, (one, by) => {
 export const variable = valueOf('$NAME', 'variable', operandText);
 /** A string in double quotes. */
 export const text = (form: string): Part<StringOperand> => valueOf(form, 'string', operandText);
-/** A name that the author chose. */
+/** A user-defined name, such as that of a definition or of an adapter's operation. */
 export const ownName = valueOf('NAME', 'ownName', ({ text }) => text);
 export const path = valueOf('NODE.PROPERTY', 'path', pathText);
 
 /** One or several nodes in a condition, or `stateMachine`. */
 export const selector = valueOf('NODE', 'selector', operandText);
-/** `.commitIndex`, `.stateMachine.x` */
+/** The segments of a path after its selector, such as `.commitIndex` or `.stateMachine.x`. */
 export const properties = valueOf('.PROPERTY', 'properties', propertiesText);
-/** How a property is compared, and with what. */
+/** A comparison operator, such as `is not` or `>=`. */
 export const comparison = valueOf({ either: ['is', 'is not'] }, 'comparison', (sign) => sign);
 export const compared = valueOf('VALUE', 'compared', (right) =>
   right.kind === 'path' ? pathText(right) : operandText(right),
@@ -215,7 +216,7 @@ export function pathText({ selector, names }: Path): string {
 }
 export const within = shared(optional(after('within', time('the bound'))));
 
-/** The statement after a colon. The parser reads it by itself, and puts it in. */
+/** The statement after a colon. This part yields a placeholder, which `parseLine` replaces. */
 export const line: Part<Statement> = {
   form: 'STATEMENT',
   compile: () => () => NOT_YET_READ,
@@ -223,14 +224,14 @@ export const line: Part<Statement> = {
 };
 const NOT_YET_READ: Statement = { span: NOWHERE, action: { kind: 'noConvergence' } };
 
-/** The lines up to `end`, which are put in once they are read. */
+/** The body of a block, up to `end`. This part yields an empty list, which `nestBlocks` replaces. */
 export const block: Part<readonly Statement[]> = {
   form: '… end',
   compile: () => () => [],
   leaves: (statements, found) => found.push({ block: statements }),
 };
 
-/** The lines `> …` below a statement, which are put in once they are read. */
+/** The expected output (`> …`) below a statement. This part yields an empty list, which `nestBlocks` replaces. */
 export const golden: Part<readonly GoldenLine[]> = {
   form: '',
   compile: () => () => [],

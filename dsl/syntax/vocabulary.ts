@@ -1,4 +1,4 @@
-// Words with a meaning of their own: nodes, messages, events and errors.
+// The built-in names of node selectors, states, messages, events and errors.
 
 import { CORE_EVENT_KINDS, ROLE_KINDS } from '../../core/index.ts';
 import { HOST_EVENT_KINDS, PACKET_KINDS } from '../../sim/index.ts';
@@ -9,7 +9,7 @@ export const SELECTOR_WORDS: readonly string[] = [
   ...['running', 'crashed', 'old-leader'],
 ];
 
-/** Singular words, with the words for all such nodes. */
+/** Maps a singular role to the selector for all nodes of that role. */
 export const SELECTOR_ALIASES: ReadonlyMap<string, string> = new Map([
   ['follower', 'followers'],
   ['candidate', 'candidates'],
@@ -17,10 +17,10 @@ export const SELECTOR_ALIASES: ReadonlyMap<string, string> = new Map([
   ['learner', 'learners'],
 ]);
 
-/** Words that pick so many nodes of a role, each at that number minus one. */
+/** The count words in `a follower` or `two followers`. The word at index i selects i + 1 nodes. */
 export const FEW_WORDS: readonly string[] = ['a', 'two', 'three', 'four'];
 
-/** What `a follower` or `two followers` picks, in lower case; undefined for other words. */
+/** Parses lower-case `a follower` or `two followers` into a count and a plural role. Undefined for other text. */
 export function fewOf(
   words: string,
 ): { readonly count: number; readonly role: string } | undefined {
@@ -31,16 +31,16 @@ export function fewOf(
   return count === 0 || plural === undefined ? undefined : { count, role: plural };
 }
 
-/** What `state` can be. */
+/** The values of a node's `state`: its Raft role, or the reason why it is not running. */
 export const STATES: readonly string[] = [
   ...ROLE_KINDS,
   ...['down', 'wiped', 'corrupt', 'fenced', 'absent'],
 ];
 
-/** What can be counted, in the singular. */
+/** The nouns that a condition can count, as in `one leader`. */
 export const COUNTED_ROLES: readonly string[] = [...ROLE_KINDS, 'node', 'voter', 'learner'];
 
-/** The same in the plural. */
+/** The plurals of the nouns that a condition can count, as in `2 followers`. */
 export const COUNTED_PLURALS: readonly string[] = COUNTED_ROLES.map((role) =>
   role === 'read-only' ? role : `${role}s`,
 );
@@ -49,13 +49,12 @@ export const COUNTED_PLURALS: readonly string[] = COUNTED_ROLES.map((role) =>
 export const NUMBER_WORDS: readonly string[] =
   'zero one two three four five six seven eight nine ten'.split(' ');
 
-/** Kinds of messages. */
 export const MESSAGES: readonly string[] = PACKET_KINDS;
 
 /** Events that can be waited for. */
 export const EVENTS: readonly string[] = [...HOST_EVENT_KINDS, ...CORE_EVENT_KINDS];
 
-/** How a request can fail. */
+/** The errors with which a request can fail, as `expect error` names them. */
 export const REQUEST_ERRORS: readonly string[] = [
   ...['not-leader', 'cas-mismatch', 'timed-out', 'superseded', 'session-expired'],
   ...['transfer-in-progress', 'change-in-progress', 'not-caught-up', 'no-voters', 'no-change'],
@@ -65,7 +64,7 @@ export const REQUEST_ERRORS: readonly string[] = [
 /** The words for the value of a key that was never written. */
 export const NOTHING: readonly string[] = ['nothing', 'nil'];
 
-/** What `votedFor` and `leader` are without a node. */
+/** The words for "no node", as a value of `votedFor` or `leader`. */
 export const NOBODY_WORDS: readonly string[] = ['nobody', 'none'];
 
 /** The number of the client that `c1` names; undefined for anything else. */

@@ -1,4 +1,4 @@
-// Conditions that are legal and probably not what their author meant.
+// Warns of conditions such as `0 has crashed`, which parse as "the log of n0 has the command `crashed`".
 
 import { predicatesOf } from '../conditions/condition.ts';
 import type { Action, Operand, Statement, Predicate } from './ast.ts';
@@ -7,19 +7,25 @@ import { operandText, quoted, valueText } from './operands.ts';
 
 const STAGES = ['committed', 'applied'] as const;
 
-/** What a node has done or has, as opposed to a command in its log. */
+/** Words after `has` that probably describe the node, such as `crashed` or `lease`, and are no command. */
 const OF_NODES =
   /^(?:[a-z]{2,}ed|won|lost|left|gone|been|quit|leader(?:ship)?|lease|log|snapshots?|entries|votes?|data|state|term)$/i;
 
-/** The line with its last word in quotes, if `warnOf` would doubt that this word is a command. */
+/**
+ * Quotes the command at the end of `… has WORD` if it would cause a warning, so that a suggested line is
+ * clean.
+ */
 export function withCommandQuoted(line: string): string {
   return line.replace(/(?<= has )\w+$/, (word) => (OF_NODES.test(word) ? `"${word}"` : word));
 }
 
-/** How the words of clients note a key. */
+/** Prefixes a key, so that keys and commands can share one set of words. */
 const keyMark = (key: string): string => `key ${key.toLowerCase()}`;
 
-/** Warns of a statement. `spoken` returns the words that clients send, in lower case. */
+/**
+ * Warns of suspicious `has` conditions in a statement. `spoken` returns the lower-case words that clients
+ * send.
+ */
 export function warnOf(
   { action }: Statement,
   spoken: () => ReadonlySet<string>,
@@ -30,7 +36,7 @@ export function warnOf(
   if ('statement' in action) warnOf(action.statement, spoken, warn);
 }
 
-/** `0 has commited`, `2 has [1 2]`: a command of that name, which no client sends. */
+/** Warns of `0 has commited` or `2 has [1 2]`, unless a client really sends a command with that text. */
 function warnOfCommand(
   predicate: Predicate,
   spoken: () => ReadonlySet<string>,
@@ -70,7 +76,7 @@ function meantBy(command: Operand, spoken: () => ReadonlySet<string>): string | 
     : undefined;
 }
 
-/** Adds the words that a statement may send as commands, and its key, in lower case. */
+/** Adds the key and the commands that a statement may send to `spoken`, in lower case. */
 export function addSpoken(action: Action, spoken: Set<string>): void {
   if ('key' in action) spoken.add(keyMark(valueText(action.key)));
   if ('statement' in action) addSpoken(action.statement.action, spoken);
@@ -85,7 +91,7 @@ export function addSpoken(action: Action, spoken: Set<string>): void {
   for (const command of sent) spoken.add(operandText(command).toLowerCase());
 }
 
-/** The same for lines that are only known as text. */
+/** Like `addSpoken`, for earlier input of the REPL, which is only available as text. */
 export function addSpokenIn(text: string, spoken: Set<string>): void {
   for (const line of text.toLowerCase().split('\n')) {
     const key = /\b(?:writes|reads|cas|deletes) (\S+)/.exec(line)?.[1];

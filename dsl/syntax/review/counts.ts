@@ -1,4 +1,5 @@
-// Numbers that can be a node, a count, a tick or an index, and lists that can be one group or several.
+// Ambiguity rules for numbers that can be a node, a count, a tick or an index, and for lists that can be one
+// group or several.
 
 import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
 
@@ -6,13 +7,13 @@ const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Num
 const isNode = (number: string, { context }: Suspect): boolean =>
   context.nodes === 0 || Number(number) < context.nodes;
 
-/** The groups of a partition, and what follows them. */
+/** Splits a `partition` statement into its groups and its `for …` suffix. Other statements have no groups. */
 function groupsOf({ usual }: Suspect): { groups: readonly string[]; rest: string } {
   const [, groups = '', rest = ''] = /^partition (.*?)( for .*)?$/.exec(usual) ?? [];
   return { groups: groups === '' ? [] : groups.split(' | '), rest };
 }
 
-/** `split 2/3` */
+/** Flags `split 2/3`, whose numbers can be node ids or group sizes. */
 function sizes(suspect: Suspect): Meanings | false {
   const { groups, rest } = groupsOf(suspect);
   const numbers = numbersIn(groups.join(' '));
@@ -37,7 +38,7 @@ function sizes(suspect: Suspect): Meanings | false {
   };
 }
 
-/** `partition 0, 1 and 2` */
+/** Flags `partition 0, 1 and 2`, whose nodes can form one group or several. */
 function oneGroup(suspect: Suspect, list: string): Meanings | false {
   const { groups, rest } = groupsOf(suspect);
   if (groups.length !== 1 || !/ (?:and|&|,) /.test(list)) return false;
@@ -55,7 +56,7 @@ export const COUNTS: readonly Suspicion[] = [
     'TERM',
     /^(\d+) (are|aren't|have|do|don't|lead|follow|agree|hear|see|store|hold|lack|contain|include|become|remain|stay)\b(.*)/,
     (suspect, number, verb, rest) =>
-      // `2 follow 0` is the usual form.
+      // `2 follow 0` is valid standard syntax, in which 2 is a node, so it is not flagged.
       !(verb === 'follow' && suspect.isAsWritten) &&
       suspect.moved !== 'denial' && {
         because: `\`${number}\` can be a node or a number of nodes`,

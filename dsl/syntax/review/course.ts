@@ -1,24 +1,25 @@
-// What may have happened in a test before a statement, judged by the usual forms of the statements above it. A statement
-// that is not known to be harmless counts as a fault.
+// Estimates from the text of a test's earlier statements which faults and elections may have happened. A
+// statement that is not known to be harmless counts as a fault.
 
-/** The usual form of `a new leader`. It stays true after the first change of leader. */
+/** The condition that `a new leader` translates to. Any earlier change of leader satisfies it too. */
 export const NEW_LEADER = 'old-leader not in leader and leader hears a quorum';
 
 const PASSES_TIME = /^(?:tick|eventually|aim|settle|deliver|elect|expect|shut)\b| expecting /;
 const HARMLESS =
   /^(?:#|(?:check|always|never|let|mark|show|client|keep|snapshot|compact|repeat|end|settle|deliver|tick(?! .* times$)|eventually|aim|seed|cluster|edition|test)\b|(?:expect|allow) [^:]*: client )/;
-/** Before time has passed, these only prepare the first election. */
+/** Statements that are no faults before time has passed, because they only set up the first election. */
 const PREPARES = /^(?:set|setting|elect|campaign|nominate|time out)\b/;
-/** One such line can stand for any number of faults and elections. */
+/** Statements that can cause any number of faults and elections. */
 const OPAQUE = /^(?:\?|(?:run random|explore|chaos|every|whenever)\b)/;
 
-/** Stands for a call of a definition, and for lines that are not known. */
+/** The placeholder for an earlier line whose effect is unknown, such as a call of a definition. */
 export const UNKNOWN = '?';
 
+/** What may have happened in a test before a statement. */
 export interface Course {
-  /** The last fault since time began to pass; empty without one, or if a wait for a new leader has dealt with it. */
+  /** The last fault statement. Empty if there is none, or if a wait for a new leader has followed it. */
   readonly fault: string;
-  /** Whether no time has passed since that fault. */
+  /** Whether no time has passed since the last fault. */
   readonly isFresh: boolean;
   /** Whether the leader may have changed for another reason than the latest faults. */
   readonly mayHaveChanged: boolean;
@@ -54,7 +55,7 @@ export function mayStopAfter(command: string, above: readonly string[]): boolean
   });
 }
 
-/** In a loop or a definition, more can have happened than the lines above tell. */
+/** Whether these lines leave a `repeat` or `define` open, so that more may have run than they show. */
 function isInBlock(above: readonly string[]): boolean {
   const opened = above.filter((line) => /^(?:repeat|define) /.test(line));
   return opened.length > above.filter((line) => line === 'end').length;

@@ -1,17 +1,18 @@
-// Words that a wording takes and leaves out of its meaning, although they can matter.
+// Ambiguity rules for words that the standard form drops although they can matter, such as `random` in
+// `crash a random follower`.
 
 import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
 
-/** Whether a statement takes its node out, so that the next one picks another. */
+/** Whether the statement takes its node out of service, so that the next `a follower` picks another node. */
 const takesOut = ({ step }: Suspect): boolean =>
   /(?:^|: )(?:crash|pause|isolate|wipe) /.test(step.usual);
 
-/** What follows the verb of a fault if it names links, a node or a kind of message. */
+/** Matches the arguments that limit a network fault to certain links, nodes or kinds of messages. */
 const OF_SOME =
   /(?:.*(?:->|\b(?:from|between|with|without)\b|\bto \S+ by\b|-re(?:quest|sponse)|timeout-now)| (?!messages|packets|traffic|network|down)\S+ by\b)/
     .source;
 
-/** Members that are read as voters, in a file with learners. */
+/** Flags `members` in a file that has learners, because the word is translated to the voters only. */
 export function withLearners(suspect: Suspect): Meanings | false {
   return (
     suspect.usual.endsWith('voters') &&

@@ -1,5 +1,5 @@
-// Wordings that have two meanings once nodes join or leave, or writes are queued. Edition 1.1 rejects
-// them, and older editions warn.
+// Ambiguity rules for wordings that get a second meaning once nodes join or leave, or writes are queued.
+// Edition 1.1 rejects them, and older editions warn.
 
 import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
 
@@ -7,14 +7,17 @@ const MEMBERS = '{voters learners}';
 const CHANGES_VOTERS = /(?:^|: )(?:add|promote|demote|remove|replace|reconfigure) /;
 const MAKES_OUTSIDER = /(?:^|: )(?:remove|replace|reconfigure|recover|attach) /;
 
-/** Whether a node may run without being a member while this line looks. A watch also sees what later lines do. */
+/**
+ * Whether a non-member, such as a removed node, may be running while the condition is evaluated. `always`,
+ * `never` and `when` stay active, so later lines count for them too.
+ */
 function mayHaveOutsiders(suspect: Suspect): boolean {
   if (suspect.above().some((line) => MAKES_OUTSIDER.test(line))) return true;
   const isWatch = ['always', 'never', 'when'].includes(suspect.asker ?? '');
   return isWatch && suspect.surroundings.mentions(MAKES_OUTSIDER);
 }
 
-/** `all members`, `wait for convergence` */
+/** Flags `all members` or `wait for convergence` where the standard form would include non-members. */
 function withOutsiders(suspect: Suspect, members: string): Meanings | false {
   return (
     mayHaveOutsiders(suspect) && {
@@ -39,7 +42,7 @@ function waitingWriters(above: readonly string[]): readonly string[] {
   return [...clients];
 }
 
-/** `wait for replication` */
+/** Flags `wait for replication` while a write may not have reached the leader, since the wait would miss it. */
 function withQueuedWrites(suspect: Suspect): Meanings | false {
   const answers = waitingWriters(suspect.above()).map((client) => `client ${client} is answered`);
   const nodes = mayHaveOutsiders(suspect) ? MEMBERS : 'all';
@@ -55,7 +58,7 @@ function withQueuedWrites(suspect: Suspect): Meanings | false {
   );
 }
 
-/** `2.state is learner` */
+/** Flags `2.state is learner`, which can ask about the node's own configuration or the committed one. */
 function ownView(suspect: Suspect): Meanings | false {
   const [, node] = /^(.+?) (?:not )?in (?:voters|learners)/.exec(suspect.usual) ?? [];
   if (node === undefined) return false;
@@ -69,7 +72,7 @@ function ownView(suspect: Suspect): Meanings | false {
   };
 }
 
-/** `event snapshot-installed on {3 4}` */
+/** Flags `event snapshot-installed on {3 4}`, which can mean on either node or on both. */
 function eventOnSeveral(suspect: Suspect): Meanings | false {
   const { usual, asker, condition } = suspect;
   const [, event, set] = /^(event \S+) on \{(\S+(?: \S+)+)\}$/.exec(usual) ?? [];
@@ -88,7 +91,7 @@ function eventOnSeveral(suspect: Suspect): Meanings | false {
   };
 }
 
-/** `event stepped-down on leader` */
+/** Flags `event stepped-down on leader`: after the event, `leader` no longer selects that node. */
 function eventThatEndsRole(suspect: Suspect): Meanings | false {
   const [, event, role] = /^(event \S+) on (\w+)$/.exec(suspect.usual) ?? [];
   const ends =

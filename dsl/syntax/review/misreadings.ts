@@ -1,5 +1,6 @@
-// Wordings whose usual form differs from what a Raft engineer means by them. Edition 1.0 rejects them, and older editions
-// warn. fixtures/wordings/meanings has the states that tell the two meanings apart.
+// Ambiguity rules for wordings whose standard form differs from what a Raft engineer means by them. Edition
+// 1.0 rejects them, and older editions warn. The scenarios in fixtures/wordings/meanings tell the two
+// meanings apart.
 
 import { nodeProperty } from '../../conditions/properties.ts';
 import { courseOf, mayStopAfter, NEW_LEADER } from './course.ts';
@@ -7,10 +8,10 @@ import { withLearners } from './dropped.ts';
 import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
 import { earlier } from './tenses.ts';
 
-/** After this fault, only a successor hears a quorum. */
+/** Faults that disable the leader, so that any leader that hears a quorum afterwards must be a new one. */
 const TAKES_LEADER_OUT = /^(?:crash|isolate|pause|wipe|shut down) leader$/;
 
-/** `never leader changes`, `check no new leader` */
+/** Flags `never leader changes` and `check no new leader`, which miss a leader that is deposed and re-elected. */
 function sameLeader(suspect: Suspect): Meanings {
   const { asker, words, usual } = suspect;
   const isOfChange = words.includes('change');
@@ -27,7 +28,7 @@ function sameLeader(suspect: Suspect): Meanings {
   };
 }
 
-/** `wait for a new leader` */
+/** Flags `wait for a new leader` if an earlier change of leader could already satisfy the wait. */
 function newLeader(suspect: Suspect): Meanings | false {
   const { asker, words, usual } = suspect;
   const { fault, mayHaveChanged } = courseOf(suspect.above());
@@ -53,7 +54,7 @@ function newLeader(suspect: Suspect): Meanings | false {
   );
 }
 
-/** The client of each request above, also of one after a colon, which the matcher does not count. */
+/** The client of each earlier request. Unlike `context.clients`, this includes requests after a colon. */
 function clientsAbove(suspect: Suspect): string[] {
   return suspect.above().flatMap((line) => {
     const [request, client = '0'] = /(?:^|: )client (?:(\d+) (?=[a-z]))?/.exec(line) ?? [];
@@ -61,7 +62,7 @@ function clientsAbove(suspect: Suspect): string[] {
   });
 }
 
-/** `all clients are done` */
+/** Flags `all clients are done` if its standard form would leave out a client that has made a request. */
 function everyClient(suspect: Suspect): Meanings | false {
   const { usual, step, context } = suspect;
   const [term, outcome] = /client \d+ ((?:is not|is|got) [\w-]+)/.exec(usual) ?? [];
@@ -128,7 +129,8 @@ export const MISREADINGS: readonly Suspicion[] = [
     /^(?:old|previous|former|deposed) leader/,
     (suspect) => {
       const { fault, isFresh } = courseOf(suspect.above());
-      // A wait or a watch looks again once there is a successor.
+      // Only flag a line that resolves `old-leader` at once. A wait or a trigger resolves it after the
+      // election too.
       const isNow = suspect.asker === 'check' || !(suspect.asker ?? /: /.test(suspect.step.usual));
       return (
         isNow &&

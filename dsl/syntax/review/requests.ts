@@ -1,4 +1,5 @@
-// Words about clients that can be taken for data, for another request, or for a new one.
+// Ambiguity rules for client requests: words that may be mistaken for data, and lines that may refer to the
+// wrong request.
 
 import type { Statement } from '../ast.ts';
 import { printStatements } from '../printer.ts';
@@ -15,7 +16,7 @@ function lastRequest({ usual, context }: Suspect): { client: string; request: st
   return { client, request: textOf(context.clients.get(client)) };
 }
 
-/** A word that is taken for a value, although it may say something. */
+/** The ambiguity of a word that was parsed as data, but may be meant as English. The hint suggests quotes. */
 function asData(suspect: Suspect, word: string, because: string): Meanings {
   const quoted = suspect.usual.replace(
     new RegExp(`(?<= )${word}(?= (?:to|from) |$)`, 'im'),
@@ -192,7 +193,7 @@ export const REQUESTS: readonly Suspicion[] = [
             (number === client || client === '0') &&
             `${textOf(one)} `.startsWith(`client ${number} ${request} `),
         ) ?? [];
-      // `check client 1 reads x = 5` is in the present.
+      // `check client 1 reads x = 5` is in the present tense, so it clearly asks for a new read.
       if (earlier === undefined || (wait === undefined && !/\d read\b/.test(suspect.words)))
         return false;
       const outcome =

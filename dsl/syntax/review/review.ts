@@ -1,5 +1,5 @@
-// Looks for a second meaning in a line that has been read. The review never changes how a line is read, so older editions
-// run it as before.
+// Checks an accepted line against the ambiguity rules of this folder. A rule only adds a diagnostic, and
+// never changes how the line is parsed, so older editions run the line as before.
 
 import type { IToken } from 'chevrotain';
 import { predicatesOf } from '../../conditions/condition.ts';
@@ -22,7 +22,7 @@ import { ABOVE_MAX, type Surroundings } from './surroundings.ts';
 import type { LaterRejection, Meanings, Passage, Suspect, Suspicion } from './suspicion.ts';
 import { TENSES } from './tenses.ts';
 
-/** Those that are errors in more editions come first. */
+/** All ambiguity rules. The first match wins, so rules that are errors in more editions come first. */
 const SUSPICIONS = [
   ...COUNTS,
   ...REQUESTS,
@@ -34,21 +34,21 @@ const SUSPICIONS = [
 
 const OPENERS: ReadonlySet<string> = new Set([...firstWords, 'end']);
 
-/** Longer lines are not reviewed, as they are not read again. */
+/** Lines with more tokens are not checked for ambiguity. They are too long for alternative wordings as well. */
 const TOKENS_MAX = 200;
 
-/** A line with what has been made of it. */
+/** A parsed line with the context that the ambiguity rules need. */
 export interface Reviewed {
   readonly tokens: readonly IToken[];
   readonly statements: readonly Statement[];
-  /** Absent for a line in its usual form. */
+  /** The line's translation into standard form. Absent if the line was written in standard form. */
   readonly reading: LineReading | undefined;
   readonly context: Context;
   readonly isInTest: boolean;
   readonly surroundings: Surroundings;
 }
 
-/** Why a line has several meanings, how it was read, and lines for each meaning. */
+/** Why a line is ambiguous, how it was parsed, and an unambiguous replacement for each meaning. */
 export interface Review {
   readonly because: string;
   readonly readAs: string;
@@ -56,7 +56,7 @@ export interface Review {
   readonly rejectedBy: LaterRejection | undefined;
 }
 
-/** The usual form of some lines; undefined unless they have exactly one. */
+/** Translates a text into standard form. Returns undefined if it is invalid or has several readings. */
 type UsualOf = (text: string) => string | undefined;
 
 interface Found extends Passage {
@@ -64,7 +64,10 @@ interface Found extends Passage {
   readonly step: Passage;
 }
 
-/** Undefined for a line with one meaning. `reread` returns the usual form of a line in other words. */
+/**
+ * Returns the first ambiguity of a line, if any. `reread` translates an alternative wording into standard
+ * form.
+ */
 export function review(reviewed: Reviewed, reread: UsualOf): Review | undefined {
   const { tokens, statements, reading, context } = reviewed;
   if (tokens.length > TOKENS_MAX) return undefined;
@@ -96,7 +99,7 @@ function laterRejectionOf(suspicion: Suspicion): LaterRejection | undefined {
   return MISREADINGS.includes(suspicion) ? 'rejectsMisreadings' : undefined;
 }
 
-/** The usual forms of other statements are checked by their declarations. */
+/** Whether the rules here apply to a statement in standard form. Other statements rely on their own `check`. */
 function isReviewedAsWritten({ action }: Statement): boolean {
   if ('statement' in action && isReviewedAsWritten(action.statement)) return true;
   if (action.kind === 'clientReads') return /^(?:\d+|nothing|stale)$/.test(operandText(action.key));
@@ -115,7 +118,7 @@ function partsOf({ parts }: Reading, whole: LineReading, around: Passage): Found
   return found;
 }
 
-/** The predicates of statements that were read by the grammar alone. */
+/** Extracts the predicates of a line as `TERM` phrases, for conditions that no wording has split into phrases. */
 function termsOf({ statements, tokens }: Reviewed, text: string, step: Passage): Found[] {
   const offset = tokens[0].startColumn ?? 1;
   return reachable(statements)
@@ -161,13 +164,13 @@ function suspectOf(found: Found, line: Passage, reviewed: Reviewed, usualOf: Usu
   };
 }
 
-/** Prefers whole words, so that `all` is not found in `eventually`. */
+/** Replaces `words` by `text` in a line. Prefers whole words, so that `all` is not found in `eventually`. */
 function withWordsReplaced(line: string, words: string, text: string): string {
   const whole = new RegExp(`(?<![\\w-])${words.replaceAll(/\W/g, '\\$&')}(?![\\w-])`);
   return line.replace(whole.test(line) ? whole : words, () => text);
 }
 
-/** The lines above are read again from their text, because a session keeps few of their statements. */
+/** The test's earlier statements in standard form. They are parsed again, because the REPL keeps only a few. */
 function statementsAbove({ surroundings, tokens }: Reviewed, usualOf: UsualOf): string[] {
   const lines = surroundings.above(tokens[0].startLine ?? 1);
   const statements = lines
@@ -190,7 +193,7 @@ function reviewOf(
     const usual = usualOf(text);
     if (usual !== undefined && usual !== readAs && !choices.has(usual)) choices.set(usual, remark);
   }
-  // The likeliest meaning comes first.
+  // List the likeliest meaning first. For the rules of later editions, that is not the one that was parsed.
   const [old, ...rest] = choices;
   const sorted = rejectedBy !== undefined ? [...rest, old] : [old, ...rest];
   const question = unclear(because, {});

@@ -1,7 +1,7 @@
-// What the other lines of a file tell about a line. They are taken as plain text, because those below are not read yet, and
-// a session keeps few of those above. Nothing is computed before it is needed.
+// Lets ambiguity rules query the other lines of a file. The queries search plain text, because later lines
+// are not parsed yet, and the REPL keeps few earlier statements. All results are computed lazily.
 
-/** A verb of a request, and all that follows it. */
+/** Matches a request verb and the rest of its line, which holds the values that the client sends. */
 const SENT =
   /\b(?:writes?|wrote|sets?|puts?|sends?|cas|appends?|proposes?|submits?|stores?|assigns?|swaps?|compare-and-\w+|client(?! \d))\b.*/g;
 const CONDITION = /^\s*(?:check|assert|expect|verify|ensure|eventually|always|never|wait|tick)\b/;
@@ -9,7 +9,7 @@ const CONDITION = /^\s*(?:check|assert|expect|verify|ensure|eventually|always|ne
 const CHOOSES_LEADER =
   /\b(?:elect|transfer|campaign|nominate)|\b(?:make|given|until|till|wait|await|eventually)\b.*\blead/;
 const CRASHES = /\b(?:crash|kill|stop|fail|die|shut|terminate|halt|down|off)/;
-/** Lines above these are not looked at. */
+/** The most preceding lines that an ambiguity rule looks at. */
 export const ABOVE_MAX = 200;
 
 export class Surroundings {
@@ -29,7 +29,7 @@ export class Surroundings {
     return answer;
   }
 
-  /** Whether a client may send a word as a value. */
+  /** Whether some client in this file may send `word` as a value. True if the text cannot tell. */
   isValue(word: string): boolean {
     if (this.mentions(/^\s*(?:for|define|use)\b|\brandom\b/)) return true;
     this.values ??= new Set(
@@ -41,12 +41,15 @@ export class Surroundings {
     return this.values.has(word);
   }
 
-  /** How many lines of its test choose or await a leader above a line. */
+  /** How many earlier lines of the same test elect a leader or wait for one. */
   leadersAbove(line: number): number {
     return this.above(line).filter((text) => CHOOSES_LEADER.test(text)).length;
   }
 
-  /** Whether all that its test has crashed above a line was named by a role, or is a single node. */
+  /**
+   * Whether all earlier crashes of the same test name `role`, or there is just one crash, of one numbered
+   * node.
+   */
   crashesOnly(role: string, line: number): boolean {
     const crashes = this.above(line).filter((text) => CRASHES.test(text));
     return (
@@ -55,14 +58,14 @@ export class Surroundings {
     );
   }
 
-  /** The lines of its test above a line, `ABOVE_MAX` at most. */
+  /** The lines of the same test that precede a line, up to `ABOVE_MAX` of them. */
   above(line: number): readonly string[] {
     const above = this.lines.slice(Math.max(0, line - 1 - ABOVE_MAX), line - 1);
     const begin = above.findLastIndex((text) => /\bcluster of\b|^\s*(?:test|cluster)\b/.test(text));
     return above.slice(begin + 1);
   }
 
-  /** In lower case, without comments and the names of tests. */
+  /** The lines of the file in lower case, without comments and test names. */
   private get lines(): readonly string[] {
     return (this.known ??= this.text()
       .toLowerCase()

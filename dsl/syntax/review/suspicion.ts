@@ -1,56 +1,62 @@
-// How words with a second meaning are described.
+// The types with which ambiguity rules are declared.
 
 import type { Context } from '../wordings/matcher.ts';
 import type { LineReading } from '../wordings/readings.ts';
 import type { Surroundings } from './surroundings.ts';
 
-/** Some words of a line, in lower case with blanks between them and without `the`, and their usual form. */
+/** A piece of a line, as written and in standard form. `words` is in lower case, spaced evenly, without `the`. */
 export interface Passage {
   readonly words: string;
   readonly usual: string;
 }
 
-/** A phrase of a line that has been read, and all that is known around it. */
+/** The phrase that an ambiguity rule examines, with its statement, line and file. */
 export interface Suspect extends Passage {
-  /** The statement that it is in. One line can have several. */
+  /** The statement that contains the phrase. One line can have several statements. */
   readonly step: Passage;
   readonly line: Passage;
-  /** What its statement does with a condition. `during` is a check in every tick for some time. */
+  /** How the statement uses its condition. `during` checks it in every tick for some time. */
   readonly asker: 'check' | 'during' | 'wait' | 'always' | 'never' | 'when' | undefined;
-  /** The condition of its statement. */
+  /** The statement's whole condition in standard form, or empty if it has none. */
   readonly condition: string;
   readonly moved: LineReading['moved'];
-  /** Whether the line is valid without any wording. */
+  /** Whether the line was written in standard form. */
   readonly isAsWritten: boolean;
   readonly isInTest: boolean;
   readonly lineNumber: number;
   readonly context: Context;
   readonly surroundings: Surroundings;
-  /** The usual forms of the statements of its test before its own. See `UNKNOWN`. */
+  /** The test's earlier statements in standard form, with `UNKNOWN` for lines whose effect is not known. */
   above(): readonly string[];
-  /** The line with a text in the place of this phrase. */
+  /** The whole line in standard form, with this phrase replaced by `text`. */
   instead(text: string): string;
-  /** The line with a text in the place of this statement. */
+  /** The whole line in standard form, with the phrase's statement replaced by `text`. */
   insteadOfStep(text: string): string;
 }
 
-/** Why a line has several meanings. */
+/** What an ambiguity rule reports: the reason, and the meanings for the hint "write `A` for …, or `B` for …". */
 export interface Meanings {
   readonly because: string;
-  /** What follows the meaning of older editions in the hint. */
+  /** How the hint describes the meaning that was parsed, such as "for that node". */
   readonly read: string;
-  /** That meaning in other words, if its usual form is suspect, too. */
+  /** An unambiguous line for the parsed meaning. Only needed if the standard form is ambiguous too. */
   readonly same?: string;
-  /** The other meanings as whole lines, each with what follows it in the hint. Those that are not valid are left out. */
+  /** A line for each other meaning, mapped to its description in the hint. Invalid lines are dropped. */
   readonly others: Readonly<Record<string, string>>;
 }
 
-/** Words that may have a second meaning in a phrase. The function gets the groups of the match. */
+/**
+ * An ambiguity rule. For each phrase of the given name whose words match, `meanings` is called with the
+ * capture groups, and returns false if the line is unambiguous after all.
+ *
+ * `phrase` names a phrase of `wordings/`, such as `TERM` for a predicate. `USUAL` stands for a whole line in
+ * standard form, and `WHOLE` for a whole line in an alternative wording.
+ */
 export type Suspicion = readonly [
   phrase: string,
   words: RegExp,
   meanings: (suspect: Suspect, ...groups: string[]) => Meanings | false,
 ];
 
-/** The switch of the first edition that rejects a wording. Earlier editions only warn, even in a strict run. */
+/** The edition flag that makes an ambiguity an error. Editions without it only warn, even with `--strict`. */
 export type LaterRejection = 'rejectsMisreadings' | 'rejectsUnclearGroups';

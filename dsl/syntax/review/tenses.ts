@@ -1,13 +1,17 @@
-// Words about the past or the future, in a statement that looks at another time.
+// Ambiguity rules for tenses, such as `check 0 stays leader`: the words are about the past or future, but the
+// statement evaluates its condition at another time.
 
 import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
 
 const NEGATIVE = /\b(?:not|no|nobody|none|neither|cannot|never|leaderless)\b|n't\b/;
 const isNegative = ({ words }: { readonly words: string }): boolean => NEGATIVE.test(words);
-/** Whether the line asks whether another leader has come, which has suspicions of its own. */
+/** Whether the phrase asks for a new leader, which other rules cover. */
 const isOfNewLeader = ({ usual }: Suspect): boolean => usual.includes('old-leader not in leader');
 
-/** What is true now, or else at some time or at all times to come. */
+/**
+ * Flags a word about the future in a `check`. Suggests `always` if `lasts` is set, and otherwise
+ * `eventually`.
+ */
 function later(suspect: Suspect, word: string, lasts: boolean): Meanings | false {
   const { asker, condition } = suspect;
   const other = `${lasts ? 'always' : 'eventually'} ${condition}`;
@@ -20,7 +24,7 @@ function later(suspect: Suspect, word: string, lasts: boolean): Meanings | false
   );
 }
 
-/** What is true now, or else at some time or at all times so far. */
+/** Flags a word about the past in a `check`, and suggests an earlier `always` or `eventually`. */
 export function earlier(suspect: Suspect, word: string): Meanings {
   return {
     because: `\`${word}\` is about the past, but \`check\` looks only at this moment`,

@@ -1,4 +1,5 @@
-// How people write the parts of conditions. Whole terms are in the declarations in `dsl/conditions/`.
+// Alternative wordings for the pieces of conditions. Those of whole predicates are declared in
+// `dsl/conditions/`.
 
 import { nodeProperty, WORLD_PROPERTIES } from '../../conditions/properties.ts';
 import { EVENTS, STATES } from '../vocabulary.ts';
@@ -39,7 +40,7 @@ const OTHER_EVENTS = namesIn({
   'vote-refused': 'voterejected votedenied',
 });
 
-/** A term about `{0 1}` as one that holds if it does for any of them. */
+/** Expands a predicate on a set into a disjunction: `{0 1} has x` gives `(0 has x or 1 has x)`. */
 function ofAny(term: string, before: string): string | undefined {
   const [, nodes, rest] = /^\{([^}]+)\}(.*)$/.exec(term) ?? [];
   if (nodes === undefined) return undefined;
@@ -53,7 +54,7 @@ const SHOULD = '[should/must/will/shall] [still/now/also]';
 const NOT_BE = '(should/must/will/shall not be/become | is/are [still] not | is/are no longer)';
 
 export const CONDITION_PHRASES: PhraseBook = {
-  /** `is` or `is not`. */
+  /** Verbs that translate to `is` or `is not`. */
   BE: {
     [`${NOT_BE} | isn't/aren't/!=/!==/≠ | does/do not equal/become | not [to] be/equal | < >`]:
       'is not',
@@ -70,13 +71,13 @@ export const CONDITION_PHRASES: PhraseBook = {
     'BE [equal to | same as | exactly]': 'BE',
     matches: 'is',
   },
-  /** `has` or `has not`. */
+  /** Verbs that translate to `has` or `has not`. */
   HAVE: {
     "(does/do/should/must not | doesn't/don't) have/contain/hold | has/have not/no | lack~":
       'has not',
     [`${SHOULD} [to] has/have/contain~/include~/hold~`]: 'has',
   },
-  /** `at least 2`, or a number alone. */
+  /** A count of nodes, which translates to a bound such as `at least 2`, or to an exact number. */
   COUNT: {
     '(at least | >=) NUMBER': 'at least NUMBER',
     '(at most | no more than | <=) NUMBER': 'at most NUMBER',
@@ -114,13 +115,16 @@ export const CONDITION_PHRASES: PhraseBook = {
     return line.isKey(key) ? key : undefined;
   }),
   MACHINE: { 'statemachine/state-machine/state_machine/sm/fsm/kv/store | state machine~': '' },
-  /** A key in a condition. A word that no client uses is more likely a mistake than a key. */
+  /**
+   * A key of the state machine. A bare word only matches if a client uses it, since it is otherwise likely a
+   * typo.
+   */
   STORED: {
     "(MACHINE | state/data) (. WORD | '[' (WORD | USED) ']')": 'WORD USED',
     '[value of] key WORD': 'WORD',
     '[value [of] | MACHINE | key] USED': 'USED',
   },
-  /** The path of a key. */
+  /** A key with optional nodes, which translates to a path such as `0.stateMachine.x`. */
   KEYPATH: {
     'SUBJECT [OF] STORED | STORED on/at/in/of SUBJECT': 'SUBJECT.stateMachine.STORED',
     STORED: 'stateMachine.STORED',
@@ -131,7 +135,7 @@ export const CONDITION_PHRASES: PhraseBook = {
     'SUBJECT . PROPERTY . NAME': 'SUBJECT.PROPERTY.NAME',
     PROPERTY: ({ PROPERTY }, { words }) => {
       if (['leader', 'state', 'learners'].includes(PROPERTY)) return undefined;
-      // `config` already has the voters of a change that may never be committed.
+      // Suggest `settledConfig`, because `config` includes a change that may never be committed.
       const property = PROPERTY === 'config' ? 'settledConfig' : PROPERTY;
       return unclear('a property belongs to a node, such as `leader` or `0`', {
         [`leader.${property}`]: 'to ask the leader',
@@ -172,7 +176,7 @@ export const CONDITION_PHRASES: PhraseBook = {
     'FACTOR (and/&&/&/but | , [and]) CONDITION': 'FACTOR and CONDITION',
     "FACTOR (or | '||' | '|') CONDITION": 'FACTOR or CONDITION',
   },
-  /** What needs no line, because it is always checked. */
+  /** Safety properties that every test checks anyway. An assertion of one translates to a comment. */
   SAFETY: {
     '[history/histories/reads/run [is/are]] linearizable/linearizability': '',
     '([election | state machine] safety | log matching | leader completeness) [holds]': '',

@@ -1,9 +1,10 @@
-// `transfer leadership to 3 expecting error`. Such a line is an error, and its hint keeps the expectation.
+// Recognises lines such as `transfer leadership to 3 expecting error`. They are rejected, with a hint that
+// rewrites them as `expect error KIND: …`.
 
 import { REQUEST_ERRORS } from '../vocabulary.ts';
 import { type Meaning, unclear, type Wordings } from './wording.ts';
 
-/** The likeliest errors of an operation, each with the words that follow it in the hint. */
+/** For each kind of request, the errors to suggest, each with its explanation in the hint. */
 const LIKELY: readonly (readonly [RegExp, Readonly<Record<string, string>>])[] = [
   [/ through | without redirects|^step down /, { 'not-leader': 'if that node does not lead' }],
   [

@@ -1,4 +1,6 @@
-// Whole terms, statements and lines: the wordings of their declarations, and what people put around them.
+// The top-level phrases of the alternative wordings. A `TERM` is one predicate, and a `STATEMENT` one
+// statement. A `STEP` is a statement with filler words or timing around it, and a `LINE` has one or more
+// steps.
 
 import { predicateKinds } from '../../conditions/condition.ts';
 import { kinds } from '../../statements/kinds.ts';
@@ -7,10 +9,10 @@ import { patternOfForm } from './pattern.ts';
 import { EXPECTED_ERRORS } from './expected-errors.ts';
 import { unclear, cannot, type Meaning } from './wording.ts';
 
-/** Words before which a term or a statement can end. */
+/** Words and punctuation that can follow a complete predicate or statement. */
 const BORDER = /^(?:and|or|but|then|within|for|after|at|in|every|when(?:ever)?|do|now|[^\w"$]+)$/;
 
-/** What is written in the usual way from a word on, however the rest of the line is. */
+/** Makes a matcher for a stretch of a line that is already in standard form, while the rest may not be. */
 function asWritten(
   usual: (text: string, line: Line) => string | undefined,
 ): (line: Line, at: number) => Reading[] {
@@ -28,15 +30,21 @@ function usualTerm(text: string, line: Line): string | undefined {
 
 const usualStatement = (text: string, line: Line): string | undefined => line.usual(text);
 
-/** `client` takes any words as commands, so it would take every request that is not quite right. */
+/**
+ * Statements that accept arbitrary words. They get no derived pattern, which would match every mistyped
+ * request.
+ */
 const TAKES_ANYTHING = ['call', 'client'];
 
 const REQUEST = /^client \d+ (?:sends|writes|reads|cas|deletes|appends|retries)\b/;
 const HEAD = /^(?:at|after|every|when|whenever) [^:]*: /;
 
-/** Two statements on one line. It is open whether a time or a condition of one is meant for both. */
+/**
+ * Translates two statements on one line. If only one has a trigger such as `at tick 5:`, the author is asked
+ * whether it applies to both.
+ */
 const both: Meaning = ({ STEP, LINE: rest }, { words }) => {
-  // In `client 1 writes x = 5 and reads x`, the same client goes on.
+  // In `client 1 writes x = 5 and reads x`, client 1 also makes the second request.
   const [client] = /^client \d+ /.exec(STEP) ?? [];
   const isSame = client !== undefined && words.match(/\b(?:client|c\d)|;/g)?.length === 1;
   const LINE = isSame ? rest.replace(/\bclient 0 /g, client) : rest;
@@ -51,7 +59,10 @@ const both: Meaning = ({ STEP, LINE: rest }, { words }) => {
   });
 };
 
-/** A condition without a statement. */
+/**
+ * Translates a bare condition to a `check`. `0 is leader` and `0 is down` are ambiguous, as they may be
+ * commands.
+ */
 const stated: Meaning = ({ CONDITION }) => {
   const [, node, state] = /^(n?\d+)\.state is (leader|down)$/.exec(CONDITION) ?? [];
   if (node === undefined) return `check ${CONDITION}`;
@@ -63,7 +74,7 @@ const stated: Meaning = ({ CONDITION }) => {
 
 export const LINE_PHRASES: PhraseBook = {
   TERM: () => ({
-    // `and` and `or` belong to the condition around it.
+    // A predicate never spans `and` or `or`, which the `CONDITION` phrase handles.
     find: asWritten((text, line) =>
       / (?:and|or) /i.test(text) ? undefined : usualTerm(text, line),
     ),
@@ -72,7 +83,8 @@ export const LINE_PHRASES: PhraseBook = {
   }),
   STATEMENT: () => ({
     find(line, at) {
-      // `client` takes any words, so in a sentence it counts only with a number and a verb.
+      // `client foo bar` accepts any words, so in mid-sentence only a request with a number and a verb
+      // matches.
       const isAlone = at === 0 || [':', ';'].includes(line.words[at - 1].lower);
       return asWritten(usualStatement)(line, at).filter(
         ({ text }) =>
@@ -123,7 +135,7 @@ export const LINE_PHRASES: PhraseBook = {
     "(-- | ; | '/' *) [REST]": ({ REST }) => `# ${REST.replace(/^;+ *| *\*\/$/g, '')}`,
     'feature/description/note : REST': '# REST',
     'STEP [;/!]': 'STEP',
-    // A dot after a number is half of a path.
+    // A final dot after a number is more likely an unfinished path, such as `0.`, than a full stop.
     'STEP .': ({ STEP }) => (/\d$/.test(STEP) ? undefined : STEP),
     'STEP (; | [,] (and [then] | then) | ,) LINE': both,
     'STATEMENT STATEMENT2': unclear('write one statement per line', {

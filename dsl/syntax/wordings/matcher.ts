@@ -1,4 +1,5 @@
-// Finds all readings of a line. Each phrase is looked for once at each word, so the work grows slowly with the length.
+// Matches a line against the wording patterns, and finds all its readings: its possible translations into
+// standard form. Results are memoised by phrase and position, which avoids exponential backtracking.
 
 import type { Statement } from '../ast.ts';
 import { leavesOfPattern, type Pattern, patternOf } from './pattern.ts';
@@ -8,53 +9,53 @@ import type { Meaning, Phrases, Written, Question, Wordings } from './wording.ts
 export interface Word {
   readonly text: string;
   readonly lower: string;
-  /** Its offsets in the line. */
+  /** The character offset at which the word starts in the line. `end` is exclusive. */
   readonly start: number;
   readonly end: number;
 }
 
-/** What some words may mean. */
+/** One possible translation of consecutive words into standard form. */
 export interface Reading {
-  /** The word after them. */
+  /** The index of the first word after the match. */
   readonly end: number;
-  /** Their usual form. */
+  /** The matched words in standard form. */
   readonly text: string;
-  /** Why the author must confirm it, and how the hint describes this choice. */
+  /** Set if this reading is only a suggestion. Has the error, and the reading's description in the hint. */
   readonly doubt?: { readonly question: Question; readonly remark: string } | undefined;
-  /** The pattern of the wording that has found it. */
+  /** The source text of the pattern that matched. */
   readonly notation?: string | undefined;
-  /** The last of the phrases that it is made of. */
+  /** The sub-phrases that matched, as a linked list from the last to the first. */
   readonly parts?: ReadPart | undefined;
 }
 
-/** A phrase within a reading. */
+/** A matched sub-phrase of a reading, linked to the one before it. */
 export interface ReadPart {
   readonly phrase: string;
-  /** Its first word. */
+  /** The index of the sub-phrase's first word. */
   readonly at: number;
   readonly reading: Reading;
   readonly before: ReadPart | undefined;
 }
 
-/** What the file around a line knows. */
+/** The facts about the enclosing file and test that wordings depend on. */
 export interface Context {
-  /** The usual form of some lines; undefined if they are not all right as they are. */
+  /** Parses lines with the grammar alone, and prints them in standard form. Undefined if any is invalid. */
   usual(text: string): string | undefined;
   /** Whether a client uses this key. */
   isKey(word: string): boolean;
-  /** The nodes that the test has so far; 0 if that is not known. */
+  /** The number of nodes that the test has so far, or 0 if it is unknown. */
   readonly nodes: number;
-  /** The clients that have made requests so far, the latest last, each with its last request. */
+  /** Each client's last request so far, keyed by client id, oldest first. */
   readonly clients: ReadonlyMap<string, Statement>;
 }
 
-/** A line that is being read. */
+/** The line that is being matched, split into words, with its context. */
 export interface Line extends Context {
   readonly text: string;
   readonly words: readonly Word[];
 }
 
-/** Without a meaning, it means its own words and phrases in their usual form. */
+/** A pattern with its translation. Without `meaning`, the standard forms of the matched pieces are joined. */
 export interface Rule {
   readonly pattern: Pattern;
   readonly meaning?: Meaning;
@@ -62,13 +63,16 @@ export interface Rule {
   readonly notation?: string;
 }
 
-/** A part of a line that has a name in patterns. */
+/** A nonterminal of the wording patterns, such as `NODES` or `TIME`. */
 export interface Phrase {
-  /** What code can find better than a pattern. It comes before the rules. */
+  /** A matcher in code. Its readings take precedence over rules that match the same words. */
   readonly find?: (line: Line, at: number) => readonly Reading[];
-  /** Rules in groups. Each group has its own opinion: that of its first rule that fits. */
+  /**
+   * Within a group, the first rule that matches some words wins. Different groups can give competing
+   * readings.
+   */
   readonly groups?: readonly (readonly Rule[])[];
-  /** The usual form of a text that a rule has made; undefined rejects it. */
+  /** Validates and normalises the output of a rule. Returns undefined to reject the reading. */
   readonly check?: (text: string, line: Line) => string | undefined;
 }
 
@@ -82,7 +86,7 @@ export function rulesOf(wordings: Wordings = {}): readonly Rule[] {
   }));
 }
 
-/** The phrases of a book, ready to be looked for. */
+/** Compiles phrase declarations for the `Matcher`. */
 export function phrasesOf(book: PhraseBook): ReadonlyMap<string, Phrase> {
   return new Map(
     Object.entries(book).map(([name, entry]) => [
@@ -116,7 +120,7 @@ export function textOfWords(words: readonly Word[]): string {
   return words.map(({ lower }) => lower).join(' ');
 }
 
-/** How far a pattern has come. */
+/** A partial match of a pattern: the index of the next word, and what has been captured so far. */
 interface State {
   readonly at: number;
   readonly phrases: Phrases;
@@ -125,10 +129,13 @@ interface State {
   readonly parts: Reading['parts'];
 }
 
-/** More readings than these of one phrase at one word are not followed. */
+/** The most readings that are kept for one phrase at one position, to bound the work. */
 const READINGS_MAX = 24;
 
-/** The readings of one line. */
+/**
+ * Matches phrases in one line. `known` memoises the readings by position and phrase, and has one extra
+ * position for the end of the line, where a phrase can still match no words.
+ */
 export class Matcher {
   private readonly line: Line;
   private readonly phrases: ReadonlyMap<string, Phrase>;
@@ -140,14 +147,15 @@ export class Matcher {
     this.known = [...line.words, null].map(() => new Map<string, Reading[]>());
   }
 
-  /** The readings of a phrase that begins at a word. */
+  /** All readings of the phrase `name` that start at word index `at`. */
   read(name: string, at: number): readonly Reading[] {
     const known = this.known[at].get(name);
     if (known !== undefined) return known;
     const phrase = this.phrases.get(name);
     if (phrase === undefined) throw new Error(`there is no phrase ${name}`);
     const found = [...(phrase.find?.(this.line, at) ?? [])];
-    // A rule that begins with its own phrase sees what the rules above it have found.
+    // Memoise before matching, so that a left-recursive rule sees the results of earlier rules, and
+    // terminates.
     this.known[at].set(name, found);
     const exact = found.map(({ end }) => end);
     const start: State = { at, phrases: {}, usual: '', doubt: undefined, parts: undefined };
@@ -180,7 +188,10 @@ export class Matcher {
       });
   }
 
-  /** Adds every way in which a pattern can go on. Most attempts fail at once, and should not allocate. */
+  /**
+   * Appends every match of `pattern` from `state` to `found`. Most attempts fail at once, and allocate
+   * nothing.
+   */
   private match(pattern: Pattern, state: State, found: State[]): void {
     const { at, phrases, usual, doubt, parts } = state;
     switch (pattern.kind) {
@@ -243,7 +254,7 @@ function meaningsOf({ pattern, meaning }: Rule, state: State, written: Written):
   }));
 }
 
-/** A phrase of one word. `usual` returns its usual form, or undefined if it is not this phrase. */
+/** Declares a phrase of one word. The callback returns the word's standard form, or undefined for no match. */
 export function oneWord(usual: (word: Word, line: Line) => string | undefined): () => Phrase {
   return () => ({
     find(line, at) {
@@ -254,7 +265,10 @@ export function oneWord(usual: (word: Word, line: Line) => string | undefined): 
   });
 }
 
-/** A name of up to four words, in any case and with any signs between them. `usual` gets only its letters. */
+/**
+ * Declares a phrase for a name of up to four words, so that `commit index`, `commit_index` and `commitIndex`
+ * all match. The callback gets the name in lower case without separators, and returns its standard form.
+ */
 export function anyName(usual: (letters: string) => string | undefined): () => Phrase {
   return () => ({
     find({ words }, at) {
@@ -269,7 +283,7 @@ export function anyName(usual: (letters: string) => string | undefined): () => P
   });
 }
 
-/** Looks names up in a table of usual names, each with its other names. */
+/** Makes a lookup from synonyms to standard names. `table` maps each name to its space-separated synonyms. */
 export function namesIn(
   table: Readonly<Record<string, string>>,
 ): (letters: string) => string | undefined {

@@ -1,4 +1,4 @@
-// How people name nodes, clients, links and messages.
+// Alternative wordings for nodes, links and messages.
 
 import { FEW_WORDS, MESSAGES, nodeIndex } from '../vocabulary.ts';
 import { anyName, namesIn, oneWord, type PhraseBook } from './matcher.ts';
@@ -7,7 +7,7 @@ import { cannot, type Meaning, unclear } from './wording.ts';
 const NODE = 'node/server/replica/peer/member';
 const NODES = 'nodes/servers/replicas/peers/members';
 
-/** Some nodes as one operand. */
+/** Wraps a list of nodes in braces, unless it already is a single operand. */
 const braced = (nodes: string): string =>
   /^(?:\{[^{]*\}|(?:[a-z]+ )?\S+)$/.test(nodes) && !/^(?:leader|n\d+) /.test(nodes)
     ? nodes
@@ -45,7 +45,7 @@ export const NODE_PHRASES: PhraseBook = {
   ),
   /** One node by its number. */
   ID: { [`[${NODE}] NAME`]: 'NAME', "node~ '[' NAME ']' | node '(' NAME ')'": 'NAME' },
-  /** Numbers of nodes, with blanks between them. */
+  /** A list of node ids, which translates to ids separated by spaces. */
   IDS: { ID: 'ID', 'ID [,] [and/&] IDS': 'ID IDS' },
   /** Nodes by their role. */
   ROLE: {
@@ -63,7 +63,10 @@ export const NODE_PHRASES: PhraseBook = {
     [`all [[of] ${NODES}] | every/each ${NODE} | everyone/everybody/* | whole/entire cluster`]:
       'all',
   },
-  /** What an action picks. In a condition, `a follower` would mean any. */
+  /**
+   * Selectors such as `a follower`, with which a statement picks nodes. In a condition, they would mean
+   * "any".
+   */
   SOME: {
     '[a/any/some/another | one] [random] follower | one of followers | a non-leader': 'a follower',
     'NUMBER [random | of] followers': ({ NUMBER }) => few(NUMBER),
@@ -76,9 +79,9 @@ export const NODE_PHRASES: PhraseBook = {
     [`NUMBER [random] ${NODES}`]: ({ NUMBER }) =>
       unclear('this does not say which nodes', { [few(NUMBER) ?? 'followers']: '' }),
   },
-  /** The first number that no node has so far. */
+  /** Matches no words, and yields the next unused node id. */
   NEXT: () => ({ find: ({ nodes }, end) => (nodes > 0 ? [{ end, text: `${nodes}` }] : []) }),
-  /** The first nodes that are a majority, or a minority. */
+  /** Translates `majority` or `minority` to that many node ids, starting at 0. */
   PART: () => ({
     find({ words, nodes }, at) {
       const more = ['minority', 'majority'].indexOf(words.at(at)?.lower ?? '');
@@ -88,7 +91,7 @@ export const NODE_PHRASES: PhraseBook = {
     },
   }),
   NODE: { ID: 'ID', ROLE: 'ROLE', SOME: 'SOME', 'follower/learner/voter ID': 'ID' },
-  /** Operands with blanks between them. */
+  /** Any list of nodes, which translates to operands separated by spaces. */
   NODES: {
     [`[${NODES}/followers] IDS`]: 'IDS',
     NODE: 'NODE',
@@ -102,7 +105,7 @@ export const NODE_PHRASES: PhraseBook = {
     [`[${NODES}] ({ MEMBERS } | '[' MEMBERS ']' | '(' MEMBERS ')')`]: 'MEMBERS',
   },
   MEMBERS: { 'ID | ROLE': 'ID ROLE', '(ID | ROLE) [,] [and/nor] MEMBERS': 'ID ROLE MEMBERS' },
-  /** One operand. */
+  /** A list of nodes as a single operand, in braces if necessary. */
   GROUP: { NODES: ({ NODES }) => braced(NODES) },
   SET: { NODES: ({ NODES }) => `{${NODES.replace(/[{}]/g, '')}}` },
   /** All nodes that the line does not name. */
@@ -112,18 +115,19 @@ export const NODE_PHRASES: PhraseBook = {
   },
 
   MACHINES: { [`${NODES}/${NODE}/voter~`]: '' },
-  /** The same as the noun of a count. */
+  /** The noun in a count such as `3 servers`, which translates to `nodes` or `voters`. */
   COUNTED: { 'voter~': 'voters', MACHINES: 'nodes' },
-  /** At least two numbers of nodes, with commas between them. */
+  /** Two or more node ids, separated by commas. */
   COMMAS: { 'ID , (COMMAS | ID2)': 'ID COMMAS ID2' },
-  /** Numbers of nodes with only blanks between them. */
+  /** Node ids separated only by spaces. */
   ROW: { 'ID [ROW]': 'ID ROW' },
   BAR: { "'|' | '/' | vs/versus/against": '' },
   /** The groups of a partition. */
   SIDES: {
     'BRACES [,/and/from | BAR] (BRACES2 | SIDES | ROW)': 'BRACES | BRACES2 SIDES ROW',
     'NODES (BAR | from) (SIDES | NODES2)': 'NODES | SIDES NODES2',
-    // In `0, 1 and 2`, the `and` may only end a list.
+    // In `0, 1 and 2`, `and` may just end the list. It separates groups if a list follows, or all nodes are
+    // named.
     [`[${NODES}] (COMMAS | ID) and [${NODES}] (COMMAS2 | ID2)`]: (
       { COMMAS, ID, COMMAS2, ID2 },
       { nodes },
@@ -131,7 +135,7 @@ export const NODE_PHRASES: PhraseBook = {
       COMMAS2 || (COMMAS && COMMAS.trim().split(/ +/).length + 1 === nodes)
         ? `${COMMAS}${ID} | ${COMMAS2}${ID2}`
         : undefined,
-    // A comma separates groups only if blanks separate nodes.
+    // A comma separates groups only if spaces separate the nodes, as in `0 1, 2 3`.
     'ROW ,/and (ROW2 | BRACES)': ({ ROW, ROW2, BRACES }) =>
       BRACES || `${ROW}${ROW2}`.includes(' ') ? `${ROW} | ${ROW2}${BRACES}` : undefined,
   },
@@ -151,7 +155,7 @@ export const NODE_PHRASES: PhraseBook = {
       { 'NODE <-> NODE2': 'for both ways', 'NODE -> NODE2': 'for one' },
     ),
   },
-  /** `on 0 -> 1`, after a fault of the network. */
+  /** The links that a network fault applies to, such as `on 0 -> 1`. */
   ON: {
     '[on/over/for] LINK': 'on LINK',
     'from END': 'on END -> all',
@@ -193,6 +197,6 @@ export const NODE_PHRASES: PhraseBook = {
     'TRAIT TRAITS': ({ TRAIT, TRAITS }) =>
       TRAIT.startsWith('to') ? `${TRAITS} ${TRAIT}` : `${TRAIT} ${TRAITS}`,
   },
-  /** Which messages. It can be empty. */
+  /** A message filter, which may be empty. */
   FILTER: { '[KIND] [TRAFFIC] [TRAITS]': 'KIND TRAITS' },
 };

@@ -1,14 +1,14 @@
-// Patterns as trees: from the notation of `wording.ts`, and from the form of a statement.
+// Builds pattern trees for the matcher, from the notation in `wording.ts` or from a statement's usage form.
 
 import type { Form } from '../forms.ts';
 
 export type Pattern =
-  /** One of some words or signs. `usual` is how the language writes it. */
+  /** Matches any one of `words`, and translates it to the standard spelling. */
   | { readonly kind: 'word'; readonly words: readonly string[]; readonly usual: string }
-  /** `name` is `phrase` with its digit. */
+  /** Matches a named phrase. `name` is the capture, such as `NODE2` for a second `NODE`. */
   | { readonly kind: 'phrase'; readonly phrase: string; readonly name: string }
   | { readonly kind: 'row' | 'either'; readonly parts: readonly Pattern[] }
-  /** Nothing is written, although the usual form has this. */
+  /** Matches no input, but adds a word to the standard form, such as an omitted colon. */
   | { readonly kind: 'implied'; readonly usual: string };
 
 const row = (...parts: Pattern[]): Pattern =>
@@ -21,7 +21,7 @@ const phrase = (name: string): Pattern => ({
   name,
 });
 
-/** Reads the notation. */
+/** Parses the pattern notation that `wording.ts` describes. */
 export function patternOf(notation: string): Pattern {
   const pieces = notation.match(/'[^']+'|[[\]()|]|[^\s[\]()|]+/g) ?? [];
   let at = 0;
@@ -59,7 +59,7 @@ export function leavesOfPattern(pattern: Pattern): readonly Pattern[] {
   return 'parts' in pattern ? pattern.parts.flatMap(leavesOfPattern) : [pattern];
 }
 
-/** The phrase for each placeholder in a form. Any other one takes a value. */
+/** The phrase that matches each placeholder of a usage form. Other placeholders match `VALUE`. */
 const PLACEHOLDERS: Readonly<Record<string, string>> = {
   N: 'TIME',
   T: 'TIME',
@@ -75,10 +75,10 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
   STATEMENT: 'STATEMENT',
 };
 
-/** A list in a form is read up to this length. */
+/** The most list items that a derived pattern matches, since patterns have no repetition. */
 const ITEMS_MAX = 8;
 
-/** The form of a statement, with every phrase that people write for its nodes, times and conditions. */
+/** Derives a pattern from a statement's usage form, which accepts all wordings of nodes, times and conditions. */
 export function patternOfForm(form: Form): Pattern {
   if (typeof form === 'string') {
     if (form in PLACEHOLDERS) return phrase(PLACEHOLDERS[form]);
@@ -99,7 +99,7 @@ export function patternOfForm(form: Form): Pattern {
 function patternOfWord(usual: string): Pattern {
   if (/[A-Z]/.test(usual)) return phrase(PLACEHOLDERS[usual] ?? 'VALUE');
   if (usual === ':') return either(word(':', ',', 'then', 'do'), { kind: 'implied', usual });
-  // The phrase before a unit has taken it already.
+  // The preceding `TIME` or `SHARE` phrase has already consumed the unit.
   if (usual === 'ticks' || usual === '%') return { kind: 'implied', usual };
   const isWord = /^[a-z]{3,}$/.test(usual);
   return isWord ? word(usual, inflected(usual)[1], usual.replace(/s$/, '')) : word(usual);

@@ -1,8 +1,12 @@
-// The tokens of a usual form get the places of the words that the author wrote, so that reports can point at those.
+// Maps the tokens of a line's standard form to the source positions of the words that the author wrote, so
+// that diagnostics point at the original text.
 
 import type { IToken } from 'chevrotain';
 
-/** Moves `usual` onto `written`. A token that is in both keeps its place, and the others cover the words between those. */
+/**
+ * Overwrites the positions of the standard form's tokens. A token that also occurs in `written` gets its
+ * position there, and any other token covers the written words between its matched neighbours.
+ */
 export function takePlaces(usual: readonly IToken[], written: readonly IToken[]): void {
   const partners = partnersOf(usual, written);
   usual.forEach((token, at) => {
@@ -18,7 +22,7 @@ export function takePlaces(usual: readonly IToken[], written: readonly IToken[])
   });
 }
 
-/** For each token, the same one in a longest common sequence; -1 if there is none. */
+/** For each token of the standard form, its index in `written` by a longest common subsequence, or -1. */
 function partnersOf(usual: readonly IToken[], written: readonly IToken[]): readonly number[] {
   const isSame = (one: number, other: number): boolean =>
     usual[one].image.toLowerCase() === written[other].image.toLowerCase();

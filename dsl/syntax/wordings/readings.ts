@@ -1,4 +1,4 @@
-// What a line may mean that is not written in the usual way.
+// Translates a whole line from an alternative wording into standard form, and finds misspelt words.
 
 import { NODE_PROPERTIES } from '../../conditions/properties.ts';
 import { firstWords, kinds } from '../../statements/kinds.ts';
@@ -21,12 +21,12 @@ import { leavesOfPattern, type Pattern } from './pattern.ts';
 import { REQUEST_PHRASES } from './request-phrases.ts';
 import { VALUE_PHRASES } from './value-phrases.ts';
 
-/** Longer lines are not read again. */
+/** Lines with more words are not matched against alternative wordings. */
 const WORDS_MAX = 48;
 
 let built: ReadonlyMap<string, Phrase> | undefined;
 
-/** Every phrase. Most files need none, so they are built late. */
+/** All phrases by name. They are compiled on first use, because most files need none. */
 export function allPhrases(): ReadonlyMap<string, Phrase> {
   return (built ??= phrasesOf({
     ...VALUE_PHRASES,
@@ -37,23 +37,29 @@ export function allPhrases(): ReadonlyMap<string, Phrase> {
   }));
 }
 
-/** `n0 eventually becomes leader`: the adverb is the statement. */
+/**
+ * Matches `n0 eventually becomes leader`, so that the adverb can move to the front as the statement's
+ * keyword.
+ */
 const ADVERB =
   /^(?:(?:then|and|but|check|assert|expect|verify|ensure) )?(?:that )?([^"]+?) (eventually|always|never)\b([^"]*)$/i;
 
-/** `check client 1 did not read 5`. Of several nodes, `not` would only deny it of one. */
+/**
+ * Matches `check client 1 did not read 5`, so that the negation can move to the front. The subject must be
+ * one node or client: for a group, a leading `not` would mean "not all" instead of "none".
+ */
 const DENIAL =
   /^([a-z ]+? )((?:client |node )?[cn]?\d+|leader)(\S* (?:write |read )?)(?:(?:did|does|should|must|will|can|could)(?: ?not|n't)|(is|was|has)(?: not|n't))(?: yet)? ((?:(?! and | or | within | for ).)+)$/i;
 
-/** What a whole line may mean. */
+/** One possible translation of a whole line into standard form. */
 export interface LineReading extends Reading {
-  /** The words that its parts refer to. */
+  /** The words of the line, to which the indexes in `parts` refer. */
   readonly words: readonly Word[];
-  /** What was moved to the front before it could be read. */
+  /** Set if the line only matched after an adverb or a negation was moved to its front. */
   readonly moved?: 'adverb' | 'denial' | undefined;
 }
 
-/** The readings of a whole line. If some are free of doubt, only those. */
+/** All translations of a line into standard form. Mere suggestions are only returned if none is certain. */
 export function readingsOf(text: string, context: Context): readonly LineReading[] {
   let readings = readingsOfText(text, context);
   for (const [moved, variant] of [
@@ -75,7 +81,7 @@ function readingsOfText(text: string, context: Context): readonly LineReading[] 
     .map((reading) => ({ ...reading, words }));
 }
 
-/** The forms of the statements that can begin with a word in one of their other wordings. */
+/** The usage forms of the statements that have a wording that starts with `word`. */
 export function formsBeginning(word: string): readonly Form[] {
   const begins = (pattern: Pattern): boolean => {
     if (pattern.kind === 'word') return pattern.words.includes(word);
@@ -96,18 +102,18 @@ export function formsBeginning(word: string): readonly Form[] {
 
 /** A word that is probably misspelt. */
 export interface Correction {
-  /** Its offsets in the line. */
+  /** The character offset at which the word starts in the line. `end` is exclusive. */
   readonly start: number;
   readonly end: number;
   readonly meant: string;
 }
 
-/** Each one costs a reading of the line. */
+/** The most corrections that are tried for a line, since each one matches the whole line again. */
 const CORRECTIONS_MAX = 6;
 
 let vocabulary: ReadonlyMap<string, string> | undefined;
 
-/** The words of a line that the language does not know, each with the nearest ones that it knows. */
+/** Spelling corrections for the unknown words of a line. */
 export function correctionsOf(text: string, context: Context): readonly Correction[] {
   const known = (vocabulary ??= knownWords());
   const words = wordsOf(text);
@@ -122,7 +128,7 @@ export function correctionsOf(text: string, context: Context): readonly Correcti
     .slice(0, CORRECTIONS_MAX);
 }
 
-/** Adverbs that the language does not know, unless they begin the line or may deny something. */
+/** Unknown adverbs that a hint may suggest deleting. Skips the first word, and negating ones such as `hardly`. */
 export function strangeWordsOf(text: string, context: Context): readonly Word[] {
   const known = (vocabulary ??= knownWords());
   const isStrange = ({ text, lower, start }: Word): boolean =>
@@ -134,7 +140,7 @@ export function strangeWordsOf(text: string, context: Context): readonly Word[] 
   return words.length > WORDS_MAX ? [] : words.filter(isStrange).slice(0, CORRECTIONS_MAX);
 }
 
-/** Whether a word means something in some wording. */
+/** Whether a lower-case word is a built-in name, or occurs in any wording pattern. */
 export function isKnownWord(word: string): boolean {
   return (vocabulary ??= knownWords()).has(word);
 }
@@ -142,7 +148,7 @@ export function isKnownWord(word: string): boolean {
 function knownWords(): ReadonlyMap<string, string> {
   const rules = [...allPhrases().values()].flatMap(({ groups = [] }) => groups.flat());
   const leaves = rules.flatMap(({ pattern }) => leavesOfPattern(pattern));
-  // Of words that are equally near, the first ones are tried.
+  // The order matters: of equally close spellings, earlier words are suggested first.
   const words = [
     ...firstWords,
     ...leaves.flatMap((leaf) => (leaf.kind === 'word' ? leaf.words : [])),

@@ -1,4 +1,4 @@
-// How people write clients, their requests and the answers.
+// Alternative wordings for clients, requests and responses.
 
 import { isKeyword } from '../tokens.ts';
 import { oneWord, type PhraseBook } from './matcher.ts';
@@ -6,7 +6,7 @@ import { unclear } from './wording.ts';
 
 export const REQUEST_PHRASES: PhraseBook = {
   CNAME: oneWord(({ lower }) => /^(?:c|client)[-_]?(\d+)$/.exec(lower)?.[1]),
-  /** A number for a client with a name: 1 for `alice`, 2 for `bob`. */
+  /** Suggests a client id from the initial of a name: 1 for `alice`, 2 for `bob`. */
   INITIAL: oneWord(({ lower }) =>
     /^[a-z]+$/.test(lower) && !isKeyword(lower) ? String(parseInt(lower[0], 36) - 9) : undefined,
   ),
@@ -23,7 +23,7 @@ export const REQUEST_PHRASES: PhraseBook = {
   VIA: { 'to/from/on/at/via/through NODE': 'to NODE' },
 
   KEY: { '[key] STRING': 'STRING', '[key] USED': 'USED' },
-  /** A client with its verb. Without a client, `set` is another statement. */
+  /** A client and a verb for writing. `set` needs an explicit client, because it is also a statement. */
   WRITER: {
     'CLIENT write~/put~/propose~': 'CLIENT',
     'WHO set~/store~/assign~/send~': 'client WHO',
@@ -58,13 +58,13 @@ export const REQUEST_PHRASES: PhraseBook = {
       'ANSWER',
   },
 
-  /** A client in a condition. */
+  /** A client or its last request as the subject of a condition, as in `the write of client 1`. */
   REQUEST: {
     'WHO [[OF] [last] write/read/request/cas] | write/read/request/cas of/by/from WHO':
       'client WHO',
     '[last] write/read/request/cas LATEST': 'client LATEST',
   },
-  /** The client of the last request. It takes no word. */
+  /** Matches no words, and yields the id of the client that made the last request. */
   LATEST: () => ({
     find: ({ clients }, end) => [...clients.keys()].slice(-1).map((text) => ({ end, text })),
   }),

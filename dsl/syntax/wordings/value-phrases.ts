@@ -1,11 +1,11 @@
-// How people write numbers, times, shares and values.
+// Alternative wordings for numbers, durations, percentages and values.
 
 import { quoted } from '../operands.ts';
 import { NUMBER_WORDS } from '../vocabulary.ts';
 import { oneWord, type PhraseBook } from './matcher.ts';
 import { unclear, type Meaning } from './wording.ts';
 
-/** With this, the default election timeout is about the 150 to 300 ms of the paper (5.6). */
+/** Only for hints. At this rate, the default election timeout is about the Raft paper's 150 to 300 ms (5.6). */
 const MILLISECONDS_PER_TICK = 10;
 
 const realTime =
@@ -35,7 +35,7 @@ export const VALUE_PHRASES: PhraseBook = {
     if (text.length < 2 || !/^["“„'‘].*["“”'’]$/.test(text)) return undefined;
     return text.startsWith('"') ? text : quoted(text.slice(1, -1));
   }),
-  /** A variable that a line names. */
+  /** The name of a variable that is being declared, with or without its `$`. */
   NEW: { WORD: ({ WORD }) => `$${WORD.replace('$', '')}` },
   DIGITS: oneWord(({ text }) => (/^\d+$/.test(text) ? text : undefined)),
   /** All that is left of the line, as it is written. */
@@ -60,13 +60,13 @@ export const VALUE_PHRASES: PhraseBook = {
     'up to NUMBER [tick~]': '1..NUMBER',
     TIME: 'TIME',
   },
-  /** `for 20`, after a fault. */
+  /** The duration of a fault, such as `for 20`. */
   FOR: { '[,] for/during TIME': 'for TIME' },
   WITHIN: {
     '[,] (within | in [at most] | [for] (at most | up to) | [with [a]] timeout/max [of]) TIME':
       'within TIME',
   },
-  /** In percent, without the sign. */
+  /** A percentage or factor, which translates to a number of percent without the `%`. */
   SHARE: {
     'NUMBER %/percent': 'NUMBER',
     'DECIMAL %/percent': roundedUp,
@@ -84,7 +84,7 @@ export const VALUE_PHRASES: PhraseBook = {
     "'[' [ITEMS] ']'": '[ITEMS]',
     '{ [ITEMS] }': '{ITEMS}',
   },
-  /** What follows the name of a setting. */
+  /** The value of a setting: `on`, `off`, a number or a range. */
   SETTING: { SWITCH: 'SWITCH', SPAN: 'SPAN' },
   OPTION: {
     'NUMBER learner~ | learners [=/:] NUMBER': 'NUMBER learners',

@@ -1,46 +1,61 @@
-// How a statement or a condition declares the other ways in which people write it.
+// The notation for alternative wordings. Each statement has one standard form, which the grammar parses and
+// `fmt` prints. A wording maps a pattern to that form: with `'kill/stop NODES [FOR]': 'crash NODES FOR'`, the
+// line `kill the leader for 5 ticks` becomes `crash leader for 5`.
 //
-// A pattern has words, `kill/stop` for synonyms, `write~` for a word with or without its `s`, `[…]` for what may be left
-// out, `(… | …)` for alternatives, and signs in single quotes. Capitals name a phrase, such as `NODES` or `TIME`, with a
-// digit if there are two. In the meaning, they stand for the usual form of what was written there. `the` counts nowhere.
+// In a pattern:
+// - `kill/stop` lists synonyms, and `write~` matches `write` or `writes`.
+// - `[…]` is optional, and `(… | …)` lists alternatives. Single quotes make such a character literal.
+// - Capitals name a phrase, such as `NODES` or `TIME`, with a digit for a second one, as in `NODES2`. In the
+//   translation, the name stands for the standard form of the words that the phrase matched.
+//
+// The word `the` is ignored in the input.
 
-/** The usual form of each phrase in a pattern; empty for one that was left out. */
+/** The standard form of each phrase that a pattern captured, by name. An omitted phrase is empty. */
 export type Phrases = Readonly<Record<string, string>>;
 
-/** The words that fit a pattern, in lower case and with blanks between them, and the number of nodes if it is known. */
+/** The lower-case words that a pattern matched, and the number of nodes in the test (0 if unknown). */
 export interface Written {
   readonly words: string;
   readonly nodes: number;
 }
 
-/** What has several meanings, or none that is exact. Such a line is an error. */
+/** The result of a wording that is ambiguous or has no exact translation: an error with suggested lines. */
 export interface Question {
-  /** The error. */
+  /** The error message. */
   readonly because: string;
-  /** What may be meant, the likeliest first, each with the words that follow it in the hint. */
+  /** The suggested translations, the likeliest first, each mapped to its description in the hint. */
   readonly choices: Readonly<Record<string, string>>;
-  /** The whole hint, if no line means the same. The choices then only show that nothing else is wrong. */
+  /** Replaces the hint if the language has no equivalent. `choices` then only serves to validate the operands. */
   readonly instead?: string;
 }
 
-/** The usual form, in which a line break separates statements. A function can also refuse the pattern. */
+/**
+ * What a pattern translates to: a standard form with one statement per line, or an error with suggestions. A
+ * function computes either from the captures, or returns undefined to reject the match.
+ */
 export type Meaning =
   string | Question | ((phrases: Phrases, written: Written) => string | Question | undefined);
 
-/** Patterns and their meanings. The first one that fits counts. */
+/** Maps patterns to their translations. The first matching pattern wins. */
 export type Wordings = Readonly<Record<string, Meaning>>;
 
-/** A meaning that the author must confirm or choose. */
+/** Rejects a wording with the message `because`, and suggests the `choices` instead. */
 export function unclear(because: string, choices: Question['choices']): Question {
   return { because, choices };
 }
 
-/** For what the language cannot say. `nearest` is any usual form with the same phrases. */
+/**
+ * Rejects a wording that the language cannot express, with the hint `instead`. `nearest` is any valid
+ * standard form with the same phrases, and is never shown.
+ */
 export function cannot(because: string, instead: string, nearest: string): Question {
   return { because, choices: { [nearest]: '' }, instead };
 }
 
-/** A change of members for each of the `NODES`. Only one can be in progress, so each waits until the last `isOver`. */
+/**
+ * Translates `add 3 and 4` into one membership change per node. Only one change can be in progress, so a
+ * `tick until NODE …` with the condition `isOver` goes between them.
+ */
 export function forEachNode(verb: string, isOver: string): Meaning {
   return ({ NODES }) =>
     (NODES.match(/(?:a |two |three |four )?[^\s{}]+/g) ?? [])
