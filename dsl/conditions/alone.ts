@@ -15,7 +15,10 @@ import type { Run } from '../run/run.ts';
 import { nodesOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 
-/** Checks nodes on a copy of the world, so the world and its hash do not change. Returns a problem if no node matches. */
+/**
+ * Runs `check … recover alone` on a copy of the world, so the run and its hash do not change. A failure goes
+ * into the run's outcome. A problem is only returned if the selector matches no node.
+ */
 export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   const { world, place, outcome } = run;
   const ids = nodesOf(nodes, run);
@@ -35,8 +38,7 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
   const isOne = ids.length === 1;
   world.remark('note', `recovery of ${names} alone: ${state}`);
   if (excuse !== undefined) world.noteGap(checkGap('recover-alone', excuse, reason));
-  // If the copy's final check has run, it has already counted the waiver, and turned `convergence`
-  // off.
+  // If the copy's final check has run, it has already counted the exemption, and turned `convergence` off.
   if (excuse !== undefined && copy.checker.checks('convergence')) countExcuse(world, excuse);
   if (state === 'impossible' && !outcome.warnings.addSkipped(place, reason)) {
     const note = `cannot check whether ${names} ${isOne ? 'recovers' : 'recover'} alone: ${reason}`;

@@ -1,4 +1,5 @@
-// `client 1 is answered`, `client 1 is waiting`, `client 1 got not-leader`
+// Predicates on a client's last request: `client 1 is answered`, `client 1 is waiting`,
+// `client 1 got not-leader`.
 
 import type { Client, Ended } from '../../core/client/index.ts';
 import { NOBODY } from '../../core/index.ts';
@@ -48,7 +49,8 @@ export const client = predicate({
     const last = client?.ended.at(-1);
     const isWaiting = client !== undefined && waits(client);
     if (asked.kind === 'got') {
-      // `never` must also see an answer that the next request follows at once.
+      // `got` is false while a newer request is pending, except under `never`, which must not miss any
+      // response.
       return (
         last !== undefined &&
         !(isWaiting && every) &&
@@ -94,7 +96,7 @@ function waits({ outstanding, queue }: Client): boolean {
   return outstanding !== null || queue.length > 0;
 }
 
-/** Whether a request has ended with an error, with `ok`, or as a read with a value. */
+/** Whether a finished request matches the operand of `got`: an error name, `ok`, or the value of a read. */
 function isAnswer(answer: Operand, { outcome, operation }: Ended): boolean {
   const word = answer.kind === 'word' ? answer.text.toLowerCase() : '';
   if (outcome.status !== 'ok') return outcome.reason === word;
@@ -105,7 +107,7 @@ function isAnswer(answer: Operand, { outcome, operation }: Ended): boolean {
   );
 }
 
-/** How and when a request has ended. */
+/** A sentence for reports on how and when a request ended. */
 export function endSentence({ request, operation: { ask }, outcome, endedAt }: Ended): string {
   const success = ask.kind === 'read' ? `returned ${outcome.value || 'nothing'}` : 'succeeded';
   const how = outcome.status === 'ok' ? success : `ended with ${outcome.reason}`;

@@ -1,4 +1,4 @@
-// `0.state is leader`, `leader.commitIndex >= 5`
+// The predicate that compares a property: `0.state is leader`, `leader.commitIndex >= 5`.
 
 import type { Scope } from '../run/scope.ts';
 import type { Comparison, Operand, Path, PathOperand } from '../syntax/ast.ts';
@@ -17,10 +17,13 @@ import { combined, type Quantifier, type Truth } from './truth.ts';
 import { predicate } from './predicate-kind.ts';
 import { cannot, unclear } from '../syntax/wordings/wording.ts';
 
-/** What is more likely misspelt than a key. */
+/** Built-in names. An unknown word that is close to one of them is taken for a typo, and not for a key. */
 const OWN_WORDS = [...SELECTOR_WORDS, ...NODE_PROPERTIES.map(({ name }) => name)];
 
-/** Some nodes have the same value of a property or a key. Logs are compared by `match`. */
+/**
+ * Translates a wording such as `terms agree` to `all.term is all.term`. Logs are left to the `match`
+ * predicate.
+ */
 function alike({ SUBJECT, PROPERTY, STORED }: Phrases): string | undefined {
   const path = `${SUBJECT || 'all'}.${PROPERTY || `stateMachine.${STORED}`}`;
   return PROPERTY === 'log' ? undefined : `${path} is ${path}`;
@@ -136,7 +139,7 @@ export const compare = predicate({
   },
 });
 
-/** The result for each reading of the left side. Empty if one side has no node. */
+/** The result of the comparison for each node on the left side. Empty if either side matches no node. */
 function resultsOf(
   left: Path & { readonly comparison: Comparison; readonly right: Operand | PathOperand },
   readings: readonly Reading[],
@@ -147,7 +150,8 @@ function resultsOf(
   const kind = kindOfBoth(left, right);
   const others = rightReadings(right, kind, scope);
   if (others.length === 0) return [];
-  // With the same property on both sides, as in `all.term is all.term`, the nodes must agree.
+  // `all.commitIndex is all.lastIndex` compares each node with itself. With the same property on both sides,
+  // as in `all.term is all.term`, each node is compared with all others.
   const isPaired =
     others.length > 1 &&
     (right.kind === 'path'
@@ -176,7 +180,7 @@ const KIND_TEXT: Readonly<Record<ReadKind, string>> = {
   own: 'a number or a text',
 };
 
-/** What an own value can stand for. */
+/** The types that an adapter-defined value (`0.own.NAME`) can be compared with. */
 const SIMPLE_KINDS: readonly ReadKind[] = ['number', 'node', 'role', 'text'];
 
 function areComparable(one: ReadKind, other: ReadKind): boolean {
@@ -215,7 +219,7 @@ function checkValue(left: Path, kind: ReadKind, right: Operand, check: OperandCh
   if (kind === 'text' || kind === 'own') check.value(right);
 }
 
-/** `0.term is leader` may mean the leader's term. */
+/** The hint for a word where a number is expected. For `0.term is leader`, it suggests `leader.term`. */
 function hintOfNumber(left: Path, right: Operand): string | undefined {
   const [property] = left.names;
   if (right.kind !== 'word' || property === undefined) return undefined;

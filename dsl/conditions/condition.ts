@@ -1,5 +1,5 @@
-// Conditions: predicates with `and`, `or`, `not` and parentheses. The same parts read them and write them, with parentheses where
-// these are needed. Parentheses are the only recursion of the language, and their depth is checked before parsing.
+// The syntax of conditions: predicates joined by `and`, `or`, `not` and parentheses. Parentheses are the
+// grammar's only recursion, and their depth is limited before parsing.
 
 import type { Condition, Predicate } from '../syntax/ast.ts';
 import {
@@ -48,12 +48,12 @@ const kinds = {
 /** Every kind of predicate. */
 export const predicateKinds: readonly PredicateKind<unknown>[] = Object.values(kinds);
 
-/** What there is to say about a predicate. */
+/** The declaration that validates, evaluates and explains a parsed predicate. */
 export function predicateKind(predicate: Predicate): PredicateKind<unknown> {
   return kinds[predicate.kind];
 }
 
-/** What a predicate can be. A node can be named by any word, so the predicates that begin with one come last. */
+/** The syntax of any predicate. A selector can be any word, so kinds that start with one must be listed last. */
 export const predicates = either(
   Object.fromEntries(Object.entries(kinds).map(([kind, { syntax }]) => [kind, syntax])) as {
     readonly [K in keyof typeof kinds]: (typeof kinds)[K]['syntax'];
@@ -69,7 +69,7 @@ const predicate = checked<Predicate>(
   (predicate, by) => predicateKind(predicate).check?.(predicate, by),
 );
 
-/** The condition in parentheses; the parts of a condition contain it. */
+/** A forward reference to `condition`, for the recursion inside parentheses. */
 const inner: Part<Condition> = {
   form: 'CONDITION',
   compile: (by) => condition.compile(by),
@@ -82,7 +82,7 @@ const parentheses = made(
   (inner) => ({ inner }),
 );
 
-/** What `and` and `or` join. An even number of `not` denies nothing. */
+/** An operand of `and` or `or`: a predicate or parentheses, after any number of `not`, which cancel in pairs. */
 const single: Part<Condition> = {
   form: 'CONDITION',
   compile(by) {
@@ -111,7 +111,7 @@ const single: Part<Condition> = {
   },
 };
 
-/** One condition, or several with a word between them. */
+/** The syntax of one or more `part`s joined by `and` or `or`. A single one is returned unwrapped. */
 function joinedBy(kind: 'and' | 'or', part: Part<Condition>): Part<Condition> {
   return made(
     list(part, kind),

@@ -1,4 +1,4 @@
-// `one leader`, `2 followers`, `at least 3 nodes have committed foo`
+// Predicates that count nodes: `one leader`, `2 followers`, `at least 3 nodes have committed foo`.
 
 import {
   isReported,
@@ -71,6 +71,7 @@ const reported: Pick<PredicateKind<Counted>, 'observe' | 'explain'> = {
   },
 };
 
+/** The predicates with `one` or `no`, such as `one leader`. */
 export const count = predicate({
   ...reported,
   syntax: [{ count: oneOf('one', 'no') }, { role: name('ROLE', 'role', NOUNS) }, { which }],
@@ -121,13 +122,17 @@ export const count = predicate({
   },
 });
 
-/** A number that counts, unlike the one in `2 has foo`. A misspelt noun is reported later, with a suggestion. */
+/**
+ * The count in `2 followers`. The next word tells it apart from the node id in `2 has foo`. A misspelt noun
+ * also matches, so that validation can suggest the right spelling.
+ */
 const leading: Part<Operand> = {
   ...amount,
   isMeantBy: ({ image }) =>
     image.length > 3 && !/^follows?$/i.test(image) && nearest(image, NOUNS) !== undefined,
 };
 
+/** The predicate with an exact count, such as `2 followers`. */
 export const numbered = predicate({
   ...reported,
   syntax: [{ amount: leading }, ...plural],
@@ -137,6 +142,7 @@ export const numbered = predicate({
 
 const SIGNS = { least: '>=', most: '<=', more: '>', fewer: '<', exactly: 'is' } as const;
 
+/** The predicate with a bound, such as `at least 3 nodes`. */
 export const bounded = predicate({
   ...reported,
   syntax: [
@@ -176,7 +182,10 @@ function singular(noun: string): string {
   return lower.endsWith('s') ? lower.slice(0, -1) : lower;
 }
 
-/** Unknown if the result depends on how many of the unknown nodes count. */
+/**
+ * Whether the number of matching nodes satisfies `fits`. Unknown if nodes with an unknown result could tip
+ * it.
+ */
 function countFits(predicate: Counted, scope: Scope, fits: (nodes: number) => boolean): Truth {
   const results = named(predicate, scope).map(testOf(predicate, scope));
   const least = results.filter((result) => result === true).length;
@@ -184,12 +193,12 @@ function countFits(predicate: Counted, scope: Scope, fits: (nodes: number) => bo
   return agreed([fits(least), ...unknown.map((_, at) => fits(least + at + 1))]);
 }
 
-/** The nodes that are known to count. */
+/** The nodes that definitely match the noun and its `in`, `have` or `are` clause. */
 function counted(predicate: Counted, scope: Scope): readonly Server[] {
   return named(predicate, scope).filter(testOf(predicate, scope));
 }
 
-/** Whether a node counts, given that the noun names it. */
+/** Returns the test of one node against the predicate's `in`, `have` or `are` clause. */
 function testOf({ which }: Counted, scope: Scope): (server: Server) => Truth {
   if (which === null) return () => true;
   switch (which.kind) {
@@ -207,7 +216,10 @@ function testOf({ which }: Counted, scope: Scope): (server: Server) => Truth {
   }
 }
 
-/** The nodes that the noun names. `nodes` are those that are up, unless the condition asks what they have or are. */
+/**
+ * The nodes that the counted noun selects. `nodes` excludes those that are down, unless `have` or `are`
+ * follows.
+ */
 function named({ role, which }: Counted, scope: Scope): readonly Server[] {
   const { world } = scope;
   const noun = singular(role.text);

@@ -1,4 +1,4 @@
-// Whether conditions are true now, and what is observed of the nodes and properties that they name.
+// Evaluates conditions against the current state of the cluster, and describes the values that they read.
 
 import { NODES_MAX } from '../../sim/index.ts';
 import type { World } from '../../sim/index.ts';
@@ -14,8 +14,9 @@ import { compares, readerOf, rightValues } from './readings.ts';
 import type { EventMarks, Question } from './predicate-kind.ts';
 
 /**
- * The statement that asks. A condition on a set must hold for every member; for `never`, one is enough. An unknown condition
- * satisfies no `check` and no wait, and fails no `always` and no `never`.
+ * The kind of statement that evaluates a condition. A condition on several nodes must hold for all of them,
+ * except that one is enough to fail `never`. An unknown result satisfies no `check` or wait, and fails no
+ * `always` or `never`.
  */
 export type Asker = 'check' | 'eventually' | 'always' | 'never';
 
@@ -29,13 +30,13 @@ export function holds(
   return ask(condition, questionOf(scope, asker, marks), asker, asker === 'always');
 }
 
-/** Whether a condition is neither true nor false. */
+/** Whether a condition is neither true nor false, for example because it reads a node that is down. */
 export function isUnknown(condition: Condition, scope: Scope, marks: EventMarks): boolean {
   const asked = questionOf(scope, 'check', marks);
   return ask(condition, asked, 'check', true) !== ask(condition, asked, 'check', false);
 }
 
-/** Whether the nodes that are known, if there are any, give a condition a value. */
+/** Whether a condition has a definite result once the nodes with unknown values are left out. */
 export function isAnyKnown(
   condition: Condition,
   scope: Scope,
@@ -47,13 +48,14 @@ export function isAnyKnown(
 }
 
 function questionOf(scope: Scope, asker: Asker, marks: EventMarks): Question {
-  // So `check not leader in {0}` passes without a leader, while a wait for the same goes on.
+  // Without a leader, `leader in {0}` is false for `check`, and otherwise unknown. So
+  // `check not leader in {0}` passes, while a wait for that condition continues.
   const withoutNodes = asker === 'check' ? false : undefined;
   const withoutValues = editionOf(scope).keepsUnknowns === true ? undefined : withoutNodes;
   return { scope, marks, every: asker !== 'never', withoutNodes, withoutValues };
 }
 
-/** The same as `holds`, for a condition that is checked after every event. What cannot change is looked up only once. */
+/** Prepares `holds` for a condition that is evaluated after every event, by resolving its constant parts once. */
 export function question(
   condition: Condition,
   scope: Scope,
@@ -64,7 +66,11 @@ export function question(
   return () => fixed?.() ?? holds(condition, scope, asker, marks);
 }
 
-/** A faster question for a property of one node and a fixed value: `n1.state is leader`. It gives no result without a value. */
+/**
+ * A fast path for comparing one node's property with a constant, as in `n1.state is leader`. Undefined for
+ * other comparisons. The returned function gives undefined if the node has no value, and `holds` then
+ * decides.
+ */
 function fixedQuestion(
   left: Extract<Predicate, { kind: 'compare' }>,
   scope: Scope,
@@ -74,12 +80,12 @@ function fixedQuestion(
   const read = readerOf(left);
   const [name] = left.names;
   const kind = name === undefined ? undefined : nodeProperty(name.text)?.reads;
-  // On the right, words such as `leader` mean other nodes later.
+  // A right side such as `leader` is no constant, because it may select another node later.
   const isFixed = right.kind !== 'path' && kind !== 'node' && kind !== 'nodes';
   if (id === undefined || read === undefined || kind === undefined || !isFixed) return undefined;
   const [value] = rightValues(right, kind, scope);
   return () => {
-    // The node may join later.
+    // The node may not have joined yet, so make sure that it has a slot.
     scope.world.makeRoom(id);
     const actual = read(scope.world.node(id));
     return actual === undefined ? undefined : compares(kind, actual, comparison, value);
@@ -93,7 +99,10 @@ function idOf(selector: Operand, variables: Variables): number | undefined {
   return id !== undefined && id < NODES_MAX ? id : undefined;
 }
 
-/** `ifUnknown` is the result of an unknown condition. It is negated below a `not`, which therefore leaves that result as it is. */
+/**
+ * Evaluates a condition, and returns `ifUnknown` if the result is unknown. `ifUnknown` is flipped below each
+ * `not`, so that the negation of an unknown result gives the same answer.
+ */
 function ask(condition: Condition, question: Question, asker: Asker, ifUnknown: boolean): boolean {
   switch (condition.kind) {
     case 'and':
@@ -101,7 +110,8 @@ function ask(condition: Condition, question: Question, asker: Asker, ifUnknown: 
     case 'or':
       return condition.terms.some((term) => ask(term, question, asker, ifUnknown));
     case 'not': {
-      // For `never`, `not` changes whether one member is enough.
+      // Under `never`, `not` swaps "any node" and "every node", so `never not all has x` fails if one node
+      // lacks x.
       const inner = asker === 'never' ? { ...question, every: !question.every } : question;
       return !ask(condition.term, inner, asker, !ifUnknown);
     }
@@ -110,7 +120,7 @@ function ask(condition: Condition, question: Question, asker: Asker, ifUnknown: 
   }
 }
 
-/** Counts the earlier events that a condition asks for, so that only later ones match. */
+/** Records the current counts of the events that a condition names, so that only later events satisfy it. */
 export function markEvents(condition: Condition, world: World): EventMarks {
   const marks = new Map<string, readonly number[]>();
   for (const predicate of predicatesOf(condition)) {

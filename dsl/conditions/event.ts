@@ -1,4 +1,4 @@
-// `event stepped-down on 2`
+// The predicate on whether an event has happened: `event stepped-down on 2`.
 
 import { clause, endpointNames, type Server, whyNoSnapshot, type World } from '../../sim/index.ts';
 import { nodesOf, type Scope } from '../run/scope.ts';
@@ -12,7 +12,7 @@ import { type EventMarks, predicate } from './predicate-kind.ts';
 
 const EVER: EventMarks = new Map();
 
-/** Events between two nodes, and which of the two counts them. */
+/** For events that involve two nodes, the text that explains on which of them the event is recorded. */
 const COUNTED_AT: Readonly<Record<string, string>> = {
   'learner-caught-up': 'leader, and not on the learner',
   'snapshot-sent': 'sender, and not on the receiver',
@@ -25,7 +25,10 @@ const COUNTED_AT: Readonly<Record<string, string>> = {
   'append-refused': 'follower, and not on the leader',
 };
 
-/** By its spelling, the name for an end would be corrected to the event for the beginning. */
+/**
+ * Hints for events that do not exist, such as `transfer-completed`. Spelling correction would suggest
+ * `transfer-started`, which means something else.
+ */
 const ending: Meaning = ({ WORD, SUBJECT }) => {
   const [, subject] =
     /^([a-z]+)-(?:complete|finish|done|succe|commit|appl|promot|receiv|load|restor|won)/.exec(
@@ -116,7 +119,7 @@ export const event = predicate({
   },
 });
 
-/** The nodes at which an event has happened since its marks were set, or ever. */
+/** The nodes on which the event has happened since `marks` was recorded. Empty marks mean since the start. */
 function happenedAt(
   { name, on }: { readonly name: Name; readonly on: Operand | null },
   scope: Scope,

@@ -1,5 +1,7 @@
-// What shows that a claim is false: something that users of the cluster see (an outcome), what nodes sent or stored (an
-// act), or nothing but their status (a convention).
+// Classifies a failed assertion by its evidence, which `--fail-on` filters by. From strongest to weakest:
+// - `outcome`: users of the cluster can see the failure, as with a write that is never applied.
+// - `act`: the failure shows in what nodes sent or stored, as with a log that lacks an entry.
+// - `convention`: only a node's status differs, such as its role or term, where correct libraries can vary.
 
 import { EVIDENCE_KINDS, type EvidenceKind } from '../../sim/index.ts';
 import { nodesOf, type Scope } from '../run/scope.ts';
@@ -11,7 +13,7 @@ import { isOwn } from './own-values.ts';
 import { nodeProperty } from './properties.ts';
 import { isOfCluster, itemsOf } from './readings.ts';
 
-/** A claim at the moment at which it fails. */
+/** The context in which a `check`, `eventually`, `always` or `never` has just failed. */
 export interface FailedClaim {
   readonly kind: 'check' | 'eventually' | 'always' | 'never';
   readonly scope: Scope;
@@ -32,7 +34,10 @@ const STATUS_EVENTS: ReadonlySet<string> = new Set([
 ]);
 const ROLE = /^(follower|pre-candidate|candidate|leader|read-only)s?$/i;
 
-/** `check A and B` is two claims, like `never A or B`. The strongest of those that failed counts. */
+/**
+ * The evidence for a failed assertion. `check A and B` and `never A or B` each make two assertions, and the
+ * strongest evidence of those that failed is returned.
+ */
 export function evidenceOfClaim(condition: Condition, claim: FailedClaim): EvidenceKind {
   const { kind, scope, marks } = claim;
   const isWanted = kind !== 'never';
@@ -42,7 +47,10 @@ export function evidenceOfClaim(condition: Condition, claim: FailedClaim): Evide
   return strongest(failed.map((part) => ofCondition(part, isWanted, claim)));
 }
 
-/** A wait that ends while the cluster still commits may only have been too short for a slow library. */
+/**
+ * Whether an entry was committed during the wait, and within the last election timeout. The wait may then
+ * just have been too short for a slow library.
+ */
 function isStillCommitting({ world: { checker, nodes, now } }: Scope, since: number): boolean {
   const last = checker.commitOf(checker.committedIndex);
   const timeout = Math.max(...nodes.map(({ options }) => options.electionTimeoutTicksMax));
@@ -53,7 +61,7 @@ function strongest(kinds: readonly EvidenceKind[]): EvidenceKind {
   return EVIDENCE_KINDS.find((kind) => kinds.includes(kind)) ?? 'outcome';
 }
 
-/** `isWanted`: whether the claim needs the condition to be true. */
+/** The strongest evidence among a condition's predicates. `isWanted` is the value that the assertion needed. */
 function ofCondition(condition: Condition, isWanted: boolean, claim: FailedClaim): EvidenceKind {
   if ('terms' in condition)
     return strongest(condition.terms.map((term) => ofCondition(term, isWanted, claim)));
@@ -62,14 +70,15 @@ function ofCondition(condition: Condition, isWanted: boolean, claim: FailedClaim
   return ofPredicate(condition, isWanted, claim);
 }
 
-/** Whether a wait is for an election, which clients need whoever wins it. */
+/** Whether the failed wait needed some leader to be elected. Clients notice a cluster that has none. */
 function awaitsLeader(predicate: Predicate, { kind, scope, hasDeadline }: FailedClaim): boolean {
   if (kind !== 'eventually') return false;
   const isLeader = (operand: Operand): boolean => wordOf(operand, scope) === 'leader';
   if (predicate.kind === 'count')
     return predicate.count === 'one' && predicate.role.text.toLowerCase() === 'leader';
   if ('selector' in predicate && isLeader(predicate.selector)) return true;
-  // That a certain node leads, or leads in time, is only its role. That no node ever does is more.
+  // Which node leads, or how soon, is only a convention. It is user-visible if no node leads after a full
+  // wait.
   if (hasDeadline === true || scope.world.leader() !== undefined) return false;
   if (predicate.kind !== 'compare') return predicate.kind === 'follows';
   const { comparison, right } = predicate;
@@ -110,11 +119,12 @@ function ofPredicate(predicate: Predicate, isWanted: boolean, claim: FailedClaim
   }
 }
 
-/** `mustHave`: whether the claim needs nodes to have a command, and not to lack it. */
+/** The evidence for a failed `has`. `mustHave` is false if the assertion needed the nodes to lack the command. */
 function ofStage(stage: string | null, mustHave: boolean, { kind }: FailedClaim): EvidenceKind {
   if (stage === 'applied') return mustHave ? 'outcome' : 'act';
   if (stage !== 'committed') return 'act';
-  // A commit index that is ahead, or falls back, is only a status. The rules judge what a node does with it.
+  // A commit index that is too high or moves back is only status. The invariants check what the node does
+  // with it.
   return mustHave && (kind === 'check' || kind === 'eventually') ? 'outcome' : 'convention';
 }
 
@@ -130,20 +140,20 @@ function ofCount(
   return ofStage(which.stage, (isWanted !== isNone) === (which.not === null), claim);
 }
 
-/** `values` are what the path is compared with. */
+/** The evidence for a failed comparison of a path with `values`. */
 function ofPath(path: Path, values: readonly Operand[], claim: FailedClaim): EvidenceKind {
   if (isOwn(path)) return 'act';
   const property = isOfCluster(path) ? undefined : nodeProperty(path.names[0]?.text ?? '');
   if (property === undefined || property.name === 'data') return 'outcome';
-  // An operator waits for a membership change as a client does for a write.
+  // A membership change that never completes is user-visible, like a write that never does.
   if (property.topic === 'members' && claim.kind === 'eventually') return 'outcome';
-  // The host knows whether a node is down.
+  // A state such as `down` is observed by the simulator, so it is more than self-reported status.
   if (property.name === 'state' && values.some((value) => !ROLE.test(wordOf(value, claim.scope))))
     return 'act';
   return STATUS_PROPERTIES.has(property.name) ? 'convention' : 'act';
 }
 
-/** Whether the log of one of some nodes ends otherwise than that of their leader. */
+/** Whether any follower's last log index or term differs from the leader's. */
 function lagsBehind(followers: Operand, leader: Operand, scope: Scope): boolean {
   const logs = [...nodesOf(leader, scope), ...nodesOf(followers, scope)].map(
     (id) => scope.world.node(id).core?.log,

@@ -1,4 +1,5 @@
-// `all follow 0`: nodes have caught up with a leader, whatever terms and indexes that took.
+// The predicate `all follow 0`: the nodes are in the leader's term, and have replicated and committed its
+// log.
 
 import type { Server, World } from '../../sim/index.ts';
 import { nodesOf } from '../run/scope.ts';
@@ -57,7 +58,7 @@ function whyNot({ name, core }: Server, leader: Server, { raft }: World): string
   if (core.log.lastIndex !== log.lastIndex || core.log.lastTerm !== log.lastTerm) {
     return `the logs of ${name} and ${leader.name} end differently`;
   }
-  // Entries of earlier terms wait for one of the leader's own (5.4.2).
+  // A leader cannot commit entries of earlier terms until it has one of its own term (Raft paper, 5.4.2).
   const due = hasOwnEntry ? log.lastIndex : commitIndex;
   return core.commitIndex < due ? `${name} has not committed entry ${due}` : null;
 }

@@ -1,4 +1,4 @@
-// `0 has committed foo`, `quorum of {0 1 2} has foo`
+// Predicates on which nodes have a command: `0 has committed foo`, `quorum of {0 1 2} has foo`.
 
 import { type Configuration, configurationOf } from '../../core/index.ts';
 import { hasMajority, newestConfiguration, whereIsCommand, whyNode } from '../../sim/index.ts';
@@ -12,7 +12,7 @@ import { agreed, combined, negatedIf, type Truth } from './truth.ts';
 import { predicate } from './predicate-kind.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 
-/** What follows `has`. */
+/** The syntax after `has`, as in `has not committed foo`. */
 export const possessed = [
   { not: beforeValue(phrase('not')) },
   { stage: beforeValue(oneOf('committed', 'applied', 'acknowledged')) },
@@ -85,8 +85,9 @@ export const quorum = predicate({
 });
 
 /**
- * The configurations of which a quorum needs a majority. For the whole cluster, those are the
- * committed one, and a joint one that is in use before it is committed.
+ * The configurations in each of which `quorum of` needs a majority. For `voters` or `all`, these are the
+ * committed configuration and an uncommitted joint one that follows it. Otherwise, the selected nodes are the
+ * voters.
  */
 function electorateOf({ selector }: Possession, scope: Scope): readonly Configuration[] {
   const { world, variables } = scope;

@@ -1,4 +1,4 @@
-// `0 -> 1 is cut`, `link 0 <-> 1 was cut`
+// Predicates on network links: `0 -> 1 is cut`, `link 0 <-> 1 was cut`.
 
 import { endpointName, type Link, type World } from '../../sim/index.ts';
 import { linksOf } from '../run/actions/changes.ts';
@@ -38,7 +38,7 @@ export const link = predicate({
 
 export const namedLink = predicate({ ...link, syntax: ['link', ...link.syntax] });
 
-/** When some links were cut, a line each. Two directions with the same history share a line. */
+/** Describes when each link was cut, one line per link. Two directions with the same history share a line. */
 export function cutLines(links: readonly Link[], world: World): readonly string[] {
   if (links.length === 0) return ['no link has been cut'];
   const lines = links.map(({ from, to }) => {

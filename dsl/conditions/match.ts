@@ -1,4 +1,4 @@
-// `all.log match`
+// The predicate `all.log match`: the selected nodes have the same log.
 
 import { pathText, properties, selector } from '../syntax/values.ts';
 import { checkPath, describePath, explainPath, nodesIn } from './paths.ts';

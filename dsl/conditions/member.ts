@@ -1,4 +1,4 @@
-// `leader in {3 4 5}`, `3 is not in leader.config`, `0.state in {follower candidate}`
+// The `in` predicates: `leader in {3 4 5}`, `3 is not in leader.config`, `0.state in {follower candidate}`.
 
 import { whyMembers, whyNode } from '../../sim/index.ts';
 import { editionOf, nodesOf } from '../run/scope.ts';
@@ -26,6 +26,7 @@ const MEMBERS = /\b(?:voter|learner)s\b/i;
 
 const not = (verb: string): string => (verb.endsWith('not') ? 'not' : '');
 
+/** The predicate on whether nodes are in a set, such as `leader in {3 4 5}`. */
 export const member = predicate({
   syntax: [
     { selector },
@@ -110,6 +111,7 @@ export const member = predicate({
   },
 });
 
+/** The predicate on whether a property has one of several values, such as `0.term in {1 2}`. */
 export const among = predicate({
   syntax: [
     { selector },

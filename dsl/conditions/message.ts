@@ -1,4 +1,4 @@
-// `message snapshot-request to 2 is on its way`
+// The predicate on messages that are held or in flight: `message snapshot-request to 2 is on its way`.
 
 import { faults } from '../../sim/index.ts';
 import { packetFilter } from '../run/actions/links.ts';

@@ -1,4 +1,4 @@
-// `0.own.termStart`: a value that a node reports under a name of its author's choice.
+// Adapter-defined values, which a node reports under any name, and conditions read as in `0.own.termStart`.
 
 import { type Server, Unsupported, type World } from '../../sim/index.ts';
 import type { Path } from '../syntax/ast.ts';
@@ -11,7 +11,10 @@ export function isOwn({ selector, names }: Path): boolean {
   return !isKey && names.at(0)?.text === OWN;
 }
 
-/** Undefined if the node is down, or has no such value. Errors: throws `Unsupported` for the built-in Raft. */
+/**
+ * Reads `NODE.own.NAME`. Undefined if the node is down or lacks it. Throws `Unsupported` for the built-in
+ * Raft.
+ */
 export function ownValue({ raft }: World, { core }: Server, name: string): Value {
   const own = raft.library?.own;
   if (own === undefined) throw new Unsupported('only a node behind an adapter has `own` values');
@@ -19,7 +22,7 @@ export function ownValue({ raft }: World, { core }: Server, name: string): Value
   return text === '' ? undefined : asOwn(text);
 }
 
-/** An own value is a text, which counts as a number if it is written like one. */
+/** Converts numeric text to a number, because adapters report all `own` values as text. */
 export function asOwn(value: Value): Value {
   if (typeof value !== 'string' || !/^-?\d{1,15}(?:\.\d+)?$/.test(value)) return value;
   return Number(value);

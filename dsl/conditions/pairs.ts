@@ -1,4 +1,4 @@
-// Compares the two sides of a predicate: which values meet, and when a result is unknown.
+// Compares the two sides of a predicate: which nodes' values are paired, and when the result is unknown.
 
 import type { Entry } from '../../core/index.ts';
 import type { Server } from '../../sim/index.ts';
@@ -29,7 +29,7 @@ export function compareReadings(
   return compares(kind, left.value, comparison, right.value);
 }
 
-/** In no edition does a node that is down show that a key is unset. */
+/** Whether this is the literal `nothing`. Comparing a down node's key with it is unknown in every edition. */
 function isWrittenNothing({ server, value }: Reading): boolean {
   return server === null && typeof value === 'string' && NOTHING.includes(value.toLowerCase());
 }
@@ -38,7 +38,10 @@ function isWrittenEmptySet({ server, value, isUnknown }: Reading): boolean {
   return server === null && isUnknown !== true && Array.isArray(value) && value.length === 0;
 }
 
-/** Whether two selectors are the same group as written, so that each node meets only itself. */
+/**
+ * Whether each node is compared only with itself: the edition allows it, and both selectors are written
+ * alike.
+ */
 export function goNodeByNode(one: Operand, other: Operand, scope: Scope): boolean {
   if (editionOf(scope).comparesNodeByNode !== true) return false;
   const nameOf = (selector: Operand): string => {

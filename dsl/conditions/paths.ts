@@ -1,4 +1,4 @@
-// The paths of conditions, such as `leader.commitIndex`: what can be wrong with them, what they are now, and why.
+// Validates property paths such as `leader.commitIndex`, and describes and explains their values for reports.
 
 import {
   endpointName,
@@ -110,7 +110,7 @@ function checkOwnPath(path: Path, check: OperandChecker): ReadKind | undefined {
   return undefined;
 }
 
-/** In `leadr.state`, the word before the dot is usually a misspelt `leader`. */
+/** Validates the selector before the dot, and suggests a spelling for a typo such as `leadr.state`. */
 function checkPathSelector(selector: Operand, check: OperandChecker): void {
   const isUnknownWord =
     selector.kind === 'word' &&
@@ -123,7 +123,7 @@ function checkPathSelector(selector: Operand, check: OperandChecker): void {
   check.accept('unknown-selector', selector.span, message, hint);
 }
 
-/** `n0.state is candidate`, or `commitIndex is 3 at n0 and n1, 5 at n2`. */
+/** Describes a path's current value: `n0.state is candidate`, or `commitIndex is 3 at n0 and n1, 5 at n2`. */
 export function describePath(path: Path, scope: Scope): string {
   const kind = kindOf(path);
   const readings = readPath(path, scope);
@@ -152,13 +152,13 @@ function readingWords(
   return server?.core === null ? 'unknown (it is down)' : 'unknown';
 }
 
-/** The names of nodes; of many, the first. */
+/** Lists nodes for a report. A long list is cut off with "and N more". */
 export function namesOf(ids: readonly number[]): string {
   if (ids.length <= 9) return endpointNames(ids);
   return `${ids.slice(0, 8).map(endpointName).join(', ')} and ${ids.length - 8} more`;
 }
 
-/** Says that no node matches. */
+/** A sentence that says that a selector matches no node, such as "there is no leader". */
 export function noMatchSentence(selector: Operand, scope: Scope): string {
   const text = operandText(resolved(selector, scope.variables)).toLowerCase();
   if (text === 'statemachine') return 'no node is running';
@@ -200,7 +200,7 @@ export function explainPath(
   return { facts, cause: topic === 'log' || topic === 'commit' ? 'replication' : 'elections' };
 }
 
-/** The properties that follow a node's log, unless its library waits until an entry is applied. */
+/** Properties that show the newest configuration in the log, unless the library adopts it only when applied. */
 const OF_NEWEST_CONFIGURATION: ReadonlySet<string | undefined> = new Set([
   'config',
   'oldConfig',

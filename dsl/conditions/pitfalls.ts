@@ -1,4 +1,4 @@
-// Hints for a condition that has failed where its words may not mean what the author thinks.
+// Hints for a failed condition whose author may have misunderstood `all`, `running` or `settledConfig`.
 
 import { countsAsMember } from '../run/roles.ts';
 import { nodesOf, type Scope } from '../run/scope.ts';
@@ -17,7 +17,7 @@ export function pitfallsOf(condition: Condition, scope: Scope): readonly string[
   return [...new Set(hints)];
 }
 
-/** `all` or `running` fails only because of nodes that are not members. */
+/** A hint if a predicate on `all` or `running` fails only because of nodes that are not members. */
 function withOutsiders(predicate: Predicate, scope: Scope): string | undefined {
   if (!('selector' in predicate)) return undefined;
   const { selector } = predicate;

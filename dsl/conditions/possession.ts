@@ -6,13 +6,19 @@ import { editionOf, type Scope } from '../run/scope.ts';
 import { entriesOf } from './properties.ts';
 import type { Truth } from './truth.ts';
 
-/** Null asks only whether the node holds the entry. */
+/** How far a command must have progressed on a node. With null, the node only needs to have the entry. */
 type CommandStage = 'committed' | 'applied' | 'acknowledged' | null;
 
 /**
- * The stage of an entry is in a node's memory, so it is unknown while the node is down, with three
- * exceptions. The node has committed and applied what its snapshot covers. It has done neither if its
- * disk lacks the entry, or if no node has committed that entry.
+ * Whether a node has the command `text` at the given stage.
+ *
+ * The commit and apply indexes are volatile, so the stage is unknown while the node is down, with three
+ * exceptions:
+ * - The node's snapshot covers the entry, so the node has committed and applied it.
+ * - The node's disk lacks the entry, so the node has done neither.
+ * - No node has committed the entry, so this node has not either.
+ *
+ * Editions without `keepsUnknowns` return false instead of unknown.
  */
 export function possesses(scope: Scope, server: Server, text: string, stage: CommandStage): Truth {
   const { world } = scope;
@@ -20,7 +26,7 @@ export function possesses(scope: Scope, server: Server, text: string, stage: Com
   const { core, disk } = server;
   const { commands } = world.checks;
   if (commands !== null) {
-    // Of a Raft that reports no log, only the applied commands are known.
+    // The implementation reports no log, so only the applied commands are known.
     const offset = commands.all.findIndex(({ entry }) => commandText(entry.command) === text);
     if (offset < 0) return false;
     return core === null && keepsUnknowns ? undefined : offset < (core?.lastApplied ?? 0);
@@ -46,7 +52,10 @@ export function possesses(scope: Scope, server: Server, text: string, stage: Com
   return keepsUnknowns && isCommitted ? undefined : false;
 }
 
-/** The first committed entry with a command, up to an index, in the cluster that a node belongs to. */
+/**
+ * Finds a command among the committed entries up to `upTo`, which the node may have compacted. Undefined for
+ * a node that `recover` left behind in the old cluster.
+ */
 function firstCommitted(
   world: World,
   server: Server,
@@ -62,7 +71,10 @@ function firstCommitted(
   return undefined;
 }
 
-/** The checks keep only the history that the last recovery continues, so they may not know what a snapshot covers. */
+/**
+ * Whether the contents of a node's snapshot are unknown, because the checker discarded history at a
+ * `recover`.
+ */
 function hasLostHistory({ checker }: World, server: Server, covered: LogIndex): boolean {
   const { committed, seen, generation } = checker;
   if (covered === 0 || generation === 0) return false;

@@ -1,4 +1,4 @@
-// All there is to say about a kind of predicate: what the words `and`, `or` and `not` join in a condition.
+// The interface for declaring a kind of predicate. A predicate is a condition without `and`, `or` and `not`.
 
 import type { Reason } from '../../sim/index.ts';
 import type { Scope } from '../run/scope.ts';
@@ -11,37 +11,44 @@ import type { Quantifier, Truth } from './truth.ts';
 /** For each kind of event, how often it had happened at each node when a wait began. */
 export type EventMarks = ReadonlyMap<string, readonly number[]>;
 
+/** The context in which a predicate is evaluated. */
 export interface Question extends Quantifier {
   readonly scope: Scope;
   readonly marks: EventMarks;
   /** The result of a predicate about who has a role, such as `leader in {0 1}`, if no node has it. */
   readonly withoutNodes: Truth;
-  /** The same for a predicate about the values of those nodes, such as `leader.term > 1`. */
+  /** The result of a predicate about a role's values, such as `leader.term > 1`, if no node has that role. */
   readonly withoutValues: Truth;
 }
 
 /** Why a predicate is true or false. */
 export interface Explanation {
   readonly facts: readonly Reason[];
-  /** What it depends on besides the nodes it names: replication, elections, or neither. */
+  /**
+   * The cluster activity that the predicate depends on. The report also explains why that activity is
+   * stalled.
+   */
   readonly cause: 'replication' | 'elections' | null;
 }
 
-/** A kind of predicate whose fields are a `T`. */
+/**
+ * The declaration of a kind of predicate, whose parsed fields are a `T`. `holds` can run after every event
+ * and again for a report, so it must not affect the run.
+ */
 export interface PredicateKind<T> {
-  /** Other ways to write it. */
+  /** Alternative wordings of the predicate. */
   readonly also?: Wordings;
-  /** Reports what can be wrong beyond what its parts check. */
+  /** Static validation in addition to the checks of the individual operands. */
   check?(predicate: T & { readonly span: Span }, by: OperandChecker): void;
-  /** Whether it is true now. */
+  /** Whether the predicate is true now. Undefined means unknown. */
   holds(predicate: T, question: Question): Truth;
-  /** The present values of what it names, in sentences. */
+  /** Describes the current values that the predicate reads, for the "observed" part of a report. */
   observe(predicate: T, scope: Scope, marks: EventMarks): readonly string[];
-  /** Explains why it has a value. */
+  /** Explains why the predicate evaluates to `value`. */
   explain(predicate: T, scope: Scope, value: boolean): Explanation;
 }
 
-/** Describes a kind of predicate. The types of its fields follow from `syntax`. */
+/** Declares a kind of predicate. The types of its fields are inferred from `syntax`. */
 export const predicate = <const S extends Items>(
   kind: { readonly syntax: S } & PredicateKind<FieldsOf<S>>,
 ): typeof kind => kind;

@@ -1,5 +1,5 @@
-// What conditions can read and `set` can change. The options of a Raft implementation are also what `cluster of … with`
-// takes, under the names that they have in programs.
+// The properties that conditions read and `set` changes. They include the Raft options, which
+// `cluster of … with` also accepts, under their names in the TypeScript API.
 
 import {
   type Configuration,
@@ -18,13 +18,13 @@ import {
   type World,
 } from '../../sim/index.ts';
 
-/** What a property holds when it is read. */
+/** The type of a property's value. `terms` is a log as a list of terms, and `own` an adapter-defined value. */
 export type ReadKind = 'number' | 'role' | 'node' | 'terms' | 'nodes' | 'text' | 'range' | 'own';
 
 /** What `set` takes: `ticks` is a whole number from 0, `amount` one from 1, `ticks-range` is `A..B`. */
 export type SetKind = 'ticks' | 'amount' | 'ticks-range' | 'switch';
 
-/** A range of numbers; a single number is both ends. */
+/** An inclusive range. For a single number, `min` equals `max`. */
 export interface Range {
   readonly min: number;
   readonly max: number;
@@ -34,29 +34,28 @@ export interface Range {
 export type Value = number | string | readonly number[] | Range | undefined;
 
 export interface Property {
-  /** Its name in reports and in formatted files. */
+  /** The canonical name, which reports and the formatter use. */
   readonly name: string;
-  /** Other names for it. */
   readonly aliases: readonly string[];
   readonly help: string;
-  /** Absent when it cannot be read. */
+  /** The type that conditions read. Absent if the property is write-only. */
   readonly reads?: ReadKind;
-  /** Absent when it cannot be set. */
+  /** The type that `set` accepts. Absent if the property is read-only. */
   readonly sets?: SetKind;
 }
 
 /** A property of each node. */
 export interface NodeProperty extends Property {
   readonly reads: ReadKind;
-  /** Reads it. The term, vote and log of a node that is down are those on its disk. */
+  /** Reads the property. For a node that is down, the term, vote and log come from its disk. */
   readonly read: (server: Server) => Value;
-  /** Instead, if it has a value for each peer, as in `0.matchIndex.1`. */
+  /** Replaces `read` for a property with one value per peer, as in `0.matchIndex.1`. */
   readonly ofPeer?: (server: Server, peer: number) => Value;
-  /** What an implementation must be able to do, so that it can be read. */
+  /** The capability that an implementation needs for this property to be readable. */
   readonly needs?: Capability;
-  /** What an adapter must report for it; null for nothing. Default: `writes`. */
+  /** What the adapter must report for this property to be readable. Defaults to `writes`; null means nothing. */
   readonly report?: Report | null;
-  /** What explains its value. */
+  /** Selects the explanation that a report gives if a condition on this property fails. */
   readonly topic?: Topic | 'members';
 }
 
@@ -82,7 +81,7 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
     reads: 'number',
     help: 'the latest term the node has seen',
     topic: 'term',
-    // An opaque disk does not show its term, so the last one that the node reported counts.
+    // If the simulator cannot read a crashed node's disk, use the last term that the node reported.
     read: ({ core, disk, hasOpaqueDisk, termAtCrash }) =>
       core?.currentTerm ?? (hasOpaqueDisk ? termAtCrash : disk.term),
   },
@@ -257,7 +256,7 @@ const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
   },
 ];
 
-/** The entries of a node's log; of a node that is down, those on its disk. */
+/** The entries in a node's log, or on its disk if the node is down. */
 export function entriesOf({ core, disk }: Server): readonly Entry[] {
   return core === null ? disk.read().entries : core.log.entriesFrom(core.log.baseIndex + 1);
 }
@@ -266,7 +265,7 @@ function committedConfigurationOf({ core }: Server): Configuration | undefined {
   return core?.configurations.findLast(({ index }) => index <= core.commitIndex)?.configuration;
 }
 
-/** Options by their names in programs: other names, what they take, and what they mean. */
+/** The aliases, value type and help text of each Raft option. */
 const OPTIONS: Readonly<
   Record<
     Exclude<keyof Options, 'memberAfterIndex' | 'memberAfterTerm'>,
@@ -361,7 +360,10 @@ export const WORLD_PROPERTIES: readonly WorldProperty[] = WORLD.map((property) =
   ...property,
 }));
 
-/** What `cluster of … with` takes. The one-time timeout is not among it. */
+/**
+ * The settings that `cluster of … with` accepts. `leaderTimeout` is left out, as it sets only the next
+ * timeout.
+ */
 export const CLUSTER_SETTINGS: readonly string[] = ['electionTimeout', ...OPTION_NAMES];
 
 /** Names under `stateMachine` and `NODE.stateMachine` are keys; `data` is the last command's value. */
@@ -376,7 +378,7 @@ const byName = <P extends Property>(properties: readonly P[]): ReadonlyMap<strin
 const nodeProperties = byName(NODE_PROPERTIES);
 const worldProperties = byName(WORLD_PROPERTIES);
 
-/** The node property with this name, in any case. */
+/** Looks up a node property by name or alias, ignoring case. */
 export function nodeProperty(name: string): NodeProperty | undefined {
   return nodeProperties.get(name.toLowerCase());
 }
@@ -386,7 +388,11 @@ export function worldProperty(name: string): WorldProperty | undefined {
   return worldProperties.get(name.toLowerCase());
 }
 
-/** The name of an option as programs write it; otherwise the same name in the spelling of the table. */
+/**
+ * The spelling that the formatter uses for a property, or undefined for an unknown name. The alias of a
+ * settable option becomes its full name (`batch` gives `batchEntriesMax`), while other aliases only get their
+ * case fixed.
+ */
 export function canonicalName(name: string): string | undefined {
   const wanted = name.toLowerCase();
   if (wanted === STATE_MACHINE.toLowerCase()) return STATE_MACHINE;

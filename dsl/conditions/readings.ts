@@ -1,4 +1,4 @@
-// Reads what paths such as `0.commitIndex` name, and compares and prints the values.
+// Reads the values of paths such as `0.commitIndex`, and compares and prints them.
 
 import { NOBODY } from '../../core/index.ts';
 import { endpointName, harmless, type Server, type World } from '../../sim/index.ts';
@@ -9,7 +9,7 @@ import { nodeProperty, type ReadKind, STATE_MACHINE, type Value } from './proper
 import { nodesOf, numberOf, rangeOf, type Scope } from '../run/scope.ts';
 import { NOBODY_WORDS, nodeIndex, NOTHING } from '../syntax/vocabulary.ts';
 
-/** One node's value; `server` is null for the cluster as a whole, and for a value that the test has written. */
+/** One value in a comparison, with its node. `server` is null for a cluster-wide value or a literal. */
 export interface Reading {
   readonly server: Server | null;
   readonly value: Value;
@@ -17,7 +17,7 @@ export interface Reading {
   readonly isUnknown?: boolean;
 }
 
-/** Whether a path is `stateMachine.x`, which is of no node. */
+/** Whether a path is `stateMachine.x` without a node, which reads the most advanced running node. */
 export function isOfCluster({ selector }: Path): boolean {
   return selector.kind === 'word' && selector.text === STATE_MACHINE;
 }
@@ -74,7 +74,7 @@ function readValues(path: Path, scope: Scope): readonly Reading[] {
   return read === undefined ? [] : servers.map((server) => ({ server, value: read(server) }));
 }
 
-/** Reads what a path names; undefined when that is not a property of a node. */
+/** The getter of a simple node property. Undefined for other paths, such as `0.stateMachine.x`. */
 export function readerOf({ names }: Path): ((server: Server) => Value) | undefined {
   const [first, second] = names;
   return first === undefined || second !== undefined ? undefined : nodeProperty(first.text)?.read;
@@ -110,7 +110,7 @@ function machineValue(server: Server, key: string): Value {
   return key.toLowerCase() === 'data' ? server.machine.data : server.machine.valueOf(key);
 }
 
-/** The right side of a comparison. */
+/** Evaluates the right side of a comparison, which is a path or a literal. */
 export function rightReadings(
   right: Operand | PathOperand,
   kind: ReadKind,
@@ -120,7 +120,10 @@ export function rightReadings(
   return rightValues(right, kind, scope).map((value) => ({ server: null, value }));
 }
 
-/** The values that a test has written there. There are several only for words such as `followers`. */
+/**
+ * Converts the literal on the right of a comparison. Only a selector such as `followers` gives several
+ * values.
+ */
 export function rightValues(right: Operand, kind: ReadKind, scope: Scope): readonly Value[] {
   const operand = resolved(right, scope.variables);
   switch (kind) {
@@ -174,7 +177,7 @@ export function compares(
 const NOT_RUNNING: readonly Value[] = ['wiped', 'corrupt', 'fenced', 'absent'];
 
 function sameValue(kind: ReadKind, left: Value, right: Value): boolean {
-  // The state of a node without a usable disk says why it is down.
+  // `is down` also matches the states that say why a node is down, such as `wiped`.
   if (kind === 'role' && right === 'down') return left === 'down' || NOT_RUNNING.includes(left);
   if (kind === 'text' && left === undefined && typeof right === 'string')
     return NOTHING.includes(right.toLowerCase());
@@ -191,7 +194,7 @@ function isList(value: Compound): value is readonly number[] {
   return Array.isArray(value);
 }
 
-/** A value as text. */
+/** Formats a property's value for a report. */
 export function valueWords(kind: ReadKind, value: Value): string {
   if (value === undefined) return kind === 'text' || kind === 'own' ? 'nothing' : 'unknown';
   if (typeof value === 'string') return kind === 'own' ? harmless(value) : value;

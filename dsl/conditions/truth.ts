@@ -1,17 +1,18 @@
 // The three values of a predicate, combined as in Kleene's logic or SQL: a result is unknown only if
 // the unknown parts could change it.
 
-/** Undefined means unknown. */
+/** A three-valued result: true, false, or undefined for unknown. */
 export type Truth = boolean | undefined;
 
-/** How the results for several nodes make one. */
+/** How the results for several nodes are combined into one. */
 export interface Quantifier {
   /** Whether a predicate must hold for every node; otherwise one is enough. */
   readonly every: boolean;
-  /** Leaves out unknown results unless all are unknown. Only to tell whether anything is known. */
+  /** Ignores unknown results, unless all are unknown. Only `isAnyKnown` sets this. */
   readonly skipsUnknown?: boolean;
 }
 
+/** Three-valued AND of the results if `every` is set, and otherwise three-valued OR. */
 export function combined(results: readonly Truth[], { every, skipsUnknown }: Quantifier): Truth {
   if (results.includes(!every)) return !every;
   if (skipsUnknown === true && results.includes(every)) return every;

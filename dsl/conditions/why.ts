@@ -1,5 +1,5 @@
-// Why a condition is false or true: facts about the nodes and properties that it names, and then what keeps the cluster from
-// making progress, if the condition depends on that.
+// Explains the result of a condition for a report: first facts about the nodes and properties that it names,
+// then why the cluster is stalled, if the condition depends on progress.
 
 import {
   clause,
@@ -16,7 +16,7 @@ import { predicateKind } from './condition.ts';
 import { holds, isUnknown } from './evaluate.ts';
 import type { EventMarks, Explanation } from './predicate-kind.ts';
 
-/** Reasons why a condition has a value: why it is true, or why it is false. */
+/** The reasons why a condition evaluates to `value`. */
 export function why(
   condition: Condition,
   value: boolean,
@@ -32,7 +32,8 @@ export function why(
   const reasons = explanations.flatMap(({ facts }) => facts);
   const depends = (on: Explanation['cause']): boolean =>
     explanations.some(({ cause }) => cause === on);
-  // Without a leader, nothing is replicated either. With one, elections are over.
+  // Explaining stalled replication covers a missing leader too. Elections only need explaining without a
+  // leader.
   if (depends('replication')) reasons.push(...whyStalled(world));
   else if (depends('elections') && world.leader() === undefined) {
     reasons.push(...whyNoLeader(world));
@@ -40,7 +41,7 @@ export function why(
   return distinct(reasons);
 }
 
-/** What the parts of a condition find that give it an unexpected value. The other parts are as they should be. */
+/** Describes the observed values of only those predicates that gave a condition the unexpected `value`. */
 export function unexpected(
   condition: Condition,
   value: boolean,
@@ -53,7 +54,7 @@ export function unexpected(
   return [...new Set(sentences)].join('; ');
 }
 
-/** The predicates that give a condition a value, each with its own. */
+/** The predicates that are responsible for a condition's `value`, each with its own value below any `not`. */
 function decisive(
   condition: Condition,
   value: boolean,
