@@ -1,17 +1,17 @@
-// Hints as changes to the text.
+// Turns the hints of diagnostics into quick fixes for editors.
 
 import type { Diagnostic, Fix } from '../syntax/diagnostics.ts';
 import { codeOf, statementIn } from './help.ts';
 
-/** One way to follow a hint. */
+/** A quick fix, with the title that an editor shows. */
 export interface TitledFix extends Fix {
-  /** Such as "Write `tick 5`". */
+  /** The label in the editor's menu, such as "Write `tick 5`". */
   readonly title: string;
-  /** Whether the hint gives it only as an example, which may not be what was meant. */
+  /** Whether the fix is only an example from the hint's text, and may not be what the author meant. */
   readonly isExample: boolean;
 }
 
-/** The ways to follow a hint, the likeliest first. `line` is the line of the mistake; its indentation and comment stay. */
+/** The quick fixes for a diagnostic, the likeliest first. They keep the indentation and comment of its `line`. */
 export function fixesOf(
   { span, hint = '', fixes }: Pick<Diagnostic, 'span' | 'hint' | 'fixes'>,
   line: string,
@@ -31,7 +31,10 @@ function quotedIn(text: string): string[] {
   return Array.from(text.matchAll(/`(.+?)`/g), ([, quoted]) => quoted);
 }
 
-/** Whether a text is a whole statement that begins like a line. Capitals stand for what the author must fill in. */
+/**
+ * Whether `text` can replace `line`: a different valid statement with the same first word, and no
+ * placeholders.
+ */
 function isOtherFormOf(text: string, line: string): boolean {
   const [first] = line.trim().toLowerCase().split(/\s/, 1);
   const isAlike = text.split(' ', 1)[0] === first && text !== codeOf(line).trim();

@@ -1,11 +1,11 @@
-// The help that belongs to a line, or to a place in it.
+// Finds the help for a line, or for the cursor's position in it.
 
 import { nodeProperty, type Property, worldProperty } from '../conditions/properties.ts';
 import { type CommandHelp, commands, commandsAt } from '../statements/kinds.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { parseFile } from '../syntax/parse-file.ts';
 
-/** The statement that a line is, or most likely will be. */
+/** The help for the statement on a line. For an incomplete line, picks the likeliest statement. */
 export function helpFor(line: string): CommandHelp | undefined {
   const words = line
     .trim()
@@ -22,7 +22,7 @@ export function helpFor(line: string): CommandHelp | undefined {
   );
 }
 
-/** The same for the statement at an offset, which may follow a colon. Comments have no help. */
+/** The help for the statement at an offset, which may follow a colon. Undefined inside a comment. */
 export function helpAt(line: string, offset: number): CommandHelp | undefined {
   const code = codeOf(line);
   if (offset >= code.trimEnd().length) return undefined;
@@ -40,19 +40,19 @@ export function propertyAt(line: string, offset: number): Property | undefined {
   return worldProperty(at(/[\w.]+/g)) ?? nodeProperty(name);
 }
 
-/** A line without its comment, and with quotes in the place of what its strings contain. */
+/** Strips a line's comment, and overwrites each string with quote characters, so that offsets stay valid. */
 export function codeOf(line: string): string {
   return line.replace(/"(?:\\.|[^"\\])*"?|(?:#|\/\/).*/g, (text) =>
     text.startsWith('"') ? '"'.repeat(text.length) : '',
   );
 }
 
-/** Whether one more letter would be code, and not part of a comment, a string or a golden line. */
+/** Whether the end of a line is code, as opposed to a comment, a string or expected output. */
 export function endsInCode(line: string): boolean {
   return codeOf(`${line}x`)[line.length] === 'x' && !/^\s*>/.test(line);
 }
 
-/** The statement in a line, if it has one without a mistake. */
+/** Parses the first statement of a line. Undefined if the parser can make nothing of the line. */
 export function statementIn(line: string): Statement | undefined {
   return parseFile('', line).statements.at(0);
 }

@@ -1,10 +1,10 @@
-// What gets which colour. The patterns mean the same in JavaScript and in TextMate grammars.
+// Syntax highlighting. The patterns must work both in JavaScript and in TextMate grammars.
 
 import { firstWords } from '../statements/kinds.ts';
 import { vocabulary } from '../syntax/tokens.ts';
 import { EVENTS, MESSAGES, REQUEST_ERRORS, SELECTOR_WORDS, STATES } from '../syntax/vocabulary.ts';
 
-/** One kind of text within a line. Case does not count. */
+/** A highlighting rule for one kind of token. Patterns ignore case. */
 export interface Highlight {
   readonly kind:
     | 'comment'
@@ -17,16 +17,16 @@ export interface Highlight {
     | 'number'
     | 'constant'
     | 'word';
-  /** What must be right before it. */
+  /** A pattern that must match directly before the token. */
   readonly after?: string;
   readonly pattern: string;
 }
 
-/** Letters as words have them, and the signs beyond ASCII, which are mistakes anyway. */
+/** A word character. It includes all non-ASCII characters, since those that are no letters are errors anyway. */
 const LETTER = '(?:\\w|[^\\x00-\\x7f])';
 const NAME = `${LETTER}+(?:-+${LETTER}+)*`;
 
-/** All kinds. Of two that begin at the same place, the first counts. */
+/** All highlighting rules. If two match at the same position, the first one wins. */
 export function highlights(): readonly Highlight[] {
   const keywords = vocabulary().flatMap(({ LABEL = '' }) => /^`([a-z-]+)`$/.exec(LABEL)?.[1] ?? []);
   const constants = [SELECTOR_WORDS, STATES, MESSAGES, EVENTS, REQUEST_ERRORS, 'on', 'off'].flat();
@@ -44,17 +44,17 @@ export function highlights(): readonly Highlight[] {
   ];
 }
 
-/** One expression that finds all of them in a line. */
+/** Combines all highlighting rules into one regular expression, with a named group for each kind. */
 export function highlightPattern(): RegExp {
   const groups = highlights().map(
     ({ kind, after, pattern }) =>
-      // Looking back only where the pattern begins keeps a long run of blanks cheap.
+      // `(?=\S)` skips the lookbehind at whitespace, which would take quadratic time on a long run of spaces.
       `(?<${kind}>${after === undefined ? '' : `(?=\\S)(?<=${after})`}${pattern})`,
   );
   return new RegExp(groups.join('|'), 'gi');
 }
 
-/** What a match of that expression is. */
+/** The kind of token that a match of `highlightPattern` has found. */
 export function kindOfMatch({ groups = {} }: RegExpMatchArray): Highlight['kind'] {
   return Object.keys(groups).find((kind) => groups[kind] !== undefined) as Highlight['kind'];
 }

@@ -1,5 +1,5 @@
-// What helps people write tests. The language server, the page and the prompt share it, and all of it follows from the
-// declarations of the statements.
+// Editor support, shared by the language server, the viewer and the REPL. It is derived from the declarations
+// of the statements.
 
 export { fixesOf } from './fixes.ts';
 export { endsInCode, helpAt, helpFor, propertyAt } from './help.ts';

@@ -1,4 +1,5 @@
-// A run for someone who is typing: it pauses often, ends with its budget, and notes the cluster after each line.
+// Runs a test while its author types. The run yields often, stops at a budget, and records the state of the
+// cluster after each line.
 
 import type { World } from '../../sim/index.ts';
 import type { TestResult } from '../run/results/result.ts';
@@ -18,31 +19,31 @@ export interface LineState {
 }
 
 export interface LiveRun {
-  /** By line. A line in `repeat` has its last round, and a call the end of its definition. */
+  /** The state after each line, by line number. In a `repeat`, the last round counts; for a call, its end. */
   readonly states: ReadonlyMap<number, LineState>;
   /** The line of the test that ran last. */
   readonly line: number;
-  /** Absent if the budget ended first, or if the test is incomplete. */
+  /** Absent if the budget ran out, or if the test is incomplete. */
   readonly result?: TestResult;
   readonly isOverBudget: boolean;
   readonly spent: number;
 }
 
 interface LiveOptions extends Pick<RunOptions, 'random'> {
-  /** Steps to spend. A step is a statement, or a tick of up to five nodes. */
+  /** The most steps to run. A step is one statement, or one tick of up to five nodes. */
   readonly budget: number;
-  /** Whether more lines may follow, so that neither the final recovery nor a verdict means anything. */
+  /** Whether the test's later lines are missing. If so, the run stops after the last line, without a verdict. */
   readonly isIncomplete?: boolean;
 }
 
-/** Steps between two pauses. */
+/** The number of steps after which the run yields to its caller. */
 const SLICE_STEPS = 200;
-/** `explore` lets no time pass, but each of its slices takes about as long as so many steps. */
+/** The steps charged for one slice of `explore`, which takes CPU time but advances no ticks. */
 const SEARCH_STEPS = 10_000;
-/** A trace would fill the memory within the same number of ticks. */
+/** A tick costs this many times more when a trace is recorded, so that the trace cannot fill the memory. */
 const TRACED_WEIGHT = 10;
 
-/** Runs a test on the core, as `runTest` does. */
+/** Runs a test on the built-in Raft like `runTest`, but yields between slices and stops at the budget. */
 export function* runLive(
   test: TestCase,
   { budget, isIncomplete = false, ...options }: LiveOptions,
@@ -77,7 +78,7 @@ export function* runLive(
     spent += steps === 0 && !hasEnded ? SEARCH_STEPS : steps;
     yield;
   }
-  // A line that has not ended has no state after it.
+  // If the budget ran out in the middle of a line, show no state for that line.
   if (hasEnded) note();
   else if (!isPastLastLine) states.delete(line);
   const live = { states, line, isOverBudget: !hasEnded, spent };

@@ -1,4 +1,4 @@
-// What a text offers to completion, even if it has mistakes.
+// Collects names for completion with regular expressions, so that it also works on a file with errors.
 
 import type { Surroundings } from '../syntax/completion.ts';
 

@@ -4,7 +4,7 @@ import type { EditionName } from '../../sim/index.ts';
 import { type ParsedFile, parseFile } from '../syntax/parse-file.ts';
 import type { FilePort } from '../syntax/source.ts';
 
-/** Each cut can leave a block or a header open, which needs another. */
+/** The most truncations to try. Each one can leave a block or header unfinished, which is a new error. */
 const CUTS_MAX = 8;
 
 /** The part of a file above its first error. Its last test may be incomplete. It has no tests if nothing can run. */

@@ -1,4 +1,4 @@
-// The tests and definitions of a file, and what its lines refer to. Lines with mistakes are left out.
+// The outline of a file and the targets of its references, for editors. Invalid lines are left out.
 
 import type { Definition, Statement } from '../syntax/ast.ts';
 import { DiagnosticSink, type Span } from '../syntax/diagnostics.ts';
@@ -8,36 +8,36 @@ import { type FilePort, SourceLoader } from '../syntax/source.ts';
 import { TestGrouper, type TestTemplate } from '../syntax/test-case.ts';
 import { NOWHERE } from '../syntax/tokens.ts';
 
-/** A test or a definition. */
+/** An entry in a file's outline: a test or a definition. */
 export interface Section {
   readonly kind: 'test' | 'definition';
   readonly name: string;
   /** The parameters of a definition. */
   readonly detail: string;
-  /** Its first and last line, from 1. */
+  /** The section's first line, from 1. `endLine` is inclusive. */
   readonly line: number;
   readonly endLine: number;
-  /** The nodes that a test starts with, if that is a number. */
+  /** The initial size of a test's cluster. Absent if the size is a variable. */
   readonly nodes?: number | undefined;
 }
 
-/** The name in a call, or the path in a `use`. */
+/** A source of "go to definition": the name in a call, or the path in a `use`. */
 export interface Reference {
   readonly kind: 'call' | 'use';
   readonly span: Span;
-  /** The name in the definition, or the beginning of the file. */
+  /** Where the reference leads: the name in the `define` line, or the start of the imported file. */
   readonly target: { readonly file: string; readonly span: Span };
 }
 
 export interface Structure {
-  /** In the order of their first lines. */
+  /** The tests and definitions, in source order. */
   readonly sections: readonly Section[];
   readonly references: readonly Reference[];
   /** The names of all definitions, including those of other files. */
   readonly names: readonly string[];
 }
 
-/** Reads a file for its structure. Never throws, whatever the text is. */
+/** Computes the outline and the references of a file. Never throws, whatever the text is. */
 export function structureOf(path: string, text: string, files: FilePort): Structure {
   const sink = new DiagnosticSink(DEFAULT_LIMITS.diagnostics);
   const loader = new SourceLoader(path, files, DEFAULT_LIMITS, sink);
@@ -95,7 +95,7 @@ function sectionOf(
   };
 }
 
-/** A path as the file at `path` writes it, from the folder of the run. */
+/** Resolves the path `written` in a `use` line against the folder of the importing file at `path`. */
 function beside(path: string, written: string): string {
   const parts = path.split('/').slice(0, -1);
   for (const part of written.split('/')) {
@@ -116,7 +116,7 @@ function blockEnds(text: string, statements: readonly Statement[]): ReadonlyMap<
   let next = 0;
   const visit = ({ action, span }: Statement): void => {
     if (!('body' in action)) return;
-    // A block that is meant by one line has no `end`.
+    // A one-line block, such as `repeat 3: tick`, has no `end` in the source.
     if (action.body.at(0)?.span.line === span.line) return;
     action.body.forEach(visit);
     const after = action.body.at(-1)?.span.line ?? span.line;

@@ -37,7 +37,10 @@ export const callOperation = statement({
   },
 });
 
-/** A recorded run may be from another version of the adapter, so it goes on, and says what it has left out. */
+/**
+ * Fails the test for an invalid `call`. A recorded run may come from another version of the adapter, so there
+ * the statement is skipped as unsupported.
+ */
 function reject(mistake: Problem, run: Run): undefined {
   if (run.state.isPlan) throw new Unsupported(mistake.message);
   run.fail(mistake, 'broken');

@@ -25,7 +25,8 @@ export const campaign = statement({
       requireElection(world, id);
       if (!faults.startCampaign(world, id, force ? { preVote: false, force } : {})) return false;
       const server = world.node(id);
-      // An implementation may act only when its write is complete.
+      // A library with blocking storage may campaign only after its pending write, so it cannot be judged
+      // yet.
       const isKnown =
         world.raft.about.can.has('concurrent-writes') || server.disk.pending.length === 0;
       if (isKnown && !world.halted && world.edition.failsOnIgnoredCampaign)
@@ -36,7 +37,7 @@ export const campaign = statement({
   },
 });
 
-/** The problem that a node was instructed to campaign and does not. */
+/** Returns a problem if a node that was told to campaign has not started an election. */
 function ignoredBy({ id, core }: Server): Problem | undefined {
   if (core?.role.kind !== 'follower' && core?.role.kind !== 'read-only') return undefined;
   return core.configuration.voters.includes(id)

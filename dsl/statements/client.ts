@@ -38,7 +38,7 @@ const REQUESTS: Readonly<Record<string, string>> = {
 };
 const VERBS = Object.keys(REQUESTS);
 
-/** Other forms of the verbs. */
+/** Maps inflections such as `wrote` to the request verb, here `writes`. */
 const FORMS_OF_VERBS: ReadonlyMap<string, string> = new Map([
   ...['send', 'sent', 'sending'].map((form) => [form, 'sends'] as const),
   ...['write', 'wrote', 'written', 'writing'].map((form) => [form, 'writes'] as const),
@@ -46,7 +46,7 @@ const FORMS_OF_VERBS: ReadonlyMap<string, string> = new Map([
   ...['retry', 'retried', 'retrying'].map((form) => [form, 'retries'] as const),
 ]);
 
-/** With these verbs, a line is a valid list of commands, although it reads like a request. */
+/** Synonyms of request verbs. `client 1 put x` parses as three commands, but was probably meant as a request. */
 const OTHER_VERBS = new Map(
   Object.entries({
     get: 'reads KEY',
@@ -57,7 +57,10 @@ const OTHER_VERBS = new Map(
   }),
 );
 
-/** Refuses commands that were probably meant as a request of a client with a number, and warns of others. Returns whether it did. */
+/**
+ * `client foo bar` accepts any words, so a mistyped request such as `client 1 raeds x` parses as three
+ * commands. Reports an error or warning for such a line, and returns whether it did.
+ */
 function checkVerb(commands: readonly Operand[], by: OperandChecker): boolean {
   const [name, verb] = commands;
   if (name === undefined || verb === undefined) return false;
@@ -66,7 +69,7 @@ function checkVerb(commands: readonly Operand[], by: OperandChecker): boolean {
   if (name.kind === 'number') {
     const meant = verb.kind === 'word' ? verbNear(written) : undefined;
     const request = OTHER_VERBS.get(written.replace(/s$/, ''));
-    // `client 1 increments x`
+    // An unknown verb, as in `client 1 increments x`.
     const isVerbLike = meant === undefined && commands.length > 2 && /^[a-z]{3,}s$/.test(written);
     if (request !== undefined || isVerbLike)
       warnOfCommands(
@@ -81,7 +84,7 @@ function checkVerb(commands: readonly Operand[], by: OperandChecker): boolean {
       meant === written
         ? `this is not how a client \`${meant}\``
         : `\`${operandText(verb)}\` is not a request that a client can make`;
-    // With the right verb, a request of one value is complete.
+    // For a request with one operand, correcting the verb is enough, so offer that as a quick fix.
     const isEnough =
       meant !== written && commands.length === 3 && /sends|reads|deletes/.test(meant);
     const advice = isEnough
@@ -103,7 +106,7 @@ function checkVerb(commands: readonly Operand[], by: OperandChecker): boolean {
   return true;
 }
 
-/** What clients do or are. Other verbs are known by their `s`. */
+/** Matches words that look like verbs about a client: a fixed list, and most words that end in `s`. */
 const OF_CLIENTS =
   /^(?:is|has|was|got|did|should|must|will|can|cannot|(?:dis|re)?connect(?:ed)?|crash(?:ed)?|restart(?:ed)?|wait|retry|timeout|timed|[a-z]+[^aiosu\W\d]s|goes|does)$/i;
 
@@ -125,11 +128,11 @@ function checkSentence(commands: readonly Operand[], by: OperandChecker): void {
   by.warn(AMBIGUOUS, commands[0].span, message, hint.trimEnd());
 }
 
-/** The verb that a word is a form of, or misspells by one letter. */
+/** The request verb of which `word` is an inflection or a one-letter typo. */
 function verbNear(word: string): string | undefined {
   const form = FORMS_OF_VERBS.get(word);
   if (form !== undefined || word.length < 4) return form;
-  // `cas` is too short to look for.
+  // Skip `cas`, because too many words are one letter away from it.
   return nearest(
     word,
     VERBS.filter((verb) => verb !== 'cas'),
@@ -137,7 +140,7 @@ function verbNear(word: string): string | undefined {
   );
 }
 
-/** How to make the default client send the words all the same; nothing if it could not. */
+/** Advice to quote the words if they really are commands. Empty if they are too many, or cannot be quoted. */
 function howToQuote(commands: readonly Operand[]): string {
   const isPlain = commands.every(({ kind }) => ['number', 'word', 'string'].includes(kind));
   if (commands.length > 8 || !isPlain) return '';

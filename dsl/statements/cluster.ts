@@ -39,7 +39,7 @@ const option = either({
   ],
 });
 
-/** How the test sets it up is in `dsl/run/setup.ts`. */
+/** The `cluster of` statement, which begins a test. `dsl/run/setup.ts` builds the cluster from its fields. */
 export const cluster = statement({
   family: 'files and tests',
   syntax: [
@@ -70,7 +70,7 @@ export const cluster = statement({
       WORLD,
       SETTING,
     }) => `cluster of ${NUMBER}${OPTIONS && ` with ${OPTIONS}`}\nset ${WORLD} to ${SETTING}`,
-    // These need no setting.
+    // Snapshots, sessions, ReadIndex and transfers need no option, so the `with` clause is dropped.
     'cluster of NUMBER with [client] snapshots/sessions/readindex/transfer': 'cluster of NUMBER',
     'cluster of NUMBER with learner ID': ({ NUMBER, ID }) =>
       ID.replace('n', '') === NUMBER ? `cluster of ${NUMBER} with 1 learner` : undefined,
@@ -120,7 +120,7 @@ function checkLogs(logs: readonly Operand[], cluster: Operand, check: OperandChe
   checkMatching(logs, terms, check);
 }
 
-/** Refuses logs that could not have come about: same index and term, and yet different before. */
+/** Rejects initial logs that violate Log Matching: they share an index and term, but differ before that entry. */
 function checkMatching(
   logs: readonly Operand[],
   terms: readonly number[][],

@@ -8,7 +8,7 @@ import { after, count, made, node, optional, statement } from '../syntax/index.t
 import { unclear } from '../syntax/wordings/wording.ts';
 import { compactionEffect, ignoredKeep } from '../warnings/effects/on-storage.ts';
 
-/** Stands for all that the node has applied. Programs rely on `to` being an operand, so it is not null. */
+/** The value of `to` if it is omitted: compact all applied entries. The public type does not allow null. */
 const APPLIED: Operand = { kind: 'number', value: 0, text: '', span: NOWHERE };
 const isApplied = (index: Operand): boolean => index.kind === 'number' && index.text === '';
 
@@ -65,7 +65,7 @@ function keptBy(to: Operand, { world }: Scope): number {
     : 0;
 }
 
-/** Whether a node has already dropped all that `compact` would ask it to. */
+/** Whether a node's log is already compacted as far as a `compact` statement asks. */
 export function isCompacted(id: NodeId, to: Operand, scope: Scope): boolean {
   return (scope.world.node(id).core?.log.baseIndex ?? 0) >= lastCovered(id, to, scope);
 }

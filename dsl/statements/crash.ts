@@ -99,7 +99,10 @@ export const crash = statement({
   },
 });
 
-/** Each library divides its entries among its writes as it likes, so in the suite the parts are only an aim. */
+/**
+ * Falls back to a plain crash, and notes that the case was not checked. Libraries batch their writes
+ * differently, so a suite test cannot require a pending write with the parts that `keeping` names.
+ */
 function crashInstead(world: World, id: number): boolean {
   if (!faults.crash(world, id)) return false;
   const text = 'the crash met no write with the parts to keep';

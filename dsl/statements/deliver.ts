@@ -4,7 +4,10 @@ import { amount, filter, optional, statement } from '../syntax/index.ts';
 import { MESSAGES } from './shared-options.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 
-/** If one statement delivers more messages than these, they cause each other. */
+/**
+ * The most messages that one `deliver` delivers. Replies cause further messages, so `deliver all` might never
+ * end.
+ */
 const DELIVERIES_MAX = 10_000;
 
 export const deliver = statement({

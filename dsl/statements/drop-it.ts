@@ -1,7 +1,7 @@
 import { writeInstead } from '../syntax/diagnostics.ts';
 import { statement } from '../syntax/index.ts';
 
-/** The watcher of events takes the message away. */
+/** This statement has no `act`, because the watcher that runs `at event` drops the message itself. */
 export const dropIt = statement({
   family: 'network',
   syntax: ['drop it'],

@@ -24,7 +24,7 @@ export const drop = statement({
     'drop/lose next [NUMBER] FILTER [FOR]': 'drop next NUMBER FILTER FOR',
     'drop/lose NUMBER (KIND [TRAFFIC] | TRAFFIC) [TRAITS] [FOR]':
       'drop next NUMBER KIND TRAITS FOR',
-    // A plural leaves no doubt.
+    // A plural such as `drop messages` clearly means all of them.
     'drop/block/lose [KIND] messages/packets/traffic [TRAITS] [FOR]': 'drop all KIND TRAITS FOR',
     'drop/block/lose heartbeats [TRAITS] [FOR]':
       'drop all append-request without entries TRAITS FOR',

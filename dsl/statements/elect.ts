@@ -16,7 +16,7 @@ import type { Wait } from '../run/actions/waits.ts';
 import { one, statement, within } from '../syntax/index.ts';
 import { unclear } from '../syntax/wordings/wording.ts';
 
-/** Rounds of three election timeouts that a node gets without `within`. */
+/** The default timeout of `elect`, in rounds of three election timeouts. */
 const ROUNDS = 15;
 
 export const elect = statement({
@@ -56,12 +56,12 @@ export const elect = statement({
 });
 
 interface Limits {
-  /** The ticks that the node gets. */
+  /** The ticks within which the node must win. */
   readonly most: number;
   readonly deposesFrom: number;
   /**
-   * Whether the node gets `most` ticks more if a leader is in its way. Older editions depose that
-   * leader only in this extra time, so only runs that would otherwise fail change.
+   * Whether the node gets another `most` ticks if a leader blocks its election. Older editions depose that
+   * leader only in this extra time, so that only runs that would otherwise fail change.
    */
   readonly hasOvertime: boolean;
 }
@@ -88,7 +88,7 @@ function isBlocked(world: World, id: NodeId): boolean {
   return world.leader()?.id !== id && faults.blockingLeaders(world, id).length > 0;
 }
 
-/** Whether a node leads, and no voter in its reach is about to end that with a higher term. */
+/** Whether a node is leader, and no reachable voter has a higher term that would depose it. */
 function hasWon(world: World, id: NodeId): boolean {
   const leader = world.leader();
   if (leader?.id !== id) return false;
@@ -137,11 +137,11 @@ function defeat(world: World, server: Server, ticks: number, deposes: boolean): 
   };
 }
 
-/** Only if a library's node has stayed a follower for much longer than its timeout. */
+/** A hint that the library may appoint its leaders, if the node stayed a follower throughout a full `elect`. */
 function whyNoCampaign(world: World, server: Server, ticks: number): readonly string[] {
   const { name, state, roleSince } = server;
   const hasWaited = state === 'follower' && roleSince <= world.now - ticks;
-  // Some libraries ask for pre-votes as followers.
+  // A rejected vote shows that the node did campaign: some libraries ask for pre-votes as followers.
   const wasRejected = world.nodes.some(({ voteRefusals }) => voteRefusals.has(server.id));
   if (
     !hasWaited ||

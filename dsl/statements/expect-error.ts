@@ -49,7 +49,7 @@ export const allowError = statement({
   },
 });
 
-/** Operations that a node carries out or refuses at once. */
+/** Statements that succeed or are rejected synchronously, so `expect error` has no response to wait for. */
 const IMMEDIATE = [
   'campaign',
   'stepDown',
@@ -88,7 +88,7 @@ function expectAnswer(statement: Statement, error: string, run: Run): Problem | 
   }
   const client = 'client' in action ? numberOf(action.client, run) : 0;
   const answer = nextAnswer(client, run.world, action.kind === 'clientRetries');
-  // The wait reports any other error.
+  // Allow every error here, because the wait below fails on any but the expected one.
   const asked = run.perform(statement, REQUEST_ERRORS);
   if (typeof asked === 'object') return asked;
   const awaited = asked === undefined ? answer : { ...nextAnswer(asked, run.world), position: 0 };

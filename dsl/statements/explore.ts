@@ -14,7 +14,7 @@ import { numberOf } from '../run/scope.ts';
 import type { Name } from '../syntax/ast.ts';
 import { count, list, valueOf, optional, sequence, statement } from '../syntax/index.ts';
 
-/** What people may ask for, but what needs time to pass. */
+/** Matches faults that `explore` cannot offer, because they need time to pass. */
 const TIMED = /clock|disk|slow|tick|time|delay|pause|lease/i;
 
 const limitName = valueOf(
@@ -57,7 +57,7 @@ export const explore = statement({
   },
   example: 'explore 1 campaign, 1 command, 1 crash',
   isBetweenEvents: false,
-  // It tells states apart by all that nodes report.
+  // `explore` needs every report of the adapter, because it tells states apart by them.
   needs: ({ limits }) => [
     ...REPORTS,
     ...limits.flatMap(({ what }) => NEEDS[limitNamed(what)] ?? []),
@@ -116,12 +116,15 @@ function limitNamed({ text }: Name): Limit {
   return (Object.entries(LIMITS).find(([, singular]) => singular === word)?.[0] ?? word) as Limit;
 }
 
-/** Searches, keeps the test's note number `note` up to date, and then hands out the finding. */
+/**
+ * A stream that advances the search, and then yields the statements of the failing scenario, if it found one.
+ * It keeps a summary in `world.notes[note]`. `taken` counts the statements already yielded.
+ */
 function streamOf(search: Exploration, run: Run, note: number, taken = 0): RandomStream {
   return {
     next: (world) => {
       const hasEnded = search.advance();
-      // An adapter would otherwise keep the nodes of every state.
+      // Reset the adapter, which would otherwise keep the nodes of every explored state in memory.
       run.state.options.raft?.begin();
       const { summary, finding, status } = search;
       const rest =
@@ -131,7 +134,7 @@ function streamOf(search: Exploration, run: Run, note: number, taken = 0): Rando
       const sentences = [summary, ...search.caveats, rest];
       world.notes[note] = sentences.join(' ');
       if (search.abandoned > 0) world.noteGap(checkGap('explore', 'abandoned'));
-      // The REPL shows no notes.
+      // The REPL shows no notes, so print the summary as output.
       if (hasEnded && taken === 0 && run.state.options.open === true)
         run.outcome.show(sentences, [], run.place);
       if (status === 'full')

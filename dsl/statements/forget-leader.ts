@@ -31,8 +31,9 @@ export const forgetLeader = statement({
 });
 
 /**
- * Tests of the first editions were written when the built-in Raft always obeyed. They still see the
- * refusal if they name an error, and random runs skip the statement in every edition.
+ * Whether a rejected `forget leader` only gets a note. Tests of the first editions were written when the
+ * built-in Raft never rejected it, and must still pass. They do see the rejection under `expect error` or
+ * `allow error`, and random runs skip a rejected statement in every edition.
  */
 function isOnlyNoted({ world, state, place }: Run): boolean {
   if (world.edition.failsOnKeptLeader || world.raft.library !== undefined) return false;

@@ -1,4 +1,5 @@
-// Every statement of the language, a line each.
+// Every statement of the language. Each export name is the `kind` of a public `Action`, so it must not
+// change.
 
 export { add } from './add.ts';
 export { aim } from './aim.ts';

@@ -1,4 +1,4 @@
-// The kinds of statements by their names, and the tree that their syntax makes.
+// The registry of statement kinds, and the `Action` type and help entries that are derived from it.
 
 import { formsOf } from '../syntax/forms.ts';
 import type { Leaf } from '../syntax/parts.ts';
@@ -8,7 +8,7 @@ import * as all from './index.ts';
 
 type FieldsOf<K> = K extends StatementKind<infer T> ? T : never;
 
-/** What a statement does: the fields of its syntax. `kind` is its name in the list. */
+/** The parsed fields of a statement. `kind` is the statement's export name in `index.ts`. */
 export type Action = {
   readonly [K in keyof typeof all]: { readonly kind: K } & FieldsOf<(typeof all)[K]>;
 }[keyof typeof all];
@@ -25,23 +25,23 @@ export function leavesOf(action: Action): readonly Leaf[] {
   return found;
 }
 
-/** A statement as help explains it. */
+/** The help entry of a statement. */
 export interface CommandHelp {
-  /** The words that distinguish it. */
+  /** The statement's kind as separate words, such as `tick until`. */
   readonly name: string;
-  /** Every form it has; the author fills in what is in capitals. */
+  /** The statement's usage forms, with placeholders in capitals. */
   readonly forms: readonly string[];
-  /** One or two sentences. */
+  /** The description: one or two sentences. */
   readonly help: string;
-  /** The plainest form if `options` says what can follow it, and otherwise every form. */
+  /** The forms that help prints: only the shortest if there are `options`, and otherwise all. */
   readonly usage: readonly string[];
   readonly options: Readonly<Record<string, string>>;
-  /** Lines that are legal without changes, inside a test of five nodes. */
+  /** An example that is valid in a test with five nodes. */
   readonly example: string;
   readonly family: Family;
 }
 
-/** `end` is read with the block that it closes. */
+/** The help for `end`, which is parsed with its block and so has no declaration of its own. */
 const END: CommandHelp = {
   name: 'end',
   forms: ['end'],
@@ -60,7 +60,7 @@ const explained = [...kinds].flatMap(([kind, statement]): CommandHelp[] => {
   return kind === 'call' ? [] : [{ name, forms, help, usage, options, example, family }];
 });
 
-/** `show …` instead of `show state` if `state` is an option itself. */
+/** The forms that help prints. A last word that is listed as an option is elided: `show state` gives `show …`. */
 function usageOf(forms: readonly string[], options: readonly string[]): readonly string[] {
   const [plain = ''] = forms;
   if (options.length === 0) return forms;
@@ -68,7 +68,7 @@ function usageOf(forms: readonly string[], options: readonly string[]): readonly
   return [last === undefined ? plain : `${plain.slice(0, -last.length)}…`];
 }
 
-/** All statements, by their families. */
+/** The help entries of all statements, ordered by category. */
 export const commands: readonly CommandHelp[] = FAMILIES.flatMap((family) =>
   [...explained, END].filter((each) => each.family === family),
 );
@@ -82,12 +82,12 @@ for (const command of commands) {
 /** The words that statements begin with. */
 export const firstWords: readonly string[] = [...byFirstWord.keys()];
 
-/** The statements that begin with `word`, in lower case. */
+/** The help entries of the statements that start with a lower-case word. */
 export function commandsAt(word: string): readonly CommandHelp[] {
   return byFirstWord.get(word) ?? [];
 }
 
-/** First words that came after 0.5.0. Older files may define them, and a definition then counts instead. */
+/** Statement keywords added after 0.5.0. Older files may use them as names of definitions, which then win. */
 const LATER_WORDS = [
   'apply',
   'leave',

@@ -9,17 +9,20 @@ import type { Span } from '../syntax/diagnostics.ts';
 import { made, optional, properties, statement, valueOf, variable } from '../syntax/index.ts';
 import { operandText } from '../syntax/operands.ts';
 
-/** Not an operand, because a recording would replace that by its earlier value. */
+/** The declared variable, as a name. As an operand, a recorded run would replace it by its previous value. */
 const name = made(
   variable,
   ({ name, span }) => ({ text: name, span }),
   ({ text, span }) => ({ kind: 'variable', name: text, span }) as const,
 );
 
-/** What stands before a dot need not be a node, so the statement checks it. */
+/**
+ * The selector after `=`. It may be `stateMachine` instead of a node, so the statement's `check` validates
+ * it.
+ */
 const source = valueOf('NODE', 'node', operandText);
 
-/** The checks of a test make the variable known to the lines below. */
+/** The `let` statement. `TestValidator` declares its variable for the lines below. */
 const remember = statement({
   family: 'conditions',
   syntax: ['let', { name }, '=', { selector: source }, { names: optional(properties) }],
@@ -27,7 +30,7 @@ const remember = statement({
   example: 'let $term = 0.term\ncheck 0.term >= $term',
   also: {
     'let/var/const NEW =/:=/be (NODE | PATH)': 'let NEW = NODE PATH',
-    // `x = 1` is more likely a write.
+    // Without `let`, a number is not accepted, because `x = 1` is more likely a write.
     'NEW =/:= (ROLE | SOME | PATH)': 'let NEW = ROLE SOME PATH',
     'remember/save/store/record/note/capture/name/call (NODE | PATH) as/in NEW':
       'let NEW = NODE PATH',

@@ -52,7 +52,7 @@ export const partition = statement({
     }
   },
   changes: ({ groups }, run) => {
-    // Naming a node that joins later makes room for it, so its links count, too.
+    // Resolve the groups first: that allocates any node that has not joined yet, so its links are included.
     const members = groups.map((group) => group.flatMap((one) => nodesOf(one, run)));
     if (members.some((group) => group.length === 0)) return [];
     return cuts(linksAround(faults.everyNode(run.world), run), run);
@@ -72,7 +72,8 @@ export const partition = statement({
     if (empty !== undefined) return noMatch(empty, run);
     const members = groups.map(membersOf);
     faults.partition(run.world, members);
-    // Of two groups that name a node, the later one counts.
+    // Detect a partition that cuts nothing. A node named twice belongs to the later group, so look at the
+    // last one.
     const last = members.at(-1)?.filter((id) => id !== LATER) ?? [];
     const isOutside = ({ id, condition }: Server): boolean =>
       !last.includes(id) && (condition !== 'absent' || members.length > 1);

@@ -10,7 +10,7 @@ import { FOR } from './shared-options.ts';
 import { growth, missedJoiners } from '../warnings/effects/on-nodes.ts';
 import { neverTookEffect } from '../warnings/effects/probe.ts';
 
-/** Whitewater puts it on the `edition` line of each file that it writes. */
+/** Matches the comment on the `edition` line that marks a file as saved by Whitewater. */
 const SEAL = /^edition .*# saved by Whitewater /m;
 const SUGGESTIONS_MAX = 8;
 
@@ -54,7 +54,10 @@ export const pauseGoroutines = statement({
   },
 });
 
-/** A saved failure goes on without the pause, because a fix often removes its place. */
+/**
+ * Fails the test for an unknown pause point. A saved failure only gets a note, as a fix often removes the
+ * point.
+ */
 function rejectPlace(name: string, places: readonly Place[], run: Run): Problem | undefined {
   const message = `the code has no place "${name}"`;
   const { test, isPlan } = run.state;
@@ -70,7 +73,10 @@ function rejectPlace(name: string, places: readonly Place[], run: Run): Problem 
   return void run.fail(problem, 'broken');
 }
 
-/** Those of the file, for a name such as `raft.go:76`, or else those of the functions with the most similar names. */
+/**
+ * Pause points to suggest: the closest by line for `raft.go:76`, or else those of the most similar function
+ * name.
+ */
 function nearestPlaces(name: string, places: readonly Place[]): readonly Place[] {
   const [file, line] = name.split(':');
   const distance = ({ where }: Place): number =>

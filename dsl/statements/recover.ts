@@ -10,13 +10,16 @@ import { writeInstead } from '../syntax/diagnostics.ts';
 import { nodeIndex } from '../syntax/vocabulary.ts';
 import { cannot } from '../syntax/wordings/wording.ts';
 
-/** The comma may be left out, but is always printed. */
+/** The clause `, fencing NODE …`. Its comma is optional in the input, but always printed. */
 const fencing: typeof nodes = {
   ...after(', fencing', nodes),
   compile: (by) => after(',? fencing', nodes).compile(by),
 };
 
-/** It takes the comma even if `fencing` follows, because the parser looks only one token ahead. */
+/**
+ * The flag `, each from its own disk`. It also consumes the comma before `fencing`, as lookahead is one
+ * token.
+ */
 const isEach: ReturnType<typeof laterFlag> = {
   ...laterFlag(', each from its own disk'),
   compile: (by) => after(',?', laterFlag('each from its own disk')).compile(by),

@@ -32,7 +32,7 @@ export const restart = statement({
       'restart NODES',
     'restart/revive/start/recover NODES after/in/within TIME': 'restart NODES after TIME',
     '(reboot/bounce | crash and restart) IDS': 'crash IDS\nrestart IDS',
-    // A node that is down has no role to name it by.
+    // A crashed node has no role, so `restart leader` would match nothing. Use a timed crash instead.
     '(reboot/bounce | crash and restart) NODES': 'crash NODES for 1',
     'restart IDS (with [an] empty/wiped/fresh/new disk | without [its] disk/data)':
       'wipe IDS\nrestart IDS',

@@ -8,7 +8,7 @@ import { after, count, either, list, orNone, statement, valueOf } from '../synta
 
 const NAMES: readonly string[] = [...RANDOM_PROFILES, ...RANDOM_FAULTS];
 
-/** What other tools and papers call them. */
+/** Maps the names that other tools and papers use for faults to Whitewater's, for hints. */
 const OTHER_WORDS: readonly (readonly [RegExp, string])[] = [
   [/member|conf/i, 'reconfiguration'],
   [/kill|restart|reboot/i, 'crashes'],

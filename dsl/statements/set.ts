@@ -52,7 +52,7 @@ export const set = statement({
   act: ({ target, value }, run) => setProperty(target, value, run),
 });
 
-/** Gives a property a value. Undefined when it did. */
+/** Executes `set` for a property of nodes or of the simulator. Returns a problem if it fails. */
 function setProperty(target: Path, value: Operand, scope: Scope): Problem | undefined {
   const { world } = scope;
   const { selector, names } = target;
@@ -94,7 +94,7 @@ function setNodeProperty(
   return undefined;
 }
 
-/** Reports what cannot be set, or not to this value. */
+/** Reports a `set` of an unknown or read-only property, or with an invalid value. */
 function checkSet(target: PathOperand, value: Operand, check: OperandChecker): void {
   const { selector, names } = target;
   const written = selector.kind === 'word' ? `${selector.text}.${names[0]?.text ?? ''}` : '';

@@ -3,9 +3,9 @@ import { anyUnmatched } from '../run/actions/each-node.ts';
 import { nodesOf } from '../run/scope.ts';
 import { orNone, nodes, statement } from '../syntax/index.ts';
 
-/** Deliveries after which it gives up, unless a snapshot or a long log needs more. */
+/** The deliveries after which `settle` gives up, unless a snapshot or a long log needs more. */
 const SETTLE_MAX = 10_000;
-/** The same for the shrinker, to which an endless exchange is only a suspicion. */
+/** A lower limit on deliveries while shrinking, where it is enough to suspect a livelock. */
 const IMPATIENT_MAX = 1_200;
 
 export const settle = statement({

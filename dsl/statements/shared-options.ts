@@ -1,4 +1,4 @@
-// What help says of options that several statements have.
+// Help texts for the options that several statements share.
 
 export const ON_LINK = {
   'on NODE -> NODE': 'only on this link, one way',

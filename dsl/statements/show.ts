@@ -21,10 +21,10 @@ import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
 import { clientIndex } from '../syntax/vocabulary.ts';
 import { cutLines } from '../conditions/link.ts';
 
-/** Events that `show trace` prints when no number says otherwise. */
+/** The number of events that `show trace` prints by default. */
 const TRACE_DEFAULT = 10;
 
-/** What only a reported log shows. */
+/** The arguments of `show` that need the adapter to report its log writes. */
 const OF_LOG: readonly string[] = ['log', 'config'];
 
 const NOT_COMPARED = {
@@ -102,7 +102,7 @@ export function shownLines(shown: Shown, scope: Scope): readonly string[] {
       return cutLines(world.network.everCut(), world);
     case 'trace': {
       const count = shown.count === null ? TRACE_DEFAULT : numberOf(shown.count, scope);
-      // A library's log may have real times, which no golden line could match.
+      // Leave out the library's own log lines, whose wall-clock times could never match expected output.
       const events = world.trace?.events.filter(({ said }) => said === undefined) ?? [];
       const lines = eventLines(events.slice(-count)).map(printable);
       if (world.edition.showsKeptOutNodes === true) return lines;
@@ -119,7 +119,10 @@ function shownNodes(nodes: Operand | null, scope: Scope): readonly number[] {
   return scope.world.nodes.filter(({ condition }) => condition !== 'absent').map(({ id }) => id);
 }
 
-/** `n0 {0 1 2} to {1 2 3}, 5@2, committed`: the newest configuration, its place in the log, and whether it is committed. */
+/**
+ * A line of `show config`, such as `n0 {0 1 2} to {1 2 3}, 5@2, committed`, for the node's newest
+ * configuration.
+ */
 function configLine(world: World, id: number): string {
   const { core, state } = world.node(id);
   const name = endpointName(id);
@@ -132,7 +135,7 @@ function configLine(world: World, id: number): string {
   return `${text}, ${place}, ${index <= core.commitIndex ? 'committed' : 'not committed'}`;
 }
 
-/** `n0@1 leader    log 3@1  commit 3`, a line per node. */
+/** The output of `show state`, one line per node: `n0@1 leader    log 3@1  commit 3`. */
 function stateLines(world: World): readonly string[] {
   const rows = stateRows(world).map((row) =>
     world.edition.showsLearners ? { ...row, state: roleText(row) } : row,
@@ -155,7 +158,7 @@ function stateLines(world: World): readonly string[] {
   );
 }
 
-/** `n0@1 leader  applied 3`, without what is not reported. */
+/** A line of `show state` for an implementation that reports no log: `n0@1 leader  applied 3`. */
 function opaqueLine({ node, term, state, applied, remark }: StateRow): string {
   const head = term === '' || term === '-' ? node : `${node}@${term}`;
   return `${head} ${state}  applied ${applied}  ${remark}`.trimEnd();
@@ -165,7 +168,7 @@ function widest(texts: readonly string[]): number {
   return texts.reduce((width, text) => Math.max(width, text.length), 0);
 }
 
-/** `n0 1@1 no-op  applied`, a line per entry. */
+/** The output of `show log`, one line per entry: `n0 1@1 no-op  applied`. */
 function logLines(world: World, id: number): readonly string[] {
   const server = world.node(id);
   const name = endpointName(id);
@@ -209,7 +212,7 @@ function messageLines(world: World): readonly string[] {
   return lines.length === 0 ? ['no messages'] : lines;
 }
 
-/** The path of one request of a client. */
+/** The output of `show request`: the way that one client request took through the cluster. */
 function requestLines(name: Operand, sequence: Operand, scope: Scope): readonly string[] {
   const { world } = scope;
   const client = clientIndex(textOf(name, scope)) ?? 0;
@@ -218,7 +221,7 @@ function requestLines(name: Operand, sequence: Operand, scope: Scope): readonly 
   return pathLines(path).map(printable);
 }
 
-/** A text on one line, without what a terminal would act upon. */
+/** Replaces control characters, including line breaks, by a dot. */
 function printable(text: string): string {
   // eslint-disable-next-line no-control-regex -- control characters are exactly what this is about
   return text.replace(/[\u0000-\u001f\u007f-\u009f]/g, '·');

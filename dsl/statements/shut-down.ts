@@ -27,7 +27,7 @@ export const shutDown = statement({
       return eachNode(nodes, run, 'runs', (id) => faults.crash(world, id));
     }
     const problem = eachNode(nodes, run, 'runs', (id) => faults.shutDown(world, id));
-    // After a colon no time can pass, so the shutdown goes on beside the later lines.
+    // After a colon, the statement cannot wait, so the shutdown continues while later lines run.
     if (problem !== undefined || place.isInside === true) return problem;
     return run.wait((later) =>
       later.nodes.some(({ shutdown }) => shutdown !== null) ? 'waiting' : 'over',

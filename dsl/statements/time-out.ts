@@ -6,7 +6,7 @@ import { nodesOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nodes, statement } from '../syntax/index.ts';
 
-/** Longest election timeouts that a clock runs ahead. Some libraries wait for a lease first. */
+/** How many maximum election timeouts `time out` may advance a clock. Some libraries first wait for a lease. */
 const TIMEOUTS_MAX = 10;
 
 export const timeOut = statement({
@@ -54,7 +54,7 @@ function expire(selectors: readonly Operand[], scope: Scope): Problem | undefine
     if (!server.isLive || server.state === 'leader') return false;
     const observed = runAhead(world, server);
     const { core, name } = server;
-    // Other nodes are right to do nothing.
+    // A node that is down or is no voter is right not to campaign.
     if (observed === undefined || core === null || !mayVote(core.configuration, id)) return true;
     const message = `${name} did not ask for votes or pre-votes: ${observed}`;
     idle ??= { message, expected: `${name} begins an election`, observed };
@@ -66,12 +66,12 @@ function expire(selectors: readonly Operand[], scope: Scope): Problem | undefine
   return problem;
 }
 
-/** Moves the clock of a node until it begins an election. Returns what happened instead. */
+/** Advances a node's clock until it starts an election. Returns undefined on success, or else what happened. */
 function runAhead(world: World, server: Server): string | undefined {
   const { about } = world.raft;
   const { disk, core, id } = server;
   const stands = (): boolean => server.state === 'pre-candidate' || server.state === 'candidate';
-  // With blocking storage, the write of its new term is all that a candidate shows at first.
+  // Watch pending writes too: with blocking storage, writing the new term is the first sign of a campaign.
   const campaign = (): string =>
     [world.voteRequests, core?.currentTerm, disk.pending.at(-1)?.term ?? disk.term].join();
   const before = campaign();
@@ -83,7 +83,8 @@ function runAhead(world: World, server: Server): string | undefined {
     world.stepNode(id, most - steps);
     if (campaign() !== before) return undefined;
     if (world.lastMessageId === sent && disk.pending.length === writes) continue;
-    // Where messages do not say what they are, the role must tell, and without a role nothing can.
+    // If the adapter reports no message kinds, go by the role. If it reports no role either, assume a
+    // campaign.
     if (stands() && (!stoodBefore || !isReported(about, 'messages'))) return undefined;
     if (!isReported(about, 'status')) return undefined;
     if (disk.pending.length > writes && !about.can.has('concurrent-writes')) break;
