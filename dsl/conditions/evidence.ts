@@ -25,12 +25,25 @@ export interface FailedClaim {
 }
 
 const STATUS_PROPERTIES: ReadonlySet<string> = new Set([
-  ...['state', 'term', 'votedFor', 'leader', 'commitIndex', 'matchIndex', 'nextIndex'],
-  ...['leaderTimeout', 'staleness', 'source'],
+  'state',
+  'term',
+  'votedFor',
+  'leader',
+  'commitIndex',
+  'matchIndex',
+  'nextIndex',
+  'leaderTimeout',
+  'staleness',
+  'source',
 ]);
 const STATUS_EVENTS: ReadonlySet<string> = new Set([
-  ...['campaign-started', 'stepped-down', 'leader-forgotten', 'term-raised', 'elected'],
-  ...['transfer-started', 'transfer-aborted'],
+  'campaign-started',
+  'stepped-down',
+  'leader-forgotten',
+  'term-raised',
+  'elected',
+  'transfer-started',
+  'transfer-aborted',
 ]);
 const ROLE = /^(follower|pre-candidate|candidate|leader|read-only)s?$/i;
 

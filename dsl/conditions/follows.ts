@@ -21,19 +21,20 @@ export const follows = predicate({
   holds({ selector, leader }, { scope, every, withoutValues }) {
     const { world } = scope;
     const ids = nodesOf(selector, scope);
-    const head = nodesOf(leader, scope).at(0);
-    if (ids.length === 0 || head === undefined) return withoutValues;
-    const fits = (id: number): boolean => whyNot(world.node(id), world.node(head), world) === null;
+    const leaderId = nodesOf(leader, scope).at(0);
+    if (ids.length === 0 || leaderId === undefined) return withoutValues;
+    const fits = (id: number): boolean =>
+      whyNot(world.node(id), world.node(leaderId), world) === null;
     return every ? ids.every(fits) : ids.some(fits);
   },
   observe({ selector, leader }, scope) {
     const { world } = scope;
     const ids = nodesOf(selector, scope);
-    const head = nodesOf(leader, scope).at(0);
-    if (head === undefined) return [noMatchSentence(leader, scope)];
+    const leaderId = nodesOf(leader, scope).at(0);
+    if (leaderId === undefined) return [noMatchSentence(leader, scope)];
     if (ids.length === 0) return [noMatchSentence(selector, scope)];
-    const reasons = ids.flatMap((id) => whyNot(world.node(id), world.node(head), world) ?? []);
-    if (reasons.length === 0) return [`${namesOf([head])} is followed by ${namesOf(ids)}`];
+    const reasons = ids.flatMap((id) => whyNot(world.node(id), world.node(leaderId), world) ?? []);
+    if (reasons.length === 0) return [`${namesOf([leaderId])} is followed by ${namesOf(ids)}`];
     return [...new Set(reasons)].slice(0, NODES_EXPLAINED);
   },
   explain: () => ({ facts: [], cause: 'replication' }),
@@ -59,6 +60,8 @@ function whyNot({ name, core }: Server, leader: Server, { raft }: World): string
     return `the logs of ${name} and ${leader.name} end differently`;
   }
   // A leader cannot commit entries of earlier terms until it has one of its own term (Raft paper, 5.4.2).
-  const due = hasOwnEntry ? log.lastIndex : commitIndex;
-  return core.commitIndex < due ? `${name} has not committed entry ${due}` : null;
+  const requiredCommit = hasOwnEntry ? log.lastIndex : commitIndex;
+  return core.commitIndex < requiredCommit
+    ? `${name} has not committed entry ${requiredCommit}`
+    : null;
 }

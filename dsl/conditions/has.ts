@@ -96,8 +96,8 @@ function electorateOf({ selector }: Possession, scope: Scope): readonly Configur
     return [configurationOf(nodesOf(selector, scope))];
   const { configuration } = world.checker.committedConfiguration;
   const inUse = world.currentLeader()?.core.configuration ?? newestConfiguration(world);
-  const leadsOn = inUse.outgoing.join() === configuration.voters.join();
-  return leadsOn ? [configuration, inUse] : [configuration];
+  const isJointSuccessor = inUse.outgoing.join() === configuration.voters.join();
+  return isJointSuccessor ? [configuration, inUse] : [configuration];
 }
 
 function isOwner(id: number, { command, stage }: Possession, scope: Scope): Truth {

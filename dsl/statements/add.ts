@@ -52,12 +52,10 @@ export const add = statement({
       'give a new node the next number, as in `add 3` or `add 3 as learner`',
     );
   },
-  needs: ({ learner, promote }) =>
-    promote
-      ? ['changes', 'learners', 'automatic-promotion']
-      : learner
-        ? ['changes', 'learners']
-        : ['changes'],
+  needs: ({ learner, promote }) => {
+    if (promote) return ['changes', 'learners', 'automatic-promotion'];
+    return learner ? ['changes', 'learners'] : ['changes'];
+  },
   brings: ({ node }) => [node],
   ask: ({ node, learner, promote, through }, run) => {
     const kind = promote ? 'add-then-promote' : learner ? 'add-learner' : 'add';

@@ -24,9 +24,9 @@ export const clientAppends = statement({
     'CLIENT append~ VALUE to [key] ITEM [VIA]': 'CLIENT appends VALUE to ITEM VIA',
   },
   substitutes: otherNode,
-  act: (said, run) => {
-    const key = textOf(said.key, run);
-    const value = textOf(said.value, run);
-    return ask(said, run, commandAsk({ kind: 'append', key, value }));
+  act: (fields, run) => {
+    const key = textOf(fields.key, run);
+    const value = textOf(fields.value, run);
+    return ask(fields, run, commandAsk({ kind: 'append', key, value }));
   },
 });

@@ -29,10 +29,10 @@ export const clientCas = statement({
       'CLIENT cas ITEM from VALUE to VALUE2 VIA',
   },
   substitutes: otherNode,
-  act: (said, run) => {
-    const key = textOf(said.key, run);
-    const value = textOf(said.value, run);
-    const from = textOf(said.expected, run);
-    return ask(said, run, commandAsk({ kind: 'cas', key, from, to: value }));
+  act: (fields, run) => {
+    const key = textOf(fields.key, run);
+    const value = textOf(fields.value, run);
+    const from = textOf(fields.expected, run);
+    return ask(fields, run, commandAsk({ kind: 'cas', key, from, to: value }));
   },
 });

@@ -27,5 +27,6 @@ export const clientDeletes = statement({
     }) => `${CLIENT || `client ${WHO}`} deletes ${USED} ${VIA}`,
   },
   substitutes: otherNode,
-  act: (said, run) => ask(said, run, commandAsk({ kind: 'delete', key: textOf(said.key, run) })),
+  act: (fields, run) =>
+    ask(fields, run, commandAsk({ kind: 'delete', key: textOf(fields.key, run) })),
 });

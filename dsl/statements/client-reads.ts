@@ -67,23 +67,23 @@ export const clientReads = statement({
     if (how === null && readsThroughLog(about, edition)) return [];
     return how?.manner === 'lease' ? ['reads', 'lease-reads'] : ['reads'];
   },
-  substitutes: (said, run) => [
-    ...otherNode(said, run, said.how?.kind === 'stale'),
-    ...(said.how?.kind === 'by' ? [otherMethod(said, said.how.manner, run)] : []),
+  substitutes: (fields, run) => [
+    ...otherNode(fields, run, fields.how?.kind === 'stale'),
+    ...(fields.how?.kind === 'by' ? [otherMethod(fields, fields.how.manner, run)] : []),
   ],
-  act: (said, run) => {
-    const manner = said.how?.kind === 'by' ? said.how.manner : (said.how?.kind ?? 'index');
-    const answer = nextAnswer(numberOf(said.client, run), run.world);
+  act: (fields, run) => {
+    const manner = fields.how?.kind === 'by' ? fields.how.manner : (fields.how?.kind ?? 'index');
+    const answer = nextAnswer(numberOf(fields.client, run), run.world);
     const isPinned =
-      manner === 'stale' && said.to !== null && run.world.edition.pinsStaleReads === true;
+      manner === 'stale' && fields.to !== null && run.world.edition.pinsStaleReads === true;
     const problem = ask(
-      said,
+      fields,
       run,
-      { kind: 'read', query: textOf(said.key, run), manner },
+      { kind: 'read', query: textOf(fields.key, run), manner },
       isPinned,
     );
-    if (problem !== undefined || said.expecting === null) return problem;
-    const value = textOf(said.expecting, run);
+    if (problem !== undefined || fields.expecting === null) return problem;
+    const value = textOf(fields.expecting, run);
     return run.wait(untilRead(value, answer));
   },
 });

@@ -31,6 +31,6 @@ export const clientSends = statement({
     ),
   },
   substitutes: otherNode,
-  act: (said, run) =>
-    ask(said, run, commandAsk({ kind: 'value', value: textOf(said.command, run) })),
+  act: (fields, run) =>
+    ask(fields, run, commandAsk({ kind: 'value', value: textOf(fields.command, run) })),
 });

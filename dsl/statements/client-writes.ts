@@ -34,9 +34,9 @@ export const clientWrites = statement({
     '(CHECK | eventually) WRITER PAIR [VIA]': 'WRITER writes PAIR VIA\neventually WRITER got ok',
   },
   substitutes: otherNode,
-  act: (said, run) => {
-    const key = textOf(said.key, run);
-    const value = textOf(said.value, run);
-    return ask(said, run, commandAsk({ kind: 'write', key, value }));
+  act: (fields, run) => {
+    const key = textOf(fields.key, run);
+    const value = textOf(fields.value, run);
+    return ask(fields, run, commandAsk({ kind: 'write', key, value }));
   },
 });

@@ -103,13 +103,13 @@ function checkSet(target: PathOperand, value: Operand, check: OperandChecker): v
   check.any(value);
   const [name, second] = names;
   if (name === undefined) return;
-  const spaces = WORLD_PROPERTIES.map((entry) => entry.name);
+  const worldNames = WORLD_PROPERTIES.map((entry) => entry.name);
   if (
     selector.kind === 'word' &&
-    spaces.some((entry) => entry.startsWith(`${selector.text.toLowerCase()}.`))
+    worldNames.some((entry) => entry.startsWith(`${selector.text.toLowerCase()}.`))
   ) {
     const message = `there is nothing to set called \`${written}\``;
-    return check.accept('unknown-property', target.span, message, nearestHint(written, spaces));
+    return check.accept('unknown-property', target.span, message, nearestHint(written, worldNames));
   }
   const property = nodeProperty(name.text);
   if (isOfCluster(target) || second !== undefined || property?.sets === undefined) {

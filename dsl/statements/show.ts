@@ -11,6 +11,7 @@ import {
   roleText,
   type StateRow,
   stateRows,
+  type Server,
   type World,
 } from '../../sim/index.ts';
 import type { Operand, Shown } from '../syntax/ast.ts';
@@ -182,19 +183,17 @@ function logLines(world: World, id: number): readonly string[] {
     const { index, term, kind, command, configuration } = entry;
     const what = kind === 'command' ? commandText(command) : kind;
     const content = configuration === null ? what : `${what} ${configurationText(configuration)}`;
-    const stage =
-      core === null
-        ? 'durable'
-        : index <= core.lastApplied
-          ? 'applied'
-          : index <= core.commitIndex
-            ? 'committed'
-            : index <= core.stableIndex
-              ? 'durable'
-              : 'not durable';
+    const stage = entryStage(server, index);
     return `${name} ${index}@${term} ${printable(content)}  ${stage}`;
   });
   return [...lines, ...entryLines];
+}
+
+function entryStage({ core }: Server, index: number): string {
+  if (core === null) return 'durable';
+  if (index <= core.lastApplied) return 'applied';
+  if (index <= core.commitIndex) return 'committed';
+  return index <= core.stableIndex ? 'durable' : 'not durable';
 }
 
 function messageLines(world: World): readonly string[] {

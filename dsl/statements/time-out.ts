@@ -70,22 +70,23 @@ function expire(selectors: readonly Operand[], scope: Scope): Problem | undefine
 function runAhead(world: World, server: Server): string | undefined {
   const { about } = world.raft;
   const { disk, core, id } = server;
-  const stands = (): boolean => server.state === 'pre-candidate' || server.state === 'candidate';
+  const isCampaigning = (): boolean =>
+    server.state === 'pre-candidate' || server.state === 'candidate';
   // Watch pending writes too: with blocking storage, writing the new term is the first sign of a campaign.
-  const campaign = (): string =>
+  const campaignSigns = (): string =>
     [world.voteRequests, core?.currentTerm, disk.pending.at(-1)?.term ?? disk.term].join();
-  const before = campaign();
-  const stoodBefore = stands();
+  const before = campaignSigns();
+  const wasCampaigning = isCampaigning();
   const most = TIMEOUTS_MAX * server.options.electionTimeoutTicksMax * (about.stepsPerTick ?? 1);
   for (let steps = 0; steps < most && !world.halted && server.core === core; steps += 1) {
     const sent = world.lastMessageId;
     const writes = disk.pending.length;
     world.stepNode(id, most - steps);
-    if (campaign() !== before) return undefined;
+    if (campaignSigns() !== before) return undefined;
     if (world.lastMessageId === sent && disk.pending.length === writes) continue;
     // If the adapter reports no message kinds, go by the role. If it reports no role either, assume a
     // campaign.
-    if (stands() && (!stoodBefore || !isReported(about, 'messages'))) return undefined;
+    if (isCampaigning() && (!wasCampaigning || !isReported(about, 'messages'))) return undefined;
     if (!isReported(about, 'status')) return undefined;
     if (disk.pending.length > writes && !about.can.has('concurrent-writes')) break;
   }

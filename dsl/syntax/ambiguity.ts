@@ -120,9 +120,9 @@ export class AmbiguousLines {
   }
 }
 
-function readingOf(usual: string): string {
-  if (usual.startsWith('#')) return 'this line is read as a comment';
-  return `this line is read as \`${usual.replaceAll('\n', '`, then `')}\``;
+function readingOf(standard: string): string {
+  if (standard.startsWith('#')) return 'this line is read as a comment';
+  return `this line is read as \`${standard.replaceAll('\n', '`, then `')}\``;
 }
 
 function contains({ file, name, body }: Definition, { file: other, span }: Ambiguity): boolean {

@@ -89,15 +89,15 @@ export class LineReader {
   /** The worst diagnostic that `checker` reported for the last statement. */
   private found: 'nothing' | 'warning' | 'error' = 'nothing';
   /** The names of this test's `let` variables, so that they are recognised without their `$`. */
-  private readonly remembered = new Set<string>();
+  private readonly letVariables = new Set<string>();
   private readonly clients = new Map<string, Statement>();
   /** Whether the reader is in the body of a test, as opposed to the header lines above a `cluster of`. */
   private isInTest = false;
   private readonly surroundings: Surroundings;
   private readonly text: () => string;
-  private readonly reread = new Set<string>();
+  private readonly matchedLines = new Set<string>();
   private keys: ReadonlySet<string> | undefined;
-  private readonly usualForms = new Map<string, string | undefined>();
+  private readonly standardForms = new Map<string, string | undefined>();
 
   /** `text` returns the whole source, including earlier input of the REPL. */
   constructor(names: KnownNames, limits: Limits, text: () => string) {
@@ -105,7 +105,7 @@ export class LineReader {
     this.limits = limits;
     this.text = text;
     this.context = {
-      usual: (lines) => this.usual(lines),
+      standard: (lines) => this.standard(lines),
       isKey: (word) => (this.keys ??= keysIn(text())).has(word),
       nodes: 0,
       clients: this.clients,
@@ -122,19 +122,22 @@ export class LineReader {
 
   /** Reads a line. If it is invalid or has several readings, reports an error with suggestions. */
   read(tokens: IToken[], accept: Accept): LineRead {
-    const read = this.understand(tokens, accept);
+    const read = this.interpret(tokens, accept);
     for (const { parsed } of read.parts)
-      if (parsed.kind === 'statement') this.count(parsed.statement);
+      if (parsed.kind === 'statement') this.track(parsed.statement);
     return read;
   }
 
   /** Records the nodes, clients and variables that a statement introduces, as context for later lines. */
-  count(statement: Statement): void {
+  track(statement: Statement): void {
     const { context } = this;
     const { action } = statement;
     this.isInTest = action.kind === 'cluster' || kinds.get(action.kind)?.describe === undefined;
-    if (action.kind === 'let') this.remembered.add(action.name.text);
-    if (action.kind === 'cluster') [this.remembered, this.clients].forEach((set) => set.clear());
+    if (action.kind === 'let') this.letVariables.add(action.name.text);
+    if (action.kind === 'cluster') {
+      this.letVariables.clear();
+      this.clients.clear();
+    }
     const client = clientOf(statement);
     if (client !== undefined) {
       this.clients.delete(client);
@@ -149,48 +152,46 @@ export class LineReader {
     }
   }
 
-  private understand(tokens: IToken[], accept: Accept): LineRead {
+  private interpret(tokens: IToken[], accept: Accept): LineRead {
     const [meant, other] = this.readingsWithVariables(tokens);
     if (meant !== undefined && meant.doubt === undefined && other === undefined)
-      return this.reviewed(meant, tokens);
+      return this.acceptReading(meant, tokens);
     const parsed = parseLine(tokens, this.names, this.limits, SILENT);
     const asWritten = { parts: parsed === undefined ? [] : [{ parsed, tokens }] };
-    if (parsed !== undefined && this.findingIn(parsed) !== 'error')
+    if (parsed !== undefined && this.worstDiagnosticOf(parsed) !== 'error')
       return { ...asWritten, ambiguity: this.ambiguityIn(asWritten, tokens) };
     const text = lineText(tokens);
-    const isOwn = this.names.has(tokens[0].image.toLowerCase());
-    const isOpen =
-      !isOwn &&
+    const isCall = this.names.has(tokens[0].image.toLowerCase());
+    const mayBeWording =
+      !isCall &&
       text.length <= LENGTH_MAX &&
       !tokens.some(({ tokenType }) => tokenType === t.OpenText);
-    this.usualForms.clear();
-    const readings = isOpen
-      ? meant
-        ? this.readingsWithVariables(tokens)
-        : this.readings(text)
-      : [];
+    this.standardForms.clear();
+    let readings: readonly LineReading[] = [];
+    if (mayBeWording) readings = meant ? this.readingsWithVariables(tokens) : this.readings(text);
     const [first] = readings;
-    if (readings.length === 1 && first.doubt === undefined) return this.reviewed(first, tokens);
+    if (readings.length === 1 && first.doubt === undefined)
+      return this.acceptReading(first, tokens);
     const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
     if (readings.length > 0) {
       const message = first.doubt?.question.because ?? 'this line can mean several things';
       accept('unclear', span, message, hintOf(readings));
-      return { ...this.placed(first.text, tokens), reading: first };
+      return { ...this.parseStandardForm(first.text, tokens), reading: first };
     }
     // The line parses, so leave its error to `TestValidator`, which has more context.
     if (parsed !== undefined) return asWritten;
-    const corrected = isOpen ? this.corrected(text, span, accept) : undefined;
-    if (corrected !== undefined) return this.placed(corrected, tokens);
-    this.refuse(tokens, accept);
-    const { parts } = this.placed(
+    const corrected = mayBeWording ? this.corrected(text, span, accept) : undefined;
+    if (corrected !== undefined) return this.parseStandardForm(corrected, tokens);
+    this.reportSyntaxError(tokens, accept);
+    const { parts } = this.parseStandardForm(
       inPlaceOf(tokens, this.limits) ?? '',
       tokens.slice(0, LENGTH_MAX),
     );
     return { parts: parts.map((part) => ({ ...part, parsed: unnamed(part.parsed) })) };
   }
 
-  private reviewed(reading: LineReading, tokens: readonly IToken[]): LineRead {
-    const read = this.placed(reading.text, tokens);
+  private acceptReading(reading: LineReading, tokens: readonly IToken[]): LineRead {
+    const read = this.parseStandardForm(reading.text, tokens);
     return { ...read, reading, ambiguity: this.ambiguityIn(read, tokens, reading) };
   }
 
@@ -229,8 +230,8 @@ export class LineReader {
   private readings(text: string): readonly LineReading[] {
     const { context, names } = this;
     const keys = (this.keys ??= keysIn(this.text()));
-    if (this.reread.size === REREAD_MAX && !this.reread.has(text)) return [];
-    this.reread.add(text);
+    if (this.matchedLines.size === REREAD_MAX && !this.matchedLines.has(text)) return [];
+    this.matchedLines.add(text);
     if (names.size + keys.size + this.clients.size > WORDS_MAX) return readingsOf(text, context);
     const all = JSON.stringify([
       text,
@@ -249,10 +250,10 @@ export class LineReader {
   private readingsWithVariables(tokens: readonly IToken[]): readonly LineReading[] {
     const isBare = ({ image }: IToken, at: number): boolean =>
       at > 0 &&
-      this.remembered.has(image) &&
+      this.letVariables.has(image) &&
       tokens[at - 1].tokenType !== t.Dot &&
       !this.context.isKey(image);
-    if (this.remembered.size === 0 || !tokens.some(isBare)) return [];
+    if (this.letVariables.size === 0 || !tokens.some(isBare)) return [];
     const text = lineText(tokens);
     const changed = tokens.filter(isBare).reduceRight((line, { startOffset }) => {
       const at = startOffset - tokens[0].startOffset;
@@ -262,7 +263,7 @@ export class LineReader {
   }
 
   /** Reports the syntax error of a line that matches neither the grammar nor any wording. */
-  private refuse(tokens: IToken[], accept: Accept): void {
+  private reportSyntaxError(tokens: IToken[], accept: Accept): void {
     parseLine(tokens, this.names, this.limits, (code, span, message, hint) => {
       const word = tokens[0].image.toLowerCase();
       const isFirst = code === 'unknown-command' && span.column === tokens[0].startColumn;
@@ -312,19 +313,19 @@ export class LineReader {
     return undefined;
   }
 
-  private findingIn(parsed: ParsedLine): LineReader['found'] {
+  private worstDiagnosticOf(parsed: ParsedLine): LineReader['found'] {
     this.found = 'nothing';
     if (parsed.kind === 'statement') checkStatement(parsed.statement, this.checker);
     return this.found;
   }
 
-  private usual(text: string): string | undefined {
+  private standard(text: string): string | undefined {
     if (text.startsWith('#')) return text.includes('\n') ? undefined : text;
-    if (this.usualForms.has(text)) return this.usualForms.get(text);
+    if (this.standardForms.has(text)) return this.standardForms.get(text);
     let hasComment = false;
     const lines = [...t.linesOf(text, () => (hasComment = true))].map(({ tokens }) => {
       const parsed = parseLine(tokens, this.names, this.limits, SILENT);
-      if (parsed === undefined || this.findingIn(parsed) !== 'nothing') return undefined;
+      if (parsed === undefined || this.worstDiagnosticOf(parsed) !== 'nothing') return undefined;
       if (parsed.kind !== 'statement') return parsed.kind === 'end' ? 'end' : undefined;
       // If the file has its own `define elect`, `make 0 leader` must not translate to a call of that
       // definition.
@@ -333,14 +334,14 @@ export class LineReader {
       return printStatements([parsed.statement])[0];
     });
     const isRight = lines.length > 0 && !hasComment && !lines.includes(undefined);
-    this.usualForms.set(text, isRight ? lines.join('\n') : undefined);
-    return this.usualForms.get(text);
+    this.standardForms.set(text, isRight ? lines.join('\n') : undefined);
+    return this.standardForms.get(text);
   }
 
   /** Parses a line's standard form, with source positions that point at the `written` tokens. */
-  private placed(usual: string, written: readonly IToken[]): LineRead {
-    if (usual.startsWith('#')) return { parts: [], comment: usual };
-    const parts = [...t.linesOf(usual)].flatMap(({ tokens }) => {
+  private parseStandardForm(standard: string, written: readonly IToken[]): LineRead {
+    if (standard.startsWith('#')) return { parts: [], comment: standard };
+    const parts = [...t.linesOf(standard)].flatMap(({ tokens }) => {
       takePlaces(tokens, written);
       const parsed = parseLine(tokens, this.names, this.limits, SILENT);
       return parsed === undefined ? [] : { parsed, tokens };

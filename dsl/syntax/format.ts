@@ -150,11 +150,21 @@ function codeOf(tokens: readonly IToken[]): string {
 }
 
 const TIGHT_BEFORE: ReadonlySet<unknown> = new Set([
-  ...[t.Dot, t.DotDot, t.Comma, t.Colon, t.Percent],
-  ...[t.CloseRound, t.CloseSquare, t.CloseCurly],
+  t.Dot,
+  t.DotDot,
+  t.Comma,
+  t.Colon,
+  t.Percent,
+  t.CloseRound,
+  t.CloseSquare,
+  t.CloseCurly,
 ]);
 const TIGHT_AFTER: ReadonlySet<unknown> = new Set([
-  ...[t.Dot, t.DotDot, t.OpenRound, t.OpenSquare, t.OpenCurly],
+  t.Dot,
+  t.DotDot,
+  t.OpenRound,
+  t.OpenSquare,
+  t.OpenCurly,
 ]);
 
 function isTight(before: IToken, token: IToken): boolean {

@@ -56,7 +56,12 @@ export class ValueGrammar extends EmbeddedActionsParser {
 
   /** Exactly one word (keyword or not), number, string, list, set or variable. */
   readonly value = this.anyOf('value', [
-    ...[this.aWord, this.aNumber, this.aText, this.aVariable, this.aList, this.aSet],
+    this.aWord,
+    this.aNumber,
+    this.aText,
+    this.aVariable,
+    this.aList,
+    this.aSet,
   ]);
 
   /** One element of a list or set. */
@@ -248,8 +253,8 @@ export class ValueGrammar extends EmbeddedActionsParser {
 function ownerOf(operand: Operand): Operand {
   if (operand.kind !== 'word') return operand;
   const { text } = operand;
-  const usual = isStateMachine(text) ? STATE_MACHINE : SELECTOR_ALIASES.get(text.toLowerCase());
-  return usual === undefined ? operand : { ...operand, text: usual };
+  const standard = isStateMachine(text) ? STATE_MACHINE : SELECTOR_ALIASES.get(text.toLowerCase());
+  return standard === undefined ? operand : { ...operand, text: standard };
 }
 
 function isStateMachine(text: string): boolean {

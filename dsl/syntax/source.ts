@@ -117,8 +117,8 @@ export class SourceLoader {
     };
     above?.statements.forEach(learn);
     const reader = new LineReader(names, this.limits, () => this.texts.get(path) ?? text);
-    above?.statements.forEach((statement) => reader.count(statement));
-    above?.requests?.forEach((statement) => reader.count(statement));
+    above?.statements.forEach((statement) => reader.track(statement));
+    above?.requests?.forEach((statement) => reader.track(statement));
     const read = (tokens: IToken[]): readonly ParsedLine[] => {
       const { parts, ambiguity } = reader.read(tokens, accept);
       if (ambiguity !== undefined) this.ambiguities.push({ ...ambiguity, file: path });
@@ -235,8 +235,9 @@ export function isReadable(text: string, limits: Limits, accept: Accept): boolea
     return false;
   }
   // eslint-disable-next-line no-control-regex -- binary data is recognised by its control characters
-  const strange = text.slice(0, 65_536).match(/[\u0000-\u0008\u000e-\u001f\ufffd]/g)?.length ?? 0;
-  if (text.includes('\u0000') || strange * 10 > Math.min(text.length, 65_536)) {
+  const controlCharacters =
+    text.slice(0, 65_536).match(/[\u0000-\u0008\u000e-\u001f\ufffd]/g)?.length ?? 0;
+  if (text.includes('\u0000') || controlCharacters * 10 > Math.min(text.length, 65_536)) {
     const message = 'this is not a text file';
     const hint = 'a scenario is UTF-8 text, one statement per line';
     accept('not-text', NOWHERE, message, hint);

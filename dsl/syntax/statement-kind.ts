@@ -15,10 +15,21 @@ import type { Wordings } from './wordings/wording.ts';
 
 /** The categories of statements, in the order in which help lists them. */
 export const FAMILIES = [
-  ...(['files and tests', 'time', 'conditions', 'clients', 'nodes', 'network'] as const),
-  ...(['disks and clocks', 'membership', 'snapshots', 'transfer', 'read-only peers'] as const),
-  ...(['recovery', 'random runs', 'showing'] as const),
-];
+  'files and tests',
+  'time',
+  'conditions',
+  'clients',
+  'nodes',
+  'network',
+  'disks and clocks',
+  'membership',
+  'snapshots',
+  'transfer',
+  'read-only peers',
+  'recovery',
+  'random runs',
+  'showing',
+] as const;
 export type Family = (typeof FAMILIES)[number];
 
 /** Where a statement stands in the source. */

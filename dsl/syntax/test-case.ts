@@ -131,7 +131,7 @@ export class TestGrouper {
   private open: OpenTest | null = null;
   /** False while `header` may have lines that `settleHeader` has not handled. */
   private isSettled = true;
-  private complained = false;
+  private hasReportedNoCluster = false;
 
   constructor(source: Source, accept: Accept) {
     this.source = source;
@@ -147,7 +147,7 @@ export class TestGrouper {
       if (kind?.describe === undefined) {
         const isInHeader = this.open === null || this.header.lines.has('test');
         const cluster = clusters[offset];
-        if (isInHeader && cluster !== undefined) this.addEarly(statement, cluster);
+        if (isInHeader && cluster !== undefined) this.addAboveCluster(statement, cluster);
         else this.addStatement(statement);
       } else {
         kind.describe(action, this, span);
@@ -200,10 +200,10 @@ export class TestGrouper {
   }
 
   /** Handles a statement above its test's `cluster of`. Settings are kept, and anything else is an error. */
-  private addEarly(statement: Statement, { line }: Span): void {
+  private addAboveCluster(statement: Statement, { line }: Span): void {
     if (kinds.get(statement.action.kind)?.isSetting === true) this.header.settings.push(statement);
-    else if (!this.complained) {
-      this.complained = true;
+    else if (!this.hasReportedNoCluster) {
+      this.hasReportedNoCluster = true;
       const message = `this line needs a cluster, but \`cluster of\` comes only in line ${line}`;
       this.accept('no-cluster', statement.span, message, `move it below line ${line}`);
     }
@@ -213,8 +213,8 @@ export class TestGrouper {
     if (!this.isSettled) this.settleHeader(statement);
     if (this.open !== null) {
       this.open.statements.push(statement);
-    } else if (!this.complained) {
-      this.complained = true;
+    } else if (!this.hasReportedNoCluster) {
+      this.hasReportedNoCluster = true;
       const message = 'a test starts with `cluster of`, and there is none above this line';
       this.accept('no-cluster', statement.span, message, {
         text: 'put `cluster of 3` above it',
@@ -230,7 +230,7 @@ export class TestGrouper {
   private settleHeader(next: Statement | null): void {
     const { lines, loops, convergence, expectedViolation } = this.header;
     const problem = next === null ? 'none follows' : 'this is inside a test';
-    const lost = (word: string, span: Span): void => {
+    const reportMisplaced = (word: string, span: Span): void => {
       const message = `\`${word}\` belongs above a \`cluster of\`, but ${problem}`;
       if (word !== 'test' || next === null) {
         const hint = 'move it above the `cluster of` line of its test';
@@ -239,18 +239,18 @@ export class TestGrouper {
       const cluster = this.open === null ? 'cluster of 3' : clusterText(this.open.cluster);
       const hint = { text: `put \`${cluster}\` below it`, ...lineAbove(next.span, cluster) };
       this.accept('lost-header', span, message, hint);
-      this.complained = true;
+      this.hasReportedNoCluster = true;
     };
     // A file that only has definitions may name its edition, too.
     if (this.open === null) lines.delete('edition');
     if (next !== null && this.takesSeed(next)) lines.delete('seed');
-    for (const [word, span] of lines) lost(word, span);
-    for (const { span } of loops) lost('for', span);
+    for (const [word, span] of lines) reportMisplaced(word, span);
+    for (const { span } of loops) reportMisplaced('for', span);
     if (this.open !== null) {
       this.open.convergence &&= convergence;
       this.open.expectedViolation = expectedViolation ?? this.open.expectedViolation;
     } else if (expectedViolation !== null) {
-      lost('expect violation', expectedViolation.span);
+      reportMisplaced('expect violation', expectedViolation.span);
     }
     this.takeDefinitions(this.templates.length + (this.open === null || next !== null ? 0 : 1));
     this.header = new Header();

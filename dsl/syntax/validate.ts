@@ -81,7 +81,7 @@ export class TestValidator {
       accept('out-of-range', template.clusterSpan, message);
     }
     // A recorded run may name any node, because it skips statements that match none.
-    this.nodes = template.plan ? limits.nodes : this.roomFor(size, variables);
+    this.nodes = template.plan ? limits.nodes : this.nodeCountOf(size, variables);
     if (template.seed !== null) checkSeed(template.seed, head);
     this.checkExpectedViolation(accept);
     for (const need of template.needs) head.oneOf(need, Object.keys(CAPABILITIES), 'capability');
@@ -115,7 +115,7 @@ export class TestValidator {
   }
 
   /** The number of node ids in the test, including nodes that its statements and called definitions add. */
-  private roomFor(size: number, variables: Candidates): number {
+  private nodeCountOf(size: number, variables: Candidates): number {
     const { number, statements } = this.template;
     const silent = new OperandChecker(() => undefined, this.limits, 0, variables);
     const all = reachable(statements, (name) => this.definitions.find(name, number));
@@ -130,7 +130,7 @@ export class TestValidator {
     const bodies = [{ body: this.template.statements, file: this.file }];
     for (const { definition } of this.reached.values()) bodies.push(definition);
     let known: Set<string> | undefined;
-    const spoken = (): Set<string> => {
+    const sentWords = (): Set<string> => {
       if (known !== undefined) return known;
       const words = new Set<string>();
       for (const { values } of this.template.loops)
@@ -142,7 +142,7 @@ export class TestValidator {
     };
     for (const { body, file } of bodies) {
       const warn = this.warningsIn(file);
-      eachStatement(body, (statement) => warnOf(statement, spoken, warn));
+      eachStatement(body, (statement) => warnOf(statement, sentWords, warn));
     }
   }
 
@@ -178,11 +178,11 @@ export class TestValidator {
     eachStatement(statements, (statement) => {
       if (chain.length === 0) checkStatement(statement, check);
       if (statement.action.kind === 'let') check.declare(statement.action.name.text);
-      if (statement.action.kind === 'call') this.follow(statement, file, check, chain);
+      if (statement.action.kind === 'call') this.followCall(statement, file, check, chain);
     });
   }
 
-  private follow(
+  private followCall(
     statement: Statement,
     file: string,
     check: OperandChecker,
@@ -192,7 +192,7 @@ export class TestValidator {
     if (action.kind !== 'call') return;
     const accept = this.sink.errorsIn(file);
     const definition = this.definitions.find(action.name.text, this.template.number);
-    if (definition === undefined) return this.refuseCall(action, accept);
+    if (definition === undefined) return this.reportUnknownCall(action, accept);
     const { parameters, name } = definition;
     if (parameters.length !== action.arguments.length) {
       const names = parameters.map((parameter) => `$${parameter.name}`).join(' ');
@@ -257,7 +257,7 @@ export class TestValidator {
     return grew;
   }
 
-  private refuseCall(action: Extract<Action, { kind: 'call' }>, accept: Accept): void {
+  private reportUnknownCall(action: Extract<Action, { kind: 'call' }>, accept: Accept): void {
     const { text, span } = action.name;
     const later = this.definitions.first(text);
     if (later !== undefined) {

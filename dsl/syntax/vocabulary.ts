@@ -5,8 +5,15 @@ import { HOST_EVENT_KINDS, PACKET_KINDS } from '../../sim/index.ts';
 
 /** Words that select nodes. */
 export const SELECTOR_WORDS: readonly string[] = [
-  ...['leader', 'all', 'followers', 'candidates', 'voters', 'learners'],
-  ...['running', 'crashed', 'old-leader'],
+  'leader',
+  'all',
+  'followers',
+  'candidates',
+  'voters',
+  'learners',
+  'running',
+  'crashed',
+  'old-leader',
 ];
 
 /** Maps a singular role to the selector for all nodes of that role. */
@@ -34,7 +41,11 @@ export function fewOf(
 /** The values of a node's `state`: its Raft role, or the reason why it is not running. */
 export const STATES: readonly string[] = [
   ...ROLE_KINDS,
-  ...['down', 'wiped', 'corrupt', 'fenced', 'absent'],
+  'down',
+  'wiped',
+  'corrupt',
+  'fenced',
+  'absent',
 ];
 
 /** The nouns that a condition can count, as in `one leader`. */
@@ -56,9 +67,21 @@ export const EVENTS: readonly string[] = [...HOST_EVENT_KINDS, ...CORE_EVENT_KIN
 
 /** The errors with which a request can fail, as `expect error` names them. */
 export const REQUEST_ERRORS: readonly string[] = [
-  ...['not-leader', 'cas-mismatch', 'timed-out', 'superseded', 'session-expired'],
-  ...['transfer-in-progress', 'change-in-progress', 'not-caught-up', 'no-voters', 'no-change'],
-  ...['more-than-one', 'no-commit-in-term', 'not-a-voter', 'leads-already', 'refused'],
+  'not-leader',
+  'cas-mismatch',
+  'timed-out',
+  'superseded',
+  'session-expired',
+  'transfer-in-progress',
+  'change-in-progress',
+  'not-caught-up',
+  'no-voters',
+  'no-change',
+  'more-than-one',
+  'no-commit-in-term',
+  'not-a-voter',
+  'leads-already',
+  'refused',
 ];
 
 /** The words for the value of a key that was never written. */

@@ -23,30 +23,31 @@ export function withCommandQuoted(line: string): string {
 const keyMark = (key: string): string => `key ${key.toLowerCase()}`;
 
 /**
- * Warns of suspicious `has` conditions in a statement. `spoken` returns the lower-case words that clients
+ * Warns of suspicious `has` conditions in a statement. `sentWords` returns the lower-case words that clients
  * send.
  */
 export function warnOf(
   { action }: Statement,
-  spoken: () => ReadonlySet<string>,
+  sentWords: () => ReadonlySet<string>,
   warn: Accept,
 ): void {
   if ('condition' in action)
-    for (const predicate of predicatesOf(action.condition)) warnOfCommand(predicate, spoken, warn);
-  if ('statement' in action) warnOf(action.statement, spoken, warn);
+    for (const predicate of predicatesOf(action.condition))
+      warnOfCommand(predicate, sentWords, warn);
+  if ('statement' in action) warnOf(action.statement, sentWords, warn);
 }
 
 /** Warns of `0 has commited` or `2 has [1 2]`, unless a client really sends a command with that text. */
 function warnOfCommand(
   predicate: Predicate,
-  spoken: () => ReadonlySet<string>,
+  sentWords: () => ReadonlySet<string>,
   warn: Accept,
 ): void {
   const asked = 'which' in predicate ? predicate.which : predicate;
   if (asked === null || !('command' in asked)) return;
   const text = operandText(asked.command);
-  const meant = meantBy(asked.command, spoken);
-  if (meant === undefined || [text, quoted(text)].some((one) => spoken().has(one.toLowerCase())))
+  const meant = meantBy(asked.command, sentWords);
+  if (meant === undefined || [text, quoted(text)].some((one) => sentWords().has(one.toLowerCase())))
     return;
   const message = `this asks for a command called \`${text}\`, which no client of this test sends`;
   warn(
@@ -57,7 +58,7 @@ function warnOfCommand(
   );
 }
 
-function meantBy(command: Operand, spoken: () => ReadonlySet<string>): string | undefined {
+function meantBy(command: Operand, sentWords: () => ReadonlySet<string>): string | undefined {
   if (command.kind === 'list')
     return `for the terms of a log, use \`NODE.log is ${operandText(command)}\`.`;
   if (command.kind === 'number')
@@ -69,34 +70,33 @@ function meantBy(command: Operand, spoken: () => ReadonlySet<string>): string | 
     return 'for the next change of leader, write `eventually event elected`.';
   const stage = nearest(command.text, STAGES);
   if (stage !== undefined) return `did you mean \`has ${stage} COMMAND\`?`;
-  if (spoken().has(keyMark(command.text)))
+  if (sentWords().has(keyMark(command.text)))
     return `for the key, compare \`NODE.stateMachine.${command.text}\`.`;
   return OF_NODES.test(command.text)
     ? 'to ask about the node, compare a property such as `NODE.state`, or name an `event`.'
     : undefined;
 }
 
-/** Adds the key and the commands that a statement may send to `spoken`, in lower case. */
-export function addSpoken(action: Action, spoken: Set<string>): void {
-  if ('key' in action) spoken.add(keyMark(valueText(action.key)));
-  if ('statement' in action) addSpoken(action.statement.action, spoken);
-  const sent =
-    'command' in action
-      ? [action.command]
-      : 'commands' in action
-        ? action.commands
-        : 'arguments' in action
-          ? action.arguments
-          : [];
-  for (const command of sent) spoken.add(operandText(command).toLowerCase());
+/** Adds the key and the commands that a statement may send to `sentWords`, in lower case. */
+export function addSpoken(action: Action, sentWords: Set<string>): void {
+  if ('key' in action) sentWords.add(keyMark(valueText(action.key)));
+  if ('statement' in action) addSpoken(action.statement.action, sentWords);
+  for (const command of possibleCommands(action)) sentWords.add(operandText(command).toLowerCase());
+}
+
+/** The operands that a statement may send as commands. A definition may send any of its arguments. */
+function possibleCommands(action: Action): readonly Operand[] {
+  if ('command' in action) return [action.command];
+  if ('commands' in action) return action.commands;
+  return 'arguments' in action ? action.arguments : [];
 }
 
 /** Like `addSpoken`, for earlier input of the REPL, which is only available as text. */
-export function addSpokenIn(text: string, spoken: Set<string>): void {
+export function addSpokenIn(text: string, sentWords: Set<string>): void {
   for (const line of text.toLowerCase().split('\n')) {
     const key = /\b(?:writes|reads|cas|deletes) (\S+)/.exec(line)?.[1];
-    if (key !== undefined) spoken.add(keyMark(key));
+    if (key !== undefined) sentWords.add(keyMark(key));
     else if (!/\b(?:check|eventually|always|never|tick|cluster|elect)\b/.test(line))
-      for (const word of line.match(/"[^"]*"|\[.*?]|[^\s:]+/g) ?? []) spoken.add(word);
+      for (const word of line.match(/"[^"]*"|\[.*?]|[^\s:]+/g) ?? []) sentWords.add(word);
   }
 }

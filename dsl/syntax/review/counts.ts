@@ -8,8 +8,8 @@ const isNode = (number: string, { context }: Suspect): boolean =>
   context.nodes === 0 || Number(number) < context.nodes;
 
 /** Splits a `partition` statement into its groups and its `for …` suffix. Other statements have no groups. */
-function groupsOf({ usual }: Suspect): { groups: readonly string[]; rest: string } {
-  const [, groups = '', rest = ''] = /^partition (.*?)( for .*)?$/.exec(usual) ?? [];
+function groupsOf({ standard }: Suspect): { groups: readonly string[]; rest: string } {
+  const [, groups = '', rest = ''] = /^partition (.*?)( for .*)?$/.exec(standard) ?? [];
   return { groups: groups === '' ? [] : groups.split(' | '), rest };
 }
 
@@ -30,9 +30,9 @@ function sizes(suspect: Suspect): Meanings | false {
   const sides = numbers.map((size) => Array.from({ length: Math.min(size, 99) }, () => next++));
   return {
     because: 'these numbers can be nodes, or the sizes of the groups',
-    read: 'for these nodes',
+    parsedRemark: 'for these nodes',
     others: {
-      [suspect.instead(`partition ${sides.map((side) => side.join(' ')).join(' | ')}${rest}`)]:
+      [suspect.withPhrase(`partition ${sides.map((side) => side.join(' ')).join(' | ')}${rest}`)]:
         'for groups of these sizes',
     },
   };
@@ -43,10 +43,10 @@ function oneGroup(suspect: Suspect, list: string): Meanings | false {
   const { groups, rest } = groupsOf(suspect);
   if (groups.length !== 1 || !/ (?:and|&|,) /.test(list)) return false;
   const splitAt = (sign: RegExp): string =>
-    suspect.instead(`partition ${list.replace(sign, ' | ')}${rest}`);
+    suspect.withPhrase(`partition ${list.replace(sign, ' | ')}${rest}`);
   return {
     because: 'these nodes can be one group or several',
-    read: 'for one',
+    parsedRemark: 'for one',
     others: { [splitAt(/ (?:, )?(?:and|&) /g)]: '', [splitAt(/ (?:, and|and|&|,) /g)]: '' },
   };
 }
@@ -57,12 +57,12 @@ export const COUNTS: readonly Suspicion[] = [
     /^(\d+) (are|aren't|have|do|don't|lead|follow|agree|hear|see|store|hold|lack|contain|include|become|remain|stay)\b(.*)/,
     (suspect, number, verb, rest) =>
       // `2 follow 0` is valid standard syntax, in which 2 is a node, so it is not flagged.
-      !(verb === 'follow' && suspect.isAsWritten) &&
+      !(verb === 'follow' && suspect.isStandardForm) &&
       suspect.moved !== 'denial' && {
         because: `\`${number}\` can be a node or a number of nodes`,
-        read: 'for that node',
+        parsedRemark: 'for that node',
         others: {
-          [suspect.instead(`${number} nodes ${verb === 'lead' ? 'are leaders' : verb}${rest}`)]:
+          [suspect.withPhrase(`${number} nodes ${verb === 'lead' ? 'are leaders' : verb}${rest}`)]:
             'to count them',
         },
       },
@@ -72,9 +72,9 @@ export const COUNTS: readonly Suspicion[] = [
     /^(\d+) (?:are|crash|die|fail|go|restart|recover|come|pause|freeze|resume|reconnect|join|leave|campaign|step|time|lose)\b/,
     (suspect, number) => ({
       because: `\`${number}\` can be a node or a number of nodes`,
-      read: 'for that node',
+      parsedRemark: 'for that node',
       others: {
-        [suspect.instead(`${suspect.usual.replace(number, `${number} of the followers`)}`)]:
+        [suspect.withPhrase(`${suspect.standard.replace(number, `${number} of the followers`)}`)]:
           'to count them',
       },
     }),
@@ -85,13 +85,13 @@ export const COUNTS: readonly Suspicion[] = [
     (suspect, ...groups) => {
       const number = groups[0] ?? groups[3];
       const role = groups[1] ?? groups[2];
-      if (!suspect.usual.startsWith(`${number} ${role}`)) return false;
+      if (!suspect.standard.startsWith(`${number} ${role}`)) return false;
       return {
         because: `\`${number}\` can be a node or a number of nodes`,
-        read: 'to count them',
-        same: suspect.instead(`${number} ${role}s`),
+        parsedRemark: 'to count them',
+        parsedLine: suspect.withPhrase(`${number} ${role}s`),
         others: {
-          [suspect.instead(`${number} is ${role === 'node' ? 'up' : role}`)]: 'for that node',
+          [suspect.withPhrase(`${number} is ${role === 'node' ? 'up' : role}`)]: 'for that node',
         },
       };
     },
@@ -100,13 +100,13 @@ export const COUNTS: readonly Suspicion[] = [
     'TERM',
     /[a-z=] (\d+)$/,
     (suspect, number) =>
-      /(?:onfig|learners) is (?:not )?\{\d+\}$/.test(suspect.usual) &&
+      /(?:onfig|learners) is (?:not )?\{\d+\}$/.test(suspect.standard) &&
       !/node \d+$/.test(suspect.words) && {
         because: `\`${number}\` can be a node or a number of nodes`,
-        read: 'for that node',
+        parsedRemark: 'for that node',
         others: {
-          [suspect.instead(
-            `${suspect.usual.includes(' is not ') ? 'not ' : ''}${number} ${suspect.usual.includes('learners') ? 'learners' : 'voters'}`,
+          [suspect.withPhrase(
+            `${suspect.standard.includes(' is not ') ? 'not ' : ''}${number} ${suspect.standard.includes('learners') ? 'learners' : 'voters'}`,
           )]: 'to count them',
         },
       },
@@ -115,10 +115,10 @@ export const COUNTS: readonly Suspicion[] = [
     phrase,
     /(?:^|: )(?:reconfigure|change|set) (?:[a-z=]+ )*(?<!node )([1-9]\d*)$/,
     (suspect, number) =>
-      /reconfigure to \{?\d+\}?$/.test(suspect.usual) && {
+      /reconfigure to \{?\d+\}?$/.test(suspect.standard) && {
         because: `\`${number}\` can be a node or a number of nodes`,
-        read: 'for that node',
-        same: suspect.line.usual.replace(/(?<=reconfigure to )\d+/, '{$&}'),
+        parsedRemark: 'for that node',
+        parsedLine: suspect.line.standard.replace(/(?<=reconfigure to )\d+/, '{$&}'),
         others: {
           [`reconfigure to {${[...Array(Math.min(Number(number), 99)).keys()].join(' ')}}`]:
             'for so many',
@@ -147,9 +147,10 @@ export const COUNTS: readonly Suspicion[] = [
         isFew &&
         named.length < suspect.context.nodes && {
           because: 'this does not say where the other nodes are',
-          read: 'if they reach neither side',
+          parsedRemark: 'if they reach neither side',
           others: {
-            [suspect.instead(`cut {${groups[0]}} <-> {${groups[1]}}${rest}`)]: 'if they reach both',
+            [suspect.withPhrase(`cut {${groups[0]}} <-> {${groups[1]}}${rest}`)]:
+              'if they reach both',
           },
         }
       );
@@ -159,17 +160,18 @@ export const COUNTS: readonly Suspicion[] = [
     'STATEMENT',
     / from | and |^disconnect /,
     (suspect) => {
-      const { usual, words } = suspect;
-      const [, one, other] = /^isolate (\d+) (\d+)$/.exec(usual) ?? [];
+      const { standard, words } = suspect;
+      const [, one, other] = /^isolate (\d+) (\d+)$/.exec(standard) ?? [];
       const isLink = one !== undefined && /^disconnect (?!.* from )/.test(words);
       return (
-        /^isolate (?!a \w+(?: for .*)?$)(?:\S+ (?!for )|followers|\{)/.test(usual) && {
+        /^isolate (?!a \w+(?: for .*)?$)(?:\S+ (?!for )|followers|\{)/.test(standard) && {
           because: 'it is open whether these nodes still reach each other, or the rest',
-          read: 'if they reach no node',
+          parsedRemark: 'if they reach no node',
           others: {
-            [suspect.instead(usual.replace('isolate', 'partition'))]: 'if they reach each other',
+            [suspect.withPhrase(standard.replace('isolate', 'partition'))]:
+              'if they reach each other',
             ...(isLink && {
-              [suspect.instead(`cut ${one} <-> ${other}`)]: 'if they reach the rest',
+              [suspect.withPhrase(`cut ${one} <-> ${other}`)]: 'if they reach the rest',
             }),
           },
         }
@@ -179,10 +181,10 @@ export const COUNTS: readonly Suspicion[] = [
   [
     'STATEMENT',
     /^(?:heal|reconnect|rejoin) (?:nodes? )?\S+ and (?:node )?\S+$/,
-    ({ usual }) =>
-      /^heal \S+ \S+$/.test(usual) && {
+    ({ standard }) =>
+      /^heal \S+ \S+$/.test(standard) && {
         because: 'this can mean one link, but `heal` restores all links of a node',
-        read: 'for all links of both',
+        parsedRemark: 'for all links of both',
         others: {},
       },
   ],
@@ -190,13 +192,13 @@ export const COUNTS: readonly Suspicion[] = [
     'STATEMENT',
     /^(?:delay|slow|(?:add )?(?:network )?latency)\b(?!.*\b(?:by|of|ticks?)\b)\D*?(?:(\d+) (?:to|and|,) (\d+)|(?:(?<=^slow |^slow down )|(?<=(?:messages?|packets?|traffic) to ))(\d+))(?: for .*)?$/,
     (suspect, from, to, only) =>
-      /^delay [\d.]+(?: for .*)?$/.test(suspect.usual) &&
+      /^delay [\d.]+(?: for .*)?$/.test(suspect.standard) &&
       !suspect.words.includes('latency') &&
       isNode(only ?? to, suspect) && {
         because: 'a number here can be a node or a number of ticks',
-        read: 'for ticks',
+        parsedRemark: 'for ticks',
         others: {
-          [suspect.instead(`delay 10 on ${from ?? 'all'} -> ${only ?? to}`)]:
+          [suspect.withPhrase(`delay 10 on ${from ?? 'all'} -> ${only ?? to}`)]:
             'for messages to that node',
         },
       },
@@ -206,8 +208,8 @@ export const COUNTS: readonly Suspicion[] = [
     /^(?:drop|lose) (\d+) (?:log )?entries (?:from|on|of) (?:node )?(\S+)$/,
     (suspect, count, node) => ({
       because: 'entries can be lost in the network or on a disk',
-      read: 'in the network',
-      others: { [suspect.instead(`disk ${node} loses ${count} entries`)]: 'on the disk' },
+      parsedRemark: 'in the network',
+      others: { [suspect.withPhrase(`disk ${node} loses ${count} entries`)]: 'on the disk' },
     }),
   ],
   [
@@ -216,10 +218,10 @@ export const COUNTS: readonly Suspicion[] = [
     (suspect, number) =>
       Number(number) < suspect.context.nodes && {
         because: `\`${number}\` can be a number of ticks, a node or a client`,
-        read: '',
+        parsedRemark: '',
         others: {
-          [suspect.instead(`tick until ${number} follows leader`)]: '',
-          [suspect.instead(`tick until client ${number} is answered`)]: '',
+          [suspect.withPhrase(`tick until ${number} follows leader`)]: '',
+          [suspect.withPhrase(`tick until client ${number} is answered`)]: '',
         },
       },
   ],
@@ -227,15 +229,15 @@ export const COUNTS: readonly Suspicion[] = [
     'STEP',
     /^(.*) at ([1-9]\d*)$/,
     (suspect, rest, number) => {
-      const isTick = suspect.usual.startsWith('at tick');
-      if (isTick && !suspect.usual.includes(': snapshot')) return false;
-      if (!isTick && suspect.asker !== undefined && !isNode(number, suspect)) return false;
-      const node = /snapshot (.*)/.exec(suspect.usual)?.[1] ?? '';
+      const isTick = suspect.standard.startsWith('at tick');
+      if (isTick && !suspect.standard.includes(': snapshot')) return false;
+      if (!isTick && suspect.conditionUse !== undefined && !isNode(number, suspect)) return false;
+      const node = /snapshot (.*)/.exec(suspect.standard)?.[1] ?? '';
       return {
         because: `\`at ${number}\` can be a tick, or else a node or an index`,
-        read: '',
+        parsedRemark: '',
         others: isTick
-          ? { [suspect.instead(`compact ${node} to ${number}`)]: 'for an index' }
+          ? { [suspect.withPhrase(`compact ${node} to ${number}`)]: 'for an index' }
           : { [`at tick ${number}: ${rest}`]: 'for a tick' },
       };
     },
@@ -243,10 +245,10 @@ export const COUNTS: readonly Suspicion[] = [
   [
     'STATEMENT',
     /^on (\d+) (?!tick)/,
-    ({ usual }, number) =>
-      usual.startsWith('at tick') && {
+    ({ standard }, number) =>
+      standard.startsWith('at tick') && {
         because: `\`on ${number}\` can be a node or a tick`,
-        read: 'for the tick, and name a node inside the statement',
+        parsedRemark: 'for the tick, and name a node inside the statement',
         others: {},
       },
   ],
@@ -255,11 +257,11 @@ export const COUNTS: readonly Suspicion[] = [
     /^(?:then |and |but )?(\S+) (?:nodes|servers|replicas|peers|members|voters)$/,
     (suspect, count) =>
       suspect.isInTest &&
-      suspect.usual.startsWith('cluster of') && {
+      suspect.standard.startsWith('cluster of') && {
         because: 'this can begin another test, or be a check',
-        read: '',
+        parsedRemark: '',
         others: {
-          [suspect.instead(
+          [suspect.withPhrase(
             `check ${count} ${suspect.words.endsWith('voters') ? 'voters' : 'nodes'}`,
           )]: '',
         },

@@ -20,29 +20,33 @@ export interface Course {
   /** The last fault statement. Empty if there is none, or if a wait for a new leader has followed it. */
   readonly fault: string;
   /** Whether no time has passed since the last fault. */
-  readonly isFresh: boolean;
+  readonly isFaultFresh: boolean;
   /** Whether the leader may have changed for another reason than the latest faults. */
-  readonly mayHaveChanged: boolean;
+  readonly leaderMayHaveChanged: boolean;
 }
 
 export function courseOf(above: readonly string[]): Course {
   let fault = '';
-  let hasBegun = false;
-  let isFresh = false;
-  let hasActed = false;
-  let mayHaveChanged = isInBlock(above);
+  let hasTimePassed = false;
+  let isFaultFresh = false;
+  let hasFaultActed = false;
+  let leaderMayHaveChanged = isInBlock(above);
   for (const line of above) {
-    if (!HARMLESS.test(line) && (hasBegun || !PREPARES.test(line))) {
-      mayHaveChanged ||= hasActed || OPAQUE.test(line) || line.startsWith('elect');
-      if (hasBegun || mayHaveChanged) fault = line;
-      isFresh = true;
+    if (!HARMLESS.test(line) && (hasTimePassed || !PREPARES.test(line))) {
+      leaderMayHaveChanged ||= hasFaultActed || OPAQUE.test(line) || line.startsWith('elect');
+      if (hasTimePassed || leaderMayHaveChanged) fault = line;
+      isFaultFresh = true;
     }
     if (!PASSES_TIME.test(line)) continue;
-    hasActed ||= isFresh;
-    [hasBegun, isFresh] = [true, false];
-    if (line.includes(NEW_LEADER)) [fault, mayHaveChanged] = ['', true];
+    hasFaultActed ||= isFaultFresh;
+    hasTimePassed = true;
+    isFaultFresh = false;
+    if (line.includes(NEW_LEADER)) {
+      fault = '';
+      leaderMayHaveChanged = true;
+    }
   }
-  return { fault, isFresh, mayHaveChanged };
+  return { fault, isFaultFresh, leaderMayHaveChanged };
 }
 
 /** Whether a node may have stopped after a client sent a command. */

@@ -5,7 +5,7 @@ import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
 
 /** Whether the statement takes its node out of service, so that the next `a follower` picks another node. */
 const takesOut = ({ step }: Suspect): boolean =>
-  /(?:^|: )(?:crash|pause|isolate|wipe) /.test(step.usual);
+  /(?:^|: )(?:crash|pause|isolate|wipe) /.test(step.standard);
 
 /** Matches the arguments that limit a network fault to certain links, nodes or kinds of messages. */
 const OF_SOME =
@@ -15,12 +15,12 @@ const OF_SOME =
 /** Flags `members` in a file that has learners, because the word is translated to the voters only. */
 export function withLearners(suspect: Suspect): Meanings | false {
   return (
-    suspect.usual.endsWith('voters') &&
+    suspect.standard.endsWith('voters') &&
     suspect.surroundings.mentions(/learner|non-?voter|demote|promote/) && {
       because: 'it is open whether learners count',
-      read: 'if they do not',
+      parsedRemark: 'if they do not',
       others: {
-        [suspect.instead(suspect.usual.replace(/in voters$/, 'in {voters learners}'))]:
+        [suspect.withPhrase(suspect.standard.replace(/in voters$/, 'in {voters learners}'))]:
           'if they do',
       },
     }
@@ -32,11 +32,11 @@ export const DROPPED: readonly Suspicion[] = [
     'ROLE',
     /^new leader/,
     (suspect) =>
-      !/\bleader (?:not )?in \{/.test(suspect.step.usual) && {
+      !/\bleader (?:not )?in \{/.test(suspect.step.standard) && {
         because: '`leader` is the node that leads at this moment, whether it is new or not',
-        read: 'for that node',
+        parsedRemark: 'for that node',
         others: {
-          [`tick until old-leader not in leader and leader hears a quorum\n${suspect.line.usual}`]:
+          [`tick until old-leader not in leader and leader hears a quorum\n${suspect.line.standard}`]:
             'to wait for a new one first',
         },
       },
@@ -46,8 +46,8 @@ export const DROPPED: readonly Suspicion[] = [
     /^(original|isolated|stale) leader/,
     (suspect, word) => ({
       because: `\`old-leader\` is the one before the newest leader, which need not be the ${word} one`,
-      read: 'for that node, and otherwise remember it with `let $first = leader`',
-      others: { [suspect.instead('leader')]: 'if no other has been elected' },
+      parsedRemark: 'for that node, and otherwise remember it with `let $first = leader`',
+      others: { [suspect.withPhrase('leader')]: 'if no other has been elected' },
     }),
   ],
   [
@@ -56,7 +56,7 @@ export const DROPPED: readonly Suspicion[] = [
     ({ surroundings, lineNumber }, role) =>
       !surroundings.crashesOnly(role, lineNumber) && {
         because: `a node that is down has no role, so \`${role}\` selects nothing`,
-        read: 'for all that are down, and otherwise name the node by its number',
+        parsedRemark: 'for all that are down, and otherwise name the node by its number',
         others: {},
       },
   ],
@@ -66,9 +66,9 @@ export const DROPPED: readonly Suspicion[] = [
     (suspect) =>
       suspect.surroundings.mentions(/isolat|partition|split|cut|disconnect|remov|leave/) && {
         because: 'this does not say which nodes remain',
-        read: 'for all that are up, and otherwise name them by their numbers',
+        parsedRemark: 'for all that are up, and otherwise name them by their numbers',
         others: suspect.surroundings.mentions(/remov|leave/)
-          ? { [suspect.instead('{voters learners}')]: 'for the members' }
+          ? { [suspect.withPhrase('{voters learners}')]: 'for the members' }
           : {},
       },
   ],
@@ -78,20 +78,20 @@ export const DROPPED: readonly Suspicion[] = [
     (suspect) =>
       suspect.context.nodes > 3 && {
         because: 'this cluster can have more than two followers',
-        read: 'for all of them',
-        others: { [suspect.instead('two followers')]: '' },
+        parsedRemark: 'for all of them',
+        others: { [suspect.withPhrase('two followers')]: '' },
       },
   ],
   [
     'SOME',
     /\b(random|another|any)\b/,
     (suspect, word) =>
-      suspect.usual.includes('follower') &&
+      suspect.standard.includes('follower') &&
       (word === 'random' || !takesOut(suspect)) && {
-        because: `\`${suspect.usual}\` always picks by the lowest number, so \`${word}\` has no effect`,
-        read:
+        because: `\`${suspect.standard}\` always picks by the lowest number, so \`${word}\` has no effect`,
+        parsedRemark:
           word === 'any' ? 'for one' : 'if that will do, and otherwise name the node by its number',
-        others: word === 'any' ? { [suspect.instead('followers')]: 'for all' } : {},
+        others: word === 'any' ? { [suspect.withPhrase('followers')]: 'for all' } : {},
       },
   ],
   [
@@ -99,17 +99,17 @@ export const DROPPED: readonly Suspicion[] = [
     /\bstable leader\b/,
     (suspect) => ({
       because: 'it is open what makes a leader `stable`',
-      read: 'for any leader',
-      others: { [suspect.instead('all follow leader')]: 'for one that all nodes follow' },
+      parsedRemark: 'for any leader',
+      others: { [suspect.withPhrase('all follow leader')]: 'for one that all nodes follow' },
     }),
   ],
   [
     'TERM',
     /\blogs? (?:are |is )?(?:all )?consistent\b/,
     (suspect) =>
-      suspect.asker !== 'wait' && {
+      suspect.conditionUse !== 'wait' && {
         because: '`consistent` can mean equal, or free of conflicts, which every test checks',
-        read: 'for equal logs',
+        parsedRemark: 'for equal logs',
         others: {},
       },
   ],
@@ -122,13 +122,15 @@ export const DROPPED: readonly Suspicion[] = [
     'TERM',
     /\b(?:up|alive|online)$/,
     (suspect) => {
-      const [, node, not] = /^(.*?) (not )?in running$/.exec(suspect.usual) ?? [];
+      const [, node, not] = /^(.*?) (not )?in running$/.exec(suspect.standard) ?? [];
       return (
         node !== undefined &&
         suspect.surroundings.mentions(/paus|suspend|freez/) && {
           because: 'it is open whether a paused node counts',
-          read: 'if it does not',
-          others: { [suspect.instead(`${node}.state is ${not ? '' : 'not '}down`)]: 'if it does' },
+          parsedRemark: 'if it does not',
+          others: {
+            [suspect.withPhrase(`${node}.state is ${not ? '' : 'not '}down`)]: 'if it does',
+          },
         }
       );
     },
@@ -137,22 +139,22 @@ export const DROPPED: readonly Suspicion[] = [
     'TERM',
     /^(?:both|all|every(?:one|body)?|(?:nodes? )?n?\d+ (?:, \S+ )*and)\b|\bboth\b/,
     (suspect) => {
-      const [, nodes = '', rest = ''] = /^\{(.*?)\}(.*)/.exec(suspect.usual) ?? [];
+      const [, nodes = '', rest = ''] = /^\{(.*?)\}(.*)/.exec(suspect.standard) ?? [];
       const each = nodes.split(' ').map((node) => `${node}${rest}`);
       const isDotted =
-        /^(?:all|\{.*?\})(?:\.| ha)/.test(suspect.usual) &&
-        suspect.words.replaceAll(' ', '') === suspect.usual.toLowerCase().replaceAll(' ', '');
+        /^(?:all|\{.*?\})(?:\.| ha)/.test(suspect.standard) &&
+        suspect.words.replaceAll(' ', '') === suspect.standard.toLowerCase().replaceAll(' ', '');
       return (
-        suspect.asker === 'never' &&
+        suspect.conditionUse === 'never' &&
         suspect.moved !== 'adverb' &&
-        !suspect.isAsWritten &&
+        !suspect.isStandardForm &&
         !isDotted && {
           because: '`never` fails as soon as this is true of one of these nodes',
-          read: 'for any of them',
+          parsedRemark: 'for any of them',
           others: {
             [nodes === ''
               ? `always not (${suspect.condition})`
-              : suspect.instead(`(${each.join(' and ')})`)]: 'for all at once',
+              : suspect.withPhrase(`(${each.join(' and ')})`)]: 'for all at once',
           },
         }
       );
@@ -162,11 +164,12 @@ export const DROPPED: readonly Suspicion[] = [
     'TERM',
     /(?:\bnot|n't) .*\b(?:everywhere|on (?:all|every|each)\b)/,
     (suspect) =>
-      /^all\.\S+ is not /.test(suspect.usual) && {
+      /^all\.\S+ is not /.test(suspect.standard) && {
         because: 'this can mean on no node, or not on all of them',
-        read: 'for no node',
+        parsedRemark: 'for no node',
         others: {
-          [suspect.instead(`not ${suspect.usual.replace(' is not ', ' is ')}`)]: 'for not all',
+          [suspect.withPhrase(`not ${suspect.standard.replace(' is not ', ' is ')}`)]:
+            'for not all',
         },
       },
   ],
@@ -174,30 +177,30 @@ export const DROPPED: readonly Suspicion[] = [
     'STEP',
     /\b(immediately|quickly|at once|now)$/,
     (suspect, word) =>
-      suspect.asker === 'wait' &&
-      !/ within \S+(?: timeouts)?$/.test(suspect.usual) && {
+      suspect.conditionUse === 'wait' &&
+      !/ within \S+(?: timeouts)?$/.test(suspect.standard) && {
         because: `a wait can take 1,000 ticks, so \`${word}\` needs a number`,
-        read: '',
-        others: { [suspect.instead(`${suspect.usual} within 10`)]: '' },
+        parsedRemark: '',
+        others: { [suspect.withPhrase(`${suspect.standard} within 10`)]: '' },
       },
   ],
   [
     'STATEMENT',
     /^(?:crash|kill) .*(?:(?:losing|lose|loses) (?:its )?data|data loss)$/,
     (suspect) =>
-      suspect.usual.startsWith('wipe') && {
+      suspect.standard.startsWith('wipe') && {
         because: 'a crash can lose all data, or only what is not synced',
-        read: 'for all',
-        others: { [suspect.instead(suspect.usual.replace('wipe', 'crash'))]: '' },
+        parsedRemark: 'for all',
+        others: { [suspect.withPhrase(suspect.standard.replace('wipe', 'crash'))]: '' },
       },
   ],
   [
     'STATEMENT',
     /^restart .* (snapshot|log)s?$/,
-    ({ usual }, what) =>
-      !usual.includes('shorter') && {
+    ({ standard }, what) =>
+      !standard.includes('shorter') && {
         because: `a node restarts from all that is on its disk, and not only from a ${what}`,
-        read: 'and take a `snapshot` before the crash if it needs one',
+        parsedRemark: 'and take a `snapshot` before the crash if it needs one',
         others: {},
       },
   ],
@@ -206,8 +209,8 @@ export const DROPPED: readonly Suspicion[] = [
     /^cluster of \S+ with snapshots$/,
     (suspect) => ({
       because: 'nodes take no snapshots unless they are told to',
-      read: 'if the test does that',
-      others: { [suspect.instead(`${suspect.usual}\nset snapshot.every to 10`)]: '' },
+      parsedRemark: 'if the test does that',
+      others: { [suspect.withPhrase(`${suspect.standard}\nset snapshot.every to 10`)]: '' },
     }),
   ],
   [
@@ -215,7 +218,7 @@ export const DROPPED: readonly Suspicion[] = [
     /\bsplit[ -]brain$/,
     (suspect) => ({
       because: 'a split brain can be two leaders of one term, or two at the same time',
-      read: '',
+      parsedRemark: '',
       others: {
         [`${/^(?:never|.*\balways)\b/.test(suspect.words) ? 'always' : 'check'} at most one leader`]:
           'for the same time',
@@ -228,7 +231,7 @@ export const DROPPED: readonly Suspicion[] = [
     ({ surroundings }) =>
       surroundings.mentions(/\bstale\b|\brecover .* as /) && {
         because: 'this is always checked, but not for stale reads or after `recover`',
-        read: 'and compare the values that matter',
+        parsedRemark: 'and compare the values that matter',
         others: {},
       },
   ],
@@ -245,8 +248,8 @@ export const DROPPED: readonly Suspicion[] = [
         node !== undefined &&
         node !== 'there' && {
           because: `\`${words}\` can be about the node before it, or about any node`,
-          read: 'for any node',
-          others: { [suspect.instead(`${node} is ${role}`)]: 'for that node' },
+          parsedRemark: 'for any node',
+          others: { [suspect.withPhrase(`${node} is ${role}`)]: 'for that node' },
         }
       );
     },
@@ -256,16 +259,16 @@ export const DROPPED: readonly Suspicion[] = [
     /^(?!statemachine)/,
     (suspect) => {
       const [, node] = /([^\s{(]+|\{[^}]*\})\.stateMachine\./.exec(suspect.condition) ?? [];
-      const other = suspect.step.usual.replace(
+      const other = suspect.step.standard.replace(
         /(?<=[ (])stateMachine\./g,
         (path) => `${node}.${path}`,
       );
       return (
         node !== undefined &&
-        suspect.usual.startsWith('stateMachine.') && {
+        suspect.standard.startsWith('stateMachine.') && {
           because: 'this names a node for one key, and none for another',
-          read: 'for the newest value of that key',
-          others: { [suspect.insteadOfStep(other)]: 'for the same node' },
+          parsedRemark: 'for the newest value of that key',
+          others: { [suspect.withStatement(other)]: 'for the same node' },
         }
       );
     },
@@ -274,13 +277,13 @@ export const DROPPED: readonly Suspicion[] = [
     'STATEMENT',
     /^restart .* (?:disk|data)$/,
     (suspect) => {
-      const [, node] = /^wipe (.*)/.exec(suspect.usual) ?? [];
+      const [, node] = /^wipe (.*)/.exec(suspect.standard) ?? [];
       return (
         node !== undefined &&
         !suspect.surroundings.mentions(/unsafe rejoin/) && {
           because: 'a node that has lost its disk stays down until it is added again',
-          read: 'if it stays down',
-          others: { [suspect.instead(`${suspect.usual}\nadd ${node}`)]: 'to bring it back' },
+          parsedRemark: 'if it stays down',
+          others: { [suspect.withPhrase(`${suspect.standard}\nadd ${node}`)]: 'to bring it back' },
         }
       );
     },
@@ -293,8 +296,8 @@ export const DROPPED: readonly Suspicion[] = [
       return (
         suspect.surroundings.mentions(new RegExp(`\\b${verb}\\w*${OF_SOME}`)) && {
           because: 'this leaves what was set for single links or kinds of messages',
-          read: 'to keep that',
-          others: { [suspect.instead('calm')]: 'to end all faults' },
+          parsedRemark: 'to keep that',
+          others: { [suspect.withPhrase('calm')]: 'to end all faults' },
         }
       );
     },

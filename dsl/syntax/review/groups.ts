@@ -13,7 +13,7 @@ const MAKES_OUTSIDER = /(?:^|: )(?:remove|replace|reconfigure|recover|attach) /;
  */
 function mayHaveOutsiders(suspect: Suspect): boolean {
   if (suspect.above().some((line) => MAKES_OUTSIDER.test(line))) return true;
-  const isWatch = ['always', 'never', 'when'].includes(suspect.asker ?? '');
+  const isWatch = ['always', 'never', 'when'].includes(suspect.conditionUse ?? '');
   return isWatch && suspect.surroundings.mentions(MAKES_OUTSIDER);
 }
 
@@ -22,8 +22,8 @@ function withOutsiders(suspect: Suspect, members: string): Meanings | false {
   return (
     mayHaveOutsiders(suspect) && {
       because: 'this would include nodes that are not members, such as a removed one',
-      read: 'to include them',
-      others: { [suspect.instead(members)]: 'for the members' },
+      parsedRemark: 'to include them',
+      others: { [suspect.withPhrase(members)]: 'for the members' },
     }
   );
 }
@@ -49,9 +49,9 @@ function withQueuedWrites(suspect: Suspect): Meanings | false {
   return (
     answers.length > 0 && {
       because: 'this does not wait for a write that has not reached the leader yet',
-      read: 'for the entries that the leader has',
+      parsedRemark: 'for the entries that the leader has',
       others: {
-        [suspect.instead(`(${[...answers, `${nodes} follow leader`].join(' and ')})`)]:
+        [suspect.withPhrase(`(${[...answers, `${nodes} follow leader`].join(' and ')})`)]:
           'for every write above',
       },
     }
@@ -60,24 +60,24 @@ function withQueuedWrites(suspect: Suspect): Meanings | false {
 
 /** Flags `2.state is learner`, which can ask about the node's own configuration or the committed one. */
 function ownView(suspect: Suspect): Meanings | false {
-  const [, node] = /^(.+?) (?:not )?in (?:voters|learners)/.exec(suspect.usual) ?? [];
+  const [, node] = /^(.+?) (?:not )?in (?:voters|learners)/.exec(suspect.standard) ?? [];
   if (node === undefined) return false;
-  const own = suspect.usual
+  const own = suspect.standard
     .replace('in voters', () => `in ${node}.config`)
     .replace('in learners', () => `in ${node}.learners`);
   return {
     because: '`state` is what a node itself knows, but this asks what the cluster has committed',
-    read: 'for the committed configuration',
-    others: { [suspect.instead(`(${own})`)]: 'for the configuration that the node knows' },
+    parsedRemark: 'for the committed configuration',
+    others: { [suspect.withPhrase(`(${own})`)]: 'for the configuration that the node knows' },
   };
 }
 
 /** Flags `event snapshot-installed on {3 4}`, which can mean on either node or on both. */
 function eventOnSeveral(suspect: Suspect): Meanings | false {
-  const { usual, asker, condition } = suspect;
-  const [, event, set] = /^(event \S+) on \{(\S+(?: \S+)+)\}$/.exec(usual) ?? [];
-  if (event === undefined || (asker !== 'check' && asker !== 'wait')) return false;
-  if (condition.includes(`not ${usual}`)) return false;
+  const { standard, conditionUse, condition } = suspect;
+  const [, event, set] = /^(event \S+) on \{(\S+(?: \S+)+)\}$/.exec(standard) ?? [];
+  if (event === undefined || (conditionUse !== 'check' && conditionUse !== 'wait')) return false;
+  if (condition.includes(`not ${standard}`)) return false;
   const joined = (word: string): string =>
     set
       .split(' ')
@@ -85,25 +85,29 @@ function eventOnSeveral(suspect: Suspect): Meanings | false {
       .join(` ${word} `);
   return {
     because: 'it is open whether the event must happen on each of these nodes',
-    read: 'if one is enough',
-    same: suspect.instead(condition === usual ? joined('or') : `(${joined('or')})`),
-    others: { [suspect.instead(`(${joined('and')})`)]: 'for each' },
+    parsedRemark: 'if one is enough',
+    parsedLine: suspect.withPhrase(condition === standard ? joined('or') : `(${joined('or')})`),
+    others: { [suspect.withPhrase(`(${joined('and')})`)]: 'for each' },
   };
 }
 
 /** Flags `event stepped-down on leader`: after the event, `leader` no longer selects that node. */
 function eventThatEndsRole(suspect: Suspect): Meanings | false {
-  const [, event, role] = /^(event \S+) on (\w+)$/.exec(suspect.usual) ?? [];
+  const [, event, role] = /^(event \S+) on (\w+)$/.exec(suspect.standard) ?? [];
   const ends =
     role === 'leader' ? /stepped-down|node-crashed/ : /elected|campaign-started|node-crashed/;
-  if (!['leader', 'followers'].includes(role) || !ends.test(event) || suspect.asker === 'check')
+  if (
+    !['leader', 'followers'].includes(role) ||
+    !ends.test(event) ||
+    suspect.conditionUse === 'check'
+  )
     return false;
   return {
     because: `this event ends the role, so \`${role}\` no longer names that node afterwards`,
-    read: 'for any node',
-    same: suspect.instead(event),
+    parsedRemark: 'for any node',
+    parsedLine: suspect.withPhrase(event),
     others: {
-      [`let $watched = ${role}\n${suspect.instead(`${event} on $watched`)}`]:
+      [`let $watched = ${role}\n${suspect.withPhrase(`${event} on $watched`)}`]:
         'for the role at this line',
     },
   };
@@ -114,40 +118,40 @@ export const UNCLEAR_GROUPS: readonly Suspicion[] = [
     'ROLE',
     /\b(?:members?|cluster)\b/,
     (suspect) => {
-      const { usual } = suspect;
-      if (usual === 'all') return withOutsiders(suspect, MEMBERS);
-      return usual === 'running' && withOutsiders(suspect, '{leader followers}');
+      const { standard } = suspect;
+      if (standard === 'all') return withOutsiders(suspect, MEMBERS);
+      return standard === 'running' && withOutsiders(suspect, '{leader followers}');
     },
   ],
   [
     'TERM',
     /\bmembers? (?:has|have|is|are|up|running|alive)\b/,
     (suspect) =>
-      /\bnodes? (?:ha|is|are)/.test(suspect.usual) &&
-      withOutsiders(suspect, suspect.usual.replace(/\bnode/, 'voter')),
+      /\bnodes? (?:ha|is|are)/.test(suspect.standard) &&
+      withOutsiders(suspect, suspect.standard.replace(/\bnode/, 'voter')),
   ],
   [
     'TERM',
     /\breplication$/,
-    (suspect) => suspect.usual === 'all follow leader' && withQueuedWrites(suspect),
+    (suspect) => suspect.standard === 'all follow leader' && withQueuedWrites(suspect),
   ],
   [
     'TERM',
     /^(?!.*\b(?:all|every\w*|each)\b)/,
     (suspect) =>
-      /^all[ .]/.test(suspect.usual) &&
-      withOutsiders(suspect, suspect.usual.replaceAll(/\ball(?=[ .])/g, MEMBERS)),
+      /^all[ .]/.test(suspect.standard) &&
+      withOutsiders(suspect, suspect.standard.replaceAll(/\ball(?=[ .])/g, MEMBERS)),
   ],
   [
     'TERM',
     /\. (?:voters|members)\b/,
     (suspect) =>
-      suspect.usual.includes('.config') &&
+      suspect.standard.includes('.config') &&
       suspect.above().some((line) => CHANGES_VOTERS.test(line)) && {
         because: 'this is true of a change that is only appended, and may never be committed',
-        read: 'for the newest configuration in the log',
+        parsedRemark: 'for the newest configuration in the log',
         others: {
-          [suspect.instead(suspect.usual.replace('.config', '.settledConfig'))]:
+          [suspect.withPhrase(suspect.standard.replace('.config', '.settledConfig'))]:
             'for a completed change',
         },
       },

@@ -13,43 +13,43 @@ const TAKES_LEADER_OUT = /^(?:crash|isolate|pause|wipe|shut down) leader$/;
 
 /** Flags `never leader changes` and `check no new leader`, which miss a leader that is deposed and re-elected. */
 function sameLeader(suspect: Suspect): Meanings {
-  const { asker, words, usual } = suspect;
+  const { conditionUse, words, standard } = suspect;
   const isOfChange = words.includes('change');
   const change = isOfChange ? 'no leader or event elected' : 'event elected';
-  const wait = asker === 'during' ? `\ntick ${usual.split(' ')[1]}` : '';
+  const wait = conditionUse === 'during' ? `\ntick ${standard.split(' ')[1]}` : '';
   const meant = isOfChange ? 'if the leader must not even step down' : 'to forbid any election';
   return {
     because: 'this misses a leader that is deposed and elected again, or that has no successor',
-    read: 'if only a successor with a quorum counts',
+    parsedRemark: 'if only a successor with a quorum counts',
     others:
-      asker === 'always' || asker === 'never'
-        ? { [suspect.instead(usual.replace(NEW_LEADER, `(${change})`))]: meant }
-        : { [suspect.instead(`never ${change}${wait}`)]: `above the faults ${meant}` },
+      conditionUse === 'always' || conditionUse === 'never'
+        ? { [suspect.withPhrase(standard.replace(NEW_LEADER, `(${change})`))]: meant }
+        : { [suspect.withPhrase(`never ${change}${wait}`)]: `above the faults ${meant}` },
   };
 }
 
 /** Flags `wait for a new leader` if an earlier change of leader could already satisfy the wait. */
 function newLeader(suspect: Suspect): Meanings | false {
-  const { asker, words, usual } = suspect;
-  const { fault, mayHaveChanged } = courseOf(suspect.above());
-  const repeats = usual.startsWith('whenever');
+  const { conditionUse, words, standard } = suspect;
+  const { fault, leaderMayHaveChanged } = courseOf(suspect.above());
+  const repeats = standard.startsWith('whenever');
   if (TAKES_LEADER_OUT.test(fault) && !repeats) return false;
-  const asking = (term: string): string => suspect.instead(usual.replace(NEW_LEADER, term));
-  const read = 'for any change of leader since the test began';
+  const asking = (term: string): string => suspect.withPhrase(standard.replace(NEW_LEADER, term));
+  const parsedRemark = 'for any change of leader since the test began';
   if (/\bamong (?:others|rest)\b/.test(words))
     return {
       because: 'this does not say which nodes, and asks whether the leader has changed',
-      read,
+      parsedRemark,
       others: { [asking('leader hears a quorum')]: 'for a leader of the majority' },
     };
   return (
-    (mayHaveChanged || repeats) && {
+    (leaderMayHaveChanged || repeats) && {
       because: 'the leader may have changed earlier in this test, which would count as well',
-      read,
+      parsedRemark,
       others:
-        asker === 'wait' || asker === 'when'
+        conditionUse === 'wait' || conditionUse === 'when'
           ? { [asking('event elected')]: 'for the next election' }
-          : { [suspect.instead('eventually event elected')]: 'right after the fault' },
+          : { [suspect.withPhrase('eventually event elected')]: 'right after the fault' },
     }
   );
 }
@@ -64,17 +64,17 @@ function clientsAbove(suspect: Suspect): string[] {
 
 /** Flags `all clients are done` if its standard form would leave out a client that has made a request. */
 function everyClient(suspect: Suspect): Meanings | false {
-  const { usual, step, context } = suspect;
-  const [term, outcome] = /client \d+ ((?:is not|is|got) [\w-]+)/.exec(usual) ?? [];
+  const { standard, step, context } = suspect;
+  const [term, outcome] = /client \d+ ((?:is not|is|got) [\w-]+)/.exec(standard) ?? [];
   if (term === undefined) return false;
   const skipped = [...new Set(clientsAbove(suspect))].filter((one) => !context.clients.has(one));
   const terms = [term, ...skipped.map((client) => `client ${client} ${outcome}`)];
   return (
     skipped.length > 0 && {
       because: `this would skip the request of client ${skipped[0]}`,
-      read: 'to skip it',
+      parsedRemark: 'to skip it',
       others: {
-        [suspect.insteadOfStep(step.usual.replace(term, `(${terms.join(' and ')})`))]:
+        [suspect.withStatement(step.standard.replace(term, `(${terms.join(' and ')})`))]:
           'for all clients',
       },
     }
@@ -86,9 +86,9 @@ export const MISREADINGS: readonly Suspicion[] = [
     'STEP',
     /\b(?:new|different|another) leader|\bleader .*(?:change|among)/,
     (suspect) => {
-      const { asker, condition } = suspect;
+      const { conditionUse, condition } = suspect;
       if (!condition.includes(NEW_LEADER)) return false;
-      const isDenied = asker === 'never' || /not \([^)]*old-leader not in/.test(condition);
+      const isDenied = conditionUse === 'never' || /not \([^)]*old-leader not in/.test(condition);
       return isDenied ? sameLeader(suspect) : newLeader(suspect);
     },
   ],
@@ -97,11 +97,11 @@ export const MISREADINGS: readonly Suspicion[] = [
     /\bnew leader\b/,
     (suspect) =>
       !suspect.condition.includes(NEW_LEADER) &&
-      !suspect.usual.includes('.state is not') && {
+      !suspect.standard.includes('.state is not') && {
         because: '`new` would be ignored, so a node that has led all along would count',
-        read: 'for any leader',
+        parsedRemark: 'for any leader',
         others: {
-          [suspect.instead(`(${suspect.usual} and old-leader not in leader)`)]:
+          [suspect.withPhrase(`(${suspect.standard} and old-leader not in leader)`)]:
             'if another node must have led before',
         },
       },
@@ -110,15 +110,16 @@ export const MISREADINGS: readonly Suspicion[] = [
     'STEP',
     /\b(?:elect|elected|election(?! timeout)|emerges)\b/,
     (suspect) => {
-      const { asker, condition, usual } = suspect;
-      if (asker !== 'wait' || !/^(?:exactly )?one leader$/.test(condition)) return false;
+      const { conditionUse, condition, standard } = suspect;
+      if (conditionUse !== 'wait' || !/^(?:exactly )?one leader$/.test(condition)) return false;
       const { fault } = courseOf(suspect.above());
       return (
         !/^(?:$|crash|wipe|shut down|step down|restart|heal|calm)/.test(fault) && {
           because: 'a leader from before the fault would end this wait without an election',
-          read: 'for any leader',
+          parsedRemark: 'for any leader',
           others: {
-            [suspect.instead(usual.replace(condition, 'event elected'))]: 'for the next election',
+            [suspect.withPhrase(standard.replace(condition, 'event elected'))]:
+              'for the next election',
           },
         }
       );
@@ -128,17 +129,19 @@ export const MISREADINGS: readonly Suspicion[] = [
     'ROLE',
     /^(?:old|previous|former|deposed) leader/,
     (suspect) => {
-      const { fault, isFresh } = courseOf(suspect.above());
+      const { fault, isFaultFresh } = courseOf(suspect.above());
       // Only flag a line that resolves `old-leader` at once. A wait or a trigger resolves it after the
       // election too.
-      const isNow = suspect.asker === 'check' || !(suspect.asker ?? /: /.test(suspect.step.usual));
+      const isNow =
+        suspect.conditionUse === 'check' ||
+        !(suspect.conditionUse ?? /: /.test(suspect.step.standard));
       return (
         isNow &&
-        isFresh &&
+        isFaultFresh &&
         /^(?:isolate|partition|cut|pause|transfer|remove) /.test(fault) && {
           because: 'no time has passed since the last fault, so the same node still leads',
-          read: 'for the leader before that node',
-          others: { [suspect.instead('leader')]: 'for that node' },
+          parsedRemark: 'for the leader before that node',
+          others: { [suspect.withPhrase('leader')]: 'for that node' },
         }
       );
     },
@@ -147,12 +150,12 @@ export const MISREADINGS: readonly Suspicion[] = [
     'TERM',
     /\bstep(?:s|ped)? down$/,
     (suspect) => {
-      const [node] = suspect.usual.split('.');
-      const line = suspect.instead(`${node}.state in {follower pre-candidate candidate}`);
-      const leadsNow = node !== 'old-leader' && suspect.step.usual === suspect.line.usual;
+      const [node] = suspect.standard.split('.');
+      const line = suspect.withPhrase(`${node}.state in {follower pre-candidate candidate}`);
+      const leadsNow = node !== 'old-leader' && suspect.step.standard === suspect.line.standard;
       return {
         because: 'this is also true of a node that has crashed, or that has never led',
-        read: 'for any node that does not lead',
+        parsedRemark: 'for any node that does not lead',
         others: leadsNow
           ? { [`check ${node}.state is leader\n${line}`]: 'for a leader that stays up' }
           : { [line]: 'for a node that stays up' },
@@ -164,14 +167,14 @@ export const MISREADINGS: readonly Suspicion[] = [
     /(?<!\. )\b(?:states?|data)\b|\. (?:state|data) (?:match|agree|converge)\w*$/,
     (suspect) => {
       const [, left, property, verb, right] =
-        /^([^.]+)\.(state|data) (is|is not) ([^.]+)\.\2$/.exec(suspect.usual) ?? [];
+        /^([^.]+)\.(state|data) (is|is not) ([^.]+)\.\2$/.exec(suspect.standard) ?? [];
       const compared = property === 'state' ? 'roles' : 'last applied values';
       return (
         left !== undefined && {
           because: `this compares the ${compared} of the nodes, and not their state machines`,
-          read: `for the ${compared}`,
+          parsedRemark: `for the ${compared}`,
           others: {
-            [suspect.instead(`${left}.lastApplied ${verb} ${right}.lastApplied`)]:
+            [suspect.withPhrase(`${left}.lastApplied ${verb} ${right}.lastApplied`)]:
               'for the state machines',
           },
         }
@@ -182,13 +185,14 @@ export const MISREADINGS: readonly Suspicion[] = [
     'TERM',
     /\b(committed|applied)$/,
     (suspect, stage) => {
-      const [, command] = /^(?:at least 1|no) node ha\w+ \w+ "?([^"]+)/.exec(suspect.usual) ?? [];
+      const [, command] =
+        /^(?:at least 1|no) node ha\w+ \w+ "?([^"]+)/.exec(suspect.standard) ?? [];
       return (
         command !== undefined &&
-        suspect.asker === 'check' &&
+        suspect.conditionUse === 'check' &&
         mayStopAfter(command, suspect.above()) && {
           because: `a node that stops forgets what it has ${stage}`,
-          read: 'for what the nodes know now',
+          parsedRemark: 'for what the nodes know now',
           others: earlier(suspect, stage).others,
         }
       );
@@ -198,12 +202,12 @@ export const MISREADINGS: readonly Suspicion[] = [
     'TERM',
     /\bnot (?:acknowledged|acked)$/,
     (suspect) => {
-      const [, client] = /^(client \d+) is not answered$/.exec(suspect.usual) ?? [];
+      const [, client] = /^(client \d+) is not answered$/.exec(suspect.standard) ?? [];
       return (
         client !== undefined && {
           because: 'an error would count as an acknowledgement',
-          read: 'for no answer at all',
-          others: { [suspect.instead(`not ${client} got ok`)]: 'for anything but success' },
+          parsedRemark: 'for no answer at all',
+          others: { [suspect.withPhrase(`not ${client} got ok`)]: 'for anything but success' },
         }
       );
     },
@@ -212,17 +216,17 @@ export const MISREADINGS: readonly Suspicion[] = [
     'FACTOR',
     /^(?:all|both) (?:writes|reads|requests)\b/,
     (suspect) => {
-      const { usual, context } = suspect;
-      if (!/got ok|is answered/.test(usual)) return false;
+      const { standard, context } = suspect;
+      if (!/got ok|is answered/.test(standard)) return false;
       const requests = suspect.above().filter((line) => /(?:^|: )client |^repeat |^\?/.test(line));
       const lost = [...context.clients.keys()].map((client) => `client ${client} got timed-out`);
       return (
         requests.length > context.clients.size &&
         !/\b(?:done|finish|complete)/.test(suspect.words) && {
           because: 'this asks only about the last request of each client',
-          read: 'for the last ones',
+          parsedRemark: 'for the last ones',
           others: {
-            [suspect.insteadOfStep(`never ${lost.join(' or ')}`)]:
+            [suspect.withStatement(`never ${lost.join(' or ')}`)]:
               'above the requests if none may time out',
           },
         }
@@ -233,14 +237,14 @@ export const MISREADINGS: readonly Suspicion[] = [
     'LATEST',
     /^/,
     (suspect) => {
-      const { usual, step } = suspect;
-      const last = clientsAbove(suspect).at(-1) ?? usual;
-      const other = step.usual.replace(`client ${usual} `, `client ${last} `);
+      const { standard, step } = suspect;
+      const last = clientsAbove(suspect).at(-1) ?? standard;
+      const other = step.standard.replace(`client ${standard} `, `client ${last} `);
       return (
-        last !== usual && {
+        last !== standard && {
           because: `this would skip the later request of client ${last}`,
-          read: 'for the earlier request',
-          others: { [suspect.insteadOfStep(other)]: 'for the later one' },
+          parsedRemark: 'for the earlier request',
+          others: { [suspect.withStatement(other)]: 'for the later one' },
         }
       );
     },
@@ -252,12 +256,14 @@ export const MISREADINGS: readonly Suspicion[] = [
     'TERM',
     /\b(?:(true|yes|enabled)|false|no|disabled)$/,
     (suspect, on) => {
-      const [, name = '', word] = /^[^.]+\.(\w+) is (?:not )?(\w+)$/.exec(suspect.usual) ?? [];
+      const [, name = '', word] = /^[^.]+\.(\w+) is (?:not )?(\w+)$/.exec(suspect.standard) ?? [];
       return (
         nodeProperty(name)?.sets === 'switch' && {
           because: `\`${name}\` is \`on\` or \`off\`, and never the text \`${word}\``,
-          read: '',
-          same: suspect.instead(suspect.usual.replace(/\w+$/, on === undefined ? 'off' : 'on')),
+          parsedRemark: '',
+          parsedLine: suspect.withPhrase(
+            suspect.standard.replace(/\w+$/, on === undefined ? 'off' : 'on'),
+          ),
           others: {},
         }
       );
@@ -267,12 +273,13 @@ export const MISREADINGS: readonly Suspicion[] = [
     'STEP',
     /\b(?:for|during)\b/,
     (suspect) =>
-      suspect.asker === 'during' && {
+      suspect.conditionUse === 'during' && {
         because: 'this looks only at the end of each tick, and misses what happens in between',
-        read: 'for the ends of the ticks',
+        parsedRemark: 'for the ends of the ticks',
         others: {
-          [suspect.instead(`always ${suspect.condition}\ntick ${suspect.usual.split(' ')[1]}`)]:
-            'for every event until the test ends',
+          [suspect.withPhrase(
+            `always ${suspect.condition}\ntick ${suspect.standard.split(' ')[1]}`,
+          )]: 'for every event until the test ends',
         },
       },
   ],

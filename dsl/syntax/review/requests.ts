@@ -11,18 +11,23 @@ const textOf = (request: Statement | undefined): string =>
   request === undefined ? '' : printStatements([request])[0];
 
 /** The client that a phrase is about, and its last request. */
-function lastRequest({ usual, context }: Suspect): { client: string; request: string } {
-  const [, client = ''] = /\bclient (\d+)/.exec(usual) ?? [];
+function lastRequest({ standard, context }: Suspect): { client: string; request: string } {
+  const [, client = ''] = /\bclient (\d+)/.exec(standard) ?? [];
   return { client, request: textOf(context.clients.get(client)) };
 }
 
 /** The ambiguity of a word that was parsed as data, but may be meant as English. The hint suggests quotes. */
 function asData(suspect: Suspect, word: string, because: string): Meanings {
-  const quoted = suspect.usual.replace(
+  const quoted = suspect.standard.replace(
     new RegExp(`(?<= )${word}(?= (?:to|from) |$)`, 'im'),
     '"$&"',
   );
-  return { because, read: 'if it is a value', same: suspect.instead(quoted), others: {} };
+  return {
+    because,
+    parsedRemark: 'if it is a value',
+    parsedLine: suspect.withPhrase(quoted),
+    others: {},
+  };
 }
 
 const MESSAGE =
@@ -38,20 +43,20 @@ export const REQUESTS: readonly Suspicion[] = [
     (suspect) => {
       const [, verb, word = ''] =
         /(?:stateMachine\.(?!data )\S+ (is)(?: not)?|client \d+ got) ([a-z][a-z-]*)$/.exec(
-          suspect.usual,
+          suspect.standard,
         ) ?? [];
       if (word === '' || [...NOTHING, ...REQUEST_ERRORS, 'ok'].includes(word)) return false;
-      if (suspect.isAsWritten && verb !== undefined && !NO_VALUE.test(word)) return false;
+      if (suspect.isStandardForm && verb !== undefined && !NO_VALUE.test(word)) return false;
       const isKey = suspect.context.isKey(word);
       if (!isKey && suspect.surroundings.isValue(word)) return false;
-      if (isKey && suspect.isAsWritten) return false;
+      if (isKey && suspect.isStandardForm) return false;
       const meant = isKey
         ? `stateMachine.${word}`
         : word.startsWith('time')
           ? 'timed-out'
           : 'nothing';
       const because = `\`${word}\` is taken for a value, but ${isKey ? 'it is a key, too' : 'no client writes it'}`;
-      const other = suspect.instead(suspect.usual.replace(/\S+$/, meant));
+      const other = suspect.withPhrase(suspect.standard.replace(/\S+$/, meant));
       return { ...asData(suspect, word, because), others: { [other]: '' } };
     },
   ],
@@ -60,15 +65,17 @@ export const REQUESTS: readonly Suspicion[] = [
     /\b(?:receives?|received) nothing$/,
     (suspect) => ({
       because: '`nothing` can be a missing value or a missing answer',
-      read: 'for a key without a value',
-      others: { [suspect.instead(suspect.usual.replace('got nothing', 'is not answered'))]: '' },
+      parsedRemark: 'for a key without a value',
+      others: {
+        [suspect.withPhrase(suspect.standard.replace('got nothing', 'is not answered'))]: '',
+      },
     }),
   ],
   [
     'STATEMENT',
     /^[^=:"]* ([a-z][a-z-]*)$/,
     (suspect, word) =>
-      suspect.usual.toLowerCase().endsWith(` = ${word}`) &&
+      suspect.standard.toLowerCase().endsWith(` = ${word}`) &&
       isVerb(word) &&
       !/^(?:true|false)$/.test(word) &&
       asData(suspect, word, `\`${word}\` is taken for the value of the write`),
@@ -77,7 +84,7 @@ export const REQUESTS: readonly Suspicion[] = [
     'STATEMENT',
     /\b(?:sends?|submits?|proposes?) (?:(\S+) (?:,|and|then) )?([a-z][a-z-]*)(?: (?:to|from|on) .*)?$/,
     (suspect, before, word) =>
-      suspect.usual.includes(' sends ') &&
+      suspect.standard.includes(' sends ') &&
       (before === undefined ? MESSAGE.test(word) && !/^c/.test(suspect.words) : isVerb(word)) &&
       asData(suspect, word, `\`${word}\` is taken for a command of a client`),
   ],
@@ -85,12 +92,12 @@ export const REQUESTS: readonly Suspicion[] = [
     'STATEMENT',
     /\b(?:writes?|puts?|proposes?|sends?) (?:key )?(\S+) to (\d+)$/,
     (suspect, key, number) =>
-      suspect.usual.endsWith(` = ${number}`) &&
+      suspect.standard.endsWith(` = ${number}`) &&
       Number(number) < suspect.context.nodes && {
         because: `\`${number}\` can be a value or a node`,
-        read: 'for the value',
+        parsedRemark: 'for the value',
         others: {
-          [suspect.instead(suspect.usual.replace(/writes .*/, `sends ${key} to ${number}`))]:
+          [suspect.withPhrase(suspect.standard.replace(/writes .*/, `sends ${key} to ${number}`))]:
             'for the node',
         },
       },
@@ -98,12 +105,12 @@ export const REQUESTS: readonly Suspicion[] = [
   [
     'USUAL',
     /^client (\d+) reads (\d+|nothing|stale)$/,
-    ({ usual, surroundings }, client, word) =>
+    ({ standard, surroundings }, client, word) =>
       !surroundings.mentions(new RegExp(`\\b${word} ?=`)) &&
       (!/\d/.test(word) || surroundings.mentions(new RegExp(`= ?${word}\\b`))) && {
         because: `\`${word}\` is taken for a key, but no client writes it`,
-        read: 'if it is one',
-        same: usual.replace(/\S+$/, '"$&"'),
+        parsedRemark: 'if it is one',
+        parsedLine: standard.replace(/\S+$/, '"$&"'),
         others:
           word === 'stale' ? {} : { [`eventually client ${client} got ${word}`]: 'for an answer' },
       },
@@ -122,10 +129,10 @@ export const REQUESTS: readonly Suspicion[] = [
         [...suspect.context.clients].findLast(([, one]) => fits(textOf(one))) ?? [];
       return {
         because: `this asks about the last request of client ${client}, which is no ${noun}`,
-        read: 'for that request',
+        parsedRemark: 'for that request',
         others: /\d/.test(suspect.words)
           ? {}
-          : { [suspect.instead(`client ${other}`)]: `for the ${noun}` },
+          : { [suspect.withPhrase(`client ${other}`)]: `for the ${noun}` },
       };
     },
   ],
@@ -135,12 +142,12 @@ export const REQUESTS: readonly Suspicion[] = [
     (suspect, key) => {
       const { client, request } = lastRequest(suspect);
       return (
-        suspect.usual.startsWith('client') &&
+        suspect.standard.startsWith('client') &&
         !`${request.toLowerCase()} `.includes(` reads ${key} `) && {
           because: `this asks about the last request of client ${client}, which is no read of \`${key}\``,
-          read: 'for that request',
+          parsedRemark: 'for that request',
           others: {
-            [suspect.usual.replace(' got ', ` reads ${key} expecting `)]: 'for a new read',
+            [suspect.standard.replace(' got ', ` reads ${key} expecting `)]: 'for a new read',
           },
         }
       );
@@ -152,13 +159,16 @@ export const REQUESTS: readonly Suspicion[] = [
     (suspect) => {
       const [, write] = / writes (\S+ = [^\s"]+)/.exec(lastRequest(suspect).request) ?? [];
       return (
-        /^client \d+ got ok$/.test(suspect.usual) && {
+        /^client \d+ got ok$/.test(suspect.standard) && {
           because: 'a write can be committed although its client has no answer',
-          read: 'for the answer',
+          parsedRemark: 'for the answer',
           others:
             write === undefined
               ? {}
-              : { [suspect.instead(`at least 1 node has committed "${write}"`)]: 'for the commit' },
+              : {
+                  [suspect.withPhrase(`at least 1 node has committed "${write}"`)]:
+                    'for the commit',
+                },
         }
       );
     },
@@ -168,13 +178,13 @@ export const REQUESTS: readonly Suspicion[] = [
     /\b(?:acknowledged|acked)$/,
     (suspect) => {
       const client = [...suspect.context.clients.keys()].at(-1) ?? 0;
-      const isDenied = suspect.usual.startsWith('no ');
+      const isDenied = suspect.standard.startsWith('no ');
       return (
-        /^(?:at least 1|no) node ha\w+ acknowledged /.test(suspect.usual) && {
+        /^(?:at least 1|no) node ha\w+ acknowledged /.test(suspect.standard) && {
           because: 'a follower acknowledges an entry, and the leader acknowledges a request',
-          read: 'for the entry',
+          parsedRemark: 'for the entry',
           others: {
-            [suspect.instead(`${isDenied ? 'not ' : ''}client ${client} got ok`)]:
+            [suspect.withPhrase(`${isDenied ? 'not ' : ''}client ${client} got ok`)]:
               'for the request',
           },
         }
@@ -185,7 +195,7 @@ export const REQUESTS: readonly Suspicion[] = [
     'STEP',
     /^(?:check|assert|expect|verify|ensure|require|confirm|eventually)s? (?!error)/,
     (suspect) => {
-      const [made, wait] = suspect.usual.split('\n');
+      const [made, wait] = suspect.standard.split('\n');
       const [, client, request = ''] = /^client (\d+) (.*?)(?: expecting .*)?$/.exec(made) ?? [];
       const [earlier] =
         [...suspect.context.clients].findLast(
@@ -200,9 +210,9 @@ export const REQUESTS: readonly Suspicion[] = [
         wait?.replace(/^eventually client \d+ /, '') ?? made.replace(/.* expecting /, 'got ');
       return {
         because: 'this can make the request again, or ask about the one above',
-        read: 'to make it again',
+        parsedRemark: 'to make it again',
         others: {
-          [suspect.instead(`eventually client ${earlier} ${outcome}`)]: 'for the one above',
+          [suspect.withPhrase(`eventually client ${earlier} ${outcome}`)]: 'for the one above',
         },
       };
     },
@@ -214,16 +224,18 @@ export const REQUESTS: readonly Suspicion[] = [
       const { client, request } = lastRequest(suspect);
       const isQueued = request !== '' && [...suspect.context.clients.keys()].at(-1) === client;
       const isTwice =
-        suspect.line.usual.split(`client ${client} `).length > 2 &&
-        !suspect.line.usual.includes('eventually');
+        suspect.line.standard.split(`client ${client} `).length > 2 &&
+        !suspect.line.standard.includes('eventually');
       const free = Math.max(Number(client), ...[...suspect.context.clients.keys()].map(Number)) + 1;
       return (
-        suspect.usual.startsWith('client') &&
+        suspect.standard.startsWith('client') &&
         (isQueued || isTwice) && {
           because: `a client makes one request after the other, so \`${words}\` needs a second client`,
-          read: 'for one after the other',
+          parsedRemark: 'for one after the other',
           others: {
-            [suspect.instead(suspect.usual.replaceAll(`client ${client} `, `client ${free} `))]: '',
+            [suspect.withPhrase(
+              suspect.standard.replaceAll(`client ${client} `, `client ${free} `),
+            )]: '',
           },
         }
       );
@@ -233,13 +245,13 @@ export const REQUESTS: readonly Suspicion[] = [
     'STEP',
     /^(?:then|and|but) \S+ = \S+$/,
     (suspect) => {
-      const [, key, value] = /^check stateMachine\.(\S+) is (.*)/.exec(suspect.usual) ?? [];
-      const [client] = /^client \d+/.exec(suspect.line.usual) ?? ['client 0'];
+      const [, key, value] = /^check stateMachine\.(\S+) is (.*)/.exec(suspect.standard) ?? [];
+      const [client] = /^client \d+/.exec(suspect.line.standard) ?? ['client 0'];
       return (
         key !== undefined && {
           because: 'this can be a write or a check',
-          read: '',
-          others: { [suspect.instead(`${client} writes ${key} = ${value}`)]: '' },
+          parsedRemark: '',
+          others: { [suspect.withPhrase(`${client} writes ${key} = ${value}`)]: '' },
         }
       );
     },

@@ -73,22 +73,23 @@ export function review(reviewed: Reviewed, reread: UsualOf): Review | undefined 
   if (tokens.length > TOKENS_MAX) return undefined;
   if (reading === undefined && !statements.some(isReviewedAsWritten)) return undefined;
   const text = lineText(tokens);
-  const usual = reading?.text ?? printStatements(statements).join('\n');
-  const line = { words: textOfWords(wordsOf(text)), usual };
+  const standard = reading?.text ?? printStatements(statements).join('\n');
+  const line = { words: textOfWords(wordsOf(text)), standard };
   const parts = reading === undefined ? [] : partsOf(reading, reading, line);
   const found: readonly Found[] = [
     ...(parts.some(({ phrase }) => phrase === 'FACTOR') ? [] : termsOf(reviewed, text, line)),
     ...(reading === undefined ? [{ ...line, phrase: 'USUAL', step: line }] : parts),
     ...(reading === undefined ? [] : [{ ...line, phrase: 'WHOLE', step: line }]),
   ];
-  const usualOf: UsualOf = (text) => context.usual(text) ?? reread(text);
+  const toStandardForm: UsualOf = (text) => context.standard(text) ?? reread(text);
   for (const suspicion of SUSPICIONS) {
     const [phrase, words, meaningsOf] = suspicion;
     for (const one of found) {
       const match = one.phrase === phrase && words.exec(one.words);
       const meanings =
-        match && meaningsOf(suspectOf(one, line, reviewed, usualOf), ...match.slice(1));
-      if (meanings) return reviewOf(meanings, usual, usualOf, laterRejectionOf(suspicion));
+        match && meaningsOf(suspectOf(one, line, reviewed, toStandardForm), ...match.slice(1));
+      if (meanings)
+        return reviewOf(meanings, standard, toStandardForm, laterRejectionOf(suspicion));
     }
   }
   return undefined;
@@ -111,7 +112,10 @@ function partsOf({ parts }: Reading, whole: LineReading, around: Passage): Found
   const found: Found[] = [];
   for (let part = parts; part !== undefined; part = part.before) {
     const { phrase, at, reading } = part;
-    const passage = { words: textOfWords(whole.words.slice(at, reading.end)), usual: reading.text };
+    const passage = {
+      words: textOfWords(whole.words.slice(at, reading.end)),
+      standard: reading.text,
+    };
     const step = phrase === 'STEP' ? passage : around;
     found.unshift(...partsOf(reading, whole, step), { ...passage, phrase, step });
   }
@@ -126,8 +130,8 @@ function termsOf({ statements, tokens }: Reviewed, text: string, step: Passage):
     .map((condition) => {
       const { span } = condition;
       const words = textOfWords(wordsOf(text.slice(span.column - offset, span.endColumn - offset)));
-      const [usual] = printStatements([{ span, action: { kind: 'always', condition } }]);
-      return { phrase: 'TERM', words, usual: usual.slice('always '.length), step };
+      const [standard] = printStatements([{ span, action: { kind: 'always', condition } }]);
+      return { phrase: 'TERM', words, standard: standard.slice('always '.length), step };
     });
 }
 
@@ -140,27 +144,32 @@ const ASKERS = [
   ['never', /(?:^|: )never (.*)/],
 ] as const;
 
-function suspectOf(found: Found, line: Passage, reviewed: Reviewed, usualOf: UsualOf): Suspect {
-  const { step, usual } = found;
+function suspectOf(
+  found: Found,
+  line: Passage,
+  reviewed: Reviewed,
+  toStandardForm: UsualOf,
+): Suspect {
+  const { step, standard } = found;
   const { reading, tokens } = reviewed;
-  const [asker, form] = ASKERS.find(([, form]) => form.test(step.usual)) ?? [];
-  const insteadOfStep = (text: string): string => line.usual.replace(step.usual, () => text);
+  const [conditionUse, form] = ASKERS.find(([, form]) => form.test(step.standard)) ?? [];
+  const withStatement = (text: string): string => line.standard.replace(step.standard, () => text);
   return {
     // V8 is many times slower if a literal with further fields begins with a spread.
     line,
     ...reviewed,
     ...found,
-    asker,
-    condition: form?.exec(step.usual)?.[1] ?? '',
+    conditionUse,
+    condition: form?.exec(step.standard)?.[1] ?? '',
     moved: reading?.moved,
-    isAsWritten: reading === undefined,
+    isStandardForm: reading === undefined,
     lineNumber: tokens[0].startLine ?? 1,
     above: () => [
-      ...statementsAbove(reviewed, usualOf),
-      ...line.usual.slice(0, line.usual.lastIndexOf(step.usual)).split('\n').slice(0, -1),
+      ...statementsAbove(reviewed, toStandardForm),
+      ...line.standard.slice(0, line.standard.lastIndexOf(step.standard)).split('\n').slice(0, -1),
     ],
-    instead: (text) => insteadOfStep(withWordsReplaced(step.usual, usual, text)),
-    insteadOfStep,
+    withPhrase: (text) => withStatement(withWordsReplaced(step.standard, standard, text)),
+    withStatement,
   };
 }
 
@@ -171,27 +180,28 @@ function withWordsReplaced(line: string, words: string, text: string): string {
 }
 
 /** The test's earlier statements in standard form. They are parsed again, because the REPL keeps only a few. */
-function statementsAbove({ surroundings, tokens }: Reviewed, usualOf: UsualOf): string[] {
+function statementsAbove({ surroundings, tokens }: Reviewed, toStandardForm: UsualOf): string[] {
   const lines = surroundings.above(tokens[0].startLine ?? 1);
   const statements = lines
     .map((line) => line.trim())
     .filter((line) => !/^(?:$|>|\/\/)/.test(line))
-    .flatMap((line) => (usualOf(line) ?? line).split('\n'))
-    .filter((usual) => !usual.startsWith('#'))
-    .map((usual) => (OPENERS.has(usual.split(' ')[0]) ? usual : UNKNOWN));
+    .flatMap((line) => (toStandardForm(line) ?? line).split('\n'))
+    .filter((standard) => !standard.startsWith('#'))
+    .map((standard) => (OPENERS.has(standard.split(' ')[0]) ? standard : UNKNOWN));
   return lines.length === ABOVE_MAX ? [UNKNOWN, ...statements] : statements;
 }
 
 function reviewOf(
-  { because, read, same, others }: Meanings,
+  { because, parsedRemark, parsedLine, others }: Meanings,
   readAs: string,
-  usualOf: UsualOf,
+  toStandardForm: UsualOf,
   rejectedBy: LaterRejection | undefined,
 ): Review {
-  const choices = new Map([[same ?? readAs, read]]);
+  const choices = new Map([[parsedLine ?? readAs, parsedRemark]]);
   for (const [text, remark] of Object.entries(others)) {
-    const usual = usualOf(text);
-    if (usual !== undefined && usual !== readAs && !choices.has(usual)) choices.set(usual, remark);
+    const standard = toStandardForm(text);
+    if (standard !== undefined && standard !== readAs && !choices.has(standard))
+      choices.set(standard, remark);
   }
   // List the likeliest meaning first. For the rules of later editions, that is not the one that was parsed.
   const [old, ...rest] = choices;

@@ -7,7 +7,7 @@ import type { Surroundings } from './surroundings.ts';
 /** A piece of a line, as written and in standard form. `words` is in lower case, spaced evenly, without `the`. */
 export interface Passage {
   readonly words: string;
-  readonly usual: string;
+  readonly standard: string;
 }
 
 /** The phrase that an ambiguity rule examines, with its statement, line and file. */
@@ -16,12 +16,12 @@ export interface Suspect extends Passage {
   readonly step: Passage;
   readonly line: Passage;
   /** How the statement uses its condition. `during` checks it in every tick for some time. */
-  readonly asker: 'check' | 'during' | 'wait' | 'always' | 'never' | 'when' | undefined;
+  readonly conditionUse: 'check' | 'during' | 'wait' | 'always' | 'never' | 'when' | undefined;
   /** The statement's whole condition in standard form, or empty if it has none. */
   readonly condition: string;
   readonly moved: LineReading['moved'];
   /** Whether the line was written in standard form. */
-  readonly isAsWritten: boolean;
+  readonly isStandardForm: boolean;
   readonly isInTest: boolean;
   readonly lineNumber: number;
   readonly context: Context;
@@ -29,18 +29,18 @@ export interface Suspect extends Passage {
   /** The test's earlier statements in standard form, with `UNKNOWN` for lines whose effect is not known. */
   above(): readonly string[];
   /** The whole line in standard form, with this phrase replaced by `text`. */
-  instead(text: string): string;
+  withPhrase(text: string): string;
   /** The whole line in standard form, with the phrase's statement replaced by `text`. */
-  insteadOfStep(text: string): string;
+  withStatement(text: string): string;
 }
 
 /** What an ambiguity rule reports: the reason, and the meanings for the hint "write `A` for …, or `B` for …". */
 export interface Meanings {
   readonly because: string;
   /** How the hint describes the meaning that was parsed, such as "for that node". */
-  readonly read: string;
+  readonly parsedRemark: string;
   /** An unambiguous line for the parsed meaning. Only needed if the standard form is ambiguous too. */
-  readonly same?: string;
+  readonly parsedLine?: string;
   /** A line for each other meaning, mapped to its description in the hint. Invalid lines are dropped. */
   readonly others: Readonly<Record<string, string>>;
 }

@@ -6,20 +6,21 @@ import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
 const NEGATIVE = /\b(?:not|no|nobody|none|neither|cannot|never|leaderless)\b|n't\b/;
 const isNegative = ({ words }: { readonly words: string }): boolean => NEGATIVE.test(words);
 /** Whether the phrase asks for a new leader, which other rules cover. */
-const isOfNewLeader = ({ usual }: Suspect): boolean => usual.includes('old-leader not in leader');
+const isOfNewLeader = ({ standard }: Suspect): boolean =>
+  standard.includes('old-leader not in leader');
 
 /**
  * Flags a word about the future in a `check`. Suggests `always` if `lasts` is set, and otherwise
  * `eventually`.
  */
 function later(suspect: Suspect, word: string, lasts: boolean): Meanings | false {
-  const { asker, condition } = suspect;
+  const { conditionUse, condition } = suspect;
   const other = `${lasts ? 'always' : 'eventually'} ${condition}`;
   return (
-    asker === 'check' && {
+    conditionUse === 'check' && {
       because: `\`${word}\` is about the time to come, but \`check\` looks only at this moment`,
-      read: 'for now',
-      others: { [suspect.insteadOfStep(other)]: lasts ? 'from here on' : 'to wait for it' },
+      parsedRemark: 'for now',
+      others: { [suspect.withStatement(other)]: lasts ? 'from here on' : 'to wait for it' },
     }
   );
 }
@@ -28,7 +29,7 @@ function later(suspect: Suspect, word: string, lasts: boolean): Meanings | false
 export function earlier(suspect: Suspect, word: string): Meanings {
   return {
     because: `\`${word}\` is about the past, but \`check\` looks only at this moment`,
-    read: 'for now',
+    parsedRemark: 'for now',
     others: isNegative(suspect.line)
       ? { [`always ${suspect.condition}`]: 'above the lines that it should watch' }
       : { [`eventually ${suspect.condition}`]: 'at the place where it should happen' },
@@ -40,14 +41,14 @@ export const TENSES: readonly Suspicion[] = [
     'TERM',
     /\bstep(?:s|ped)? down$/,
     (suspect) => {
-      const [node] = suspect.usual.split('.');
+      const [node] = suspect.standard.split('.');
       const isAnyLeader = node === 'old-leader' && suspect.words.startsWith('leader');
-      if (suspect.asker !== 'check' && !isAnyLeader) return false;
+      if (suspect.conditionUse !== 'check' && !isAnyLeader) return false;
       const event = `event stepped-down${isAnyLeader ? '' : ` on ${node}`}`;
       return {
         because: 'stepping down is an event, but this asks only who leads now',
-        read: 'for the role',
-        others: { [suspect.instead(event)]: 'for the event' },
+        parsedRemark: 'for the role',
+        others: { [suspect.withPhrase(event)]: 'for the event' },
       };
     },
   ],
@@ -55,9 +56,9 @@ export const TENSES: readonly Suspicion[] = [
     'TERM',
     /\bvoted? for\b/,
     (suspect) =>
-      suspect.asker === 'check' && {
+      suspect.conditionUse === 'check' && {
         because: 'a node remembers only its vote in its current term',
-        read: 'for that vote',
+        parsedRemark: 'for that vote',
         others: earlier(suspect, 'voted').others,
       },
   ],
@@ -67,7 +68,7 @@ export const TENSES: readonly Suspicion[] = [
     (suspect) =>
       suspect.surroundings.leadersAbove(suspect.lineNumber) > 1 && {
         because: 'this does not say since when, and more than one leader is chosen above it',
-        read: 'if only the first may lead a majority',
+        parsedRemark: 'if only the first may lead a majority',
         others: {
           'never no leader or event elected': 'above the lines that it should watch',
         },
@@ -77,7 +78,7 @@ export const TENSES: readonly Suspicion[] = [
     'WHOLE',
     /\b(?:(did|was)|(will|can|could|should|must))(?: ?not|n't)\b/,
     (suspect, past, future) => {
-      if (suspect.moved !== 'denial' || suspect.asker !== 'check' || isOfNewLeader(suspect))
+      if (suspect.moved !== 'denial' || suspect.conditionUse !== 'check' || isOfNewLeader(suspect))
         return false;
       return past === undefined
         ? later(suspect, `${future} not`, true)
@@ -90,9 +91,9 @@ export const TENSES: readonly Suspicion[] = [
     (suspect, words) =>
       suspect.moved === 'adverb' && {
         because: `\`${words}\` is about the past, but \`always\` and \`never\` watch only what follows`,
-        read: 'above the lines that it should watch',
+        parsedRemark: 'above the lines that it should watch',
         others: {
-          [`check ${suspect.asker === 'never' ? `not (${suspect.condition})` : suspect.condition}`]:
+          [`check ${suspect.conditionUse === 'never' ? `not (${suspect.condition})` : suspect.condition}`]:
             'for now',
         },
       },
@@ -109,7 +110,7 @@ export const TENSES: readonly Suspicion[] = [
         suspect.moved === 'adverb' &&
         (isNegative({ words: before }) || isCompound) && {
           because: `it is open which part of the line \`${adverb}\` belongs to`,
-          read: 'for all of it, and otherwise give each part a line',
+          parsedRemark: 'for all of it, and otherwise give each part a line',
           others: {},
         }
       );
@@ -119,22 +120,24 @@ export const TENSES: readonly Suspicion[] = [
     'TERM',
     /\b(remains?|stays?)\b/,
     (suspect, word) =>
-      suspect.asker === 'wait'
+      suspect.conditionUse === 'wait'
         ? {
             because: `a wait ends as soon as this is true, whether or not it \`${word}\` so`,
-            read: '',
-            others: { [`${suspect.line.usual}\nalways ${suspect.condition}`]: 'if it must last' },
+            parsedRemark: '',
+            others: {
+              [`${suspect.line.standard}\nalways ${suspect.condition}`]: 'if it must last',
+            },
           }
         : later(suspect, word, true),
   ],
   [
     'TERM',
     /^(?:\S+ )?(?:\S+ )?(?:is|are) same$/,
-    ({ usual, words }) =>
-      /^all\.\S+ is all\./.test(usual) &&
+    ({ standard, words }) =>
+      /^all\.\S+ is all\./.test(standard) &&
       !words.startsWith('all ') && {
         because: 'this can mean the same on all nodes, or the same as before',
-        read: 'for all nodes, and otherwise remember the earlier value with `let`',
+        parsedRemark: 'for all nodes, and otherwise remember the earlier value with `let`',
         others: {},
       },
   ],
@@ -151,18 +154,18 @@ export const TENSES: readonly Suspicion[] = [
     'TERM',
     /\bleader (has been elected)$/,
     (suspect, words) =>
-      suspect.asker === 'check' && !isOfNewLeader(suspect) && earlier(suspect, words),
+      suspect.conditionUse === 'check' && !isOfNewLeader(suspect) && earlier(suspect, words),
   ],
   [
     'STEP',
     /^(?!.*\b(?:eventually|wait|await|until|till)\b)(?:.*\b(?:within|in) (\S+)\b)?/,
     (suspect, ticks) =>
-      suspect.asker === 'wait' &&
+      suspect.conditionUse === 'wait' &&
       isNegative(suspect) && {
         because: 'this can mean at some moment, or for the whole time',
-        read: 'for some moment',
+        parsedRemark: 'for some moment',
         others: {
-          [`${suspect.usual.replace(/\n?eventually .*/, '\n').trimStart()}repeat ${ticks ?? 100} times\ntick\ncheck ${suspect.condition}\nend`]:
+          [`${suspect.standard.replace(/\n?eventually .*/, '\n').trimStart()}repeat ${ticks ?? 100} times\ntick\ncheck ${suspect.condition}\nend`]:
             'for the whole time',
         },
       },
@@ -171,12 +174,12 @@ export const TENSES: readonly Suspicion[] = [
     'STEP',
     / (?:after|in) \S+(?: ticks?)?$/,
     (suspect) => {
-      const [, ticks, check] = /^after (\S+) ticks: (check .*)/.exec(suspect.usual) ?? [];
+      const [, ticks, check] = /^after (\S+) ticks: (check .*)/.exec(suspect.standard) ?? [];
       return (
         check !== undefined && {
           because: 'it is open whether the test waits for this check',
-          read: 'if the lines below go on at once',
-          others: { [suspect.instead(`tick ${ticks}\n${check}`)]: 'to wait' },
+          parsedRemark: 'if the lines below go on at once',
+          others: { [suspect.withPhrase(`tick ${ticks}\n${check}`)]: 'to wait' },
         }
       );
     },
@@ -185,20 +188,22 @@ export const TENSES: readonly Suspicion[] = [
     'TERM',
     /\b(?:installs?|installed|receives?|received) (?:a )?snapshot$/,
     (suspect) => {
-      const [, nodes = ''] = / on (.*)/.exec(suspect.usual) ?? [];
+      const [, nodes = ''] = / on (.*)/.exec(suspect.standard) ?? [];
       const each = nodes.match(/\d+/g)?.map((id) => `event snapshot-installed on ${id}`);
-      if (/^(?:\{|all|running|crashed)|s$/.test(nodes) && suspect.asker !== 'never')
+      if (/^(?:\{|all|running|crashed)|s$/.test(nodes) && suspect.conditionUse !== 'never')
         return {
           because: 'an event counts if it happens on any of these nodes',
-          read: each ? 'for any' : 'for any, and otherwise name each node in a term of its own',
-          others: each ? { [suspect.instead(`(${each.join(' and ')})`)]: 'for each' } : {},
+          parsedRemark: each
+            ? 'for any'
+            : 'for any, and otherwise name each node in a term of its own',
+          others: each ? { [suspect.withPhrase(`(${each.join(' and ')})`)]: 'for each' } : {},
         };
       return (
-        suspect.asker === 'wait' &&
+        suspect.conditionUse === 'wait' &&
         / (?:installed|received) /.test(suspect.words) && {
           because: 'a wait counts only events that come after it has begun',
-          read: 'for the next one',
-          others: { [suspect.insteadOfStep(`check ${suspect.condition}`)]: 'for an earlier one' },
+          parsedRemark: 'for the next one',
+          others: { [suspect.withStatement(`check ${suspect.condition}`)]: 'for an earlier one' },
         }
       );
     },
@@ -207,10 +212,10 @@ export const TENSES: readonly Suspicion[] = [
     'TERM',
     /^(?:an |leader )?election$/,
     (suspect) =>
-      suspect.asker !== 'wait' && {
+      suspect.conditionUse !== 'wait' && {
         because: 'this can be the beginning or the end of an election',
-        read: 'for its end',
-        others: { [suspect.instead('event campaign-started')]: 'for its beginning' },
+        parsedRemark: 'for its end',
+        others: { [suspect.withPhrase('event campaign-started')]: 'for its beginning' },
       },
   ],
   [
@@ -218,7 +223,8 @@ export const TENSES: readonly Suspicion[] = [
     /^(?!when|given)(then )?(?!step|campaign|snapshot|take|time|compact|start|trigger|force|restart|transfer).*?\b(steps? down|resigns?|campaigns?|election|times? out|snapshots?|compacts?|recovers?)\b/,
     (suspect, then) => {
       const [, verb, node] =
-        /^(step down|campaign|time out|snapshot|compact|restart) (.*)$/.exec(suspect.usual) ?? [];
+        /^(step down|campaign|time out|snapshot|compact|restart) (.*)$/.exec(suspect.standard) ??
+        [];
       if (verb === undefined || (then === undefined && verb !== 'step down')) return false;
       const on = node === 'leader' ? '' : ` on ${node}`;
       const waits: Readonly<Record<string, string>> = {
@@ -229,9 +235,9 @@ export const TENSES: readonly Suspicion[] = [
       };
       return {
         because: 'this can be an order or a wait',
-        read: 'to make it so',
+        parsedRemark: 'to make it so',
         others: {
-          [suspect.instead(`eventually ${waits[verb] ?? `event campaign-started${on}`}`)]:
+          [suspect.withPhrase(`eventually ${waits[verb] ?? `event campaign-started${on}`}`)]:
             'to wait for it',
         },
       };
@@ -240,13 +246,13 @@ export const TENSES: readonly Suspicion[] = [
   [
     'WHOLE',
     /^when .*(?:,|\bthen\b)/,
-    ({ usual }) => {
-      const [, node, rest] = /^crash (\S+)\n(.*)$/.exec(usual) ?? [];
+    ({ standard }) => {
+      const [, node, rest] = /^crash (\S+)\n(.*)$/.exec(standard) ?? [];
       return (
-        usual.includes('\n') &&
-        !usual.startsWith('when') && {
+        standard.includes('\n') &&
+        !standard.startsWith('when') && {
           because: '`when` can begin an order or a condition',
-          read: 'to do both now',
+          parsedRemark: 'to do both now',
           others:
             node === undefined ? {} : { [`when ${node}.state is down: ${rest}`]: 'to wait for it' },
         }
@@ -257,13 +263,13 @@ export const TENSES: readonly Suspicion[] = [
     'STATEMENT',
     /^(?:reboot|bounce|crash and restart) /,
     (suspect) => {
-      const [, nodes] = /^crash (.*) for 1$/.exec(suspect.usual) ?? [];
+      const [, nodes] = /^crash (.*) for 1$/.exec(suspect.standard) ?? [];
       return (
         nodes !== undefined && {
           because: 'a node that is named by its role can come back at once, or in the next tick',
-          read: 'for the next tick',
+          parsedRemark: 'for the next tick',
           others: {
-            [suspect.instead(`let $node = ${nodes}\ncrash $node\nrestart $node`)]: 'for at once',
+            [suspect.withPhrase(`let $node = ${nodes}\ncrash $node\nrestart $node`)]: 'for at once',
           },
         }
       );

@@ -14,21 +14,21 @@ const BORDER = /^(?:and|or|but|then|within|for|after|at|in|every|when(?:ever)?|d
 
 /** Makes a matcher for a stretch of a line that is already in standard form, while the rest may not be. */
 function asWritten(
-  usual: (text: string, line: Line) => string | undefined,
+  standard: (text: string, line: Line) => string | undefined,
 ): (line: Line, at: number) => Reading[] {
   return (line, at) =>
     line.words.slice(at).flatMap((last, offset, words) => {
       if (!BORDER.test(words.at(offset + 1)?.lower ?? ';')) return [];
-      const text = usual(line.text.slice(words[0].start, last.end), line);
+      const text = standard(line.text.slice(words[0].start, last.end), line);
       return text === undefined ? [] : { end: at + offset + 1, text };
     });
 }
 
 function usualTerm(text: string, line: Line): string | undefined {
-  return line.usual(`always ${text}`)?.slice('always '.length);
+  return line.standard(`always ${text}`)?.slice('always '.length);
 }
 
-const usualStatement = (text: string, line: Line): string | undefined => line.usual(text);
+const usualStatement = (text: string, line: Line): string | undefined => line.standard(text);
 
 /**
  * Statements that accept arbitrary words. They get no derived pattern, which would match every mistyped

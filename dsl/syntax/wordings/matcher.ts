@@ -40,7 +40,7 @@ export interface ReadPart {
 /** The facts about the enclosing file and test that wordings depend on. */
 export interface Context {
   /** Parses lines with the grammar alone, and prints them in standard form. Undefined if any is invalid. */
-  usual(text: string): string | undefined;
+  standard(text: string): string | undefined;
   /** Whether a client uses this key. */
   isKey(word: string): boolean;
   /** The number of nodes that the test has so far, or 0 if it is unknown. */
@@ -124,7 +124,7 @@ export function textOfWords(words: readonly Word[]): string {
 interface State {
   readonly at: number;
   readonly phrases: Phrases;
-  readonly usual: string;
+  readonly standard: string;
   readonly doubt: Reading['doubt'];
   readonly parts: Reading['parts'];
 }
@@ -158,7 +158,7 @@ export class Matcher {
     // terminates.
     this.known[at].set(name, found);
     const exact = found.map(({ end }) => end);
-    const start: State = { at, phrases: {}, usual: '', doubt: undefined, parts: undefined };
+    const start: State = { at, phrases: {}, standard: '', doubt: undefined, parts: undefined };
     const states: State[] = [];
     for (const group of phrase.groups ?? []) {
       let taken = exact;
@@ -193,21 +193,27 @@ export class Matcher {
    * nothing.
    */
   private match(pattern: Pattern, state: State, found: State[]): void {
-    const { at, phrases, usual, doubt, parts } = state;
+    const { at, phrases, standard, doubt, parts } = state;
     switch (pattern.kind) {
       case 'word':
         if (at < this.line.words.length && pattern.words.includes(this.line.words[at].lower))
-          found.push({ at: at + 1, phrases, usual: `${usual} ${pattern.usual}`, doubt, parts });
+          found.push({
+            at: at + 1,
+            phrases,
+            standard: `${standard} ${pattern.standard}`,
+            doubt,
+            parts,
+          });
         return;
       case 'implied':
-        found.push({ at, phrases, usual: `${usual} ${pattern.usual}`, doubt, parts });
+        found.push({ at, phrases, standard: `${standard} ${pattern.standard}`, doubt, parts });
         return;
       case 'phrase':
         for (const reading of this.read(pattern.phrase, at)) {
           found.push({
             at: reading.end,
             phrases: { ...phrases, [pattern.name]: reading.text },
-            usual: `${usual} ${reading.text}`,
+            standard: `${standard} ${reading.text}`,
             doubt: doubt ?? reading.doubt,
             parts: { phrase: pattern.phrase, at, reading, before: parts },
           });
@@ -237,7 +243,7 @@ function isSame(one: Reading, other: Reading): boolean {
 
 function meaningsOf({ pattern, meaning }: Rule, state: State, written: Written): Reading[] {
   const { at: end, doubt, parts } = state;
-  if (meaning === undefined) return [{ end, text: state.usual, doubt, parts }];
+  if (meaning === undefined) return [{ end, text: state.standard, doubt, parts }];
   const phrases: Record<string, string> = {};
   for (const leaf of leavesOfPattern(pattern))
     if (leaf.kind === 'phrase') phrases[leaf.name] = state.phrases[leaf.name] ?? '';
@@ -255,11 +261,11 @@ function meaningsOf({ pattern, meaning }: Rule, state: State, written: Written):
 }
 
 /** Declares a phrase of one word. The callback returns the word's standard form, or undefined for no match. */
-export function oneWord(usual: (word: Word, line: Line) => string | undefined): () => Phrase {
+export function oneWord(standard: (word: Word, line: Line) => string | undefined): () => Phrase {
   return () => ({
     find(line, at) {
       const word = line.words.at(at);
-      const text = word && usual(word, line);
+      const text = word && standard(word, line);
       return text === undefined ? [] : [{ end: at + 1, text }];
     },
   });
@@ -269,14 +275,14 @@ export function oneWord(usual: (word: Word, line: Line) => string | undefined): 
  * Declares a phrase for a name of up to four words, so that `commit index`, `commit_index` and `commitIndex`
  * all match. The callback gets the name in lower case without separators, and returns its standard form.
  */
-export function anyName(usual: (letters: string) => string | undefined): () => Phrase {
+export function anyName(standard: (letters: string) => string | undefined): () => Phrase {
   return () => ({
     find({ words }, at) {
       let letters = '';
       return words.slice(at, at + 4).flatMap(({ lower }, offset) => {
         letters += lower.replace(/[._-]/g, '');
         const isWhole = /^[a-z]/.test(lower) && /^[a-z]/.test(words[at].lower);
-        const text = isWhole ? usual(letters) : undefined;
+        const text = isWhole ? standard(letters) : undefined;
         return text === undefined ? [] : { end: at + offset + 1, text };
       });
     },
@@ -288,9 +294,9 @@ export function namesIn(
   table: Readonly<Record<string, string>>,
 ): (letters: string) => string | undefined {
   const names = new Map(
-    Object.entries(table).flatMap(([usual, others]) =>
-      [usual.replace(/[^a-z]/gi, ''), ...others.split(' ')].map(
-        (name) => [name.toLowerCase(), usual] as const,
+    Object.entries(table).flatMap(([standard, others]) =>
+      [standard.replace(/[^a-z]/gi, ''), ...others.split(' ')].map(
+        (name) => [name.toLowerCase(), standard] as const,
       ),
     ),
   );

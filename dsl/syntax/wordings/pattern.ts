@@ -4,12 +4,12 @@ import type { Form } from '../forms.ts';
 
 export type Pattern =
   /** Matches any one of `words`, and translates it to the standard spelling. */
-  | { readonly kind: 'word'; readonly words: readonly string[]; readonly usual: string }
+  | { readonly kind: 'word'; readonly words: readonly string[]; readonly standard: string }
   /** Matches a named phrase. `name` is the capture, such as `NODE2` for a second `NODE`. */
   | { readonly kind: 'phrase'; readonly phrase: string; readonly name: string }
   | { readonly kind: 'row' | 'either'; readonly parts: readonly Pattern[] }
   /** Matches no input, but adds a word to the standard form, such as an omitted colon. */
-  | { readonly kind: 'implied'; readonly usual: string };
+  | { readonly kind: 'implied'; readonly standard: string };
 
 const row = (...parts: Pattern[]): Pattern =>
   parts.length === 1 ? parts[0] : { kind: 'row', parts };
@@ -46,7 +46,7 @@ function wordsOf(piece: string): Pattern {
     : piece
         .split('/')
         .flatMap((word) => (word.endsWith('~') ? inflected(word.slice(0, -1)) : word));
-  return { kind: 'word', words, usual: words[0] };
+  return { kind: 'word', words, standard: words[0] };
 }
 
 function inflected(word: string): string[] {
@@ -89,22 +89,25 @@ export function patternOfForm(form: Form): Pattern {
   if (form.at(-1) !== '…') return row(...form.map(patternOfForm));
   if (item === 'NODE') return phrase('NODES');
   const first = patternOfForm(item);
-  const between = sign === ',' ? either(word(',', 'and'), { kind: 'implied', usual: ',' }) : row();
+  const between =
+    sign === ',' ? either(word(',', 'and'), { kind: 'implied', standard: ',' }) : row();
   let rest = row();
   for (let items = 1; items < ITEMS_MAX; items += 1)
     rest = either(row(between, first, rest), row());
   return row(first, rest);
 }
 
-function patternOfWord(usual: string): Pattern {
-  if (/[A-Z]/.test(usual)) return phrase(PLACEHOLDERS[usual] ?? 'VALUE');
-  if (usual === ':') return either(word(':', ',', 'then', 'do'), { kind: 'implied', usual });
+function patternOfWord(standard: string): Pattern {
+  if (/[A-Z]/.test(standard)) return phrase(PLACEHOLDERS[standard] ?? 'VALUE');
+  if (standard === ':') return either(word(':', ',', 'then', 'do'), { kind: 'implied', standard });
   // The preceding `TIME` or `SHARE` phrase has already consumed the unit.
-  if (usual === 'ticks' || usual === '%') return { kind: 'implied', usual };
-  const isWord = /^[a-z]{3,}$/.test(usual);
-  return isWord ? word(usual, inflected(usual)[1], usual.replace(/s$/, '')) : word(usual);
+  if (standard === 'ticks' || standard === '%') return { kind: 'implied', standard };
+  const isWord = /^[a-z]{3,}$/.test(standard);
+  return isWord
+    ? word(standard, inflected(standard)[1], standard.replace(/s$/, ''))
+    : word(standard);
 }
 
-function word(usual: string, ...others: string[]): Pattern {
-  return { kind: 'word', words: [usual, ...others], usual };
+function word(standard: string, ...others: string[]): Pattern {
+  return { kind: 'word', words: [standard, ...others], standard };
 }

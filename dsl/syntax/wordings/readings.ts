@@ -77,7 +77,7 @@ function readingsOfText(text: string, context: Context): readonly LineReading[] 
   if (words.length > WORDS_MAX) return [];
   return new Matcher({ ...context, text, words }, allPhrases())
     .read('LINE', 0)
-    .filter(({ end, text }) => end === words.length && context.usual(text) !== undefined)
+    .filter(({ end, text }) => end === words.length && context.standard(text) !== undefined)
     .map((reading) => ({ ...reading, words }));
 }
 
@@ -153,7 +153,11 @@ function knownWords(): ReadonlyMap<string, string> {
     ...firstWords,
     ...leaves.flatMap((leaf) => (leaf.kind === 'word' ? leaf.words : [])),
     ...NODE_PROPERTIES.map(({ name }) => name),
-    ...[...STATES, ...COUNTED_PLURALS, ...EVENTS, ...MESSAGES, 'stateMachine'],
+    ...STATES,
+    ...COUNTED_PLURALS,
+    ...EVENTS,
+    ...MESSAGES,
+    'stateMachine',
   ];
   return new Map(words.map((word) => [word.toLowerCase(), word]));
 }
