@@ -10,9 +10,9 @@ import { loadModules } from '../../apps/system/engine-loader.ts';
 import { runToEnd } from '../../apps/system/execute.ts';
 import { LISTS_EDITION } from '../implementations/known.ts';
 import type { Summary } from '../implementations/measure.ts';
-import { LibraryCopy } from '../detection/planted-libraries/copy.ts';
-import { LIBRARIES } from '../detection/planted-libraries/libraries.ts';
-import { Switches } from '../detection/planted-libraries/switches.ts';
+import { LibraryCopy } from '../detection/planting-go/copy.ts';
+import { LIBRARIES } from '../detection/planting-go/libraries.ts';
+import { Switches } from '../detection/planting-go/switches.ts';
 import { type Change, CHANGES } from './changes.ts';
 
 const PUSH_RUNS = '200';

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { brokenTests } from '../../../tools/detection/known-bugs/broken-tests.ts';
 import { fixFiles, loadFix, only, without } from '../../../tools/detection/known-bugs/fix.ts';
-import { applyEdits, placeEdits } from '../../../tools/detection/planted-libraries/edits.ts';
-import { LIBRARIES } from '../../../tools/detection/planted-libraries/libraries.ts';
-import type { BugsOn } from '../../../tools/detection/planted-libraries/switches.ts';
+import { applyEdits, placeEdits } from '../../../tools/detection/planting-go/edits.ts';
+import { LIBRARIES } from '../../../tools/detection/planting-go/libraries.ts';
+import type { BugsOn } from '../../../tools/detection/planting-go/switches.ts';
 
 const FIXES = fixFiles(process.cwd()).map(loadFix);
 

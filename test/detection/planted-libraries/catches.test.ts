@@ -3,7 +3,7 @@
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { parseFile } from '../../../dsl/index.ts';
-import { lossOf, type Outcome } from '../../../tools/detection/planted-libraries/catches.ts';
+import { lossOf, type Outcome } from '../../../tools/detection/shared/catches.ts';
 import { loadMutant } from '../../../tools/detection/planted-libraries/mutant.ts';
 import { testOf } from '../../../tools/detection/planted-libraries/replay.ts';
 import { tier } from '../../setup/tier.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { afterAll, expect, test } from 'vitest';
-import { applyEdits, placeEdits } from '../../../tools/detection/planted-libraries/edits.ts';
+import { applyEdits, placeEdits } from '../../../tools/detection/planting-go/edits.ts';
 import { type Edit, loadMutant } from '../../../tools/detection/planted-libraries/mutant.ts';
 
 const SOURCE = `package votes

@@ -1,7 +1,7 @@
 // Replays the scenario of a bug on the versions before and after its fix.
 
 import { UsageError } from '../../../apps/system/exit.ts';
-import { caughtRule } from '../planted-libraries/catches.ts';
+import { caughtRule } from '../shared/catches.ts';
 import type { Bug } from './list.ts';
 import { symptomOf } from './search.ts';
 import type { Version } from './version.ts';

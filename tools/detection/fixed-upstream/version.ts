@@ -8,8 +8,8 @@ import { testAt } from '../../../apps/system/known/suite-tests.ts';
 import type { RandomProfile, TestResult } from '../../../dsl/index.ts';
 import { bugIdOf, type EditionName, matchOf } from '../../../sim/index.ts';
 import { quoted } from '../../../sim/view/index.ts';
-import { finish, outcomeOf, readScenario } from '../planted-libraries/scenario.ts';
-import { randomTrials, suiteTrials } from '../planted-libraries/trials.ts';
+import { finish, outcomeOf, readScenario } from '../shared/scenario.ts';
+import { randomTrials, suiteTrials } from '../shared/trials.ts';
 import type { Failure, Trial } from './search.ts';
 
 export interface Surroundings {

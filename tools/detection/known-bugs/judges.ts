@@ -1,9 +1,9 @@
 // What `npm run fixes` can run on a library with fixes, and what it prints about that.
 
 import { counted } from '../../../sim/view/index.ts';
-import type { LibraryCopy } from '../planted-libraries/copy.ts';
-import { ownTestsJudge } from '../planted-libraries/own-tests.ts';
-import type { FuzzSession } from '../planted-libraries/trials.ts';
+import type { LibraryCopy } from '../planting-go/copy.ts';
+import { ownTestsJudge } from '../planting-go/own-tests.ts';
+import type { FuzzSession } from '../shared/trials.ts';
 import { brokenTests } from './broken-tests.ts';
 import type { Fix } from './fix.ts';
 import { search } from './search.ts';

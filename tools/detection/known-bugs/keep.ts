@@ -4,8 +4,8 @@ import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { systemReason, UsageError } from '../../../apps/system/exit.ts';
 import { makeFolder } from '../../../apps/system/files/make-folder.ts';
-import type { LibraryCopy } from '../planted-libraries/copy.ts';
-import { Switches } from '../planted-libraries/switches.ts';
+import type { LibraryCopy } from '../planting-go/copy.ts';
+import { Switches } from '../planting-go/switches.ts';
 import { type Fix, only, without } from './fix.ts';
 
 /** Errors: a `UsageError` if the adapter cannot be built or saved. */

@@ -6,10 +6,10 @@ import { UsageError } from '../../../apps/system/exit.ts';
 import type { TestResult } from '../../../dsl/index.ts';
 import { brokenBy, findingName } from '../../../sim/index.ts';
 import { quoted } from '../../../sim/view/index.ts';
-import type { LibraryCopy } from '../planted-libraries/copy.ts';
-import { finish } from '../planted-libraries/scenario.ts';
-import { Switches } from '../planted-libraries/switches.ts';
-import { type FuzzSession, randomTrials, suiteTrials } from '../planted-libraries/trials.ts';
+import type { LibraryCopy } from '../planting-go/copy.ts';
+import { finish } from '../shared/scenario.ts';
+import { Switches } from '../planting-go/switches.ts';
+import { type FuzzSession, randomTrials, suiteTrials } from '../shared/trials.ts';
 import { type Fix, only, without } from './fix.ts';
 
 /** So many trials are also made with the published library, to see that a fix that is off is off. */

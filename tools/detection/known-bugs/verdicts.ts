@@ -8,8 +8,8 @@ import { readKnownFile } from '../../../apps/system/known/format.ts';
 import { Scenarios } from '../../../apps/system/known/scenarios.ts';
 import { standingOf } from '../../../apps/system/known/standing.ts';
 import { Verifier } from '../../../apps/system/known/verifier.ts';
-import type { LibraryCopy } from '../planted-libraries/copy.ts';
-import { Switches } from '../planted-libraries/switches.ts';
+import type { LibraryCopy } from '../planting-go/copy.ts';
+import { Switches } from '../planting-go/switches.ts';
 import { type Fix, only, without } from './fix.ts';
 
 /** The least share of the whole fixes that must be called fixed. The others may be undecided. */

@@ -7,7 +7,7 @@ import { TIMEOUT_SECONDS, wordsOf } from '../../../apps/system/adapter/command.t
 import { AdapterProcess } from '../../../apps/system/adapter/process.ts';
 import { REPORTS } from '../../../sim/index.ts';
 import { afterStep } from '../../kits/steps.ts';
-import { Switches, switchSource } from '../planted-libraries/switches.ts';
+import { Switches, switchSource } from '../planting-go/switches.ts';
 import { type Change, ENDLESS, numbered, type Subject, woven } from './mutant.ts';
 
 const KIT = 'adapters/go';

@@ -8,10 +8,10 @@ import { EXIT, type ExitStatus, systemReason, UsageError } from '../../../apps/s
 import type { Host } from '../../../apps/system/host.ts';
 import { packageRoot } from '../../../apps/system/version.ts';
 import { BugError, bugIds, nearestBug } from '../planting/index.ts';
-import { LibraryCopy } from './copy.ts';
+import { LibraryCopy } from '../planting-go/copy.ts';
 import { JUDGE_NAMES } from './search.ts';
 import { keepAdapter } from './keep.ts';
-import { LIBRARIES } from './libraries.ts';
+import { LIBRARIES } from '../planting-go/libraries.ts';
 import { measure } from './measure.ts';
 import { LIBRARY_NAMES, loadMutant, type Mutant, mutantFiles } from './mutant.ts';
 import { replay } from './replay.ts';

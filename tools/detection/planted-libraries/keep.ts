@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { systemReason, UsageError } from '../../../apps/system/exit.ts';
 import { makeFolder } from '../../../apps/system/files/make-folder.ts';
 import { quoted } from '../../../sim/view/index.ts';
-import type { LibraryCopy } from './copy.ts';
-import { Switches } from './switches.ts';
+import type { LibraryCopy } from '../planting-go/copy.ts';
+import { Switches } from '../planting-go/switches.ts';
 
 /** Returns a function that gives the option `--adapter` with one bug on, or none. Errors: a `UsageError`. */
 export function keepAdapter(copy: LibraryCopy, folder: string): (bug?: string) => string {

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import type { Host } from '../../../apps/system/host.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
 import { Cache, hashOfFiles } from './cache.ts';
-import type { LibraryCopy } from './copy.ts';
+import type { LibraryCopy } from '../planting-go/copy.ts';
 import { type Baseline, hunt, inLanes, type JudgeName, surveyOf, type Verdict } from './search.ts';
 import type { Mutant } from './mutant.ts';
-import { ownTestsJudge } from './own-tests.ts';
+import { ownTestsJudge } from '../planting-go/own-tests.ts';
 import { simulatedJudge } from './simulated.ts';
-import type { FuzzSession } from './trials.ts';
+import type { FuzzSession } from '../shared/trials.ts';
 
 /** What decides a simulated run, besides the adapter and its list. */
 const SOURCES = [

@@ -6,12 +6,12 @@ import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts
 import type { Host } from '../../../apps/system/host.ts';
 import type { TestCase } from '../../../dsl/index.ts';
 import { printable, quoted } from '../../../sim/view/index.ts';
-import { lossOf, type Outcome } from './catches.ts';
-import type { LibraryCopy } from './copy.ts';
+import { lossOf, type Outcome } from '../shared/catches.ts';
+import type { LibraryCopy } from '../planting-go/copy.ts';
 import { keepAdapter } from './keep.ts';
 import type { Catch, Mutant } from './mutant.ts';
-import { outcomeOf, readScenario } from './scenario.ts';
-import { Switches } from './switches.ts';
+import { outcomeOf, readScenario } from '../shared/scenario.ts';
+import { Switches } from '../planting-go/switches.ts';
 
 /** For the adapter that shows a lost catch. */
 const KEPT = '.whitewater/mutants/adapters';

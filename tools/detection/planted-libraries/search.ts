@@ -1,7 +1,7 @@
 // How a judge hunts bugs. It first makes each of its trials with all bugs off, and notes which would
 // have made a difference. Then it repeats only those trials with a bug on, until one fails.
 
-import type { BugsOn } from './switches.ts';
+import type { BugsOn } from '../planting-go/switches.ts';
 
 export const JUDGE_NAMES = ['suite', 'runs', 'tests'] as const;
 export type JudgeName = (typeof JUDGE_NAMES)[number];

@@ -7,11 +7,11 @@ import { testAt } from '../../../apps/system/known/suite-tests.ts';
 import type { TestResult } from '../../../dsl/index.ts';
 import { brokenBy, findingName, isSpecific, matchOf, signatureOf } from '../../../sim/index.ts';
 import { quoted } from '../../../sim/view/index.ts';
-import type { LibraryCopy } from './copy.ts';
+import type { LibraryCopy } from '../planting-go/copy.ts';
 import type { Failure, Judge } from './search.ts';
-import { finish } from './scenario.ts';
-import { Switches } from './switches.ts';
-import { type FuzzSession, randomTrials, suiteTrials } from './trials.ts';
+import { finish } from '../shared/scenario.ts';
+import { Switches } from '../planting-go/switches.ts';
+import { type FuzzSession, randomTrials, suiteTrials } from '../shared/trials.ts';
 
 /** One trial in so many is also made with the published library, to see that a bug that is off is off. */
 const COMPARED_EVERY = 25;

@@ -1,6 +1,6 @@
 // The libraries in which bugs are planted. Each has the version that its adapter's go.mod names.
 
-import type { LibraryName } from './mutant.ts';
+import type { LibraryName } from '../planted-libraries/mutant.ts';
 
 export interface Library {
   readonly name: LibraryName;

@@ -9,7 +9,7 @@ import { UsageError } from '../../../apps/system/exit.ts';
 import { BugError } from '../planting/index.ts';
 import { applyEdits, placeEdits, withSwitch } from './edits.ts';
 import type { Library } from './libraries.ts';
-import type { Plantable } from './mutant.ts';
+import type { Plantable } from '../planted-libraries/mutant.ts';
 import { switchSource } from './switches.ts';
 
 export class LibraryCopy<Bug extends Plantable = Plantable> {
