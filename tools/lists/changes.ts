@@ -1,6 +1,7 @@
 // Model-written changes to two libraries, which a list of known bugs must tell apart. tools/detection/planted-libraries/README.md explains the edits.
 
-import type { Edit, LibraryName } from '../detection/planted-libraries/mutant.ts';
+import type { LibraryName } from '../detection/planting-go/libraries.ts';
+import type { Edit } from '../detection/planting-go/plantable.ts';
 
 export interface Change {
   readonly id: string;

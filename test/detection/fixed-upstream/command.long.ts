@@ -1,4 +1,4 @@
-// `npm run real-bugs` with pip: a version that cannot be tested is an error, and never a catch.
+// `npm run fixed-upstream` with pip: a version that cannot be tested is an error, and never a catch.
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -34,7 +34,7 @@ test.skipIf(spawnSync('pip3', ['--version']).status !== 0)('a bad version is nev
     'bugs.json': JSON.stringify(bugs),
     ...Object.fromEntries(bugs.map(({ id }) => [`scenarios/${id}.raft`, SCENARIO])),
   });
-  const words = ['run', '-s', 'real-bugs', '--', '--bugs', join(folder, 'bugs.json')];
+  const words = ['run', '-s', 'fixed-upstream', '--', '--bugs', join(folder, 'bugs.json')];
   const { status, stdout, stderr } = spawnSync('npm', words, { encoding: 'utf8' });
   expect(stderr).toContain('cannot build pysyncobj 0.3.999');
   expect(stderr).toContain('cannot test pysyncobj 0.3.4');

@@ -29,7 +29,7 @@ test('versions are compared by their numbers', () => {
   expect(editsFor('pysyncobj', '0.3.16')).toEqual([]);
 });
 
-test('each library has a list of known findings, and each traced test is in the suite', () => {
+test('each library has a list of known bugs, and each traced test is in the suite', () => {
   const lists = Object.entries(LIBRARIES).map(
     ([name, { newest }]) => `adapters/known/${name}-${newest}.json`,
   );
@@ -39,7 +39,7 @@ test('each library has a list of known findings, and each traced test is in the 
   expect([...lists, ...tests].filter((path) => !existsSync(path))).toEqual([]);
 });
 
-test.for(BUGS)('the known findings for $id match in any test and version', (bug) => {
+test.for(BUGS)('the known bugs for $id match in any test and version', (bug) => {
   const folder = folderWith({ 'known.json': knownFindingsFor(bug, process.cwd()) });
   const list = readKnownFile(join(folder, 'known.json'), 'known.json');
   expect(list.version).toBe(1);

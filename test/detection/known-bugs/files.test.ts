@@ -1,4 +1,4 @@
-// The files of fixes for other libraries. `npm run fixes` runs them.
+// The files of fixes for other libraries. `npm run known-bugs` runs them.
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// The whole zoo: some bugs are found and shrunk, and others cannot be planted.
+// The whole benchmark: some bugs are found and shrunk, and others cannot be planted.
 
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -43,7 +43,7 @@ interface Line {
   readonly hunts: readonly { readonly catch: { readonly scenario: string } | null }[];
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'whitewater-zoo-'));
+const folder = mkdtempSync(join(tmpdir(), 'whitewater-planted-'));
 const lines = new Map<string, Line>();
 let status: number;
 let host: CapturedHost;
@@ -54,7 +54,7 @@ beforeAll(async () => {
   for (const id of SAMPLE) cpSync(join(BUGS, id), join(folder, 'bugs', id), { recursive: true });
   for (const [id, edit] of Object.entries(BROKEN)) plantIn(join(folder, 'bugs', id), id, edit);
   host = hostIn(folder);
-  const words = '--bugs bugs --seeds 1 --budget 60 --jobs 1 --json --out zoo.md'.split(' ');
+  const words = '--bugs bugs --seeds 1 --budget 60 --jobs 1 --json --out table.md'.split(' ');
   status = await runPlantedBuiltIn(words, host, {
     openWorkers,
     patienceMs: Infinity,
@@ -64,11 +64,11 @@ beforeAll(async () => {
     if (object.type === 'bug') lines.set(object.bug, object);
     else summary = object;
   }
-  page = readFileSync(join(folder, 'zoo.md'), 'utf8');
+  page = readFileSync(join(folder, 'table.md'), 'utf8');
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Does the work of the zoo's threads on this thread. */
+/** Does the work of the benchmark's threads on this thread. */
 function openWorkers(): Workers {
   return {
     run: async (order) => {
@@ -109,7 +109,7 @@ describe('a sample of the planted bugs', () => {
 });
 
 describe('an unusable bug', () => {
-  test('does not prevent the hunts for the others, and gives status 2', () => {
+  test('does not prevent the searches for the others, and gives status 2', () => {
     expect(status).toBe(2);
     expect(host.err.text()).toMatchInlineSnapshot(`
       "first a bug that cannot be missed, and the engine without any …
@@ -130,7 +130,7 @@ test('the page has a row for each bug, names its command, and is formatted', asy
   const ids = rows.map((row) => /`([^`]+)`/.exec(row)?.[1]);
   expect(ids).toEqual([...SAMPLE].sort());
   expect(page.replace(' --no-shrink', '')).toContain(
-    'npm run zoo -- --seeds 1 --seed 1 --budget 60 --bugs bugs --out zoo.md',
+    'npm run planted-built-in -- --seeds 1 --seed 1 --budget 60 --bugs bugs --out table.md',
   );
   expect(linesWith(page, '`matches-never`: ')).toMatchInlineSnapshot(
     `"- \`matches-never\`: planted bug matches-never: find matches never in core/quorum.ts, it must match exactly once: "this text is not there""`,

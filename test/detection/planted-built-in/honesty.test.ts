@@ -1,10 +1,10 @@
-// How the zoo handles the answers of its workers, and its arguments.
+// How the benchmark handles the answers of its workers, and its arguments.
 
 import { describe, expect, test } from 'vitest';
 import type { Find } from '../../../fuzz/index.ts';
 import type {
   Answer,
-  HuntOrder,
+  SearchOrder,
   Order,
   Workers,
 } from '../../../tools/detection/planted-built-in/workers.ts';
@@ -13,7 +13,7 @@ import { type CapturedHost, folderWith, hostIn } from '../../cli/surroundings.ts
 
 const IDS = ['one', 'two', 'three'];
 
-/** Answers every hunt with a find after three runs, unless the test provides another answer. */
+/** Answers every search with a find after three runs, unless the test provides another answer. */
 type Story = (order: Order) => Answer | 'stuck' | Error | undefined;
 
 function workersOf(story: Story): Workers {
@@ -40,20 +40,20 @@ function honest(order: Order): Answer {
 const CLEAR = { falseAlarms: [] } as const;
 
 const missed = (runs: number): Answer => ({
-  ...{ kind: 'hunted', runs, ticks: 100 * runs, seconds: 1, find: null, ...CLEAR },
+  ...{ kind: 'searched', runs, ticks: 100 * runs, seconds: 1, find: null, ...CLEAR },
 });
 
-function find({ seed }: HuntOrder, property: Find['property'], seconds = 2): Answer {
+function find({ seed }: SearchOrder, property: Find['property'], seconds = 2): Answer {
   const spec = { seed: `${seed}.2`, profile: 'everything', overrides: {} } as const;
   const plan = '# a storm\nplan\nseed "1"\n\ncluster of 3\ntick 20\n';
   const found: Find = { spec, property, message: 'two leaders', plan };
-  return { kind: 'hunted', runs: 3, ticks: 300, seconds, find: found, ...CLEAR };
+  return { kind: 'searched', runs: 3, ticks: 300, seconds, find: found, ...CLEAR };
 }
 
-const isHuntFor = (order: Order, id: string | null): order is HuntOrder =>
-  order.kind === 'hunt' && (order.bug?.id ?? null) === id;
+const isSearchFor = (order: Order, id: string | null): order is SearchOrder =>
+  order.kind === 'search' && (order.bug?.id ?? null) === id;
 
-function zooIn(): CapturedHost {
+function hostWithBugs(): CapturedHost {
   const files: Record<string, string> = {};
   for (const id of IDS) {
     const words = { category: 'election', summary: 'A mistake.', source: 'made up' };
@@ -69,10 +69,10 @@ function zooIn(): CapturedHost {
 /** Options by name. True means an option without a value; undefined leaves it out. */
 type Typed = Readonly<Record<string, string | readonly string[] | true | undefined>>;
 
-async function visit(
+async function runBenchmark(
   story: Story,
   typed: Typed = {},
-  host = zooIn(),
+  host = hostWithBugs(),
 ): Promise<{ status: number; out: string; err: string }> {
   const options: Typed = { bugs: 'bugs', seeds: '3', budget: '10', jobs: '2', ...typed };
   const words = Object.entries(options).flatMap(([name, value]) => {
@@ -87,24 +87,24 @@ async function visit(
 describe('the canary', () => {
   const silent: Story = () => undefined;
 
-  test('is hunted before the bugs, with the same seeds', async () => {
+  test('is searched for before the bugs, with the same seeds', async () => {
     const orders: Order[] = [];
-    await visit((order) => void orders.push(order));
+    await runBenchmark((order) => void orders.push(order));
     const names = orders.map((order) => `${order.kind} ${order.bug?.id ?? 'nothing'}`);
-    expect(names.slice(0, 3).sort()).toEqual(['hunt canary', 'hunt nothing', 'shrink canary']);
-    expect((await visit(silent)).status).toBe(0);
+    expect(names.slice(0, 3).sort()).toEqual(['search canary', 'search nothing', 'shrink canary']);
+    expect((await runBenchmark(silent)).status).toBe(0);
   });
 
   const broken: readonly (readonly [string, Story])[] = [
-    ['is not found', (order) => (isHuntFor(order, 'canary') ? missed(21) : undefined)],
+    ['is not found', (order) => (isSearchFor(order, 'canary') ? missed(21) : undefined)],
     [
       'violates another property',
-      (order) => (isHuntFor(order, 'canary') ? find(order, 'log-matching') : undefined),
+      (order) => (isSearchFor(order, 'canary') ? find(order, 'log-matching') : undefined),
     ],
     [
       'cannot be planted',
       (order) =>
-        isHuntFor(order, 'canary')
+        isSearchFor(order, 'canary')
           ? { kind: 'unplantable', problem: 'find matches never' }
           : undefined,
     ],
@@ -115,26 +115,26 @@ describe('the canary', () => {
     ],
     [
       'is found, but a run fails without a bug',
-      (order) => (isHuntFor(order, null) ? find(order, 'exactly-once') : undefined),
+      (order) => (isSearchFor(order, null) ? find(order, 'exactly-once') : undefined),
     ],
     [
       'is found, but the engine without a bug does not run',
-      (order) => (isHuntFor(order, null) ? new Error('no memory') : undefined),
+      (order) => (isSearchFor(order, null) ? new Error('no memory') : undefined),
     ],
   ];
 
   test.each(broken)('that %s ends the command with status 3', async (_, story) => {
-    const { status, out, err } = await visit(story);
+    const { status, out, err } = await runBenchmark(story);
     expect(status).toBe(3);
     expect(err).toMatchSnapshot();
     expect(out).not.toMatch(/^one /m);
   });
 });
 
-describe('a hunt', () => {
+describe('a search', () => {
   test('with a run that also fails without the bug gives status 3, with all results', async () => {
-    const { status, out, err } = await visit((order) => {
-      if (!isHuntFor(order, 'two')) return undefined;
+    const { status, out, err } = await runBenchmark((order) => {
+      if (!isSearchFor(order, 'two')) return undefined;
       const spec = { seed: '7.1.0', profile: 'everything', overrides: {} } as const;
       const accusation = { spec, property: 'no-disruption', message: 'a term rises' } as const;
       return { ...find(order, 'election-safety'), falseAlarms: [accusation] } as Answer;
@@ -142,7 +142,7 @@ describe('a hunt', () => {
     expect(status).toBe(3);
     expect(err).toMatchInlineSnapshot(`
       "first a bug that cannot be missed, and the engine without any …
-      whitewater: the results of the zoo prove nothing:
+      whitewater: the results of the benchmark prove nothing:
         without a bug, the run with seed 7.1.0 fails: no-disruption: a term rises
       "
     `);
@@ -151,9 +151,9 @@ describe('a hunt', () => {
   });
 
   test('that loses its thread or hangs finds nothing, and the others continue', async () => {
-    const { status, out } = await visit((order) => {
-      if (isHuntFor(order, 'one')) return 'stuck';
-      return isHuntFor(order, 'two') ? new Error('out of memory\nat x.js') : undefined;
+    const { status, out } = await runBenchmark((order) => {
+      if (isSearchFor(order, 'one')) return 'stuck';
+      return isSearchFor(order, 'two') ? new Error('out of memory\nat x.js') : undefined;
     });
     expect(status).toBe(1);
     expect(out).toMatchSnapshot();
@@ -161,7 +161,7 @@ describe('a hunt', () => {
   });
 
   test('whose thread is lost while shrinking still counts as a find', async () => {
-    const { status, out } = await visit((order) =>
+    const { status, out } = await runBenchmark((order) =>
       order.kind === 'shrink' && order.bug.id === 'one' ? 'stuck' : undefined,
     );
     expect(status).toBe(0);
@@ -173,7 +173,7 @@ describe('a find with a large result', () => {
   const textOf = (statements: number): string =>
     Array.from({ length: statements }, (_, line) => `tick ${line + 1}\n`).join('');
 
-  /** Hunts for the bug `one`, whose finds shrink to these sizes. Later hunts find nothing. */
+  /** Searches for the bug `one`, whose finds shrink to these sizes. Later searches find nothing. */
   async function visitOne(
     sizes: readonly number[],
     seconds = 1,
@@ -190,11 +190,11 @@ describe('a find with a large result', () => {
       return firsts.length > sizes.length ? missed(9) : undefined;
     };
     const typed = { seeds: '1', jobs: '1', only: ['one'], json: true } as const;
-    const { out } = await visit(story, typed);
+    const { out } = await runBenchmark(story, typed);
     return { firsts, row: JSON.parse(out.split('\n')[0] ?? '') as Record<string, unknown>, out };
   }
 
-  test('is followed by another hunt, and the smallest result counts', async () => {
+  test('is followed by another search, and the smallest result counts', async () => {
     const { firsts, row, out } = await visitOne([40, 5]);
     expect(firsts).toEqual([0, 3]);
     expect(row).toMatchObject({ shrunk: 5, runs: 3, seconds: 2 });
@@ -202,12 +202,12 @@ describe('a find with a large result', () => {
     expect(out).toMatchSnapshot();
   });
 
-  test('is kept if another hunt has a larger result or none', async () => {
+  test('is kept if another search has a larger result or none', async () => {
     expect((await visitOne([40, 50, 41])).row).toMatchObject({ shrunk: 40 });
     expect(await visitOne([40])).toMatchObject({ firsts: [0, 3], row: { shrunk: 40 } });
   });
 
-  test('is followed by at most two more hunts, and by none if the result is small', async () => {
+  test('is followed by at most two more searches, and by none if the result is small', async () => {
     expect((await visitOne([40, 30, 20, 3])).firsts).toEqual([0, 3, 6]);
     expect((await visitOne([16, 3])).firsts).toEqual([0]);
   });
@@ -219,16 +219,16 @@ describe('a find with a large result', () => {
 });
 
 describe('the table', () => {
-  test('counts a bug as found if most of its hunts find it, and a miss as the longest hunt', async () => {
+  test('counts a bug as found if most of its searches find it, and a miss as the longest search', async () => {
     const times = [9, 1, 0];
     const story: Story = (order) => {
-      if (order.kind !== 'hunt' || order.bug === null || order.bug.id === 'canary')
+      if (order.kind !== 'search' || order.bug === null || order.bug.id === 'canary')
         return undefined;
-      const hunt = Number(order.seed.split('.')[1]) - 1;
+      const search = Number(order.seed.split('.')[1]) - 1;
       const limit = IDS.indexOf(order.bug.id);
-      return hunt < limit ? missed(7) : find(order, 'log-matching', times[hunt]);
+      return search < limit ? missed(7) : find(order, 'log-matching', times[search]);
     };
-    const { status, out } = await visit(story, { json: true });
+    const { status, out } = await runBenchmark(story, { json: true });
     const [one, two, three] = IDS.map((id) => {
       const line = out.split('\n').find((text) => text.includes(`"bug":"${id}","category"`));
       return JSON.parse(line ?? '{}') as Record<string, unknown>;
@@ -245,7 +245,7 @@ describe('the table', () => {
   test('does not depend on the number of threads', async () => {
     const tables = await Promise.all(
       ['1', '2', '7'].map(async (jobs) =>
-        (await visit(() => undefined, { jobs })).out.split('\n').sort(),
+        (await runBenchmark(() => undefined, { jobs })).out.split('\n').sort(),
       ),
     );
     expect(tables[1]).toEqual(tables[0]);
@@ -254,15 +254,15 @@ describe('the table', () => {
 
   test('omits the results of shrinking with --no-shrink', async () => {
     const orders: Order[] = [];
-    const { out } = await visit((order) => void orders.push(order), { 'no-shrink': true });
+    const { out } = await runBenchmark((order) => void orders.push(order), { 'no-shrink': true });
     expect(orders.filter(({ kind }) => kind === 'shrink')).toEqual([]);
     expect(out).toMatch(/^one .* 3 +– +4 +–$/m);
   });
 
   test('fits into a narrow terminal', async () => {
-    const host = zooIn();
+    const host = hostWithBugs();
     const narrow = hostIn(host.folder, { terminal: true, columns: 80 });
-    const { out } = await visit(() => undefined, {}, narrow);
+    const { out } = await runBenchmark(() => undefined, {}, narrow);
     const table = out.split('\n').slice(0, 4);
     expect(Math.max(...table.map(({ length }) => length))).toBeLessThanOrEqual(80);
     expect(table[0]).toMatch(/^bug +found +runs/);
@@ -271,27 +271,27 @@ describe('the table', () => {
 
 describe('Ctrl-C', () => {
   test('prints the results so far, keeps the page and gives status 130', async () => {
-    const host = zooIn();
-    let hunts = 0;
+    const host = hostWithBugs();
+    let searches = 0;
     const story: Story = (order) => {
-      if (order.kind !== 'hunt' || order.bug === null || order.bug.id === 'canary')
+      if (order.kind !== 'search' || order.bug === null || order.bug.id === 'canary')
         return undefined;
-      hunts += 1;
-      if (hunts < 5) return undefined;
+      searches += 1;
+      if (searches < 5) return undefined;
       host.interrupt();
       return missed(1);
     };
-    const { status, out, err } = await visit(story, { jobs: '1', out: 'zoo.md' }, host);
+    const { status, out, err } = await runBenchmark(story, { jobs: '1', out: 'table.md' }, host);
     expect(status).toBe(130);
-    expect(hunts).toBe(5);
-    // By id: one, three, two. The fifth hunt was under way and is not counted.
+    expect(searches).toBe(5);
+    // By id: one, three, two. The fifth search was under way and is not counted.
     expect(out).toMatch(/^one .* 3\/3 /m);
     expect(out).toMatch(/^three .* 1\/1 /m);
     expect(out).not.toMatch(/^two /m);
     expect(out).toMatchSnapshot();
     expect(err).toMatchInlineSnapshot(`
       "first a bug that cannot be missed, and the engine without any …
-      zoo.md was not written, because some bugs were not hunted
+      table.md was not written, because some bugs were not searched for
       "
     `);
   });
@@ -309,28 +309,28 @@ describe('the arguments', () => {
     ['a bug that is not there', { only: ['won'] }],
     ['a folder that is not there', { bugs: 'cages' }],
     ['a folder without bugs', { bugs: 'bugs/one' }],
-    ['a page in no folder', { out: 'pages/zoo.md' }],
+    ['a page in no folder', { out: 'pages/table.md' }],
     ['a page without a name', { out: '' }],
-  ])('%s is refused before the first hunt', async (_, typed) => {
+  ])('%s is refused before the first search', async (_, typed) => {
     const orders: Order[] = [];
-    const { status, err } = await visit((order) => void orders.push(order), typed);
+    const { status, err } = await runBenchmark((order) => void orders.push(order), typed);
     expect(err).toMatch(/^whitewater: /);
     expect(err).toMatchSnapshot();
     expect(status).toBe(2);
     expect(orders).toEqual([]);
   });
 
-  test('--only hunts only the given bugs', async () => {
-    const { out } = await visit(() => undefined, { only: ['two', 'one'] });
+  test('--only searches for only the given bugs', async () => {
+    const { out } = await runBenchmark(() => undefined, { only: ['two', 'one'] });
     expect(out).toMatchSnapshot();
     expect(out).not.toContain('three');
   });
 
-  test('a bug.json with errors is reported, and the others are hunted', async () => {
+  test('a bug.json with errors is reported, and the others are searched for', async () => {
     const bad = hostIn(
       folderWith({ 'bugs/four/bug.json': '{ "id": "for" }', 'bugs/five/readme.txt': '' }),
     );
-    const { status, out } = await visit(() => undefined, {}, bad);
+    const { status, out } = await runBenchmark(() => undefined, {}, bad);
     expect(status).toBe(2);
     expect(out).toMatchSnapshot();
   });

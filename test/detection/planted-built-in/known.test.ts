@@ -7,10 +7,7 @@ import { expect, test } from 'vitest';
 import { loadBug } from '../../../tools/detection/planting/index.ts';
 import { collectBugs } from '../../../tools/detection/planted-built-in/bugs.ts';
 import { readKnown } from '../../../tools/detection/planted-built-in/known.ts';
-import {
-  jsonReporter,
-  type ZooReporter,
-} from '../../../tools/detection/planted-built-in/report.ts';
+import { jsonReporter, type Reporter } from '../../../tools/detection/planted-built-in/report.ts';
 import { type Row, rowOf } from '../../../tools/detection/planted-built-in/rows.ts';
 import type { Trial } from '../../../tools/detection/planted-built-in/trial.ts';
 import { BUGS } from '../../bugs/planted.ts';
@@ -51,7 +48,7 @@ function filesWith(...texts: string[]): { readonly folder: string; readonly name
 }
 
 /** What `--json` prints. */
-function printed(report: (reporter: ZooReporter) => void): string {
+function printed(report: (reporter: Reporter) => void): string {
   const host = hostIn('.');
   report(jsonReporter(host, collection));
   return host.out.text();
@@ -71,7 +68,7 @@ test('printed rows are read back unchanged', () => {
   expect(readKnown(names, folder, collection.targets, 1)).toEqual(rows);
 });
 
-test('a bug with fewer hunts than requested is hunted again', () => {
+test('a bug with fewer searches than requested is searched for again', () => {
   const [whole, cut] = rowsOf([FOUND, MISSED]);
   const partial = rowOf(collection.targets[1], [FOUND]);
   const { folder, names } = filesWith(printedRows([whole, partial]));
@@ -103,7 +100,7 @@ test('the later of two rows for a bug counts, and other bugs are ignored', () =>
   expect(second.id).toBe(IDS[1]);
 });
 
-test('a bug whose row is incomplete is hunted again', () => {
+test('a bug whose row is incomplete is searched for again', () => {
   const [first, second] = rowsOf([FOUND]);
   const text = printedRows([first, second]);
   const { folder, names } = filesWith(text.slice(0, -40));
@@ -113,8 +110,8 @@ test('a bug whose row is incomplete is hunted again', () => {
 test.each([
   ['a text', 'hello\nworld\n'],
   ['other objects', '{"type":"run"}\n'],
-  ['a bug without hunts', '{"type":"bug","bug":"x"}\n'],
-  ['a hunt without numbers', '{"type":"bug","bug":"x","hunts":[{"seed":"1"}]}\n'],
+  ['a bug without searches', '{"type":"bug","bug":"x"}\n'],
+  ['a search without numbers', '{"type":"bug","bug":"x","hunts":[{"seed":"1"}]}\n'],
   ['null', 'null\n'],
 ])('%s is refused', (_what, text) => {
   const { folder, names } = filesWith(text);

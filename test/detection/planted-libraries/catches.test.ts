@@ -1,4 +1,4 @@
-// Every bug records the scenario that catches it. `npm run mutants -- --replay` runs them.
+// Every bug records the scenario that catches it. `npm run planted-libraries -- --replay` runs them.
 
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// `npm run mutants` with Go: a bug that cannot be planted is an error, and the others are still hunted.
+// `npm run planted-libraries` with Go: a bug that cannot be planted is an error, and the others are still searched for.
 // A lost catch is red.
 
 import { spawnSync } from 'node:child_process';
@@ -20,7 +20,7 @@ function mutants(
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const [id, text] of Object.entries(bugs)) writeFileSync(join(folder, `${id}.json`), text);
   const words = ['--bugs', folder, ...options];
-  return spawnSync('npm', ['run', '-s', 'mutants', '--', ...words], { encoding: 'utf8' });
+  return spawnSync('npm', ['run', '-s', 'planted-libraries', '--', ...words], { encoding: 'utf8' });
 }
 
 const hasGo = spawnSync('go', ['version']).status === 0;

@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { afterAll, expect, test } from 'vitest';
 import { applyEdits, placeEdits } from '../../../tools/detection/planting-go/edits.ts';
-import { type Edit, loadMutant } from '../../../tools/detection/planted-libraries/mutant.ts';
+import type { Edit } from '../../../tools/detection/planting-go/plantable.ts';
+import { loadMutant } from '../../../tools/detection/planted-libraries/mutant.ts';
 
 const SOURCE = `package votes
 

@@ -1,21 +1,17 @@
 // What counts as a catch, with a judge whose outcomes are written down.
 
 import { expect, test } from 'vitest';
-import {
-  type Failure,
-  hunt,
-  type Judge,
-  surveyOf,
-} from '../../../tools/detection/planted-libraries/search.ts';
+import type { Failure, Judge } from '../../../tools/detection/planting-go/judge.ts';
+import { search, surveyOf } from '../../../tools/detection/planted-libraries/search.ts';
 
-/** `.` passes, `k` is a known finding, and any other letter is a kind of failure. The last one repeats. */
+/** `.` passes, `k` is a known bug, and any other letter is a kind of failure. The last one repeats. */
 interface Script {
   readonly off: string;
   readonly on: string;
   readonly strikes?: boolean;
 }
 
-async function hunted(scripts: Record<string, Script>) {
+async function searched(scripts: Record<string, Script>) {
   const made: string[] = [];
   const judge: Judge = {
     trials: Object.keys(scripts),
@@ -36,13 +32,13 @@ async function hunted(scripts: Record<string, Script>) {
     },
     close: () => undefined,
   };
-  const verdict = await hunt(judge, await surveyOf(judge), 'bug');
+  const verdict = await search(judge, await surveyOf(judge), 'bug');
   return { ...verdict, repeated: new Set(made.filter((one) => one.endsWith(' on'))) };
 }
 
 test('only trials that the bug changes are repeated, until the first fails', async () => {
   expect(
-    await hunted({
+    await searched({
       a: { off: '.', on: '.', strikes: false },
       b: { off: '.', on: '.' },
       c: { off: '.', on: 'x' },
@@ -56,16 +52,16 @@ test('only trials that the bug changes are repeated, until the first fails', asy
 });
 
 test.each<[string, Record<string, Script>]>([
-  ['a known finding', { a: { off: '.', on: 'k' } }],
-  ['a trial that ends in a known finding without the bug', { a: { off: 'k', on: 'x' } }],
+  ['a known bug', { a: { off: '.', on: 'k' } }],
+  ['a trial that ends in a known bug without the bug', { a: { off: 'k', on: 'x' } }],
   ['a trial that fails without the bug', { a: { off: 'y', on: 'x' } }],
   ['what another trial shows without it', { a: { off: '.', on: 'x' }, b: { off: 'x', on: 'x' } }],
   ['a failure that does not come again', { a: { off: '.', on: 'xx.' } }],
   ['a test that begins to fail without the bug too', { a: { off: '..x', on: 'x' } }],
 ])('%s is no catch', async (_, scripts) => {
-  expect((await hunted(scripts)).found).toBeNull();
+  expect((await searched(scripts)).found).toBeNull();
 });
 
 test('a test that failed once by chance can still find a bug', async () => {
-  expect((await hunted({ a: { off: 'x.', on: 'x' } })).found?.trial).toBe('a');
+  expect((await searched({ a: { off: 'x.', on: 'x' } })).found?.trial).toBe('a');
 });

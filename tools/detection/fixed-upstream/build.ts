@@ -19,7 +19,7 @@ export interface Order {
   readonly planted?: readonly Edit[] | undefined;
 }
 
-export const OUTPUTS = '.whitewater/real-bugs';
+export const OUTPUTS = '.whitewater/fixed-upstream';
 
 /** How many lines of each of a tool's outputs a failed build shows. */
 const SHOWN_LINES = 8;

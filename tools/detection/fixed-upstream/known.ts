@@ -1,4 +1,4 @@
-// The known findings that apply to both versions of a pair.
+// The known bugs that apply to both versions of a pair.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';

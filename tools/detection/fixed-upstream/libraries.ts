@@ -22,7 +22,7 @@ export interface Workshop {
 export interface Library {
   /** Patterns for the files in `adapters/` that the build needs. */
   readonly sources: readonly string[];
-  /** The version whose known findings apply if the fixed version has no list of its own. */
+  /** The version whose known bugs apply if the fixed version has no list of its own. */
   readonly newest: string;
   build(workshop: Workshop): void;
 }

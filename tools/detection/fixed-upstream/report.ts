@@ -1,7 +1,8 @@
-// What `npm run real-bugs` prints.
+// What `npm run fixed-upstream` prints.
 
 import { findingName } from '../../../sim/index.ts';
 import { counted } from '../../../sim/view/index.ts';
+import { CatchTable } from '../shared/table.ts';
 import type { Bug } from './list.ts';
 import { type Failure, trialName } from './search.ts';
 import type { Search } from './version.ts';
@@ -43,6 +44,21 @@ function verdictsOf({ library, before, after, planted, fix }: Bug): string {
 export function otherText({ trial, finding, message }: Failure, isSymptom: boolean): string {
   const why = isSymptom ? 'does not pass on the fixed version either' : 'fails in another way';
   return `  ${trialName(trial)} ${why}: ${finding ? findingName(finding) : message}`;
+}
+
+export function tableLines(outcomes: readonly Outcome[], searches: readonly Search[]): string[] {
+  const titles = searches.map(
+    ({ hasSuite, seed }) => `${hasSuite ? 'suite, then ' : ''}seed ${seed}`,
+  );
+  const ids = outcomes.map(({ bug }) => bug.id);
+  const table = new CatchTable(ids, titles);
+  for (const { bug, catches = [] } of outcomes) {
+    for (const [offset, caught] of catches.entries()) {
+      if (caught === undefined) table.missed(bug.id, titles[offset]);
+      else table.found(bug.id, titles[offset], trialName(caught.trial));
+    }
+  }
+  return table.lines();
 }
 
 export function summaryText(outcomes: readonly Outcome[]): string {

@@ -7,7 +7,7 @@ export type Trial =
   | { readonly scenario: string; readonly test: string }
   | { readonly seed: string; readonly run: number };
 
-/** A failure that no known finding accepts. */
+/** A failure that no known bug accepts. */
 export interface Failure {
   readonly trial: Trial;
   /** Absent if the run reached a limit, or Whitewater failed. */

@@ -2,19 +2,24 @@
 // after a failure those commands verify the whole list of known bugs, which takes far longer on an old version than the search.
 
 import { join, relative, resolve } from 'node:path';
-import { loadModules, type Modules, type RunningTest } from '../../../apps/system/engine-loader.ts';
+import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
 import { UsageError } from '../../../apps/system/exit.ts';
-import { testAt } from '../../../apps/system/known/suite-tests.ts';
 import type { RandomProfile, TestResult } from '../../../dsl/index.ts';
-import { bugIdOf, type EditionName, matchOf } from '../../../sim/index.ts';
+import { bugIdOf, type EditionName } from '../../../sim/index.ts';
 import { quoted } from '../../../sim/view/index.ts';
-import { finish, outcomeOf, readScenario } from '../shared/scenario.ts';
-import { randomTrials, suiteTrials } from '../shared/trials.ts';
+import {
+  randomTrials,
+  readScenario,
+  type RunnableTrial,
+  runTrial,
+  suiteTrials,
+  testTrial,
+} from '../shared/trials.ts';
 import type { Failure, Trial } from './search.ts';
 
 export interface Surroundings {
   readonly root: string;
-  /** The list of known findings. */
+  /** The list of known bugs. */
   readonly known: string;
   /** Rules that are off. */
   readonly waive: readonly string[];
@@ -30,10 +35,8 @@ export interface Search {
   readonly edition: EditionName;
 }
 
-interface Attempt {
+interface Attempt extends RunnableTrial {
   readonly trial: Trial;
-  readonly path?: string | undefined;
-  readonly start: (modules: Modules) => RunningTest;
 }
 
 const SANITY = 'tools/detection/fixed-upstream/sanity.raft';
@@ -62,7 +65,7 @@ export class Version {
       if (reported?.replace(/\+local$/, '') !== version)
         throw new UsageError(`the adapter for ${this.name} reports version ${String(reported)}`);
       const [test] = readScenario(SANITY, modules, root).tests;
-      const { verdict, failure } = await outcomeOf(test, modules, root, signal);
+      const { verdict, failure } = await runTrial(testTrial(test, root), modules, signal);
       if (verdict === 'passed') return;
       throw new UsageError(
         `${this.name} fails without any fault: ${failure?.message ?? 'the test did not run'}`,
@@ -81,7 +84,11 @@ export class Version {
       const failures: Failure[] = [];
       let passed = 0;
       for (const test of tests) {
-        const { verdict, failure, isAccepted } = await outcomeOf(test, modules, root, signal);
+        const { verdict, failure, isAccepted } = await runTrial(
+          testTrial(test, root),
+          modules,
+          signal,
+        );
         if (verdict === 'passed') passed += 1;
         else if (failure !== undefined && !isAccepted)
           failures.push({ ...failure, trial: { scenario: file, test: test.name } });
@@ -107,11 +114,10 @@ export class Version {
     const modules = await this.open();
     const reported = new Set<string>();
     try {
-      for (const { trial, path, start } of this.attempts(search, modules)) {
-        const result = await finish(start(modules), this.surroundings.signal);
-        if (!FAILED.includes(result.verdict)) continue;
-        const where = path === undefined ? undefined : testAt(path, result.test);
-        if (matchOf(modules.patterns ?? [], result, where).isAccepted) continue;
+      for (const attempt of this.attempts(search, modules)) {
+        const { trial } = attempt;
+        const result = await runTrial(attempt, modules, this.surroundings.signal);
+        if (!FAILED.includes(result.verdict) || result.isAccepted) continue;
         const { finding, message = '' } = result.failure ?? {};
         if ('run' in trial && finding !== undefined) {
           const key = `${Math.trunc(trial.run / SESSION_RUNS)} ${bugIdOf(finding)}`;
@@ -125,7 +131,7 @@ export class Version {
     }
   }
 
-  /** A trial that ends at a known finding has not passed, because it may have ended before the bug. */
+  /** A trial that ends at a known bug has not passed, because it may have ended before the bug. */
   async passes(trial: Trial, search: Search): Promise<boolean> {
     const modules = await this.open();
     try {
@@ -133,7 +139,7 @@ export class Version {
       const same = this.attempts(search, modules).find(
         (one) => JSON.stringify(one.trial) === wanted,
       );
-      const result = same && (await finish(same.start(modules), this.surroundings.signal));
+      const result = same && (await runTrial(same, modules, this.surroundings.signal));
       return result?.verdict === 'passed';
     } finally {
       modules.raft?.end();

@@ -1,6 +1,7 @@
 // Which of a library's own tests each fix breaks.
 
-import { inLanes, type Judge } from '../planted-libraries/search.ts';
+import type { Judge } from '../planting-go/judge.ts';
+import { inLanes } from '../shared/lanes.ts';
 import { type Fix, only, without } from './fix.ts';
 
 export interface BrokenTest {

@@ -3,9 +3,16 @@
 import { basename, dirname, join } from 'node:path';
 import { type Static, Type } from '@sinclair/typebox';
 import { globSync } from 'tinyglobby';
-import { commonProblems, EditSchema, LIBRARY_NAMES, oneOf } from '../planted-libraries/mutant.ts';
-import { type Plantable, readChecked, text } from '../planted-libraries/mutant.ts';
 import { BugError } from '../planting/index.ts';
+import { LIBRARY_NAMES } from '../planting-go/libraries.ts';
+import {
+  commonProblems,
+  EditSchema,
+  oneOf,
+  type Plantable,
+  readChecked,
+  text,
+} from '../planting-go/plantable.ts';
 
 export const FIXES = 'fixtures/fixes';
 

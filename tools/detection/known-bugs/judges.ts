@@ -1,9 +1,10 @@
-// What `npm run fixes` can run on a library with fixes, and what it prints about that.
+// What `npm run known-bugs` can run on a library with fixes, and what it prints about that.
 
 import { counted } from '../../../sim/view/index.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
 import { ownTestsJudge } from '../planting-go/own-tests.ts';
 import type { FuzzSession } from '../shared/trials.ts';
+import { type CatchTable, SEARCH_TITLES } from '../shared/table.ts';
 import { brokenTests } from './broken-tests.ts';
 import type { Fix } from './fix.ts';
 import { search } from './search.ts';
@@ -13,8 +14,8 @@ export interface Job {
   readonly copy: LibraryCopy<Fix>;
   /** The fixes that the options choose. The copy has all of them. */
   readonly fixes: readonly Fix[];
-  /** Gets each fix whose bug the suite or a random run finds. */
-  readonly found: Set<Fix>;
+  /** Gets the results of the suite and the random runs. */
+  readonly table: CatchTable;
   readonly session: FuzzSession;
   /** False if the options name some fixes. */
   readonly isWhole: boolean;
@@ -34,14 +35,15 @@ export const JUDGES: Record<(typeof JUDGE_NAMES)[number], (job: Job) => Promise<
 };
 
 async function searchBugs(job: Job, session: FuzzSession | undefined): Promise<boolean> {
-  const { copy, fixes, isWhole, say } = job;
+  const { copy, fixes, isWhole, say, table } = job;
+  const title = SEARCH_TITLES[session === undefined ? 'suite' : 'runs'];
   const wanted = fixes.filter(({ isHalf, byDesign }) => !isHalf && !(byDesign && isWhole));
   let red = 0;
   const { trials, missed } = await search(
     { ...job, session, wanted },
     {
       found(fix, trial, failure) {
-        job.found.add(fix);
+        table.found(fix.id, title, trial);
         say(`found ${fix.id}: ${trial}: ${failure}`);
       },
       red(trial, what) {
@@ -51,8 +53,7 @@ async function searchBugs(job: Job, session: FuzzSession | undefined): Promise<b
     },
   );
   const unit = session === undefined ? 'test' : 'run';
-  for (const [{ id }, strikes] of missed)
-    say(`missed ${id}: its fix is used in ${counted(strikes, unit)}`);
+  for (const [{ id }, strikes] of missed) table.missed(id, title, strikes);
   const bugs = `${wanted.length - missed.size} of ${counted(wanted.length, 'bug')} found`;
   say(`${copy.library.name}: ${counted(trials, unit)}, ${red} red with all fixes, ${bugs}`);
   return red === 0;

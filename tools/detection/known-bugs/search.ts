@@ -1,15 +1,10 @@
 // Runs the suite or a fuzz session with all fixes, and repeats each test or run without each fix that it used.
 
-import { join } from 'node:path';
-import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
 import { UsageError } from '../../../apps/system/exit.ts';
 import type { TestResult } from '../../../dsl/index.ts';
-import { brokenBy, findingName } from '../../../sim/index.ts';
-import { quoted } from '../../../sim/view/index.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
-import { finish } from '../shared/scenario.ts';
-import { Switches } from '../planting-go/switches.ts';
-import { type FuzzSession, randomTrials, suiteTrials } from '../shared/trials.ts';
+import { openSwitchedSearch } from '../planting-go/switched-search.ts';
+import { failureName, type FuzzSession } from '../shared/trials.ts';
 import { type Fix, only, without } from './fix.ts';
 
 /** So many trials are also made with the published library, to see that a fix that is off is off. */
@@ -49,25 +44,20 @@ export async function search(
   listener: SearchListener,
 ): Promise<SearchTotals> {
   const { planted } = copy;
-  const ids = planted.map(({ id }) => id);
-  const switches = new Switches(join(copy.folder, 'switches'), ids);
-  const command = switches.commandFor(copy.buildAdapter('planted'));
-  const fixed = await loadModules({ adapter: command }, root);
-  const unchanged = await loadModules({ adapter: quoted(copy.buildAdapter('unchanged')) }, root);
-  const trials = session === undefined ? suiteTrials(fixed, root) : randomTrials(session);
+  const library = await openSwitchedSearch({ copy, session, root, signal });
   const missed = new Map(wanted.map((fix) => [fix, 0]));
   let made = 0;
   try {
-    for (const [trial, { start }] of trials) {
+    for (const trial of library.trials) {
       if (missed.size === 0 && !isWhole) break;
-      const run = (bugs: readonly string[], modules: Modules = fixed): Promise<TestResult> => {
-        switches.set(bugs);
-        return finish(start(modules), signal);
-      };
+      const run = (bugs: readonly string[]) => library.run(trial, bugs);
       const result = await run(without(planted));
-      const struck = switches.struck();
+      const { struck } = result;
       made += 1;
-      if (made <= COMPARED && (await run(only(planted))).hash !== (await run([], unchanged)).hash) {
+      if (
+        made <= COMPARED &&
+        (await run(only(planted))).hash !== (await library.publishedHash(trial))
+      ) {
         throw new UsageError(
           `with all fixes off, ${copy.library.name} differs from the published library in ${trial}`,
           'the text that an edit adds must change nothing unless FIX is true',
@@ -77,7 +67,7 @@ export async function search(
         if ((await run(only(planted))).verdict !== 'skipped')
           listener.red(trial, `is skipped: ${result.skipped?.reason ?? ''}`);
       } else if (result.verdict !== 'passed') {
-        listener.red(trial, `fails by ${nameOf(result)}: ${result.failure?.message ?? ''}`);
+        listener.red(trial, `fails by ${failureName(result)}: ${result.failure?.message ?? ''}`);
         continue;
       }
       for (const [fix, strikes] of [...missed].filter(([{ id }]) => struck.includes(id))) {
@@ -85,17 +75,11 @@ export async function search(
         missed.set(fix, strikes + 1);
         if (!CATCHES.includes(withBug.verdict)) continue;
         missed.delete(fix);
-        listener.found(fix, trial, nameOf(withBug));
+        listener.found(fix, trial, failureName(withBug));
       }
     }
   } finally {
-    fixed.raft?.end();
-    unchanged.raft?.end();
+    library.close();
   }
   return { trials: made, missed };
-}
-
-function nameOf(result: TestResult): string {
-  const finding = result.failure?.finding;
-  return finding === undefined ? brokenBy(result) : findingName(finding);
 }

@@ -9,7 +9,6 @@ import { Scenarios } from '../../../apps/system/known/scenarios.ts';
 import { standingOf } from '../../../apps/system/known/standing.ts';
 import { Verifier } from '../../../apps/system/known/verifier.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
-import { Switches } from '../planting-go/switches.ts';
 import { type Fix, only, without } from './fix.ts';
 
 /** The least share of the whole fixes that must be called fixed. The others may be undecided. */
@@ -32,11 +31,7 @@ interface Verdict {
 export async function judgeVerdicts(job: VerdictJob): Promise<boolean> {
   const { copy, fixes, root, say } = job;
   const { planted, library } = copy;
-  const switches = new Switches(
-    join(copy.folder, 'switches'),
-    planted.map(({ id }) => id),
-  );
-  const adapter = switches.commandFor(copy.buildAdapter('planted'));
+  const { adapter, switches } = copy.buildSwitchedAdapter();
   const modules = await loadModules({ adapter }, root);
   const ask = async (fix: Fix, kind: string, bugs: readonly string[]) => {
     switches.set(bugs);
@@ -44,13 +39,17 @@ export async function judgeVerdicts(job: VerdictJob): Promise<boolean> {
     if (kind !== 'without' || answer !== 'found again') say(`${kind} ${fix.id}: ${answer}: ${why}`);
     return answer;
   };
-  const [on, off, half]: Verdict['answer'][][] = [[], [], []];
+  const on: Verdict['answer'][] = [];
+  const off: Verdict['answer'][] = [];
+  const half: Verdict['answer'][] = [];
   try {
     for (const fix of fixes) {
-      (fix.isHalf ? half : on).push(
-        await ask(fix, fix.isHalf ? 'half' : 'only', only(planted, fix.id)),
-      );
-      if (!fix.isHalf) off.push(await ask(fix, 'without', without(planted, fix.id)));
+      if (fix.isHalf) {
+        half.push(await ask(fix, 'half', only(planted, fix.id)));
+      } else {
+        on.push(await ask(fix, 'only', only(planted, fix.id)));
+        off.push(await ask(fix, 'without', without(planted, fix.id)));
+      }
     }
   } finally {
     modules.raft?.end();

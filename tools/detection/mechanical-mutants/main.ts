@@ -1,4 +1,4 @@
-// `npm run mutation`: each mechanical mutant of a correct Raft fails the suite, or is listed with a reason.
+// `npm run mechanical-mutants`: each mechanical mutant of a correct Raft fails the suite, or is listed with a reason.
 
 import { Argument, Command, InvalidArgumentError } from '@commander-js/extra-typings';
 import { suiteTests } from '../../designs/suite.ts';
@@ -7,11 +7,11 @@ import { goSubject } from './go-subject.ts';
 import { Search } from './search.ts';
 import { lineOf, problemsOf, readSurvivors, summaryOf } from './survivors.ts';
 
-const FOLDER = '.whitewater/mutation';
+const FOLDER = '.whitewater/mechanical-mutants';
 /** A listed mutant gets only a few tests, which may disprove its reason. */
 const LISTED_DEPTH = 4;
 
-const command = new Command('npm run mutation --')
+const command = new Command('npm run mechanical-mutants --')
   .description('Runs the suite on mechanical mutants of a correct Raft.')
   .addArgument(new Argument('<raft>', 'what to mutate').choices(['designs', 'go'] as const))
   .option('--only <pattern>', 'take only the mutants whose names match', pattern)

@@ -7,7 +7,7 @@ import { findProperty, type PropertyId } from '../../../sim/index.ts';
 import { systemReason, UsageError } from '../../../apps/system/exit.ts';
 import { type Bug, BugError, bugIds, loadBug, nearestBug } from '../planting/index.ts';
 
-/** A bug that can be hunted. */
+/** A bug that can be searched for. */
 export interface Target {
   readonly bug: Bug;
   readonly property: PropertyId;

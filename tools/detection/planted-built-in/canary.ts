@@ -1,4 +1,4 @@
-// Checks the zoo itself: a bug that cannot be missed must be found, and no run may fail without a bug. Otherwise the
+// Checks the benchmark itself: a bug that cannot be missed must be found, and no run may fail without a bug. Otherwise the
 // other results prove nothing.
 
 import type { Bug } from '../planting/index.ts';
@@ -36,21 +36,21 @@ export async function checkPipeline(
   const limited: Workers = {
     run: (order) =>
       workers.run(
-        order.kind === 'hunt' ? { ...order, runsMax: CANARY_RUNS_MAX } : order,
+        order.kind === 'search' ? { ...order, runsMax: CANARY_RUNS_MAX } : order,
         patienceMs,
       ),
     stop: () => workers.stop(),
     close: () => workers.close(),
   };
   const options = { budget: SECONDS_MAX, shrinks, patienceMs };
-  const cleanHunt = { bug: null, seed, first: 0, seconds: SECONDS_MAX, runsMax: CLEAN_RUNS };
+  const cleanSearch = { bug: null, seed, first: 0, seconds: SECONDS_MAX, runsMax: CLEAN_RUNS };
   const [tried, clean] = await Promise.all([
     tryBug(target, seed, limited, options, interrupted),
-    workers.run({ kind: 'hunt', ...cleanHunt }, patienceMs),
+    workers.run({ kind: 'search', ...cleanSearch }, patienceMs),
   ]);
   if (interrupted.aborted || tried === undefined) return undefined;
   const problems: string[] = [];
-  if (clean.kind !== 'answer' || clean.answer.kind !== 'hunted') {
+  if (clean.kind !== 'answer' || clean.answer.kind !== 'searched') {
     problems.push('the engine without a bug does not run');
   } else if (clean.answer.find !== null) {
     problems.push(falseAlarmText(clean.answer.find));

@@ -1,4 +1,4 @@
-// The zoo: plants bugs one by one, hunts each with random runs that know nothing about it, and shrinks what they find.
+// `npm run planted-built-in`: plants bugs one by one, searches for each with random runs that know nothing about it, and shrinks what they find.
 
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -21,7 +21,7 @@ import { counted, grouped, printable } from '../../../sim/view/index.ts';
 import { findSourceRoot, OWN_BUGS } from '../planting/index.ts';
 import { collectBugs } from './bugs.ts';
 import { checkPipeline } from './canary.ts';
-import { huntAll } from './searches.ts';
+import { searchAll } from './searches.ts';
 import { readKnown } from './known.ts';
 import { jsonReporter, textReporter } from './report.ts';
 import { falseAlarmsIn } from './rows.ts';
@@ -31,38 +31,38 @@ import { openWorkers, type Workers } from './workers.ts';
 const HELP = `
 Each bug is planted in the built-in Raft, and the fuzzer searches for it without
 any hints. A sanity check comes first: the fuzzer must find an obvious bug, and
-the unmodified Raft must pass. tools/detection/planting/README.md explains how to add your
-own bugs.
+the unmodified Raft must pass. To add your own bugs, see
+tools/detection/planting/README.md.
 
 Examples:
-  npm run zoo -- --only quorum-too-small vote-not-persisted
-  npm run zoo -- --seeds 1 --budget 10 --no-shrink
-  npm run zoo -- --bugs my-bugs --json
-  npm run zoo -- --out zoo.md
+  npm run planted-built-in -- --only quorum-too-small vote-not-persisted
+  npm run planted-built-in -- --seeds 1 --budget 10 --no-shrink
+  npm run planted-built-in -- --bugs my-bugs --json
+  npm run planted-built-in -- --out table.md
 
 Exit status: 0 most searches found their bug, 1 some bugs were missed, 2 an
 invalid command or a bug that cannot be planted, 3 the sanity check failed, 130
 interrupted.`;
 
-/** The longest start of a seed: runs append the numbers of the hunt and of the run, and 64 characters are allowed. */
+/** The longest start of a seed: runs append the numbers of the search and of the run, and 64 characters are allowed. */
 const SEED_LENGTH_MAX = 40;
 /** Milliseconds that threads have for an answer after Ctrl-C. */
 const GRACE_MS = 3_000;
 
-/** What the zoo uses; tests bring their own. */
-export interface ZooTools {
+/** What the benchmark uses; tests bring their own. */
+export interface Threads {
   readonly openWorkers: (jobs: number) => Workers;
   /** See `TrialOptions`. */
   readonly patienceMs: number;
 }
 
-/** Runs the zoo with the words of a command line. Never throws. Returns the exit status. */
+/** Runs the benchmark with the words of a command line. Never throws. Returns the exit status. */
 export async function runPlantedBuiltIn(
   words: readonly string[],
   host: Host,
-  tools: ZooTools = { openWorkers, patienceMs: 120_000 },
+  tools: Threads = { openWorkers, patienceMs: 120_000 },
 ): Promise<ExitStatus> {
-  const program = newProgram('npm run zoo --', host)
+  const program = newProgram('npm run planted-built-in --', host)
     .description('Mutation benchmark: measures how quickly the fuzzer finds planted bugs.')
     .option('--bugs <folder>', 'a folder of bugs (default: fixtures/bugs)', nonEmpty)
     .option('--only <id...>', 'search only for these bugs')
@@ -87,11 +87,15 @@ export async function runPlantedBuiltIn(
       jobs: undefined,
       shrink: typed.shrink && undefined,
     };
-    return visit({ ...typed, command: typedLine('npm run zoo --', options) }, host, tools);
+    return runBenchmark(
+      { ...typed, command: typedLine('npm run planted-built-in --', options) },
+      host,
+      tools,
+    );
   });
 }
 
-interface ZooOptions {
+interface Options {
   readonly bugs?: string | undefined;
   readonly only?: readonly string[] | true | undefined;
   readonly seeds: number;
@@ -107,7 +111,7 @@ interface ZooOptions {
   readonly command: string;
 }
 
-async function visit(options: ZooOptions, host: Host, tools: ZooTools): Promise<ExitStatus> {
+async function runBenchmark(options: Options, host: Host, tools: Threads): Promise<ExitStatus> {
   const { bugs, only, out, known: knownFiles, seeds, jobs = availableParallelism() } = options;
   const { seed } = drawnSeed(options.seed);
   if (!isTicketSeed(seed) || seed.length > SEED_LENGTH_MAX) {
@@ -145,7 +149,7 @@ async function visit(options: ZooOptions, host: Host, tools: ZooTools): Promise<
       return EXIT.internal;
     }
     const isKnown = new Set(known.map(({ id }) => id));
-    const { rows: found, unusableBugs } = await huntAll(
+    const { rows: found, unusableBugs } = await searchAll(
       { ...collection, targets: collection.targets.filter(({ bug }) => !isKnown.has(bug.id)) },
       workers,
       { ...options, seed, jobs, shrinks: options.shrink, patienceMs: tools.patienceMs },
@@ -154,7 +158,7 @@ async function visit(options: ZooOptions, host: Host, tools: ZooTools): Promise<
           bar.update(done / total, () => {
             const more = current.length > 2 ? ', …' : '';
             const names = `${current.slice(0, 2).join(', ')}${more}`;
-            return `${grouped(done)} of ${counted(total, 'hunt')} done; now ${names}`;
+            return `${grouped(done)} of ${counted(total, 'search')} done; now ${names}`;
           }),
         row: (row) => {
           bar.hide();
@@ -177,7 +181,7 @@ async function visit(options: ZooOptions, host: Host, tools: ZooTools): Promise<
     reporter.end(rows, status);
     if (falseAlarms.length > 0) reportBroken(falseAlarms, host);
     if (page !== undefined && interrupted.aborted) {
-      host.err.write(`${out ?? ''} was not written, because some bugs were not hunted\n`);
+      host.err.write(`${out ?? ''} was not written, because some bugs were not searched for\n`);
     } else if (page !== undefined) {
       writeFileSync(page, await pageOf(rows, unusableBugs, options.command));
     }
@@ -196,5 +200,5 @@ function listOf(typed: readonly string[] | true | undefined): readonly string[] 
 
 function reportBroken(problems: readonly string[], host: Host): void {
   const lines = problems.map((problem) => `  ${printable(problem)}\n`);
-  host.err.write(`whitewater: the results of the zoo prove nothing:\n${lines.join('')}`);
+  host.err.write(`whitewater: the results of the benchmark prove nothing:\n${lines.join('')}`);
 }

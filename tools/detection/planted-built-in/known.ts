@@ -7,7 +7,7 @@ import type { Target } from './bugs.ts';
 import { type StoredTrial, trialOf } from './old-fields.ts';
 import { type Row, rowOf } from './rows.ts';
 
-const HINT = 'use --known with files that `npm run zoo -- --json` wrote';
+const HINT = 'use --known with files that `npm run planted-built-in -- --json` wrote';
 
 /** A line for a bug, as far as it is read. */
 interface KnownRow {
@@ -19,7 +19,7 @@ interface KnownRow {
 }
 
 /**
- * The rows for some bugs. If a bug has several, the last one counts. Rows with fewer hunts than `seeds` are ignored.
+ * The rows for some bugs. If a bug has several, the last one counts. Rows with fewer searches than `seeds` are ignored.
  * Errors: throws a `UsageError` for a file that `--json` did not write.
  */
 export function readKnown(

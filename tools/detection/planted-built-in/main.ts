@@ -1,4 +1,4 @@
-// `npm run zoo`: connects the zoo with this process.
+// `npm run planted-built-in`: connects the benchmark with this process.
 
 import { createProcessHost } from '../../../apps/cli/process-host.ts';
 import { runPlantedBuiltIn } from './command.ts';

@@ -24,7 +24,7 @@ export function oldSummaryFields(rows: readonly Row[], { slowest, worstRatio }: 
   };
 }
 
-/** A hunt as any version wrote it. In 0.1.0, the fields of its catch stood beside its own. */
+/** A search as any version wrote it. In 0.1.0, the fields of its catch stood beside its own. */
 export type StoredTrial = Omit<Trial, 'catch' | 'falseAlarms'> &
   Partial<Trial> & {
     readonly found?: boolean;

@@ -1,4 +1,4 @@
-// What the zoo prints: a table that grows, or one JSON object per line.
+// What the benchmark prints: a table that grows, or one JSON object per line.
 
 import { paintFor } from '../../../apps/cli/paint.ts';
 import { type Host, lineWidth, sentenceWidth, writeJson } from '../../../apps/system/host.ts';
@@ -9,11 +9,11 @@ import { type Row, totalsOf } from './rows.ts';
 import { columnsFor, remarkLines, totalSentences } from './table.ts';
 
 const LEGEND =
-  'Medians over the hunts for a bug. original: statements of the run that found it; shrunk: what is left of them; ' +
+  'Medians over the searches for a bug. original: statements of the run that found it; shrunk: what is left of them; ' +
   'fixture: those of its scenario.raft; ratio: shrunk divided by fixture. A property in parentheses is not the one ' +
   'that the bug is known to violate.';
 
-export interface ZooReporter {
+export interface Reporter {
   unusableBug(unusableBug: UnusableBug): void;
   row(row: Row): void;
   /** After the last row. */
@@ -21,7 +21,7 @@ export interface ZooReporter {
 }
 
 /** A table for people. */
-export function textReporter({ out }: Host, { targets, unusableBugs }: BugCollection): ZooReporter {
+export function textReporter({ out }: Host, { targets, unusableBugs }: BugCollection): Reporter {
   const style = paintFor(out);
   const columns = columnsFor(targets, lineWidth(out));
   let isBegun = false;
@@ -42,7 +42,7 @@ export function textReporter({ out }: Host, { targets, unusableBugs }: BugCollec
 }
 
 /** JSON lines for programs. `--known` reads them again. */
-export function jsonReporter({ out }: Host, { targets, unusableBugs }: BugCollection): ZooReporter {
+export function jsonReporter({ out }: Host, { targets, unusableBugs }: BugCollection): Reporter {
   const write = (object: object): void => writeJson(out, object);
   return {
     unusableBug: ({ id, problem }) => write({ type: 'bug', bug: id, found: false, problem }),

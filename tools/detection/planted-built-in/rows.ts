@@ -1,14 +1,14 @@
-// The results of hunts, put together by bug and for all bugs.
+// The results of searches, put together by bug and for all bugs.
 
 import type { RunFailure } from '../../../fuzz/index.ts';
 import type { Target } from './bugs.ts';
 import type { Catch, Trial } from './trial.ts';
 
-/** What came of all hunts for one bug. Numbers are medians; a hunt that found nothing counts as the longest. */
+/** What came of all searches for one bug. Numbers are medians; a search that found nothing counts as the longest. */
 export interface Row {
   readonly id: string;
   readonly category: string;
-  /** Whether the median hunt found it: more than half of them did. */
+  /** Whether the median search found it: more than half of them did. */
   readonly found: boolean;
   readonly foundSeeds: number;
   readonly seeds: number;
@@ -49,7 +49,7 @@ export interface Totals {
 
 /** Puts the trials of one bug together. There is at least one. */
 export function rowOf({ bug, handwritten }: Target, trials: readonly Trial[]): Row {
-  // What was found comes first, so that the median is a find exactly when most hunts found it.
+  // What was found comes first, so that the median is a find exactly when most searches found it.
   const ranked = (number: (trial: Trial) => number): number => {
     const found = trials.filter((trial) => trial.catch !== null).map(number);
     const missed = trials.filter((trial) => trial.catch === null).map(number);

@@ -1,4 +1,4 @@
-// The thread of the zoo: plants a bug, hunts it, shrinks what was caught.
+// The thread of the benchmark: plants a bug, searches for it, shrinks what was caught.
 
 import { Hunt, Shrinker } from '../../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
@@ -10,17 +10,17 @@ import {
   plantBug,
   type PlantedEngine,
 } from '../planting/index.ts';
-import type { Answer, Hunted, HuntOrder, Order, ShrinkOrder } from './workers.ts';
+import type { Answer, SearchResult, SearchOrder, Order, ShrinkOrder } from './workers.ts';
 
 /** Ticks between two looks at the clock. */
 const SLICE_TICKS = 200;
 /** Runs of the shrinker between two looks at the clock. */
 const SLICE_RUNS = 5;
-/** The time for a second hunt with assertions, as a share of the budget. */
+/** The time for a second search with assertions, as a share of the budget. */
 const ASSERTIONS_SHARE = 0.25;
 
 let cleanEngine: Promise<PlantedEngine> | null = null;
-/** The last bug that was planted: what it is shrunk with is mostly what it was hunted with. */
+/** The last bug that was planted: what it is shrunk with is mostly what it was searched for with. */
 let planted: { readonly words: string; readonly engine: Promise<PlantedEngine> } | null = null;
 
 export default serve(carryOut);
@@ -32,8 +32,8 @@ async function carryOut(order: Order, heartbeat: Heartbeat): Promise<Answer> {
   try {
     const engine = await engineWith(order.bug);
     heartbeat.beat();
-    return order.kind === 'hunt'
-      ? hunt(engine, clean, order, heartbeat)
+    return order.kind === 'search'
+      ? search(engine, clean, order, heartbeat)
       : shrink(engine, clean, order, heartbeat);
   } catch (error) {
     if (!(error instanceof BugError)) throw error;
@@ -50,10 +50,10 @@ function engineWith(bug: Bug | null): Promise<PlantedEngine> {
 }
 
 /** A violated property says more than an assertion of the core, so assertions get their turn last. */
-function hunt(
+function search(
   engine: PlantedEngine,
   clean: PlantedEngine,
-  order: HuntOrder,
+  order: SearchOrder,
   heartbeat: Heartbeat,
 ): Answer {
   const { bug, seed, first, seconds } = order;
@@ -61,8 +61,12 @@ function hunt(
   if (bug === null) return pursue(new Hunt(engine, runs), order, heartbeat);
   const lenient = pursue(new Hunt(engine, { ...runs, clean }), order, heartbeat);
   if (lenient.find !== null || lenient.seconds < seconds) return lenient;
-  const hunting = new Hunt(engine, { ...runs, clean, assertions: true });
-  const strict = pursue(hunting, { ...order, seconds: seconds * ASSERTIONS_SHARE }, heartbeat);
+  const withAssertions = new Hunt(engine, { ...runs, clean, assertions: true });
+  const strict = pursue(
+    withAssertions,
+    { ...order, seconds: seconds * ASSERTIONS_SHARE },
+    heartbeat,
+  );
   if (strict.find === null) return lenient;
   return {
     ...lenient,
@@ -73,16 +77,20 @@ function hunt(
   };
 }
 
-function pursue(hunting: Hunt, { seconds, runsMax }: HuntOrder, heartbeat: Heartbeat): Hunted {
+function pursue(
+  search: Hunt,
+  { seconds, runsMax }: SearchOrder,
+  heartbeat: Heartbeat,
+): SearchResult {
   const started = performance.now();
   const passed = (): number => (performance.now() - started) / 1000;
-  while (!hunting.advance(SLICE_TICKS)) {
+  while (!search.advance(SLICE_TICKS)) {
     heartbeat.beat();
     // A run more was begun already.
-    if (heartbeat.isStopped || hunting.runs > runsMax || passed() >= seconds) break;
+    if (heartbeat.isStopped || search.runs > runsMax || passed() >= seconds) break;
   }
-  const { runs, ticks, find, falseAlarms } = hunting;
-  return { kind: 'hunted', runs, ticks, find, falseAlarms, seconds: passed() };
+  const { runs, ticks, find, falseAlarms } = search;
+  return { kind: 'searched', runs, ticks, find, falseAlarms, seconds: passed() };
 }
 
 function shrink(

@@ -1,21 +1,22 @@
-// Hunts every bug with every seed, several at a time.
+// Searches for every bug with every seed, several at a time.
 
+import { inLanes } from '../shared/lanes.ts';
 import type { BugCollection, UnusableBug, Target } from './bugs.ts';
 import { type Row, rowOf } from './rows.ts';
 import { type Trial, type TrialOptions, tryBug } from './trial.ts';
 import type { Workers } from './workers.ts';
 
-export interface HuntOptions extends TrialOptions {
-  /** Hunts for each bug. */
+export interface SearchOptions extends TrialOptions {
+  /** Searches for each bug. */
   readonly seeds: number;
   readonly seed: string;
-  /** Hunts at a time. */
+  /** Searches at a time. */
   readonly jobs: number;
 }
 
 /** Receives results as they come. */
-export interface HuntListener {
-  /** `current`: ids of the bugs that are being hunted. */
+export interface SearchListener {
+  /** `current`: ids of the bugs that are being searched for. */
   progress(done: number, total: number, current: readonly string[]): void;
   row(row: Row): void;
   unusableBug(unusableBug: UnusableBug): void;
@@ -27,12 +28,12 @@ export interface Results {
   readonly unusableBugs: readonly UnusableBug[];
 }
 
-/** Hunts all bugs. If `interrupted`, rows contain the hunts that were finished. */
-export async function huntAll(
+/** Searches for all bugs. If `interrupted`, rows contain the searches that were finished. */
+export async function searchAll(
   collection: BugCollection,
   workers: Workers,
-  options: HuntOptions,
-  listener: HuntListener,
+  options: SearchOptions,
+  listener: SearchListener,
   interrupted: AbortSignal,
 ): Promise<Results> {
   const rows: Row[] = [];
@@ -40,9 +41,9 @@ export async function huntAll(
   const current: string[] = [];
   const finished = new Map<Target, Trial[]>(collection.targets.map((target) => [target, []]));
   const open = collection.targets.flatMap((target) =>
-    Array.from({ length: options.seeds }, (_, hunt) => ({
+    Array.from({ length: options.seeds }, (_, index) => ({
       target,
-      seed: `${options.seed}.${hunt + 1}`,
+      seed: `${options.seed}.${index + 1}`,
     })),
   );
   const total = open.length;
@@ -50,12 +51,12 @@ export async function huntAll(
 
   const report = (target: Target, trials: readonly Trial[]): void => {
     finished.delete(target);
-    const inOrder = [...trials].sort((a, b) => huntOf(a) - huntOf(b));
+    const inOrder = [...trials].sort((a, b) => searchNumberOf(a) - searchNumberOf(b));
     const row = rowOf(target, inOrder);
     rows.push(row);
     listener.row(row);
   };
-  const hunt = async (target: Target, seed: string): Promise<void> => {
+  const search = async (target: Target, seed: string): Promise<void> => {
     const { id } = target.bug;
     current.push(id);
     listener.progress(done, total, [...new Set(current)]);
@@ -73,21 +74,18 @@ export async function huntAll(
     trials.push(tried);
     if (trials.length === options.seeds) report(target, trials);
   };
-  const work = async (): Promise<void> => {
-    for (let next = open.shift(); next !== undefined; next = open.shift()) {
-      if (interrupted.aborted) return;
-      if (finished.has(next.target)) await hunt(next.target, next.seed);
-      done += 1;
-    }
-  };
 
-  await Promise.all(Array.from({ length: options.jobs }, work));
+  await inLanes(open, options.jobs, async ({ target, seed }) => {
+    if (interrupted.aborted) return;
+    if (finished.has(target)) await search(target, seed);
+    done += 1;
+  });
   for (const [target, trials] of finished) if (trials.length > 0) report(target, trials);
   return { rows: rows.sort(byId), unusableBugs: unusableBugs.sort(byId) };
 }
 
-/** The number at the end of the hunt's seed. */
-function huntOf({ seed }: Trial): number {
+/** The number at the end of the search's seed. */
+function searchNumberOf({ seed }: Trial): number {
   return Number(seed.slice(seed.lastIndexOf('.') + 1));
 }
 

@@ -1,4 +1,4 @@
-// The table of the zoo: for a terminal, line by line while it grows, and as a page.
+// The table of the benchmark: for a terminal, line by line while it grows, and as a page.
 
 import { format } from 'prettier';
 import {
@@ -64,7 +64,7 @@ export function columnsFor(targets: readonly Target[], letters: number): readonl
   return choices.find(fits) ?? few;
 }
 
-/** What the hunts for a bug could not do, a line each. */
+/** What the searches for a bug could not do, a line each. */
 export function remarkLines({ trials }: Row): string[] {
   const remarks = new Set(trials.flatMap((trial) => remarkOf(trial) ?? []));
   return [...remarks].map((remark) => `    ${printable(remark)}`);
@@ -93,7 +93,7 @@ export async function pageOf(
   command: string,
 ): Promise<string> {
   const lines = [
-    '# The zoo',
+    '# Bugs planted in the built-in Raft',
     '',
     'How soon random runs find each planted bug, and how small the shrinker makes',
     `the failing run. This page was made with Node ${process.versions.node} by this command:`,

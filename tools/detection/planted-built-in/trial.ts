@@ -1,13 +1,13 @@
-// One hunt for one bug with one seed, and what was shrunk of what it caught.
+// One search for one bug with one seed, and what was shrunk of what it caught.
 
 import { statementsIn } from '../../../apps/system/failures/statements.ts';
 import { type RunFailure, type Find, isViolationOf } from '../../../fuzz/index.ts';
 import type { Answered } from '../../../apps/system/workers/index.ts';
 import { counted } from '../../../sim/view/index.ts';
 import type { Target } from './bugs.ts';
-import type { Answer, Hunted, Workers } from './workers.ts';
+import type { Answer, SearchResult, Workers } from './workers.ts';
 
-/** The result of a hunt. */
+/** The result of a search. */
 export interface Trial {
   readonly seed: string;
   /** Why nothing was found; null when something was. */
@@ -39,7 +39,7 @@ export interface Catch {
   readonly remark: string | null;
 }
 
-/** How hunts are carried out. */
+/** How searches are carried out. */
 export interface TrialOptions {
   readonly budget: number;
   readonly shrinks: boolean;
@@ -58,7 +58,7 @@ const FINDS_MAX = 3;
 const NEXT_FACTOR = 2;
 const NEXT_SECONDS = 10;
 
-/** Hunts and shrinks. Undefined when `interrupted` before it was decided. */
+/** Searches and shrinks. Undefined when `interrupted` before it was decided. */
 export async function tryBug(
   target: Target,
   seed: string,
@@ -67,42 +67,42 @@ export async function tryBug(
   interrupted: AbortSignal,
 ): Promise<Tried | undefined> {
   const { patienceMs, budget } = options;
-  const chase = new Chase(target, seed, workers, options);
+  const bugSearch = new BugSearch(target, seed, workers, options);
   const started = performance.now();
-  const answered = await chase.hunt(budget);
+  const answered = await bugSearch.search(budget);
   if (answered.kind !== 'answer') {
     if (interrupted.aborted) return undefined;
     return lost(seed, (performance.now() - started) / 1000, reasonOf(answered, patienceMs));
   }
   const { answer } = answered;
   if (answer.kind === 'unplantable') return { unplantable: answer.problem };
-  if (answer.kind !== 'hunted') return lost(seed, 0, 'its thread answered something else');
+  if (answer.kind !== 'searched') return lost(seed, 0, 'its thread answered something else');
   const { find } = answer;
   if (find === null) return interrupted.aborted ? undefined : missed(seed, answer);
   const numbers = { ...numbersOf(seed, answer), reason: null };
-  const first = chase.catchOf(find);
+  const first = bugSearch.catchOf(find);
   if (!options.shrinks) return { ...numbers, catch: first };
   if (interrupted.aborted) {
     return { ...numbers, catch: { ...first, remark: 'not shrunk any more' } };
   }
-  let best = await chase.shrunk(find);
+  let best = await bugSearch.shrunk(find);
   const seconds = NEXT_FACTOR * answer.seconds + NEXT_SECONDS;
   for (
     let finds = 1;
-    finds < FINDS_MAX && isLarge(best) && chase.hasTime && !interrupted.aborted;
+    finds < FINDS_MAX && isLarge(best) && bugSearch.hasTime && !interrupted.aborted;
     finds += 1
   ) {
-    const next = await chase.hunt(Math.min(budget, seconds));
-    if (next.kind !== 'answer' || next.answer.kind !== 'hunted') break;
+    const next = await bugSearch.search(Math.min(budget, seconds));
+    if (next.kind !== 'answer' || next.answer.kind !== 'searched') break;
     numbers.falseAlarms.push(...next.answer.falseAlarms);
     if (next.answer.find === null) break;
-    best = smaller(best, await chase.shrunk(next.answer.find));
+    best = smaller(best, await bugSearch.shrunk(next.answer.find));
   }
   return { ...numbers, catch: best };
 }
 
-/** The hunts of one trial, one after the other, and what they find. */
-class Chase {
+/** The searches of one trial, one after the other, and what they find. */
+class BugSearch {
   private readonly target: Target;
   private readonly seed: string;
   private readonly workers: Workers;
@@ -121,12 +121,12 @@ class Chase {
   }
 
   /** Goes on until a run is caught, or for so many seconds. */
-  async hunt(seconds: number): Promise<Answered<Answer>> {
+  async search(seconds: number): Promise<Answered<Answer>> {
     const { first, seed, target, options } = this;
     const { bug } = target;
-    const order = { kind: 'hunt', bug, seed, first, seconds, runsMax: Infinity } as const;
+    const order = { kind: 'search', bug, seed, first, seconds, runsMax: Infinity } as const;
     const answered = await this.workers.run(order, options.patienceMs);
-    if (answered.kind === 'answer' && answered.answer.kind === 'hunted') {
+    if (answered.kind === 'answer' && answered.answer.kind === 'searched') {
       this.first += answered.answer.runs;
     }
     return answered;
@@ -198,14 +198,14 @@ const UNSHRUNK = { shrunk: null, shrinkSeconds: null, scenario: null, remark: nu
 
 function numbersOf(
   seed: string,
-  { runs, ticks, seconds, falseAlarms }: Hunted,
+  { runs, ticks, seconds, falseAlarms }: SearchResult,
 ): Omit<Trial, 'reason' | 'catch' | 'falseAlarms'> & { falseAlarms: RunFailure[] } {
   return { seed, runs, ticks, seconds, falseAlarms: [...falseAlarms] };
 }
 
-function missed(seed: string, hunted: Hunted): Trial {
-  const reason = `${counted(hunted.runs, 'run')} in ${hunted.seconds.toFixed(0)} s showed nothing`;
-  return { ...numbersOf(seed, hunted), reason, catch: null };
+function missed(seed: string, searched: SearchResult): Trial {
+  const reason = `${counted(searched.runs, 'run')} in ${searched.seconds.toFixed(0)} s showed nothing`;
+  return { ...numbersOf(seed, searched), reason, catch: null };
 }
 
 function lost(seed: string, seconds: number, reason: string): Trial {

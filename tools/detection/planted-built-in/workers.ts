@@ -1,13 +1,13 @@
-// The threads of the zoo, and what they are asked to do. Orders and answers are plain data.
+// The threads of the benchmark, and what they are asked to do. Orders and answers are plain data.
 
 import type { Find, RunFailure } from '../../../fuzz/index.ts';
 import type { PropertyId } from '../../../sim/index.ts';
 import { type Answered, WorkerPool, workerFile } from '../../../apps/system/workers/index.ts';
 import type { Bug } from '../planting/index.ts';
 
-export interface HuntOrder {
-  readonly kind: 'hunt';
-  /** Null hunts without a bug. */
+export interface SearchOrder {
+  readonly kind: 'search';
+  /** Null searches without a bug. */
   readonly bug: Bug | null;
   readonly seed: string;
   /** The number of the first run. */
@@ -27,10 +27,10 @@ export interface ShrinkOrder {
   readonly seconds: number;
 }
 
-export type Order = HuntOrder | ShrinkOrder;
+export type Order = SearchOrder | ShrinkOrder;
 
-export interface Hunted {
-  readonly kind: 'hunted';
+export interface SearchResult {
+  readonly kind: 'searched';
   readonly runs: number;
   readonly ticks: number;
   readonly seconds: number;
@@ -54,7 +54,7 @@ export interface Refused {
   readonly problem: string;
 }
 
-export type Answer = Hunted | Shrunken | Refused;
+export type Answer = SearchResult | Shrunken | Refused;
 
 export interface Workers {
   /** Never rejects. */

@@ -1,11 +1,12 @@
-// Lets the judges hunt the bugs of one library, and measures nothing twice.
+// Lets the judges search for the bugs of one library, and measures nothing twice.
 
 import { join } from 'node:path';
 import type { Host } from '../../../apps/system/host.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
+import { inLanes } from '../shared/lanes.ts';
 import { Cache, hashOfFiles } from './cache.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
-import { type Baseline, hunt, inLanes, type JudgeName, surveyOf, type Verdict } from './search.ts';
+import { type Baseline, search, type JudgeName, surveyOf, type Verdict } from './search.ts';
 import type { Mutant } from './mutant.ts';
 import { ownTestsJudge } from '../planting-go/own-tests.ts';
 import { simulatedJudge } from './simulated.ts';
@@ -37,7 +38,7 @@ export async function measure(
   onVerdict: (mutant: Mutant, verdict: Verdict) => void,
 ): Promise<void> {
   const { library, version, planted } = copy;
-  const cache = new Cache(join(root, '.whitewater/mutants/results'));
+  const cache = new Cache(join(root, '.whitewater/planted-libraries/results'));
   const files = [...SOURCES, `${library.adapter}/*.go`, library.known];
   const runs = name === 'runs' ? session : undefined;
   const sources = name !== 'tests' && hashOfFiles(files, root);
@@ -70,7 +71,7 @@ export async function measure(
     await inLanes(open, judge.width, async (mutant) => {
       onVerdict(
         mutant,
-        await cache.result(inputsOf(mutant), () => hunt(judge, baseline, mutant.id)),
+        await cache.result(inputsOf(mutant), () => search(judge, baseline, mutant.id)),
       );
     });
   } finally {
@@ -78,7 +79,7 @@ export async function measure(
   }
 }
 
-/** One line for each kind of failure that is not a known finding. */
+/** One line for each kind of failure that is not a known bug. */
 function ownFailuresText(baseline: Baseline): string {
   const lines = new Map<string, string>();
   for (const { trial, failure } of baseline) {

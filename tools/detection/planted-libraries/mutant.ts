@@ -1,35 +1,13 @@
 // Reads and checks the bugs for other libraries, `fixtures/mutants/<set>/<id>.json`.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { type Static, type TSchema, Type } from '@sinclair/typebox';
-import { Value } from '@sinclair/typebox/value';
+import { type Static, Type } from '@sinclair/typebox';
 import { BugError } from '../planting/index.ts';
-
-export const LIBRARY_NAMES = ['etcd', 'hashicorp'] as const;
-export type LibraryName = (typeof LIBRARY_NAMES)[number];
-
-/** In `replace`, this stands for the text that was found. */
-export const FOUND = '$&';
+import { LIBRARY_NAMES } from '../planting-go/libraries.ts';
+import { commonProblems, EditSchema, oneOf, readChecked, text } from '../planting-go/plantable.ts';
 
 const AREAS = ['election', 'replication', 'storage', 'membership', 'snapshot', 'read', 'transfer'];
-export const text = Type.String({ minLength: 1 });
-export const oneOf = <Word extends string>(words: readonly Word[]) =>
-  Type.Unsafe<Word>(Type.String({ pattern: `^(${words.join('|')})$` }));
-
-export const EditSchema = Type.Object(
-  {
-    file: Type.String({ pattern: '^(\\w+/)*\\w+\\.go$' }),
-    /** `function`, `Type.method` or `type Name`. */
-    in: Type.String({ pattern: '^(type |\\w+\\.)?\\w+$' }),
-    /** Short, because it is the library's text and not ours. */
-    find: Type.String({ minLength: 1, maxLength: 80 }),
-    /** Which occurrence in the function, from 1, if there are several. */
-    nth: Type.Optional(Type.Integer({ minimum: 1 })),
-    replace: text,
-  },
-  { additionalProperties: false },
-);
 
 const CatchSchema = Type.Object(
   {
@@ -58,15 +36,7 @@ const MutantSchema = Type.Object(
   { additionalProperties: false },
 );
 
-export type Edit = Static<typeof EditSchema>;
 export type Catch = Static<typeof CatchSchema>;
-/** What a copy of a library puts behind one switch. */
-export interface Plantable {
-  readonly id: string;
-  readonly edits: readonly Edit[];
-  /** Declarations for a new file of the library's root package. */
-  readonly code?: string | undefined;
-}
 export type Mutant = Static<typeof MutantSchema> & {
   readonly id: string;
   readonly set: string;
@@ -90,36 +60,4 @@ export function loadMutant(path: string): Mutant {
     problems.push('it has "caught", so remove "neverCaught"');
   if (problems.length > 0) throw new BugError(id, problems);
   return { ...value, id, path, set: basename(resolve(path, '..')) };
-}
-
-/** Throws a `BugError` if the file is no JSON of this shape. */
-export function readChecked<Schema extends TSchema>(path: string, schema: Schema): Static<Schema> {
-  const id = basename(path, '.json');
-  let value: unknown;
-  try {
-    value = JSON.parse(readFileSync(path, 'utf8').replace(/^\uFEFF/, ''));
-  } catch (error) {
-    throw new BugError(id, [`cannot read ${path} as JSON: ${(error as Error).message}`]);
-  }
-  if (!Value.Check(schema, value)) throw new BugError(id, shapeProblems(schema, value));
-  return value;
-}
-
-/** The mistakes that a bug and a fix can both have. */
-export function commonProblems({ id, edits }: Plantable): string[] {
-  const problems = edits.flatMap(({ replace }, offset) =>
-    replace.split(FOUND).length === 2
-      ? []
-      : [`edit ${offset + 1}: replace must contain ${FOUND} exactly once`],
-  );
-  if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id))
-    problems.push('its file must be named in lower-case words joined by -');
-  return problems;
-}
-
-function shapeProblems(schema: TSchema, value: unknown): string[] {
-  const first = new Map<string, string>();
-  for (const { path, message } of Value.Errors(schema, value))
-    if (!first.has(path)) first.set(path, `${path.slice(1) || 'the file'}: ${message}`);
-  return [...first.values()];
 }

@@ -1,4 +1,4 @@
-// `npm run mutants -- --replay`: runs the recorded scenario of each bug, with the bug and without it.
+// `npm run planted-libraries -- --replay`: runs the recorded scenario of each bug, with the bug and without it.
 
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
@@ -10,11 +10,10 @@ import { lossOf, type Outcome } from '../shared/catches.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
 import { keepAdapter } from './keep.ts';
 import type { Catch, Mutant } from './mutant.ts';
-import { outcomeOf, readScenario } from '../shared/scenario.ts';
-import { Switches } from '../planting-go/switches.ts';
+import { readScenario, runTrial, testTrial } from '../shared/trials.ts';
 
 /** For the adapter that shows a lost catch. */
-const KEPT = '.whitewater/mutants/adapters';
+const KEPT = '.whitewater/planted-libraries/adapters';
 
 /** Reports each lost catch, and returns whether there is none. Errors: a `UsageError` if the adapter cannot be built. */
 export async function replay(
@@ -23,21 +22,19 @@ export async function replay(
   root: string,
   host: Host,
 ): Promise<boolean> {
-  const ids = copy.planted.map(({ id }) => id);
-  const switches = new Switches(join(copy.folder, 'switches'), ids);
-  const adapter = switches.commandFor(copy.buildAdapter('planted'));
+  const { adapter, switches } = copy.buildSwitchedAdapter();
   const { known } = copy.library;
   // Whether the listed bugs still exist is for `npm run implementations` to check.
   const modules = await loadModules({ adapter, known, verifiesLater: true }, root);
   const run = (test: TestCase, bug?: string): Promise<Outcome> => {
     switches.set(bug);
-    return outcomeOf(test, modules, root, host.interrupted);
+    return runTrial(testTrial(test, root), modules, host.interrupted);
   };
   let adapterWith: ReturnType<typeof keepAdapter> | undefined;
 
   const complaintsAbout = async ({ id, path, caught }: Mutant): Promise<string[]> => {
     const file = relative(root, path);
-    const search = `to search for a scenario: npm run mutants -- --only ${id} --judge suite runs --any`;
+    const search = `to search for a scenario: npm run planted-libraries -- --only ${id} --judge suite runs --any`;
     if (caught === undefined) return [`${file} has neither "caught" nor "neverCaught"`, search];
     const test = testOf(caught, modules, root);
     if (typeof test === 'string') return [test, `correct "caught" in ${file}`, search];
@@ -51,7 +48,7 @@ export async function replay(
       `${caught.scenario}:${test.line}`,
       loss,
       `to see it: node bin/whitewater.js run ${quoted(caught.scenario)}${grep} --verbose --known ${known} ${option}`,
-      `to replay it: npm run mutants -- --replay --only ${id}`,
+      `to replay it: npm run planted-libraries -- --replay --only ${id}`,
       `if no check has become looser, correct "caught" in ${file}`,
     ];
   };

@@ -1,11 +1,10 @@
-// What `npm run mutants` prints: a table for each library, or a line of JSON for each verdict.
+// What `npm run planted-libraries` prints: a table for each library, or a line of JSON for each verdict.
 
 import { type Host, writeJson } from '../../../apps/system/host.ts';
-import { counted, printable, renderTable } from '../../../sim/view/index.ts';
+import { counted, printable } from '../../../sim/view/index.ts';
+import { CatchTable, SEARCH_TITLES } from '../shared/table.ts';
 import type { JudgeName, Verdict } from './search.ts';
 import type { Mutant } from './mutant.ts';
-
-const COLUMNS = { suite: 'suite', runs: 'random runs', tests: 'own tests' };
 
 export class Report {
   private readonly verdicts = new Map<Mutant, Partial<Record<JudgeName, Verdict>>>();
@@ -48,19 +47,14 @@ export class Report {
       for (const one of totals) writeJson(this.host.out, { type: 'summary', library, ...one });
       return;
     }
-    const columns = [
-      { title: 'bug', cell: ({ id }: Mutant) => id },
-      ...this.judges.map((judge) => ({
-        title: COLUMNS[judge],
-        cell: (mutant: Mutant) => this.cell(mutant, judge),
-      })),
-    ];
     const sentences = totals.map(({ set, bugs, found, judges }) => {
-      const counts = judges.map((one) => `${COLUMNS[one.judge]} ${one.found} of ${one.hunted}`);
+      const counts = judges.map(
+        (one) => `${SEARCH_TITLES[one.judge]} ${one.found} of ${one.hunted}`,
+      );
       const all = found === null ? [] : [`Whitewater finds ${found}`];
       return `${library}, ${set}: ${[counted(bugs, 'bug'), ...all, ...counts].join(', ')}`;
     });
-    const table = this.judges.length === 0 ? [] : [...renderTable(columns, mutants), ''];
+    const table = this.judges.length === 0 ? [] : [...this.tableOf(mutants).lines(), ''];
     this.host.out.write(
       [...table, ...sentences, ''].map((line) => `${printable(line)}\n`).join(''),
     );
@@ -76,12 +70,21 @@ export class Report {
     return { bugs: mutants.length, found, judges };
   }
 
-  private cell(mutant: Mutant, judge: JudgeName): string {
-    const verdict = this.verdicts.get(mutant)?.[judge];
-    if (verdict === undefined) return '-';
-    const { found, strikes } = verdict;
-    if (found === null) return strikes === 0 ? 'missed: not reached' : `missed in ${strikes}`;
-    const trial = found.trial.replace(/^scenarios\//, '');
-    return judge === 'runs' ? `${trial}: ${found.property}` : trial;
+  private tableOf(mutants: readonly Mutant[]): CatchTable {
+    const table = new CatchTable(
+      mutants.map(({ id }) => id),
+      this.judges.map((judge) => SEARCH_TITLES[judge]),
+    );
+    for (const mutant of mutants) {
+      for (const judge of this.judges) {
+        const verdict = this.verdicts.get(mutant)?.[judge];
+        if (verdict === undefined) continue;
+        const { found, strikes } = verdict;
+        const rule = judge === 'runs' ? found?.property : undefined;
+        if (found === null) table.missed(mutant.id, SEARCH_TITLES[judge], strikes);
+        else table.found(mutant.id, SEARCH_TITLES[judge], found.trial, rule);
+      }
+    }
+    return table;
   }
 }

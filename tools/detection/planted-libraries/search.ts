@@ -1,40 +1,11 @@
-// How a judge hunts bugs. It first makes each of its trials with all bugs off, and notes which would
+// How a judge searches for bugs. It first makes each of its trials with all bugs off, and notes which would
 // have made a difference. Then it repeats only those trials with a bug on, until one fails.
 
-import type { BugsOn } from '../planting-go/switches.ts';
+import type { Attempt, Failure, Judge } from '../planting-go/judge.ts';
+import { inLanes } from '../shared/lanes.ts';
 
 export const JUDGE_NAMES = ['suite', 'runs', 'tests'] as const;
 export type JudgeName = (typeof JUDGE_NAMES)[number];
-
-export interface Failure {
-  /** The same for all failures of one kind. */
-  readonly signature: string;
-  /** What broke, in a word or two. */
-  readonly property: string;
-  readonly message: string;
-  /** Whether it is on the library's list of known findings. */
-  readonly isKnown: boolean;
-}
-
-export interface Attempt {
-  readonly failure?: Failure | undefined;
-  /** The bugs that made a difference, or would have. */
-  readonly struck: readonly string[];
-  /** Cheap trials are repeated first. Without it, they keep their order. */
-  readonly cost?: number;
-}
-
-/** The suite, the random runs, or a library's own tests. */
-export interface Judge {
-  /** The names of its scenarios, runs or tests. */
-  readonly trials: readonly string[];
-  /** How many attempts can be under way. */
-  readonly width: number;
-  /** How often a failure must come again, each time after a pass without the bug. */
-  readonly repeats: number;
-  attempt(trial: string, bugs?: BugsOn): Promise<Attempt>;
-  close(): void;
-}
 
 /** What each trial comes to without a bug. */
 export type Baseline = readonly (Attempt & { readonly trial: string })[];
@@ -56,9 +27,9 @@ export function surveyOf(judge: Judge, trials = judge.trials): Promise<Baseline>
 
 /**
  * A trial finds a bug if it fails again and again with the bug, and passes without it in between.
- * A known finding never counts, nor does a kind of failure that the library shows without the bug.
+ * A known bug never counts, nor does a kind of failure that the library shows without the bug.
  */
-export async function hunt(judge: Judge, baseline: Baseline, bug: string): Promise<Verdict> {
+export async function search(judge: Judge, baseline: Baseline, bug: string): Promise<Verdict> {
   const ownFailures = new Set(baseline.map(({ failure }) => failure?.signature));
   const isNew = (failure: Failure | undefined): failure is Failure =>
     failure !== undefined && !failure.isKnown && !ownFailures.has(failure.signature);
@@ -79,19 +50,4 @@ export async function hunt(judge: Judge, baseline: Baseline, bug: string): Promi
     return { strikes: trials.length, found: { trial, property, message } };
   }
   return { strikes: trials.length, found: null };
-}
-
-/** Does the work for each item, with at most `width` under way. */
-export async function inLanes<Item, Result>(
-  items: readonly Item[],
-  width: number,
-  work: (item: Item) => Promise<Result>,
-): Promise<Result[]> {
-  const results: Result[] = [];
-  const left = items.entries();
-  const lane = async (): Promise<void> => {
-    for (const [offset, item] of left) results[offset] = await work(item);
-  };
-  await Promise.all(Array.from({ length: width }, lane));
-  return results;
 }

@@ -9,8 +9,8 @@ import { UsageError } from '../../../apps/system/exit.ts';
 import { BugError } from '../planting/index.ts';
 import { applyEdits, placeEdits, withSwitch } from './edits.ts';
 import type { Library } from './libraries.ts';
-import type { Plantable } from '../planted-libraries/mutant.ts';
-import { switchSource } from './switches.ts';
+import type { Plantable } from './plantable.ts';
+import { Switches, switchSource } from './switches.ts';
 
 export class LibraryCopy<Bug extends Plantable = Plantable> {
   readonly library: Library;
@@ -54,6 +54,13 @@ export class LibraryCopy<Bug extends Plantable = Plantable> {
     writeFileSync(join(this.folder, `${kind}.sum`), readFileSync(join(this.adapter, 'go.sum')));
     go(this.adapter, [...this.library.build, '-trimpath', '-modfile', modules, '-o', program]);
     return program;
+  }
+
+  /** Builds the adapter with the bugs, all of them off. Returns its command, and the switches that it obeys. */
+  buildSwitchedAdapter(): { adapter: string; switches: Switches } {
+    const ids = this.planted.map(({ id }) => id);
+    const switches = new Switches(join(this.folder, 'switches'), ids);
+    return { adapter: switches.commandFor(this.buildAdapter('planted')), switches };
   }
 
   remove(): void {

@@ -2,7 +2,7 @@
 // what it finds, so bugs at the same place do not disturb each other.
 
 import { BugError } from '../planting/index.ts';
-import { type Edit, FOUND, type Plantable } from '../planted-libraries/mutant.ts';
+import { type Edit, FOUND, type Plantable } from './plantable.ts';
 
 /** The text of a file of the unchanged library; undefined when there is no such file. */
 export type ReadSource = (file: string) => string | undefined;

@@ -1,11 +1,12 @@
 // The libraries in which bugs are planted. Each has the version that its adapter's go.mod names.
 
-import type { LibraryName } from '../planted-libraries/mutant.ts';
+export const LIBRARY_NAMES = ['etcd', 'hashicorp'] as const;
+export type LibraryName = (typeof LIBRARY_NAMES)[number];
 
 export interface Library {
   readonly name: LibraryName;
   readonly module: string;
-  /** The adapter's source, and its list of known findings. */
+  /** The adapter's source, and its list of known bugs. */
   readonly adapter: string;
   readonly known: string;
   /** The arguments of `go` that build the adapter in its folder. */

@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { go, type LibraryCopy } from './copy.ts';
-import type { Judge } from '../planted-libraries/search.ts';
+import type { Judge } from './judge.ts';
 import { type BugsOn, Switches, SWITCHES_VARIABLE } from './switches.ts';
 
 /** A test that hangs has failed. */

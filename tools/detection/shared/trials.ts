@@ -1,15 +1,36 @@
-// The tests of the suite and the runs of a fuzz session, to be started one by one.
+// The steps of a search on a library. A trial is one test of the suite, or one run of a fuzz session.
 
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { isInSuite } from '../../../apps/cli/suite/score.ts';
 import { engineOf, type Modules, type RunningTest } from '../../../apps/system/engine-loader.ts';
-import type { RandomProfile } from '../../../dsl/index.ts';
-import { type EditionName, NEWEST_EDITION } from '../../../sim/index.ts';
-import { readScenario } from './scenario.ts';
+import { runToEnd } from '../../../apps/system/execute.ts';
+import { portFor } from '../../../apps/system/files/port.ts';
+import { breathe } from '../../../apps/system/host.ts';
+import { testAt } from '../../../apps/system/known/suite-tests.ts';
+import type { ParsedFile, RandomProfile, TestCase, TestResult } from '../../../dsl/index.ts';
+import {
+  brokenBy,
+  type EditionName,
+  findingName,
+  matchOf,
+  NEWEST_EDITION,
+} from '../../../sim/index.ts';
 
-/** How each trial starts, by its name. `path` is the file of a scenario. */
-export type Trials = Map<string, { start: (modules: Modules) => RunningTest; path?: string }>;
+export interface RunnableTrial {
+  readonly start: (modules: Modules) => RunningTest;
+  /** The file of a test. A random run has none. */
+  readonly path?: string;
+}
+
+/** By name, in the order in which they run. */
+export type Trials = Map<string, RunnableTrial>;
+
+export interface TrialResult extends TestResult {
+  /** Whether the library's list of known bugs accepts the failure. */
+  readonly isAccepted: boolean;
+}
 
 export interface FuzzSession {
   readonly seed: string;
@@ -18,18 +39,31 @@ export interface FuzzSession {
   readonly profile?: RandomProfile;
 }
 
+export function readScenario(
+  file: string,
+  { parseFile }: Pick<Modules, 'parseFile'>,
+  root: string,
+): ParsedFile {
+  const path = resolve(root, file);
+  return parseFile(file, readFileSync(path, 'utf8'), portFor({ path }, root));
+}
+
+/** A test with the default seed. */
+export function testTrial(test: TestCase, root: string): RunnableTrial {
+  return {
+    path: resolve(root, test.file),
+    start: (modules) => engineOf(modules).start(test, { seed: '1', trace: false }),
+  };
+}
+
 export function suiteTrials(language: Modules, root: string): Trials {
   const trials: Trials = new Map();
   for (const file of globSync('scenarios/*/**/*.raft', { cwd: root }).sort()) {
-    const path = join(root, file);
     const { tests } = readScenario(file, language, root);
     for (const test of tests.filter(isInSuite)) {
       // The tests of a `for` line have the same line, and their values at the end of their names.
       const values = / \[.*\]$/.exec(test.name)?.[0] ?? '';
-      trials.set(`${file}:${test.line}${values}`, {
-        path,
-        start: (modules) => engineOf(modules).start(test, { seed: '1', trace: false }),
-      });
+      trials.set(`${file}:${test.line}${values}`, testTrial(test, root));
     }
   }
   return trials;
@@ -48,4 +82,26 @@ export function randomTrials(session: FuzzSession): Trials {
       },
     ]),
   );
+}
+
+/** Runs a trial to its end, in this process. Errors: throws if it is interrupted. */
+export async function runTrial(
+  { start, path }: RunnableTrial,
+  modules: Modules,
+  signal: AbortSignal,
+): Promise<TrialResult> {
+  const result = await runToEnd(start(modules), signal, {});
+  // Ctrl-C also ends the adapter, which is no finding. One turn may end before signals are read.
+  await breathe();
+  await breathe();
+  signal.throwIfAborted();
+  const place = path === undefined ? undefined : testAt(path, result.test);
+  const { isAccepted } = matchOf(modules.patterns ?? [], result, place);
+  return { ...result, isAccepted };
+}
+
+/** The rule that a failed trial broke, with its facts. */
+export function failureName(result: TestResult): string {
+  const finding = result.failure?.finding;
+  return finding === undefined ? brokenBy(result) : findingName(finding);
 }
