@@ -30,7 +30,7 @@ export function loadPlanting(): Promise<typeof Planting> {
   return loadTool(TOOL, '--bug');
 }
 
-/** For `whitewater zoo` of 0.1.0, which is now `npm run zoo`. Errors: as `loadPlanting`. */
+/** For `whitewater zoo` of 0.1.0, which is now `npm run planted-built-in`. Errors: as `loadPlanting`. */
 export function loadPlantedBuiltIn(): Promise<{
   runPlantedBuiltIn(words: readonly string[], host: Host): Promise<ExitStatus>;
 }> {

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { packageRoot } from '../../../apps/system/version.ts';
 import { type Program, row } from '../row.ts';
 import { COMMON } from '../rows/index.ts';
 
-const SOURCE = fileURLToPath(new URL('../../../fixtures/behaviours/go', import.meta.url));
+const SOURCE = join(packageRoot(), 'fixtures/behaviours/go');
 const CRASH = { fault: 'crash peer' } as const;
 const REBOOT = { fault: 'reboot' } as const;
 const DOWN = ['refused', 'timeout'];

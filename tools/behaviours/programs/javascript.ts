@@ -1,9 +1,9 @@
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { packageRoot } from '../../../apps/system/version.ts';
 import { type Program, row } from '../row.ts';
 import { COMMON, SECTIONS } from '../rows/index.ts';
 
-const source = (file: string) =>
-  fileURLToPath(new URL(`../../../fixtures/behaviours/javascript/${file}`, import.meta.url));
+const source = (file: string) => join(packageRoot(), `fixtures/behaviours/javascript/${file}`);
 
 export const PROGRAM: Program = {
   title: 'JavaScript',

@@ -1,8 +1,9 @@
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { packageRoot } from '../../../apps/system/version.ts';
 import { type Program, row } from '../row.ts';
 import { COMMON } from '../rows/index.ts';
 
-const inProject = (path: string) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
+const inProject = (path: string) => join(packageRoot(), path);
 
 export const PROGRAM: Program = {
   title: 'Python, asyncio',

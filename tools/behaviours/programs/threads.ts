@@ -1,9 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { packageRoot } from '../../../apps/system/version.ts';
 import { type Program, row } from '../row.ts';
 import { SECTIONS } from '../rows/index.ts';
 
-const inProject = (path: string) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
+const inProject = (path: string) => join(packageRoot(), path);
 
 const CRASH = { fault: 'crash peer' } as const;
 const RESTART = { fault: 'restart peer' } as const;
