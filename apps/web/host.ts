@@ -52,7 +52,7 @@ export async function startEngine(bug?: string): Promise<EngineWorker> {
   if (bug !== undefined && !BUILD.bugs.includes(bug)) {
     throw new Error(`The bug gallery has no bug called ${bug}.`);
   }
-  const program = (await loadPart(bug === undefined ? 'page' : `museum/${bug}`)) as Program;
+  const program = (await loadPart(bug === undefined ? 'page' : `gallery/${bug}`)) as Program;
   try {
     const worker = await startWorker(program);
     return { port: worker, isWorker: true, terminate: () => worker.terminate() };

@@ -79,7 +79,7 @@ const USES: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
     for (const [file, text] of [
       ['', /whitewaterParts\.page/],
       ['LICENSES.txt', /^== preact /m],
-      ['museum/commit-old-term-by-count.js', /whitewaterParts/],
+      ['gallery/commit-old-term-by-count.js', /whitewaterParts/],
       ['scenarios/elections/split-vote.raft.js', /cluster of/],
     ] as const) {
       assert.match(await (await fetch(url + file)).text(), text);

@@ -6,6 +6,7 @@ import { posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Shell } from './shell.ts';
 
+/** An alarm for accidents, such as a packed build folder. If the package outgrows it, raise it by a quarter. */
 const BYTES_MAX = 22_300_000;
 const clone = new Shell(process.cwd());
 

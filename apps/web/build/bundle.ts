@@ -1,6 +1,5 @@
 // Bundles the application. The page and its worker are one script, so what both use is loaded once.
 
-import { readFileSync } from 'node:fs';
 import { relative, sep } from 'node:path';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 import {
@@ -24,48 +23,10 @@ export function part(name: string, expression: string): string {
   return `(self.whitewaterParts??={})[${JSON.stringify(name)}]=${expression};`;
 }
 
-/** Parts of libraries that the page never calls, but that the bundler cannot leave out by itself. */
-const UNUSED = [
-  // CodeMirror's parser framework. editor/editor.ts binds no command that needs it.
-  /@codemirror.language|@lezer/,
-  // All generators but Alea.
-  /seedrandom.(seedrandom|lib.(xor\w+|tychei))\.js$/,
-  // Chevrotain's checks of the grammar, which the tests make, and its syntax trees.
-  /chevrotain.lib.src.parse.(grammar.checks|cst.\w+)\.js$/,
-];
-
-/** Files with sentences that the page never prints, and where those are. */
-const UNPRINTED = [
-  // Those of Chevrotain's checks of the grammar, which are left out.
-  [/chevrotain.lib.src.parse.errors_public\.js$/, /(?<=ValidatorErrorProvider = )\{[^]*\n\}/],
-  // Only the manual and `--coverage` print these.
-  [/sim.checks.rules.[\w-]+\.ts$/, /(?<=^ +(?:says|source):\s+)'[^'\n]*'(?=,$)/gm],
-  [
-    /dsl.run.fault-records.(hosts|overlapping|sequences|single)\.ts$/,
-    /(?<=^ +help:\s+)'[^'\n]*'(?=,$)/gm,
-  ],
-  [/sim.coverage.catalogue\.ts$/, /(?<=^ {6}[\w'-]+:\s+)'[^'\n]*'(?=,$)/gm],
-];
-
-const withoutUnused: Plugin = {
-  name: 'without-unused',
-  setup(bundler) {
-    for (const filter of UNUSED)
-      bundler.onLoad({ filter }, () => ({ contents: '', loader: 'empty' }));
-    for (const [filter, sentence] of UNPRINTED) {
-      bundler.onLoad({ filter }, ({ path }) => ({
-        contents: readFileSync(path, 'utf8').replace(sentence, "''"),
-        loader: 'ts',
-      }));
-    }
-  },
-};
-
 /** The script of the page. `settings` becomes `BUILD` in host.ts. */
 export async function bundlePage(settings: object): Promise<Bundle> {
   const { text, inputs } = await bundle({
     entryPoints: ['apps/web/main.tsx'],
-    plugins: [withoutUnused],
     define: { BUILD: JSON.stringify(settings) },
   });
   return { text: `${program('page', text)}whitewaterParts.page(self);`, inputs };
@@ -84,7 +45,7 @@ export async function bundleGalleryBug(bug: string): Promise<Bundle> {
   };
   const { text, inputs } = await bundle({ entryPoints: ['apps/web/worker.ts'], plugins: [plant] });
   return {
-    text: program(`museum/${bug}`, text),
+    text: program(`gallery/${bug}`, text),
     inputs: [...inputs, `${OWN_BUGS}/${bug}/bug.json`],
   };
 }
@@ -108,7 +69,6 @@ async function bundle(options: BuildOptions): Promise<Bundle> {
     format: 'iife',
     target: 'es2022',
     loader: { '.raft': 'text' },
-    alias: { 'lodash-es': './apps/web/build/small-lodash.ts' },
     // tools/build/licences.ts collects the full texts.
     legalComments: 'none',
     logLevel: 'error',

@@ -59,7 +59,7 @@ async function main(goal = 'playground'): Promise<void> {
 
   for (const bug of bugs) {
     const galleryBug = await bundleGalleryBug(bug);
-    write(`page/museum/${bug}.js`, `/* Licences: ../LICENSES.txt */\n${galleryBug.text}`);
+    write(`page/gallery/${bug}.js`, `/* Licences: ../LICENSES.txt */\n${galleryBug.text}`);
     inputs.push(...galleryBug.inputs);
   }
   for (const file of find('dist/page/**/*.js')) {

@@ -21,9 +21,12 @@ import {
   visit,
 } from './harness.ts';
 
-// The page runs tests itself, so it carries every check and every sentence of the simulator.
-void test('the first load is below 750 kB compressed', () => {
-  assert.ok(gzipSync(read('dist/page/index.html')).length < 750_000);
+/** An alarm for accidents, such as a library that is bundled twice. If the viewer outgrows it, raise it by a quarter. */
+const KILOBYTES_MAX = 750;
+
+void test(`the first load is below ${KILOBYTES_MAX} kB compressed`, () => {
+  const kilobytes = gzipSync(read('dist/page/index.html')).length / 1000;
+  assert.ok(kilobytes < KILOBYTES_MAX, `it has ${kilobytes} kB`);
 });
 
 check('every story tells its captions in order, and ends with its task', async (page) => {

@@ -49,7 +49,7 @@ import { language } from './language.ts';
 
 type ShowHelp = (help: CommandHelp | undefined) => void;
 
-/** The standard keys, with plain forms of the two commands that need a syntax tree. The build leaves that out. */
+/** The standard keys, with plain forms of the two commands that need a syntax tree, which this editor lacks. */
 const EDITING_KEYS = standardKeymap.map((binding) => {
   const newline: Command = (view) => view.state.readOnly || insertNewlineKeepIndent(view);
   if (binding.key === 'Enter') return { ...binding, run: newline, shift: newline };
