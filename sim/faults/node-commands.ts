@@ -1,5 +1,5 @@
-// Orders of a scenario to a node: to take a snapshot, to campaign, to step down, to wait longer, to
-// work by other options.
+// Commands that a scenario gives one node: take a snapshot, campaign, step down, or change its timeout or
+// options.
 
 import {
   type CampaignManner,
@@ -18,7 +18,10 @@ import { askForIndex } from '../server/request-handler.ts';
 import { compactNow, snapshotNow } from '../server/snapshot-policy.ts';
 import type { World } from '../world.ts';
 
-/** Makes a node take a snapshot of all it has applied. Returns false when it does not run or has one. */
+/**
+ * Makes a node take a snapshot of all it has applied. Returns false if it is not live, or its snapshot is
+ * current.
+ */
 export function snapshot(world: World, id: NodeId): boolean {
   const server = world.node(id);
   const { core } = server;
@@ -28,8 +31,8 @@ export function snapshot(world: World, id: NodeId): boolean {
 }
 
 /**
- * Makes a node drop its log up to `index`, and take a snapshot first if it has none that covers it.
- * The last `keep` of these entries stay. Returns false when it does not run, or has not applied so much.
+ * Makes a node compact its log up to `index`, and take a snapshot first if it has none that covers it. The
+ * last `keep` of these entries stay. Returns false when it does not run, or has not applied `index` yet.
  */
 export function compact(world: World, id: NodeId, index: LogIndex, keep = 0): boolean {
   const server = world.node(id);
@@ -45,14 +48,14 @@ export function compact(world: World, id: NodeId, index: LogIndex, keep = 0): bo
   return true;
 }
 
-/** From now on, hosts do nothing for their libraries that a test has not asked for. */
+/** Turns off what hosts do for their libraries without being asked. See server/host-duties.ts. */
 export function endHostHelp(world: World): void {
   world.settings.hostsHelp = false;
   world.noteHost('hosts give no help');
   world.noteFault(WORLD, 'no-host-help', 'hosts no longer help their nodes unasked');
 }
 
-/** Makes a node campaign now. Returns false when it is not a live node that could. */
+/** Makes a node start an election now. Returns false if the node is down or paused, or leads already. */
 export function startCampaign(world: World, id: NodeId, manner?: Partial<CampaignManner>): boolean {
   const server = world.node(id);
   const { core } = server;
@@ -63,7 +66,8 @@ export function startCampaign(world: World, id: NodeId, manner?: Partial<Campaig
   world.guarded(() =>
     callNode(world, server, core, (out) => {
       world.raft.campaign(core, whole, out);
-      // Voters do not weigh it against the leader they hear; so it counts when they are asked.
+      // A forced campaign bypasses leader stickiness, so the checks must know of it before its requests are
+      // sent.
       if (whole.force) world.checks.campaignForced(server, core.currentTerm);
     }),
   );
@@ -101,8 +105,8 @@ export function forget(world: World, id: NodeId): boolean {
 }
 
 /**
- * Makes a server ask its node again for all reads that are not confirmed yet, by the same requests.
- * Returns false when there are none.
+ * Makes a host repeat the ReadIndex request of each unconfirmed read, with the same id. Returns false if
+ * there is none.
  */
 export function retryReads(world: World, id: NodeId): boolean {
   const server = world.node(id);
@@ -121,7 +125,7 @@ export function retryReads(world: World, id: NodeId): boolean {
   return true;
 }
 
-/** Sets how many ticks a node waits for a leader this time. Returns false when it does not run. */
+/** Sets the length of a node's current election timeout only. Returns false if the node is down. */
 export function setLeaderTimeout(world: World, id: NodeId, ticks: number): boolean {
   const server = world.node(id);
   const { core } = server;
@@ -135,8 +139,8 @@ export function setLeaderTimeout(world: World, id: NodeId, ticks: number): boole
 }
 
 /**
- * Changes options of a node, now and for later starts. Returns what is wrong with the result;
- * nothing is changed then.
+ * Changes a node's options, now and for later starts. If they would be invalid, changes nothing and returns
+ * the problems.
  */
 export function setOptions(world: World, id: NodeId, options: Partial<Options>): readonly string[] {
   const server = world.node(id);

@@ -11,7 +11,7 @@ import type { Server } from '../server/server.ts';
 import { followLimit } from '../server/slow-apply.ts';
 import type { World } from '../world.ts';
 
-/** Stops a node at once. Returns false when it was not running. */
+/** Crashes a node at once. Returns false when it was not running. */
 export function crash(world: World, id: NodeId, reason = CRASHED_BY_SCENARIO): boolean {
   const server = world.node(id);
   if (server.core === null) return false;
@@ -28,7 +28,10 @@ export function crashBeforeSync(world: World, id: NodeId): boolean {
   return true;
 }
 
-/** Stops a node in the middle of a write: a part of it stays on the disk, the last of it damaged. */
+/**
+ * Crashes a node with a torn write: some of the write's entries stay on the disk, and the last of those is
+ * damaged.
+ */
 export function crashTorn(world: World, id: NodeId): boolean {
   const server = world.node(id);
   if (server.core === null) return false;
@@ -63,8 +66,8 @@ export function wipe(world: World, id: NodeId): boolean {
 }
 
 /**
- * Freezes a node: no timer, no message, no completed write. What arrives waits. False when it does
- * not run or is paused.
+ * Freezes a node: it gets no ticks, messages or write confirmations, and arriving packets wait. Returns false
+ * if it is down or paused already.
  */
 export function pause(world: World, id: NodeId): boolean {
   const server = world.node(id);
@@ -86,7 +89,7 @@ export function resume(world: World, id: NodeId): boolean {
   return true;
 }
 
-/** The limit of a state machine, the pauses of goroutines and the disk may have changed while a node was paused. */
+/** Tells a resumed node what changed during its pause: the apply limit, goroutine pauses, and a failing disk. */
 function catchUp(world: World, server: Server): void {
   if (server.applier.isUntold) world.guarded(() => followLimit(world, server));
   if (server.goroutines.untold.length > 0) world.guarded(() => tellPauses(world, server));
@@ -94,8 +97,8 @@ function catchUp(world: World, server: Server): void {
 }
 
 /**
- * The same, but messages from different senders arrive in any order, as from sockets. They come
- * before everything that is sent later.
+ * Like `resume`, but messages from different senders arrive in any order, as from sockets. They come before
+ * everything that is sent later.
  */
 export function resumeInAnyOrder(world: World, id: NodeId): boolean {
   const server = world.node(id);
@@ -109,7 +112,7 @@ export function resumeInAnyOrder(world: World, id: NodeId): boolean {
   return true;
 }
 
-/** Each node and each client has a connection of its own, which keeps its order. */
+/** Shuffles a paused node's backlog. The packets of each sender keep their order, as on a connection. */
 function readInAnyOrder({ seed, now }: World, { id, backlog }: Server): readonly Travelling[] {
   const salt = saltOf(seed, `connections/${id}`);
   const connections = new Map<Endpoint, Travelling[]>();

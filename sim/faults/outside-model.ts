@@ -1,4 +1,5 @@
-// A test can name a fault that is outside the library's model. It is carried out, and the result says so.
+// A test may inject a fault that the library's fault model excludes. The fault happens, and the result says
+// so.
 
 import { choiceNamed } from '../common/declared/choices.ts';
 import {
@@ -10,7 +11,10 @@ import {
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
-/** Notes a fault if the model rules it out. Errors: throws then, in a world that must stay in the model. */
+/**
+ * Records a fault if the library's fault model excludes it.
+ * Errors: throws `OutsideModel` instead, in a world with `staysInModel`.
+ */
 export function noteDeparture(world: World, departure: Departure): void {
   const { raft, setup, departures } = world;
   if (!isOutside(raft.about, departure, setup.nodes) || departures.includes(departure)) return;
@@ -26,8 +30,8 @@ export function noteShortTimeouts(world: World): void {
 }
 
 /**
- * Notes options that are outside the model, after a line that has changed options or settings. The
- * line has had its effect by then, so a recorded run cannot skip it.
+ * Records options that the library's fault model excludes: short timeouts, or differences between nodes. It
+ * runs after the statement that changed them has taken effect, so a recorded run cannot skip that statement.
  */
 export function noteMixedOptions(world: World): void {
   world.guarded(() => noteOptions(world));
@@ -43,7 +47,7 @@ function noteOptions(world: World): void {
 
 function optionsText({ options, ownSettings }: Server): string {
   const settings = [...ownSettings].filter(([name]) => choiceNamed(name) === undefined);
-  // `memberAfterIndex` says which node this is, and is not chosen.
+  // Ignore `memberAfterIndex`, which is part of a node's identity rather than a choice of the test.
   const all = [...Object.entries({ ...options, memberAfterIndex: 0 }), ...settings];
   return all.map(String).sort().join();
 }

@@ -1,11 +1,15 @@
-// Begins one of the operations that an adapter declares. Its node goes on meanwhile.
+// Starts a library-specific operation that an adapter declares. The node keeps running while it is in
+// progress.
 
 import type { NodeId } from '../../core/index.ts';
 import { ImplementationFailure } from '../common/declared/implementation.ts';
 import { endOperation } from '../server/own-operations.ts';
 import type { World } from '../world.ts';
 
-/** `value` is undefined if the operation takes no number. Returns false if the node does not run. */
+/**
+ * Starts the adapter-defined operation `name` on a node, with `value` if it takes a number. Returns false if
+ * the node is not live.
+ */
 export function operate(world: World, id: NodeId, name: string, value?: number): boolean {
   const server = world.node(id);
   const { core } = server;

@@ -1,5 +1,5 @@
-// A clean shutdown: the host calls the library's own, and ends the process once that has returned. The core has none, so
-// its host only waits for the disk.
+// A clean shutdown: the host calls the library's shutdown function, and ends the process once that has
+// returned. The built-in Raft has no such function, so its host only waits for the disk.
 
 import type { NodeId } from '../../core/index.ts';
 import { blocksOnWrites, rpcTicksOf } from '../checks/design.ts';
@@ -10,11 +10,14 @@ import { crashNode, SHUT_DOWN } from '../server/server-lifecycle.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
-/** Election timeouts that a library gets, besides the time for which it may wait for a peer. */
+/** A shutdown's time limit in election timeouts, on top of the time for which the library may wait for a peer. */
 const TIMEOUTS = 3;
-/** It gets so many times as long in total, if it is held up in between. */
+/**
+ * A shutdown that is repeatedly held up may take this multiple of its time limit, summed over the undisturbed
+ * ticks.
+ */
 const INTERRUPTED = 2;
-/** A host waits so many times as long if faults hold the shutdown up. */
+/** After this multiple of the time limit, the host kills a node whose shutdown is held up by faults. */
 const PATIENCE = 5;
 
 /** Begins a shutdown. Returns false if the node does not run. Errors: throws `Unsupported`. */
@@ -36,13 +39,16 @@ export function shutDown(world: World, id: NodeId): boolean {
   return true;
 }
 
-/** The time that the adapter's `bounds` give a shutdown. */
+/** How many ticks the adapter's `bounds` allow for a shutdown. */
 function declaredTicks(world: World, { options }: Server): number {
   const declared = world.raft.about.waivers?.find(({ rule }) => rule === 'shutdown-hangs');
   return (declared?.timeouts ?? 0) * options.electionTimeoutTicksMin + rpcTicksOf(world, options);
 }
 
-/** Ends a node whose shutdown is over or overdue. */
+/**
+ * Runs each tick of a shutdown. Stops the node once the shutdown is complete, and reports one that is
+ * overdue. Time in which a fault or the disk holds the node up is exempt from the limit.
+ */
 export function advanceShutdown(world: World, server: Server): void {
   const { shutdown, disk, options, ownTicks } = server;
   if (shutdown === null || world.halted) return;
@@ -50,7 +56,7 @@ export function advanceShutdown(world: World, server: Server): void {
   if (isCore && world.now >= shutdown.writesDue) completeDueWrites(world, server, Infinity);
   if (server.shutdown === null) return;
   const isWriting = disk.pending.length > 0;
-  // The caller of an operation waits like that of a request.
+  // Pending adapter-defined operations count as open requests too.
   const open = shutdown.open === undefined ? undefined : shutdown.open + server.operations.length;
   if (!isWriting && (isCore || open === 0)) return crashNode(world, server, SHUT_DOWN);
   const usual = TIMEOUTS * options.electionTimeoutTicksMax + rpcTicksOf(world, options);

@@ -1,4 +1,4 @@
-// Errors that a host passes on to its node: those of the storage, and of a state machine's snapshots.
+// Injects errors into a node's storage reads and writes, and into saving and loading snapshots.
 
 import type { NodeId } from '../../core/index.ts';
 import { asOfEdition } from '../common/declared/additions.ts';
@@ -10,8 +10,9 @@ import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
 /**
- * Makes a node's next access of this kind return an error. With `isStored`, a write reaches the disk all the same. Returns
- * false if the node is paused, or before edition 0.9 stopped. Errors: throws `Unsupported`.
+ * Makes a node's next access of this kind return an error. With `isStored`, a write reaches the disk all the
+ * same. Returns false if the node is paused, or if it is down in an edition before 0.9.
+ * Errors: throws `Unsupported`.
  */
 export function failStorage(
   world: World,
@@ -57,7 +58,7 @@ export function failAllWrites(world: World, id: NodeId): void {
   world.guarded(() => keepWritesFailing(world, server));
 }
 
-/** Ends that, and no other fault of the disk. */
+/** Ends `failAllWrites`, and no other fault of the disk. */
 export function acceptWrites(world: World, id: NodeId): void {
   const { disk } = world.node(id);
   if (disk.failingSince < 0) return;
@@ -66,7 +67,7 @@ export function acceptWrites(world: World, id: NodeId): void {
   world.noteFault(id, 'disk-ok writes', 'its disk accepts writes again');
 }
 
-/** Whether such an error may still come. */
+/** Whether an injected error for this kind of storage access is still pending. */
 export function isErrorDue({ disk, core }: Server, access: StorageAccess): boolean {
   const { due, told } = disk.errors;
   const isTold = core !== null && told.includes(access);

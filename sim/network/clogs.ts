@@ -1,22 +1,22 @@
-// Clogged links: what arrives over one waits, and all of it arrives, in order, when the time is
-// over. Source: the clogging of FoundationDB's simulated network (sim2).
+// Clogged links: their packets wait, and all arrive in order when the clog ends. Source: the clogging of
+// FoundationDB's simulated network (sim2).
 
 import type { Packet, Travelling } from '../common/packet.ts';
 
 interface Clog {
   /** Tick in which the link is free again. */
   until: number;
-  /** What came meanwhile, in order of arrival. */
+  /** The packets that the clog holds, in order of arrival. */
   waiting: Travelling[];
 }
 
-/** The clogged links, by key. Plain data; copied with the network. */
+/** The clogged links, by `linkKey`. Plain data; copied with the network. */
 export class Clogs {
   private clogs = new Map<number, Clog>();
-  /** How many links are clogged. A field, because every delivery asks. */
+  /** The size of `clogs`, kept in a field because every delivery reads it. */
   count = 0;
 
-  /** Clogs a link until tick `until`; one that is clogged longer stays so. */
+  /** Clogs a link until tick `until`. An existing clog is never shortened. */
   add(link: number, until: number): void {
     const clog = this.clogs.get(link);
     if (clog === undefined) this.clogs.set(link, { until, waiting: [] });
@@ -38,14 +38,14 @@ export class Clogs {
     return this.clogs.get(link)?.until;
   }
 
-  /** Makes a packet wait that arrives over a link, if the link is clogged. Returns whether it does. */
+  /** Holds an arriving packet if its link is clogged. Returns whether the packet is held. */
   catch(link: number, packet: Packet, cause: number): boolean {
     const clog = this.clogs.get(link);
     clog?.waiting.push({ packet, cause });
     return clog !== undefined;
   }
 
-  /** Frees the links whose time is over in tick `now`. Returns what waited there, link by link. */
+  /** Ends the clogs that have expired by tick `now`. Returns their packets, link by link. */
   open(now: number): readonly Travelling[] {
     const freed: Travelling[] = [];
     for (const [link, { until, waiting }] of this.clogs) {
@@ -57,7 +57,7 @@ export class Clogs {
     return freed;
   }
 
-  /** Everything that waits, link by link. */
+  /** All packets on clogged links, each with the tick in which its clog ends. */
   list(): readonly { readonly until: number; readonly travelling: Travelling }[] {
     return [...this.clogs.values()].flatMap(({ until, waiting }) =>
       waiting.map((travelling) => ({ until, travelling })),
@@ -69,7 +69,7 @@ export class Clogs {
     return this.clogs.get(link)?.waiting.length ?? 0;
   }
 
-  /** Takes out the first packet that `accepts` agrees to; undefined when none does. */
+  /** Removes and returns the first waiting packet that satisfies `accepts`, if there is one. */
   takeFirst(accepts: (packet: Packet) => boolean): Travelling | undefined {
     for (const { waiting } of this.clogs.values()) {
       const offset = waiting.findIndex(({ packet }) => accepts(packet));

@@ -1,32 +1,41 @@
-// Links between nodes that deliver in the order of sending, as TCP does. They still lose and delay
-// packets. Only a line that asks for it lets one packet overtake another.
+// Links between nodes that deliver in the order of sending, as TCP does. They still lose and delay packets. A
+// packet overtakes another only if the test asks for that.
 
 import { isClient } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
 
-/** Places count the packets of one link, from 1. */
+/**
+ * The state of one FIFO link. Its packets have sequence numbers from 1, in the order of sending. `received`
+ * never decreases, so a packet that arrives with a lower number was overtaken.
+ */
 interface Stream {
-  /** The place of the last packet that was sent. */
+  /** The sequence number of the last packet that was sent. */
   sent: number;
-  /** The highest place that has reached the receiver. */
+  /** The highest sequence number that has reached the receiver. */
   received: number;
-  /** A line of the test lets packets up to this place be overtaken. */
+  /** The test allows the packets up to this sequence number to be overtaken. */
   loose: number;
   /** The tick in which the last packet is due. */
   due: number;
 }
 
-/** `overtaken`: a line of the test let a later packet go first. `stale`: nothing did. */
+/**
+ * Whether a packet arrives in order. If not, it is `overtaken` if the test allowed that, and otherwise
+ * `stale`.
+ */
 export type Turn = 'in-order' | 'overtaken' | 'stale';
 
-/** Copied with the network. It ignores the packets of clients, whose transport is not the library's. */
+/**
+ * Keeps the links between nodes FIFO. It ignores clients, whose transport is not the library's. Copied with
+ * the network.
+ */
 export class LinkOrder {
-  /** By the key of the link. */
+  /** The state of each link, by `linkKey`. */
   private streams = new Map<number, Stream>();
-  /** Shared between copies: a packet keeps its place for good. */
+  /** The link and the sequence number of each packet. They never change, so copies share this map. */
   private places = new WeakMap<Packet, { readonly link: number; readonly place: number }>();
 
-  /** Gives a packet the next place on its link. */
+  /** Gives a packet the next sequence number on its link. */
   enter(packet: Packet, link: number): void {
     if (isClient(packet.from) || isClient(packet.to)) return;
     const stream = this.streams.get(link) ?? { sent: 0, received: 0, loose: 0, due: 0 };
@@ -34,11 +43,15 @@ export class LinkOrder {
     this.places.set(packet, { link, place: ++stream.sent });
   }
 
-  /** The tick in which a packet arrives that would take until `due` on an empty link. */
+  /**
+   * The tick in which a packet arrives: `due`, or later if it has to stay behind an earlier packet on its
+   * link.
+   */
   dueOf(packet: Packet, due: number, isLinkEmpty: () => boolean): number {
     const stream = this.streamOf(packet);
     if (stream === undefined) return due;
-    // `settle` and `deliver` take packets before they are due.
+    // The link may be empty before `stream.due`, because the statements `settle` and `deliver` take packets
+    // early.
     if (due >= stream.due || isLinkEmpty()) stream.due = due;
     return stream.due;
   }
@@ -49,7 +62,7 @@ export class LinkOrder {
     if (stream !== undefined) stream.loose = Math.max(stream.loose, this.placeOf(packet));
   }
 
-  /** Takes back every `loosen`. */
+  /** Undoes every `loosen`, so that all overtaken packets count as stale. */
   tighten(): void {
     for (const stream of this.streams.values()) stream.loose = 0;
   }
@@ -64,7 +77,7 @@ export class LinkOrder {
     return 'in-order';
   }
 
-  /** Whether a later packet of its link has arrived. */
+  /** Whether a packet that was sent later on the same link has already arrived. */
   isBehind(packet: Packet): boolean {
     return this.placeOf(packet) < (this.streamOf(packet)?.received ?? 0);
   }

@@ -4,7 +4,7 @@ import { type Endpoint, LATER } from '../common/endpoint.ts';
 
 const LINK_BASE = 8192;
 
-/** The key of a link. */
+/** Encodes the two ends of a link as one integer, for use as the key of a map. */
 export function linkKey(from: Endpoint, to: Endpoint): number {
   return (from * LINK_BASE + to) | 0;
 }
@@ -20,18 +20,21 @@ export interface Connection extends Link {
   readonly bothWays: boolean;
 }
 
-/** The links of a connection. */
+/** The one or two directed links of a connection. */
 export function directionsOf(connection: Connection): readonly Link[] {
   const { from, to, bothWays } = connection;
   return bothWays ? [connection, { from: to, to: from }] : [connection];
 }
 
-/** The endpoints of a link's key. */
+/** The inverse of `linkKey`. */
 export function linkEnds(key: number): Link {
   return { from: Math.trunc(key / LINK_BASE), to: key % LINK_BASE };
 }
 
-/** The links of a new node that take over the faults of a link to later nodes. None for other links. */
+/**
+ * The links of the new node `id` that inherit the faults of a link to or from `LATER`. Empty for any other
+ * link.
+ */
 export function heirsOf({ from, to }: Link, id: Endpoint): readonly Link[] {
   return [
     ...(from === LATER ? [{ from: id, to }] : []),

@@ -1,6 +1,6 @@
-// The network: packets in flight, and what may happen to them on a link. Chances are decided when
-// a packet is sent; cuts count on sending and on arrival; drop and hold rules count on arrival, so
-// that they also catch what is on its way.
+// The network: packets in flight, and the faults of links. Random faults are drawn when a packet is sent.
+// Cuts apply both on sending and on arrival. Drop and hold rules apply on arrival, so they also catch packets
+// already in flight.
 
 import { type Endpoint, isClient, LATER } from '../common/endpoint.ts';
 import type { PacketKind, Packet, Travelling } from '../common/packet.ts';
@@ -14,20 +14,26 @@ import { drawLatency, type Latency, type Range } from '../common/latency.ts';
 import { drawChance, saltOf, type Salt } from '../common/determinism/random.ts';
 import { Wheel } from './timing-wheel.ts';
 
-/** Catches packets on arrival, in order of the rules. `remaining` counts down; Infinity catches for ever. */
+/**
+ * Drops or holds the next `remaining` matching packets on arrival, or all for Infinity. The oldest matching
+ * rule applies.
+ */
 export interface Rule {
   readonly action: 'drop' | 'hold';
   readonly filter: PacketFilter;
   remaining: number;
-  /** Tick in which it was laid down. */
+  /** The tick in which the rule was added. */
   readonly since: number;
-  /** How many it caught. */
+  /** How many packets the rule has dropped or held. */
   caught: number;
-  /** Whether it lasts only while an `elect` statement waits. */
+  /** Whether the rule lasts only while an `elect` statement waits. */
   readonly isOfElection?: boolean;
 }
 
-/** Lets the next `remaining` packets that are sent, or copies of them, arrive `ticks` later than usual. */
+/**
+ * Delays the next `remaining` matching packets by `ticks`, or sends a duplicate of each that arrives so much
+ * later.
+ */
 export interface Detour {
   readonly action: 'delay' | 'duplicate';
   readonly filter: PacketFilter;
@@ -35,7 +41,7 @@ export interface Detour {
   readonly ticks: number;
 }
 
-/** A latency for some packets, whatever that of their link is. */
+/** A latency for the packets that match a filter. It overrides the latency of their link. */
 interface SlowKind {
   readonly filter: PacketFilter;
   readonly latency: Latency;
@@ -44,7 +50,10 @@ interface SlowKind {
 /** Why a packet did not arrive. `overflow`: too many were under way on its link. */
 export type LossReason = 'cut' | 'lost' | 'overflow' | 'dropped' | 'down' | 'refused';
 
-/** What became of a packet that was sent: it arrives once, twice at nearly the same time, or again much later. */
+/**
+ * What the network does with a sent packet: it arrives once, twice in quick succession, again much later, or
+ * never.
+ */
 export type Sending = 'once' | 'twice' | 'replayed' | 'cut' | 'lost' | 'overflow';
 
 /** The last loss on a link, for diagnosis. */
@@ -57,17 +66,23 @@ export interface Loss {
 /** The cuts of one link that have ended. */
 interface PastCuts {
   readonly count: number;
-  /** The ticks in which the last `PERIODS_KEPT` of them began and ended. */
+  /** The ticks in which the last `PERIODS_KEPT` cuts began and ended. */
   readonly periods: readonly Range[];
 }
 
 const PERIODS_KEPT = 20;
 const NEVER_CUT: PastCuts = { count: 0, periods: [] };
 
-/** What a link's draws of one packet are for: each has its own ordinal. */
+/**
+ * Each packet reserves this many ordinals in its link's random stream, so that one fault does not shift
+ * another's draws.
+ */
 const DRAWS_PER_PACKET = 8;
 
-/** The settings of one link as of a revision, and its draws in a tick. */
+/**
+ * A link's effective settings, cached for one `revision`, and how many packets (`ordinal`) it has drawn for
+ * in `tick`.
+ */
 interface LinkState extends Chances {
   readonly revision: number;
   readonly latency: Latency;
@@ -76,46 +91,60 @@ interface LinkState extends Chances {
   ordinal: number;
 }
 
-/** The state of the network. Plain data; copied with the world. */
+/**
+ * The simulated network. It is plain data, and is copied with the world.
+ *
+ * - A packet that the network has is in `wheel` while it travels, and in `clogs` or `held` while a fault
+ *   holds it.
+ * - `plainLatency` and `links` are caches, so a change of a latency, a probability, the queue limit or a
+ *   detour must be followed by `update`.
+ * - Each link has its own random stream, so the traffic on one link does not change the draws of another.
+ */
 export class Network {
   private seed: string;
   /** How long messages take when nothing delays them. */
   latency: Latency = { min: 1, max: 1 };
-  /** The chances of all links between nodes. Those of clients have none, unless of their own. */
+  /** The probabilities of random faults on all links between nodes. They do not apply to the links of clients. */
   chances = NO_CHANCES;
-  /** Ticks that every message takes when nothing can happen to it, which is the ordinary case; -1 otherwise. */
+  /**
+   * The fixed latency of every message while no random fault or delay is set, for the shortcut in `send`; -1
+   * otherwise.
+   */
   private plainLatency = 1;
   /** A latency that faults put on every link; null when none does. */
   delay: Latency | null = null;
-  /** Packets that may be under way on a link between two nodes; more are lost. 0 is any number. */
+  /** The most packets in flight on a link between two nodes; more are lost. 0 for no limit. */
   queue = 0;
-  /** Links on which everything waits for a while. */
+  /** Links that hold all their packets for a while. */
   clogs = new Clogs();
   /** @internal Keeps each link between nodes in order; null if packets may overtake each other. */
   order: LinkOrder | null = null;
-  /** Latency of single links, by key. */
+  /** The latencies that are set for single links, by `linkKey`. */
   private delays = new Map<number, Latency>();
-  /** The last that matches a packet counts. */
+  /** Latencies for the packets that match a filter. The last match applies. */
   private slowKinds: readonly SlowKind[] = [];
-  /** The first that matches a packet counts. */
+  /** Pending delays and duplications of single packets. The first match applies. */
   private detours: readonly Detour[] = [];
-  /** Chances of single links, by key. */
+  /** The probabilities of random faults that are set for single links, by `linkKey`. */
   private ownChances = new Map<number, Partial<Chances>>();
-  /** Tick in which a link was cut, by key. */
+  /** The tick in which each cut link was cut, by `linkKey`. */
   private cuts = new Map<number, number>();
-  /** The keys of cut links to later nodes. They are kept apart, because they stop no packet yet. */
+  /**
+   * The keys of cut links to nodes that do not exist yet. They are kept apart, because they stop no packet
+   * yet.
+   */
   private laterCuts = new Set<number>();
   private pastCuts = new Map<number, PastCuts>();
   rules: Rule[] = [];
-  /** What `hold` rules caught, in order of arrival. */
+  /** The packets that `hold` rules caught, in order of arrival. */
   held: Travelling[] = [];
   private readonly losses = new Map<number, Loss>();
-  /** How many packets were reordered, by key. */
+  /** How many packets were reordered on each link, by `linkKey`. */
   private reordered = new Map<number, number>();
   private readonly links = new Map<number, LinkState>();
   /** @internal Whether a packet has ever been sent more than once. */
   hasDuplicated = false;
-  /** Counts changes of the settings. */
+  /** Rises with each change of the settings, which invalidates the cached `links`. */
   private revision = 0;
   /** Packets on their way. */
   readonly wheel: Wheel;
@@ -125,7 +154,7 @@ export class Network {
     this.wheel = wheel;
   }
 
-  /** Takes note of new settings. */
+  /** Refreshes the caches after a change of the settings. */
   private update(): void {
     this.revision += 1;
     const { min, max } = this.latency;
@@ -157,7 +186,7 @@ export class Network {
 
   /** The most ticks that a packet takes on any link, unless it is reordered or held. */
   get latencyMax(): number {
-    // The checks ask in every tick, so the usual case builds no list.
+    // The checks read this in every tick, so the usual case builds no list.
     if (this.delays.size + this.slowKinds.length === 0)
       return Math.max(this.latency.max, this.delay?.max ?? 0);
     return Math.max(...this.latencies.map(({ max }) => max));
@@ -174,7 +203,10 @@ export class Network {
     );
   }
 
-  /** Sends a packet over the link `key` in tick `now`: once, more often, or not at all. Returns which. */
+  /**
+   * Sends a packet over the link `key` in tick `now`. Returns whether it will arrive once or twice, or why it
+   * is lost.
+   */
   send(packet: Packet, key: number, cause: number, now: number): Sending {
     if (this.cuts.size > 0 && this.cuts.has(key)) return this.lose(packet, key, 'cut', now);
     if (this.plainLatency >= 0 && this.order === null) {
@@ -219,7 +251,7 @@ export class Network {
     return sending;
   }
 
-  /** The detour that a packet takes, which counts it. */
+  /** Returns the first detour that matches a packet, and reduces its remaining count. */
   private takeDetour(packet: Packet): Detour | undefined {
     const detour = this.detours.find(({ filter }) => matches(filter, packet));
     if (detour === undefined) return undefined;
@@ -234,20 +266,26 @@ export class Network {
     return this.slowKinds.findLast(({ filter }) => matches(filter, packet))?.latency;
   }
 
-  /** On a link that keeps its order, a packet is due no earlier than the one before it. */
+  /** The tick in which a packet is due. On a FIFO link, that is no earlier than the packet before it. */
   private inTurn(packet: Packet, due: number, now: number): number {
     if (this.order === null) return due;
     const { from, to } = packet;
     return this.order.dueOf(packet, due, () => this.wheel.countBetween(from, to, now) === 0);
   }
 
-  /** Lets packets that have waited arrive in the next tick. On links that keep their order, they go first. */
+  /**
+   * Puts held packets back in flight, to arrive in the next tick. On FIFO links, they arrive before all
+   * others.
+   */
   putBack(list: readonly Travelling[], now: number): void {
     if (this.order !== null) this.wheel.putFirst(list, now);
     else for (const { packet, cause } of list) this.wheel.put(packet, cause, now + 1, now);
   }
 
-  /** Puts a packet on the way unless its link is full. Links of clients never are. */
+  /**
+   * Puts a packet in flight. Returns false if its link's queue is full, which never happens on a client's
+   * link.
+   */
   private enqueue(packet: Packet, cause: number, due: number, now: number): boolean {
     if (this.queue > 0 && this.isFull(packet, now)) return false;
     this.wheel.put(packet, cause, due, now);
@@ -261,8 +299,8 @@ export class Network {
   }
 
   /**
-   * Frees the links that are clogged until tick `until` at the latest. What waited there is the
-   * first to arrive in tick `now`. Returns how much that is.
+   * Ends the clogs that expire by tick `until`. Their packets arrive first in tick `now`. Returns the number
+   * of packets.
    */
   unclog(until: number, now: number): number {
     const freed = this.clogs.open(until);
@@ -315,7 +353,7 @@ export class Network {
     return this.losses.get(linkKey(from, to));
   }
 
-  /** @internal How many packets were reordered on some links. */
+  /** @internal How many packets were reordered on the links for which `counts` is true. */
   reorderedOn(counts: (link: Link) => boolean): number {
     return [...this.reordered].reduce(
       (sum, [key, count]) => sum + (counts(linkEnds(key)) ? count : 0),
@@ -328,7 +366,10 @@ export class Network {
     return [...this.rules, ...this.slowKinds, ...this.detours].map(({ filter }) => filter);
   }
 
-  /** The rule that catches an arriving packet, which counts it; undefined when none does. */
+  /**
+   * Returns the first drop or hold rule that matches an arriving packet, and counts the packet against that
+   * rule.
+   */
   catchBy(packet: Packet): Rule | undefined {
     for (const rule of this.rules) {
       if (rule.remaining <= 0 || !matches(rule.filter, packet)) continue;
@@ -344,12 +385,12 @@ export class Network {
     return this.cuts.size > 0 && this.cuts.has(linkKey(from, to));
   }
 
-  /** The tick a link was cut in; undefined when it is whole. */
+  /** The tick in which a link was cut; undefined if it is not cut. */
   cutSince(from: Endpoint, to: Endpoint): number | undefined {
     return this.cuts.get(linkKey(from, to));
   }
 
-  /** Its settings and faults as plain data, to see whether a statement has changed them. */
+  /** The network's settings and faults as plain data, to see whether a statement has changed them. */
   get settings(): unknown {
     const links = [
       [...this.cuts.keys(), ...this.laterCuts],
@@ -397,12 +438,12 @@ export class Network {
     return this.isCut(from, to) || this.laterCuts.has(linkKey(from, to));
   }
 
-  /** @internal The links that are cut now, with those to later nodes. */
+  /** @internal The links that are cut now, including those to or from `LATER`. */
   cutLinks(): readonly Link[] {
     return [...this.cuts.keys(), ...this.laterCuts].map(linkEnds);
   }
 
-  /** @internal Gives the links of a new node the faults of those to later nodes. */
+  /** @internal Copies the faults on the links of the placeholder `LATER` to the links of a new node. */
   inherit(id: Endpoint, now: number): void {
     const heirs = (key: number): readonly Link[] => heirsOf(linkEnds(key), id);
     for (const { from, to } of [...this.laterCuts].flatMap(heirs)) this.cut(from, to, now);
@@ -412,14 +453,14 @@ export class Network {
     this.clogs.spread((key) => heirs(key).map(({ from, to }) => linkKey(from, to)));
   }
 
-  /** Mends every cut link for which `touches` holds, in tick `now`. */
+  /** Heals every cut link for which `touches` holds, in tick `now`. */
   mend(touches: (from: Endpoint, to: Endpoint) => boolean, now: number): void {
     for (const { from, to } of this.cutLinks()) {
       if (touches(from, to)) this.mendLink(from, to, now);
     }
   }
 
-  /** Mends one link in tick `now`, if it is cut. */
+  /** Heals one link in tick `now`, if it is cut. */
   mendLink(from: Endpoint, to: Endpoint, now: number): void {
     const key = linkKey(from, to);
     const since = this.cuts.get(key);
@@ -443,7 +484,10 @@ export class Network {
     return [...keys].sort((a, b) => a - b).map(linkEnds);
   }
 
-  /** Returns a function that gives a link, or the whole network, its present delay again. It works on copies and other links, too. */
+  /**
+   * Saves the delay of a link, or of the whole network for null. Returns a function that restores it, which
+   * can also be applied to a copy of the network or to another link.
+   */
   saveDelay(link: Link | null): (network: Network, on?: Link | null) => void {
     const saved =
       link === null ? this.delay : (this.delays.get(linkKey(link.from, link.to)) ?? null);
@@ -456,7 +500,7 @@ export class Network {
     };
   }
 
-  /** The same for a chance. */
+  /** Like `saveDelay`, for the probability of a random fault. */
   saveChance(link: Link | null, chance: Chance): (network: Network, on?: Link | null) => void {
     const chances = link === null ? this.chances : this.ownChances.get(linkKey(link.from, link.to));
     const saved = chances?.[chance];
@@ -478,7 +522,7 @@ export class Network {
     this.update();
   }
 
-  /** Sets how many packets may be under way on a link; 0 is any number. */
+  /** Limits the packets in flight on each link between nodes; 0 for no limit. */
   setQueue(most: number): void {
     this.queue = most;
     this.update();
@@ -491,7 +535,10 @@ export class Network {
     this.update();
   }
 
-  /** @internal Gives the packets that match another latency. Null ends that for this very filter. */
+  /**
+   * @internal Sets the latency of the packets that match a filter. Null removes the latency set with the same
+   * filter object.
+   */
   setDelayOf(filter: PacketFilter, latency: Latency | null): void {
     const others = this.slowKinds.filter((slow) => slow.filter !== filter);
     this.slowKinds = latency === null ? others : [...others, { filter, latency }];
@@ -504,7 +551,7 @@ export class Network {
     this.update();
   }
 
-  /** Gives some links another chance, in percent; null means all links between nodes. */
+  /** Sets the probability of a random fault on some links, in percent; null means all links between nodes. */
   setChance(links: readonly Link[] | null, chance: Chance, percent: number): void {
     if (links === null) this.chances = { ...this.chances, [chance]: percent };
     for (const { from, to } of links ?? []) {
@@ -514,7 +561,7 @@ export class Network {
     this.update();
   }
 
-  /** The chance, in percent, that is taken on a link. */
+  /** The probability of a random fault on a link, in percent. */
   chanceOn(from: Endpoint, to: Endpoint, chance: Chance): number {
     return this.ownChances.get(linkKey(from, to))?.[chance] ?? this.chances[chance];
   }
@@ -525,8 +572,8 @@ export class Network {
   }
 
   /**
-   * Ends all faults: cuts, chances, delays of single links, bounds and rules. Latency as such is a
-   * setting and stays, and the caller releases what is held or clogged.
+   * Ends all cuts, random faults, delays, queue limits and rules. The base latency is a setting, and stays.
+   * The caller must release the held and clogged packets.
    */
   clearFaults(now: number): void {
     this.mend(() => true, now);

@@ -4,7 +4,7 @@ import { type Endpoint, endpointNames, isClient, LATER } from '../common/endpoin
 import type { Range } from '../common/latency.ts';
 import type { Packet, PacketKind } from '../common/packet.ts';
 
-/** What a rule applies to; an absent part matches everything. */
+/** Selects packets. An absent field matches every packet. */
 export interface PacketFilter {
   readonly kind?: PacketKind | undefined;
   readonly from?: readonly Endpoint[] | undefined;
@@ -15,12 +15,11 @@ export interface PacketFilter {
   readonly entries?: Range | undefined;
 }
 
-/** A list that has the later nodes has all nodes. */
+/** Whether a list includes an endpoint. A list with the placeholder `LATER` includes every node. */
 export function isAmong(ends: readonly Endpoint[], end: Endpoint): boolean {
   return ends.includes(end) || (ends.includes(LATER) && !isClient(end));
 }
 
-/** Whether a filter matches a packet. */
 export function matches(filter: PacketFilter, packet: Packet): boolean {
   return (
     (filter.kind === undefined || filter.kind === packet.kind) &&

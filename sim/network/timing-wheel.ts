@@ -6,15 +6,21 @@ import type { Endpoint } from '../common/endpoint.ts';
 import type { Packet, Travelling } from '../common/packet.ts';
 
 const SIZE = 64;
-/** A tick's slot is `tick & LAST_SLOT`. `% SIZE` would be a division, because bundles have no constants. */
+/**
+ * A tick's slot is `tick & LAST_SLOT`. `% SIZE` would be a division, because the bundler turns `SIZE` into a
+ * variable.
+ */
 const LAST_SLOT = SIZE - 1;
-/** Ticks ahead that have a slot of their own: one less, since what is left of the last tick is still in its slot. */
+/**
+ * A packet due in fewer ticks than this goes into a slot. One slot is kept for the leftovers of the previous
+ * tick.
+ */
 const NEAR = SIZE - 1;
 
 /** The packets of one tick: `packets[head..count)` are still to come. */
 class Slot {
   packets: Packet[] = [];
-  /** Empty without a trace. */
+  /** The trace event that sent each packet. Empty without a trace. */
   private causes: (number | undefined)[] = [];
   head = 0;
   count = 0;
@@ -29,7 +35,7 @@ class Slot {
     return offset < this.causes.length ? (this.causes[offset] ?? -1) : -1;
   }
 
-  /** Lets the packet at `offset` be the next. */
+  /** Swaps the packet at `offset` with the next one to be delivered. */
   bringForward(offset: number): void {
     const { packets, causes, head } = this;
     const packet = packets[offset];
@@ -53,7 +59,7 @@ class Slot {
     this.count -= 1;
   }
 
-  /** Where the first packet is that `accepts` agrees to; -1 when there is none. */
+  /** The offset of the first packet that satisfies `accepts`; -1 if there is none. */
   find(accepts: (packet: Packet) => boolean): number {
     for (let offset = this.head; offset < this.count; offset++) {
       if (accepts(this.packets[offset])) return offset;
@@ -85,7 +91,7 @@ class Slot {
   }
 }
 
-/** Stands for all ticks without packets, and stays empty. */
+/** The shared slot of all ticks without packets. It must stay empty. */
 const NO_SLOT = new Slot();
 
 /** A packet with the tick it is due in. */
@@ -94,17 +100,21 @@ export interface Due {
   readonly travelling: Travelling;
 }
 
-/** Plain data; copied with the network. */
+/**
+ * A timing wheel of the packets in flight. Each packet is either in the slot of its due tick, or in `far`,
+ * and `count` is the sum of both. A slot is reused every `SIZE` ticks, so a packet must be taken in its due
+ * tick or the next. Plain data; copied with the network.
+ */
 export class Wheel {
-  /** Packets on their way. */
+  /** The number of packets in flight. */
   count = 0;
   /** Trace event that sent the packet taken last; -1 without a trace. */
   cause = -1;
-  /** By due tick modulo the size. */
+  /** The packets that are due soon, indexed by due tick modulo `SIZE`. */
   private readonly slots = Array<Slot>(SIZE).fill(NO_SLOT);
-  /** Slots that were emptied. A few serve all ticks, so they stay in the processor's cache. */
+  /** Empty slots for reuse. A few serve all ticks, so they stay in the processor's cache. */
   private readonly spare: Slot[] = [];
-  /** What is due later than that: by due tick, and then in the order in which it was sent. */
+  /** The packets that are due too late for a slot, sorted by due tick and then by the order of sending. */
   private far: Due[] = [];
 
   /** Puts a packet on the way in tick `now`, to arrive in tick `due`, which may be `now`. */
@@ -115,7 +125,7 @@ export class Wheel {
     (slot === NO_SLOT ? this.slotFor(due) : slot).push(packet, cause);
   }
 
-  /** The slot of a tick, to put packets into. */
+  /** The slot of a tick, which is allocated if the tick has none yet. */
   private slotFor(due: number): Slot {
     const own = this.slots[due & LAST_SLOT];
     return own === NO_SLOT ? (this.slots[due & LAST_SLOT] = this.spare.pop() ?? new Slot()) : own;
@@ -153,13 +163,16 @@ export class Wheel {
     return [];
   }
 
-  /** Lets another of the packets due in tick `now` be the next: the one so many places later. */
+  /** Swaps the next packet that is due in tick `now` with the packet `places` positions behind it. */
   bringForward(now: number, places: number): void {
     const slot = this.slots[now & LAST_SLOT];
     slot.bringForward(slot.head + places);
   }
 
-  /** Like `bringForward`, but for the first packet on the link of that one. The others keep their order. */
+  /**
+   * Like `bringForward`, but moves the oldest packet on the chosen packet's link, and keeps the order of all
+   * others.
+   */
   bringLinkForward(now: number, places: number): void {
     const slot = this.slots[now & LAST_SLOT];
     const { from, to } = slot.packets[slot.head + places];
@@ -168,7 +181,10 @@ export class Wheel {
     for (let offset = slot.head + 1; offset <= first; offset++) slot.bringForward(offset);
   }
 
-  /** Puts packets on the way that arrive before anything else of tick `due`, which is near. */
+  /**
+   * Puts packets in front of all others that are due in tick `due`, which must be less than `NEAR` ticks
+   * away.
+   */
   putFirst(list: readonly Travelling[], due: number): void {
     if (list.length === 0) return;
     const slot = this.slotFor(due);
@@ -190,7 +206,7 @@ export class Wheel {
     return count;
   }
 
-  /** Takes the first packet, in due order, that `accepts` agrees to; undefined when none does. */
+  /** Removes and returns the first packet, in due order, that satisfies `accepts`, even if it is not due yet. */
   takeFirst(now: number, accepts?: (packet: Packet) => boolean): Packet | undefined {
     if (this.count === 0) return undefined;
     for (let due = now; due < now + SIZE; due++) {
@@ -258,7 +274,7 @@ export class Wheel {
   private bringNear(now: number): void {
     if (this.far[0].due - now >= NEAR) return;
     const near = this.far.splice(0, this.countFarUpTo(now + NEAR - 1));
-    // What was far left earlier than anything else that is due then.
+    // Packets from `far` were sent before those already in their slot, so they go in front.
     const byTick = new Map<number, Travelling[]>();
     for (const { due, travelling } of near) {
       const list = byTick.get(due) ?? [];

@@ -1,4 +1,5 @@
-// The calls of the world as calls of the protocol. Their answers go to mirror/.
+// Implements the simulator's `Raft` interface with calls of the adapter protocol. mirror/ processes the
+// answers.
 
 import {
   type AttachOutcome,
@@ -60,9 +61,12 @@ export class AdapterRaft implements Raft {
   readonly about: Implementation;
   readonly library: Library;
   private readonly adapter: Adapter;
-  /** Version 1 promised adapters that they get no impossible changes and transfers. */
+  /**
+   * Whether the adapter speaks protocol 1, which promises that it gets no impossible membership change or
+   * transfer.
+   */
   private readonly isFirstVersion: boolean;
-  /** The past of its nodes before they start. */
+  /** The empty call history from which every node starts. It may be the root of a cache of answers. */
   private readonly root: Past;
   private readonly extent: Extent;
 
@@ -168,7 +172,7 @@ export class AdapterRaft implements Raft {
     if (node.role.kind === 'leader' && !isChanging(node) && joint !== 'leave') {
       if (this.isFirstVersion && voters.length === 0)
         return byHost({ ok: false, reason: 'no-voters' }, NOT_IN_VERSION_1);
-      // An operator that asks again for what is done already has nothing to tell the library.
+      // If the requested configuration is already in effect, the host answers without calling the library.
       if (sameConfiguration(node.configuration, target)) {
         return byHost(
           { ok: false, reason: 'no-change' },
@@ -196,7 +200,8 @@ export class AdapterRaft implements Raft {
     const refused = act(node, { call: 'transfer', to }, out);
     if (refused !== undefined) return namedByHost(impossible ?? refusalOf(node, refused), refused);
     mirrored(node).mirror.transferTarget = to;
-    // Until when is not reported. It explains what the node refuses meanwhile.
+    // The protocol does not report how long a transfer lasts. This record only explains the rejections
+    // meanwhile.
     if (node.role.kind === 'leader') node.role.transfer = { target: to, isOrdered: true, ticks: 0 };
     out.events.push({ kind: 'transfer-started', target: to });
     return { ok: true } as const;
@@ -219,7 +224,7 @@ export class AdapterRaft implements Raft {
         redirect,
         `the library said “${harmless(why)}” during a write, when its role is unknown`,
       );
-    // A leader may refuse reads for a while, such as before its first commit.
+    // A leader may reject reads for a while, such as before its first commit.
     mirror.notify({ kind: 'failed', request: id, why });
     return { ok: true };
   }
@@ -263,7 +268,7 @@ export class AdapterRaft implements Raft {
     return designOf(this.about).snapshots === 'library';
   }
 
-  /** The network lost a snapshot that this node sent, or delivered it. */
+  /** Queues the report of whether this node's snapshot has arrived, for the node's next tick. */
   snapshotSent(node: Node, to: NodeId, arrived: boolean): void {
     mirrored(node).remote.deliveries.push({ to, arrived });
   }
@@ -316,7 +321,7 @@ function libraryOf(adapter: Adapter, { ownNames }: Extent): Library {
     order(node, order, out, packet) {
       if (order.call === 'failStorage') mirrored(node).mirror.mayStop = true;
       if (order.call === 'step') mirrored(node).mirror.hasGotOther = true;
-      // Any opaque message may be one of its leader.
+      // If messages are opaque, any of them may be from the node's leader.
       if (order.call === 'step' && !isReported(about, 'messages'))
         mirrored(node).mirror.unheardTicks = 0;
       const refused = act(node, order as NodeCall, out, packet);
@@ -355,33 +360,45 @@ function libraryOf(adapter: Adapter, { ownNames }: Extent): Library {
   };
 }
 
-/** The world hands back only nodes that it got from here. */
+/** The cast is safe, because the world passes in only nodes that `AdapterRaft` has created. */
 function mirrored(node: Node): MirroredNode {
   return node as MirroredNode;
 }
 
-/** Whether the host withholds a tick or a `campaign` call. */
+/**
+ * Whether the host withholds a tick or a `campaign` call from a wiped node that is not added again yet.
+ * Records that.
+ */
 function holdBack(node: Node): boolean {
   if (!standsStill(node)) return false;
   mirrored(node).mirror.wasHeldBack = true;
   return true;
 }
 
-/** Makes a call, unless the node has answered it ahead of its `turn`. Returns why it was refused. */
+/**
+ * Makes a call, unless the look-ahead already has its answer. Returns the reason if the library rejects the
+ * call.
+ */
 function ask(node: Node, call: NodeCall, turn?: Turn): string | undefined {
   const { remote, mirror } = mirrored(node);
   if (call.call !== 'snapshot') countInput(mirror);
   return (remote.reach(turn, call) ?? remote.ask(call)).refused;
 }
 
-/** The same, and hands out what follows. */
+/**
+ * Makes a call, and writes the answer into the mirror and `out`. Returns the reason if the library rejects
+ * the call.
+ */
 function act(node: Node, call: NodeCall, out: Output, turn?: Turn): string | undefined {
   const refused = ask(node, call, turn);
   handOut(mirrored(node), out);
   return refused;
 }
 
-/** A call that fails in its own answer is refused, although the library may have done something else. */
+/**
+ * Returns why a request is listed as `failed` in the answer to its own call, and removes that notice. This
+ * counts as an immediate rejection, although the call may have had other effects.
+ */
 function takeFailure(node: Node, request: RequestId): string | undefined {
   const { mirror } = mirrored(node);
   for (const notice of mirror.notices) {
@@ -393,8 +410,9 @@ function takeFailure(node: Node, request: RequestId): string | undefined {
 }
 
 /**
- * A snapshot that leaves the node as it is. Null if it was offered before, and the library does not ask
- * for it. A library may well take a snapshot of a state that it has just installed.
+ * Builds a snapshot to offer to the library, without changing the node. Null if this state was offered
+ * before, unless the library asks for it: a library may want a snapshot of a state that it has just
+ * installed.
  */
 function offerOf(node: MirroredNode, data: string): Snapshot | null {
   const { mirror, lastApplied, log } = node;
@@ -403,14 +421,17 @@ function offerOf(node: MirroredNode, data: string): Snapshot | null {
   return takeSnapshot({ ...node, snapshot: null }, data, new Output());
 }
 
-/** A transfer explains refusals only for as long as it may take. Source: thesis section 3.10. */
+/**
+ * Forgets a leadership transfer after one election timeout, so that it explains no later rejection. Source:
+ * thesis section 3.10.
+ */
 function ageTransfer({ role, options }: Node, ticks: number): void {
   if (role.kind !== 'leader' || role.transfer === null) return;
   role.transfer.ticks += ticks;
   if (role.transfer.ticks > options.electionTimeoutTicksMax) role.transfer = null;
 }
 
-/** The index of a new entry, if the node has already written it into its log. */
+/** The index of the first matching entry after `after`; `UNPLACED` if the node has not appended it yet. */
 function placeOf({ log }: Node, after: LogIndex, isIt: (entry: Entry) => boolean): LogIndex {
   for (let index = after + 1; index <= log.lastIndex; index++) {
     const entry = log.entryAt(index);

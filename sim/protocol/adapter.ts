@@ -1,4 +1,5 @@
-// An adapter for as long as its connection is open: what it runs, and one cluster after the other.
+// Manages the process of an adapter: greets it, runs one cluster after another in it, and replaces it if it
+// fails.
 
 import type { Implementation, Raft, RaftFactory, Survival } from '../index.ts';
 import { AdapterRaft } from './adapter-raft.ts';
@@ -11,41 +12,52 @@ import { KnownPast, type Past, UNBORN } from './past.ts';
 import { withViews } from './server/connection.ts';
 import { WriteHabits } from './write-habits.ts';
 
-/** Answers that are remembered are all forgotten when they take about this much memory. */
+/** The cache of answers is cleared when it takes about this much memory. */
 const REMEMBERED_BYTES_MAX = 100 * 2 ** 20;
-/** A run whose adapter is killed more often brings that about itself, as by taking all memory. */
+/**
+ * How often a run may restart a killed adapter. More kills are blamed on the run itself, as when it exhausts
+ * memory.
+ */
 const KILLS_MAX = 2;
 
 /**
- * An adapter, which is replaced when it has failed. It has the nodes of one cluster at a time. The
- * nodes of others start again when they are needed.
+ * The simulator's handle on an adapter. `nodes` lists the nodes that exist in the current process, so it is
+ * empty whenever `connection` is null. The process can be replaced at any time, because a node that is
+ * missing is rebuilt from its call history when it is next needed. Node numbers are never reused, so a stale
+ * one names no other node.
  */
 export class Adapter implements RaftFactory {
   readonly about: Implementation;
   readonly hello: HelloAnswer;
-  /** Starts another process of it. */
+  /** Starts a new process of the adapter. */
   readonly open: () => Connection;
   private connection: Connection | null;
   private readonly isProcess: boolean;
-  /** `Connection.received` of those that have ended. */
+  /** The sum of `Connection.received` over the connections that have ended. */
   private receivedBefore = 0;
-  /** The numbers of the nodes that it has. */
+  /** The numbers (protocol handles) of the nodes that exist in the adapter's current process. */
   readonly nodes = new Set<number>();
-  /** These two last as long as the adapter. They choose what is guessed, and decide nothing. */
+  /** `budget` and `habits` steer the look-ahead across all runs. They affect speed, and never a result. */
   readonly budget = new GuessBudget();
   readonly habits = new WriteHabits();
   private lastNumber = 0;
-  /** Whether the present run has not been repeated for silence yet. */
+  /** False once the current run has used its one retry after the adapter did not answer in time. */
   private isFirstAttempt = true;
   /** How often the adapter was killed in the present run. */
   private kills = 0;
-  /** That of the present run, and that of the panics which the present process has outlived. */
+  /**
+   * Set if the current run lets the process survive a panic. `survived` is the value under which the current
+   * process has survived one. A run with another value gets a fresh process.
+   */
   private survival: Survival | undefined;
   private survived: Survival | undefined;
   /** False once a process could not stop its nodes after a panic, which may take a whole timeout to find out. */
   private survivesPanics = true;
 
-  /** Asks the adapter what it is. Errors: throws an `AdapterFailure` if it does not say. `amend` changes its answer. */
+  /**
+   * Opens the adapter and calls `hello`. `amend` can change the answer.
+   * Errors: throws an `AdapterFailure` if there is no valid answer.
+   */
   constructor(open: () => Connection, amend = (hello: HelloAnswer) => hello) {
     this.open = open;
     this.connection = withViews(open());
@@ -84,7 +96,7 @@ export class Adapter implements RaftFactory {
     return new AdapterRaft(this, root);
   }
 
-  /** Returns false if the adapter fails at that. It is then replaced. */
+  /** Stops all nodes in the adapter. If that fails, ends the process and returns false. */
   private stopAll(): boolean {
     const calls = [...this.nodes].map((node) => ({ call: 'stop', node }) as const);
     this.nodes.clear();
@@ -98,9 +110,9 @@ export class Adapter implements RaftFactory {
   }
 
   /**
-   * Makes calls. If the adapter does not answer or is killed, the run is repeated in another one up to
-   * this point, because the machine may have been busy. Errors: throws an `AdapterFailure`, also if that
-   * keeps happening.
+   * Runs `make` on the connection. If the adapter times out or is killed, the machine may just have been
+   * busy, so `make` is retried in a new process, where the nodes are rebuilt.
+   * Errors: throws an `AdapterFailure` for any other failure, or when the retries are used up.
    */
   ask<Answer>(make: (connection: Connection) => Answer): Answer {
     try {
@@ -114,14 +126,14 @@ export class Adapter implements RaftFactory {
     }
   }
 
-  /** A number that no node had, for one that is about to start. */
+  /** Allocates a new number (protocol handle) for a node that is about to start. */
   addNode(): number {
     this.lastNumber += 1;
     this.nodes.add(this.lastNumber);
     return this.lastNumber;
   }
 
-  /** Ends a node, if the adapter has it. */
+  /** Stops a node, if it exists in the adapter's current process. */
   stop(node: number): void {
     if (!this.nodes.delete(node)) return;
     try {
@@ -131,7 +143,7 @@ export class Adapter implements RaftFactory {
     }
   }
 
-  /** Ends the adapter. Returns the last lines that it wrote for people. */
+  /** Ends the adapter. Returns the last lines of its diagnostic output. */
   end(): string {
     const { connection } = this;
     this.receivedBefore = this.received;
@@ -142,7 +154,10 @@ export class Adapter implements RaftFactory {
     return connection?.end() ?? '';
   }
 
-  /** Ends the adapter because of an error in an answer. Where the run has asked for that, a panic only ends its nodes. */
+  /**
+   * Ends the adapter after an error in an answer, and returns the error to throw. If the run lets the process
+   * survive panics, a panic only stops the nodes.
+   */
   fail<Thrown>(error: Thrown): Thrown {
     const { survival } = this;
     const isPanic = error instanceof AdapterFailure && error.kind === 'panicked';
@@ -172,7 +187,7 @@ export class Adapter implements RaftFactory {
     }
   }
 
-  /** Whether an error is a kill after which the run goes on. Counts it. */
+  /** Whether the error is a kill of the adapter's process after which the run may retry. Counts the kill. */
   private outlives(error: unknown): boolean {
     if (!(error instanceof AdapterFailure) || !error.isKilled || error.isStopped) return false;
     this.kills += 1;
@@ -193,8 +208,8 @@ export class Adapter implements RaftFactory {
 }
 
 /**
- * Opens an adapter that is written in JavaScript and runs in this process. `create` makes one that
- * has no nodes yet.
+ * Opens an adapter that is written in JavaScript and runs in this process. `create` returns the call handler
+ * of a fresh adapter.
  */
 export function connectionTo(create: () => (call: Call) => unknown): Connection {
   const answer = create();

@@ -1,19 +1,23 @@
-// What the world has listed for a node, and not come to yet. It decides when reads get their names, which
-// can change a run. So it follows from the world alone, and not from how much of it was guessed.
+// The events that the look-ahead has predicted for a node, and that have not happened yet. This agenda
+// decides when reads get their names, which can change a run. So it depends only on the world, and not on how
+// many of the calls were really made ahead of time.
 
 import type { Message, RequestId } from '../../core/index.ts';
 import type { OtherMessage } from '../index.ts';
 
-/** What the world comes to: a message, the request of a client, the end of a write, or a tick. */
+/** An event that causes a call of a node: a message, a client's request, a completed write, or a tick. */
 export type Turn = Message | OtherMessage | RequestId | 'written' | 'tick';
 
 export class Agenda {
   private turns: Turn[] = [];
-  /** How many of them the world has come to. */
+  /** How many of the predicted events have happened. */
   private reached = 0;
   private look: object | null = null;
 
-  /** Adds a turn, unless some are left from an earlier look ahead. Returns whether it did. */
+  /**
+   * Adds an event that the look-ahead `look` predicts, unless an earlier look-ahead's are pending. Returns
+   * whether it did.
+   */
   list(turn: Turn, look: object): boolean {
     if (this.reached === this.turns.length) {
       this.turns = [turn];
@@ -23,7 +27,10 @@ export class Agenda {
     return look === this.look;
   }
 
-  /** The world has come to a turn, or to another call. One that is not the next ends the agenda. */
+  /**
+   * Records that an event has happened. Any but the predicted one, or a completed write, discards the rest of
+   * the agenda.
+   */
   reach(turn: Turn | undefined): void {
     const { turns, reached } = this;
     if (reached === turns.length || turn === 'written') return;

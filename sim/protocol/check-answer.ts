@@ -16,14 +16,17 @@ let compiled:
     }
   | undefined;
 
-/** The answer, if it is one to this call. Errors: throws an `AdapterFailure` that names the field. */
+/**
+ * Validates an answer against the schema for its call, and returns it.
+ * Errors: throws an `AdapterFailure` that names the field.
+ */
 export function checkAnswer<C extends Call>({ call }: C, answer: unknown): AnswerTo<C['call']> {
   compiled ??= {
     hello: TypeCompiler.Compile(KIT_ANSWERS.hello),
     tick: TypeCompiler.Compile(KIT_ANSWERS.tick),
     other: TypeCompiler.Compile(KIT_ANSWERS.other),
   };
-  // It would pass for an empty output.
+  // A promise has no fields of its own, so the schema would accept it as an empty output.
   if (isPromise(answer)) throw needsProcess(call);
   const check =
     call === 'hello' ? compiled.hello : call === 'tick' ? compiled.tick : compiled.other;
@@ -47,7 +50,7 @@ function needsProcess(call: string): AdapterFailure {
   );
 }
 
-/** What the field `adapterError` says. */
+/** The failure for an answer with `adapterError`, which reports a bug in the adapter's own code. */
 export function ownError(where: string, text: string): AdapterFailure {
   return adapterFault(`the adapter’s own code fails ${where}: ${text}`);
 }

@@ -1,16 +1,20 @@
-// A node that was wiped keeps its number. Until it knows that it was added again, its host keeps its
-// requests for votes back, and must not let that do harm that a node with a new name could not suffer.
+// A wiped node keeps its id. Until it knows that it was added again, its host suppresses its vote requests.
+// This file decides when the host must also stop the node's clock, to avoid failures that a node with a new
+// id could not have.
 
 import { awaitsAddition, isVoter, type Node } from '../../core/index.ts';
 import { wouldElectItself } from '../index.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
 
-/** Whether such a node would win with its own vote, which it could not with a new name. */
+/**
+ * Whether a wiped node is the sole voter of an old configuration, and so could elect itself only because it
+ * kept its id.
+ */
 export function isFormerSoleVoter(node: MirroredNode): boolean {
   return wouldElectItself(node) && node.configuration !== node.mirror.inventedMembers;
 }
 
-/** Whether such a node gets neither ticks nor orders to campaign. */
+/** Whether a wiped node that is not added again yet gets neither ticks nor `campaign` calls. */
 export function standsStill(node: Node): boolean {
   if (!awaitsAddition(node)) return false;
   const mirrored = node as MirroredNode;
@@ -18,14 +22,16 @@ export function standsStill(node: Node): boolean {
 }
 
 /**
- * Without pre-vote, its term would rise while no leader hears of it. Only a node without check-quorum
- * or timers of its own needs its time for nothing else. Runs with version 1 of the protocol stay as they were.
+ * Whether a tick could raise a wiped node's term while no leader hears of it, as happens without pre-vote.
+ * All ticks can be withheld only from a node that needs them for nothing else, such as check-quorum or its
+ * own timers. Always false for protocol 1, whose runs must keep their hashes.
  */
 function wouldRunAhead({ id, options, configuration, mirror }: MirroredNode): boolean {
   const { about, hello } = mirror.adapter;
   if (options.preVote || options.checkQuorum || hello.protocol === 1) return false;
   if (!isVoter(configuration, id)) return false;
   if (about.can.has('timeouts')) return true;
-  // Any other node may need time to answer a leader, so it gets all ticks but that of a timeout.
+  // A library with its own timers may need ticks to answer a leader, so withhold only a tick that could be a
+  // timeout.
   return hello.protocol >= 3 && mirror.unheardTicks + 1 >= options.electionTimeoutTicksMin;
 }

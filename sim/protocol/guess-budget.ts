@@ -1,42 +1,46 @@
-// A wrong guess makes a node repeat all calls since its start. So a guess that can be wrong needs a stake
-// of that many calls, from a credit that only new calls earn. Whatever a library does, repeats then stay a
-// small share of an adapter's calls, from its first run on.
+// Limits the cost of wrong guesses in the look-ahead. After a wrong guess, a node must replay all calls since
+// its start. So an uncertain guess must first reserve that many replays, from a credit that only new calls
+// earn. Whatever a library does, replays then stay a small share of an adapter's calls, from its first run
+// on.
 
-/** New calls that pay for one repeat. Ticks earn nothing, so the share is a fifth at most, with or without them. */
+/**
+ * How many new calls earn the credit for one replayed call. Ticks earn nothing. So at most a fifth of calls
+ * are replays.
+ */
 const CALLS_PER_REPEAT = 4;
 
-/** It decides how many round trips a run takes, and nothing about the run. */
+/** The credit for replays after wrong guesses. It affects the number of round trips, and never a run's result. */
 export class GuessBudget {
-  /** False for a debugger, whose breakpoints must meet each call once, and in its turn. */
+  /** False under a debugger, whose breakpoints must see each call exactly once, and in order. */
   allowsGuesses = true;
-  /** In new calls. */
+  /** The number of new calls so far, less `CALLS_PER_REPEAT` for each replayed call. */
   private credit = 0;
-  /** Repeats that are set aside for guesses whose fate is still open. */
+  /** The replays that are reserved for guesses which may still turn out wrong. */
   private staked = 0;
 
-  /** Whether a guess that seemed certain was wrong, and is not paid for yet. */
+  /** Whether replays have overdrawn the credit, as after a wrong guess that had seemed certain. */
   get isInDebt(): boolean {
     return this.credit < 0;
   }
 
-  /** A node has answered a new call. */
+  /** Adds the credit for one new call that a node has answered. */
   earn(): void {
     this.credit += 1;
   }
 
-  /** Sets so many repeats aside. Returns false if the credit does not cover them. */
+  /** Reserves credit for `repeats` replayed calls. Returns false if the credit does not cover them. */
   stake(repeats: number): boolean {
     if (this.credit < (this.staked + repeats) * CALLS_PER_REPEAT) return false;
     this.staked += repeats;
     return true;
   }
 
-  /** Without a number it frees all stakes, because a run can end while its nodes are ahead. */
+  /** Frees reserved replays. By default it frees all, because a run can end with guesses still open. */
   release(repeats = this.staked): void {
     this.staked = Math.max(0, this.staked - repeats);
   }
 
-  /** A node has repeated so many calls after a wrong guess. */
+  /** Charges the credit for the calls that a node has replayed after a wrong guess. */
   pay(repeats: number): void {
     this.credit -= repeats * CALLS_PER_REPEAT;
   }

@@ -1,4 +1,4 @@
-// What the answer to `hello` means for the checks, and which answers contradict themselves.
+// Validates an adapter's answer to `hello`, and turns it into the `Implementation` that the checks read.
 
 import {
   ADDABLE,
@@ -19,7 +19,7 @@ import { contradictionInReports } from './reports.ts';
 import { serverIn, wholeServerOf } from './server/hello.ts';
 import { stepsPerTickOf, USUAL_TIMEOUT } from './steps.ts';
 
-/** Events that neither the status of a node nor its messages and writes show. */
+/** Events of the built-in Raft that cannot be derived from a library's status, messages and writes. */
 const UNREPORTED = [
   'attach-refused',
   'attached',
@@ -29,17 +29,20 @@ const UNREPORTED = [
   'source-lost',
 ];
 
-/** A contract with all of its fields. */
+/** The design choices that an adapter declares in `contract`, with every default filled in. */
 export type Contract = Required<NonNullable<HelloAnswer['contract']>>;
 
-/** What an adapter declares, and the defaults for the rest. */
+/** The adapter's `contract`, with defaults for the fields that it leaves out. */
 export function contractOf({ contract = {} }: HelloAnswer): Contract {
   const stated = Object.entries(contract).filter(([, value]) => value !== undefined);
   const implied = contract.firstEntry === 'members' && { joiners: 'empty' as const };
   return { ...HELLO_DEFAULTS.contract, ...implied, ...Object.fromEntries(stated) };
 }
 
-/** Errors: throws an `AdapterFailure` if the answer contradicts itself. */
+/**
+ * Describes a library by its answer to `hello`.
+ * Errors: throws an `AdapterFailure` if the answer contradicts itself.
+ */
 export function implementationOf(hello: HelloAnswer): Implementation {
   const contradiction = contradictionIn(hello);
   if (contradiction !== undefined) {
@@ -95,7 +98,10 @@ export function implementationOf(hello: HelloAnswer): Implementation {
   };
 }
 
-/** A library cannot be made to wait for a sync that its adapter does not see. */
+/**
+ * The library's fault model. `unseenSyncs` excludes disk faults, because a sync that is not seen cannot be
+ * delayed.
+ */
 function modelOf(hello: HelloAnswer): FaultModel {
   const { unseenSyncs } = hello;
   const inTicks = stepsPerTickOf(hello) > 1 && { electionTimeoutTicksMin: USUAL_TIMEOUT };
@@ -111,7 +117,7 @@ function fixedOptions(hello: HelloAnswer): Implementation['fixed'] {
     noOp,
     leaseReads: serverIn(hello)?.reads === 'lease',
     ...defaults,
-    // Version 1 cannot say whether a change of one voter is joint.
+    // Protocol 1 cannot say whether a change of one voter is joint.
     ...(protocol === 1 ? {} : { jointConsensus }),
     ...fixed,
   };
@@ -146,7 +152,7 @@ function capabilitiesOf(
   return all;
 }
 
-/** Contract values that are about something that the library must be able to do. */
+/** Contract values that require a capability, as [field, value, capability]. */
 const ABOUT = [
   ['snapshots', 'library', 'snapshots'],
   ['removedNodes', 'told', 'changes'],
@@ -204,7 +210,7 @@ function contradictionInUnseenSyncs(hello: HelloAnswer): string | undefined {
   return 'has an empty `unseenSyncs`: name what makes those syncs, such as "RocksDB", or leave it out';
 }
 
-/** The rules whose bound an adapter can raise, each with its own in minimum election timeouts. */
+/** The rules whose time limit an adapter can raise, each with its default limit in minimum election timeouts. */
 const BOUNDS = new Map([
   ['leads-without-quorum', 2],
   ['shutdown-hangs', 3],

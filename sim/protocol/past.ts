@@ -1,5 +1,5 @@
-// What a node was asked since its start. The same calls give the same answers, so a past stands for a
-// state: repeating it copies a node, and an answer after it need not be asked for twice.
+// The call history of a node since its start. Nodes are deterministic, so a history stands for a state:
+// replaying it copies the node, and the answer to a call after a known history can be cached.
 
 import type { AdapterOutput, Call } from './messages.ts';
 
@@ -9,20 +9,24 @@ export type NodeCall = { [C in Call as C['call']]: Omit<C, 'node'> }[Exclude<
   'hello' | 'tick'
 >];
 
-/** Something that a node was asked: a call, or a number of ticks. */
+/** One input of a node: a call, or a number of ticks. */
 export type Asked = NodeCall | number;
 
-/** The answer of a node that wants nothing. */
+/** The empty output. It is compared by identity. */
 export const NOTHING: AdapterOutput = {};
 export const WRITTEN: NodeCall = { call: 'written' };
 
-/** The last thing that a node was asked, after all that came `before`. Copies share it. */
+/**
+ * A node's call history, as a linked list from its latest input back to its start. A history never changes,
+ * so copies of a node share it, and the same object always means the same state. Ticks without output merge
+ * into one item.
+ */
 export class Past {
   readonly before: Past | null;
   readonly asked: Asked;
-  /** Null if there was one, but it is not kept. */
+  /** The answer to the latest input; null if it is not kept. */
   readonly answer: AdapterOutput | null;
-  /** The most calls that it takes to repeat it. */
+  /** An upper bound on the number of calls that replay this history. */
   readonly length: number;
 
   constructor(before: Past | null, asked: Asked, answer: AdapterOutput | null) {
@@ -32,12 +36,12 @@ export class Past {
     this.length = before === null ? 0 : before.length + 1;
   }
 
-  /** The past after one more call or tick, if its answer is known. */
+  /** The history after one more call or tick, if its answer is cached. */
   find(_asked: Asked): KnownPast | undefined {
     return undefined;
   }
 
-  /** The past after one more call or tick, which got this answer. */
+  /** The history after one more call or tick, which got this answer. */
   add(asked: Asked, answer: AdapterOutput): Past {
     const kept = answer === NOTHING ? answer : null;
     return typeof asked === 'number' && typeof this.asked === 'number' && this.answer === NOTHING
@@ -46,19 +50,22 @@ export class Past {
   }
 }
 
-/** The past of a node that has not started. */
+/** The empty call history of a node that has not started. */
 export const UNBORN = new Past(null, 0, null);
 
-/** About what a known past takes, besides its key and the text of its answer. */
+/** The estimated bytes of one cached call, without its key and the text of its answer. */
 const KNOWN_BYTES = 200;
 
-/** A past in a tree of all that nodes have answered. */
+/**
+ * A call history that caches its answers. All histories from one root form a trie, which later runs can
+ * follow.
+ */
 export class KnownPast extends Past {
   declare readonly answer: AdapterOutput;
   /** The estimated size of the whole tree, without the text of its answers. */
   readonly tree: { bytes: number };
   private readonly key: string;
-  /** What has followed it. Most have only one sequel. */
+  /** The first continuation of this history. Most have only one, so the map `others` is created on demand. */
   private first: KnownPast | undefined;
   private others: Map<string, KnownPast> | undefined;
 
@@ -84,7 +91,7 @@ export class KnownPast extends Past {
   }
 }
 
-/** A body is its own key, unless it begins like the other keys. */
+/** The cache key of an input. A message body is its own key, unless it begins with `{` as all other keys do. */
 function keyOf(asked: Asked): string {
   if (typeof asked === 'number') return '{tick';
   if (asked === WRITTEN) return '{written';
@@ -92,14 +99,14 @@ function keyOf(asked: Asked): string {
   return typeof body === 'string' && !body.startsWith('{') ? body : JSON.stringify(asked);
 }
 
-/** Whether a node gets from one past to another by more calls. */
+/** Whether the call history `from` is a prefix of `to`. */
 export function leadsTo(from: Past, to: Past): boolean {
   let past: Past | null = to;
   while (past !== null && past !== from) past = past.before;
   return past === from;
 }
 
-/** Those calls, for the node with this number. */
+/** The calls that take a node from the history `from` to `to`, addressed to the handle `node`. */
 export function callsBetween(from: Past, to: Past, node: number): readonly Call[] {
   const calls: Call[] = [];
   const nodes = [node];
@@ -107,14 +114,14 @@ export function callsBetween(from: Past, to: Past, node: number): readonly Call[
     const { asked, answer } = past;
     const next = calls.at(-1);
     if (typeof asked !== 'number') calls.push(addressed(node, asked));
-    // An adapter stops after a tick in which a node wants something.
+    // Merge only ticks without output, because an adapter stops after a tick that has any.
     else if (answer === NOTHING && next?.call === 'tick') next.count += asked;
     else calls.push({ call: 'tick', nodes, count: asked });
   }
   return calls.reverse();
 }
 
-/** A call with the number of its node. For the frequent ones, a spread would be too slow. */
+/** Adds the node's handle to a call. The frequent calls avoid an object spread, which is slow. */
 export function addressed(node: number, asked: NodeCall): Call<NodeCall['call']> {
   if (asked.call === 'step') return { node, call: 'step', body: asked.body };
   return asked === WRITTEN ? { node, call: 'written' } : { node, ...asked };

@@ -1,4 +1,5 @@
-// Two mistakes of an adapter whose library has several writes waiting in line. Runs and `check-adapter` name both.
+// Advice on two mistakes that adapters make if their library queues writes. Both runs and `check-adapter`
+// give it.
 
 import { NOBODY } from '../../core/index.ts';
 import type { AdapterOutput } from './messages.ts';
@@ -14,7 +15,10 @@ interface Ballot {
   readonly vote: number;
 }
 
-/** Whether the `next` write takes back a term or a vote that `write` has `stored` without naming it. */
+/**
+ * Whether the `next` write reverts a term or vote that `write` left out, and that was thus `stored` from the
+ * status.
+ */
 export function takesBack(
   write: NonNullable<AdapterOutput['write']>,
   stored: Ballot,

@@ -1,5 +1,5 @@
-// A library refuses in its own words. Clients and scenarios get the reason that can be seen from
-// outside, if there is one.
+// A library rejects requests with free text. This file infers a reason code, such as `not-leader`, from the
+// node's state.
 
 import { isJoint, isVoter, type Members, type Node, type NodeId } from '../../core/index.ts';
 
@@ -21,13 +21,13 @@ export function changeRefusalOf(node: Node, target: Members, why: string) {
   return { ok: false, reason: 'no-commit-in-term' } as const;
 }
 
-/** Whether the members are joint, or an entry that changes them is not applied yet. */
+/** Whether the configuration is joint, or the log has a configuration entry that is not applied yet. */
 export function isChanging({ configuration, log, handedOutIndex }: Node): boolean {
   if (isJoint(configuration)) return true;
   return log.entriesFrom(handedOutIndex + 1).some(({ kind }) => kind === 'configuration');
 }
 
-/** Why no leader could hand over to a node. */
+/** The rejection for a leadership transfer to the leader itself or to a non-voter; otherwise undefined. */
 export function impossibleTransfer({ id, role, configuration }: Node, to: NodeId) {
   if (role.kind !== 'leader') return undefined;
   if (to === id) return { ok: false, reason: 'leads-already' } as const;

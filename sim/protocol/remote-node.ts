@@ -1,4 +1,5 @@
-// One node that an adapter runs: what it was asked, and what it said that was not handed out yet.
+// The proxy of one node in an adapter: its call history, and the answers that the world has not processed
+// yet.
 
 import type { NodeId, RequestId } from '../../core/index.ts';
 import { isSameRequest } from '../index.ts';
@@ -19,10 +20,10 @@ import {
 } from './past.ts';
 import type { WriteHabit } from './write-habits.ts';
 
-/** What one guess adds to a past at most: its call, and the ends of its writes. */
+/** The most calls that one guess adds to a call history: the call itself, and the confirmations of its writes. */
 const CALLS_PER_GUESS = 6;
 
-/** What a node did ahead of its turn. */
+/** A call that the look-ahead has made early, with its answer. It counts only if its event really comes next. */
 interface Guess {
   readonly turn: Turn;
   readonly past: Past;
@@ -31,44 +32,66 @@ interface Guess {
   next: Guess | null;
 }
 
-/** A node in the adapter. Copies share it, and the first that needs it takes it over. */
+/**
+ * A node in the adapter's process, and the calls that it has had. Copies of a `RemoteNode` share it, and the
+ * first that needs it becomes its owner.
+ */
 interface Instance {
   readonly number: number;
   past: Past;
   owner: RemoteNode | null;
 }
 
-/** A read gets a new name if the attempt before it has ended, which a guess cannot foresee. */
+/**
+ * The name of a read, if the input is one. A guess may have the wrong name, because a read gets a new one if
+ * its previous attempt has ended meanwhile.
+ */
 function readNameOf(asked: Asked | undefined): string | undefined {
   return typeof asked === 'object' && asked.call === 'read' ? asked.request : undefined;
 }
 
+/**
+ * A node's state is its call history, `past`. The node in the adapter's process is only a cache of that state,
+ * which `wake` rebuilds when necessary. Guesses continue `past` in order, and their answers stay out of `outputs`
+ * until `reach` confirms them, so a wrong guess cannot change a run. For example:
+ *
+ * 1. The look-ahead predicts an AppendEntries and then a tick, and the adapter executes both.
+ * 2. The AppendEntries is delivered. `reach` returns its answer without a round trip.
+ * 3. The test makes the node campaign, so the guessed tick is discarded.
+ * 4. The adapter's node has had one tick too many. `wake` starts a new one, and replays `past` to it.
+ */
 export class RemoteNode {
-  /** What became of snapshots that it sent. The node learns it with its next tick. */
+  /** Whether each snapshot that the node sent has arrived. The node is told with its next tick. */
   deliveries: { readonly to: NodeId; readonly arrived: boolean }[] = [];
-  /** Reads that it has not confirmed yet, by name. Those that are only expected have not begun. */
+  /**
+   * The node's unconfirmed reads, by name. `hasBegun` is false for a read that the look-ahead has only
+   * predicted.
+   */
   reads = new Map<string, { readonly request: RequestId; readonly hasBegun: boolean }>();
   readonly agenda = new Agenda();
-  /** Whether it was asked to report its log. */
+  /** Whether the node was started with `verbose`, and so reports its log lines. */
   isVerbose = false;
   private readonly adapter: Adapter;
-  /** Names this node since its last start. No other one of the cluster ever has the same name. */
+  /** The node's id and incarnation. As a prefix, it makes the names of reads unique in the cluster. */
   private readonly name: string;
-  /** How many names reads have got. */
+  /** How many names this node has given to reads. */
   private readCount = 0;
-  /** What it wants done and was not handed out yet. */
+  /** The answers that are not yet written into the mirror and the world's output. */
   private outputs: AdapterOutput[] = [];
-  /** What is expected to come next, and what the node has answered to it. */
+  /** The head of the linked list of calls that were made ahead of time. */
   private firstGuess: Guess | null = null;
   private lastGuess: Guess | null = null;
-  /** The repeats that the budget has set aside in case one of these is wrong. */
+  /** The replays that the budget has reserved in case one of this node's guesses is wrong. */
   private staked = 0;
-  /** It learns from the writes that have followed the last call. */
+  /** The statistics in which to record how many writes follow the last call. */
   private habit: WriteHabit | null = null;
   private writesInRow = 0;
-  /** Everything before the guesses. */
+  /** The calls that have really happened, without the guesses. */
   private past: Past;
-  /** The adapter may have lost it, and it may be behind, or have gone another way. */
+  /**
+   * The node in the adapter's process. It may be gone, be behind this history, or have diverged; `wake`
+   * repairs that.
+   */
   private instance: Instance = { number: 0, past: UNBORN, owner: null };
 
   constructor(adapter: Adapter, name: string, past: Past) {
@@ -77,7 +100,7 @@ export class RemoteNode {
     this.past = past;
   }
 
-  /** Another node in the same state. The adapter gets it once both are needed. */
+  /** Returns a copy in the same state. The adapter gets a second node only once the two diverge. */
   copy(): RemoteNode {
     this.agenda.reach(undefined);
     this.endGuesses();
@@ -104,7 +127,7 @@ export class RemoteNode {
     return name;
   }
 
-  /** The same for a read that begins now. */
+  /** Marks a request's read as begun, and returns its name. */
   beginRead(request: RequestId): string {
     const name = this.nameOfRead(request);
     this.reads.set(name, { request, hasBegun: true });
@@ -123,7 +146,7 @@ export class RemoteNode {
     if (this.instance.owner === this) this.adapter.stop(this.instance.number);
   }
 
-  /** Makes a call. The answer is also among those to be handed out. */
+  /** Makes a call, or finds its answer in the cache. The answer is returned, and also queued for `take`. */
   ask(call: NodeCall): AdapterOutput {
     this.endGuesses();
     if (call !== WRITTEN) this.habit = null;
@@ -137,7 +160,7 @@ export class RemoteNode {
     return this.advance(this.instance.past, output);
   }
 
-  /** Sets aside what a wrong guess would cost. Returns false if the budget does not have that. */
+  /** Reserves the replays that a wrong guess would cost. Returns false if the budget does not cover them. */
   stake(): boolean {
     const more = CALLS_PER_GUESS + (this.staked > 0 ? 0 : this.age + CALLS_PER_GUESS);
     if (!this.adapter.budget.stake(more)) return false;
@@ -145,21 +168,21 @@ export class RemoteNode {
     return true;
   }
 
-  /** Takes note of what the node has just answered to something that is expected to come next. */
+  /** Records the answer to a call that was made ahead of time. */
   guess(turn: Turn, asked: Asked, output: AdapterOutput, habit: WriteHabit | null = null): void {
     if (turn !== 'tick') this.adapter.budget.earn();
     this.instance.past = this.expected.add(asked, output);
     this.addGuess({ turn, past: this.instance.past, output, habit, next: null });
   }
 
-  /** The same with an answer that is remembered. Returns whether there is one. */
+  /** Like `guess`, but takes the answer from the cache. Returns false if it is not cached. */
   recall(turn: Turn, asked: Asked, habit: WriteHabit | null): boolean {
     const past = this.expected.find(asked);
     if (past !== undefined) this.addGuess({ turn, past, output: past.answer, habit, next: null });
     return past !== undefined;
   }
 
-  /** How many calls it would repeat if it had to start again. */
+  /** How many calls a replay of this node from its start would take. */
   get age(): number {
     return this.past.length;
   }
@@ -168,12 +191,15 @@ export class RemoteNode {
     return this.firstGuess !== null;
   }
 
-  /** The last answer that the node gave ahead of its turn; undefined unless it is ahead. */
+  /** The answer to the last call that was made ahead of time; undefined if no guess is open. */
   get answerAhead(): AdapterOutput | undefined {
     return this.lastGuess?.output;
   }
 
-  /** The world has come to something. Returns the answer if the node has given it already. */
+  /**
+   * Called when an event really happens. If it is the next guess, returns that answer. Otherwise discards all
+   * guesses.
+   */
   reach(turn: Turn | undefined, call?: NodeCall): AdapterOutput | undefined {
     this.agenda.reach(turn);
     const guess = this.firstGuess;
@@ -195,19 +221,20 @@ export class RemoteNode {
     return this.advance(guess.past, guess.output);
   }
 
-  /** The answers that were not handed out yet, oldest first. */
+  /** The answers that `take` has not returned yet, oldest first. */
   get waiting(): readonly AdapterOutput[] {
     return this.outputs;
   }
 
-  /** Hands out the next thing that the node wants done. */
+  /** Removes and returns the oldest unprocessed answer. */
   take(): AdapterOutput | undefined {
     return this.outputs.shift();
   }
 
   /**
-   * Gets the node ready for a call, and returns its number. The adapter is asked what it has missed. If
-   * it was replaced, or a copy or a wrong guess has gone on, the node starts again for that.
+   * Brings the node in the adapter up to date by replaying the calls that it has missed, and returns its
+   * handle. The replay begins with a new node if the process was replaced, or if a copy or a wrong guess has
+   * made the old one diverge.
    */
   wake(connection: Connection): number {
     const { adapter, expected } = this;
@@ -229,7 +256,7 @@ export class RemoteNode {
     return instance.number;
   }
 
-  /** Its past once all guesses have come true. */
+  /** The call history including all open guesses. */
   private get expected(): Past {
     return this.lastGuess?.past ?? this.past;
   }
@@ -240,7 +267,7 @@ export class RemoteNode {
     this.lastGuess = guess;
   }
 
-  /** Returns to the state before all guesses that have not come true. */
+  /** Discards the open guesses, and frees their reserved replays. */
   private endGuesses(): void {
     this.adapter.budget.release(this.staked);
     this.staked = 0;

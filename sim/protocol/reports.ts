@@ -8,7 +8,10 @@ import { serverIn } from './server/hello.ts';
 const VERSION_3_FIELDS = ['applied', 'restored', 'adapterError'] as const;
 const LOG_FIELDS = ['committed', 'progress', 'wantsSnapshot', 'memory', 'storedMembers'] as const;
 
-/** How `reports` contradicts the rest of the answer to `hello`, as the end of a sentence about that. */
+/**
+ * How `reports` contradicts the rest of the answer to `hello`, as the predicate of an error message;
+ * undefined if it does not.
+ */
 export function contradictionInReports({
   reports = [...REPORTS],
   can,
@@ -26,7 +29,7 @@ export function contradictionInReports({
   return undefined;
 }
 
-/** A field that the adapter has not declared, as the end of a sentence about the answer. */
+/** Describes a field of an answer that `hello` has not declared, as the predicate of an error message. */
 export function undeclaredIn(
   output: AdapterOutput,
   hello: HelloAnswer,
@@ -101,7 +104,10 @@ function undeclaredLogIn(output: AdapterOutput): string | undefined {
   return undefined;
 }
 
-/** Some JSON libraries cannot leave out an empty list or `false`. */
+/**
+ * Whether a field is set. An empty list and `false` count as absent, because some JSON libraries cannot omit
+ * them.
+ */
 function has(value: unknown): boolean {
   return Array.isArray(value) ? value.length > 0 : value !== undefined && value !== false;
 }

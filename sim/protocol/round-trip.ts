@@ -1,4 +1,4 @@
-// Calls that nodes get ahead of their turn, all in one go.
+// Batches the calls that the look-ahead predicts into one round trip to the adapter.
 
 import type { Adapter } from './adapter.ts';
 import type { Turn } from './agenda.ts';
@@ -8,7 +8,10 @@ import { addressed, type Asked, type NodeCall, NOTHING, WRITTEN } from './past.t
 import type { RemoteNode } from './remote-node.ts';
 import type { WriteHabit } from './write-habits.ts';
 
-/** If a test can step in, packets are lost so often that guesses pay only for nodes with so short a past. */
+/**
+ * While a test can intervene between events, guesses fail so often that they pay only for nodes with at most
+ * this many calls to replay.
+ */
 const RESTLESS_AGE_MAX = 100;
 
 interface Question {
@@ -16,18 +19,24 @@ interface Question {
   readonly turn: Turn;
   readonly asked: NodeCall;
   readonly habit: WriteHabit | null;
-  /** Whether it counts only if the answer before it has a write. Otherwise it changes nothing. */
+  /** Whether this is a speculative `written`, which is discarded unless the previous answer has a write. */
   readonly needsWrite: boolean;
 }
 
-/** Lets one node take the tick that the world has come to. Errors: throws an `AdapterFailure`. */
+/**
+ * Sends one node the tick that is due now.
+ * Errors: throws an `AdapterFailure`.
+ */
 export function askTick(adapter: Adapter, remote: RemoteNode): void {
   const trip = new RoundTrip(adapter, true);
   trip.addTick(remote);
   trip.make();
 }
 
-/** Lets one node take ticks until it has output, ahead of their turn. Errors: throws an `AdapterFailure`. */
+/**
+ * Runs up to `count` ticks of one node ahead of time, until it has output.
+ * Errors: throws an `AdapterFailure`.
+ */
 export function askTicks(adapter: Adapter, remote: RemoteNode, count: number): void {
   if (!adapter.budget.allowsGuesses || remote.recall('tick', 1, null)) return;
   adapter.ask((connection) => {
@@ -39,20 +48,23 @@ export function askTicks(adapter: Adapter, remote: RemoteNode, count: number): v
   });
 }
 
-/** Add what it `takes` in the expected order, with all ticks in a row, and then `make` it. */
+/**
+ * One batch of predicted calls. Ask `mayGuess` before adding each call, add the calls in their expected
+ * order, and then `send` the batch. All ticks must be added in a row, because they become one `tick` call.
+ */
 export class RoundTrip {
   private readonly adapter: Adapter;
-  /** Whether the first thing that is expected of each node is certain. */
+  /** Whether no test can intervene, so that the first predicted call of each node is certain. */
   private readonly isCalm: boolean;
   private readonly questions: Question[] = [];
   private readonly ticking: RemoteNode[] = [];
-  /** How many questions come before the tick. */
+  /** How many calls of the batch come before its `tick` call; -1 if it has none. */
   private tickOffset = -1;
-  /** Nodes of which something was taken. */
+  /** The nodes that have at least one guess in this batch. */
   private readonly begun: RemoteNode[] = [];
-  /** Nodes with an answer that is not remembered, so that none after it is either. */
+  /** The nodes with a call whose answer is not cached, so that none of their later answers is either. */
   private readonly open: RemoteNode[] = [];
-  /** Nodes of which nothing more is taken. */
+  /** The nodes that get no further guess in this batch. */
   private readonly closed: RemoteNode[] = [];
 
   constructor(adapter: Adapter, isCalm: boolean) {
@@ -60,7 +72,10 @@ export class RoundTrip {
     this.isCalm = isCalm;
   }
 
-  /** Whether one more thing may be guessed for a node. Any but the first depends on an answer. */
+  /**
+   * Whether one more call may be guessed for a node. Any call after its first depends on an answer that is
+   * not known yet, and so reserves credit in the budget.
+   */
   takes(remote: RemoteNode, turn: Turn, isInDoubt = false): boolean {
     if (!this.adapter.budget.allowsGuesses || this.closed.includes(remote)) return false;
     const isFirst = !this.begun.includes(remote);
@@ -76,13 +91,16 @@ export class RoundTrip {
     this.closed.push(remote);
   }
 
-  /** `habit` learns how many writes follow. */
+  /**
+   * Adds a predicted call to the batch, unless its answer is cached. `habit` will record how many writes
+   * follow it.
+   */
   add(remote: RemoteNode, turn: Turn, asked: NodeCall, habit: WriteHabit | null = null): void {
     if (!this.recalls(remote, turn, asked, habit))
       this.questions.push({ remote, turn, asked, habit, needsWrite: false });
   }
 
-  /** Adds the ends of so many writes, in case each call leads to another. */
+  /** Adds up to `count` speculative `written` calls, in case each answer has another write. */
   addWrites(remote: RemoteNode, count: number): void {
     for (let left = count; left > 0; left--) {
       if (!this.open.includes(remote) && remote.answerAhead?.write === undefined) return;
@@ -103,12 +121,15 @@ export class RoundTrip {
     this.tickOffset = this.questions.length;
   }
 
-  /** Errors: throws an `AdapterFailure`. */
+  /**
+   * Sends the batch, unless all its answers were cached.
+   * Errors: throws an `AdapterFailure`.
+   */
   make(): void {
     if (this.open.length > 0) this.adapter.ask((connection) => this.exchange(connection));
   }
 
-  /** Takes the answer from memory, if it is there. */
+  /** Takes a call's answer from the cache. Returns false if the adapter has to be asked. */
   private recalls(remote: RemoteNode, turn: Turn, asked: Asked, habit: WriteHabit | null): boolean {
     if (this.open.includes(remote)) return false;
     if (remote.recall(turn, asked, habit)) return true;

@@ -1,4 +1,4 @@
-// The call `start`, and the node that mirrors what it starts.
+// Starts a node in an adapter with the call `start`, and builds its mirror.
 
 import {
   type Configuration,
@@ -19,7 +19,10 @@ import { RemoteNode } from './remote-node.ts';
 import { optionsInSteps, stepsPerTickOf } from './steps.ts';
 import { configurationFrom, entryTo, membersOf, snapshotTo } from './translate.ts';
 
-/** `initial` has no members if the node joins. Errors: throws `Unsupported` if the adapter refuses. */
+/**
+ * Starts a library's node from its disk, and returns its mirror. `initial` is empty for a node that joins.
+ * Errors: throws `Unsupported` if the adapter refuses.
+ */
 export function startNode(
   adapter: Adapter,
   root: Past,
@@ -36,7 +39,7 @@ export function startNode(
   const { snapshot, term, votedFor: vote, base, entries, applied = 0 } = durable;
   const { snapshots, joiners } = designOf(adapter.about);
   const isFirstVersion = adapter.hello.protocol === 1;
-  // A run whose answers are remembered is part of a search, even if it keeps a trace.
+  // A run with cached answers is part of a search, so it needs no stacks, even if it keeps a trace.
   const wantsStacks = adapter.hello.protocol >= 4 && remote.isVerbose && root === UNBORN;
   const pauses = [...(boot.pauses ?? [])].map(([place, goroutines]) => ({ place, goroutines }));
   const failing = [...(boot.failing ?? [])];
@@ -80,9 +83,11 @@ export function startNode(
     ...(boot.choices && { choices: boot.choices }),
   });
   if (refused !== undefined) throw new Unsupported(refused);
-  // A log that does not lead to the snapshot is of no use, although the library has yet to remove it.
+  // The mirror ignores a log that lacks the snapshot's last entry, although the library has yet to remove
+  // that log.
   const usable = written && snapshot ? { ...durable, base: snapshot, entries: [] } : durable;
-  // Where the term is a write of its own, an entry may be durable before its term.
+  // If the term is written separately, an entry may be durable before its term, which `restoreNode` would
+  // reject.
   const enough = { ...usable, term: Math.max(term, (usable.entries.at(-1) ?? usable.base).term) };
   // The built-in Raft refuses leases without CheckQuorum, but a library may protect them otherwise.
   const accepted = { ...options, checkQuorum: true };
@@ -115,7 +120,7 @@ export function startNode(
   }
   if (appliedMembers !== undefined && appliedMembers.index > node.configurationIndex)
     adoptMembers(node, appliedMembers.index, appliedMembers.configuration, 'disk');
-  // Entries are handed out later, but their members count from the start.
+  // The committed entries are applied later, but their configurations are in effect from the start.
   for (const { index, members: changed } of committed) {
     if (changed !== undefined && index > node.configurationIndex)
       adoptMembers(node, index, configurationFrom(changed));
@@ -137,7 +142,7 @@ export function settingsOf(options: Options, { hello }: Adapter): Call<'start'>[
   });
 }
 
-/** The field `settings` of `start`, for an adapter that has declared some. */
+/** The field `settings` of `start`, for an adapter that has declared library-specific settings. */
 export function ownSettingsOf(
   { settings = [] }: HelloAnswer,
   chosen?: Boot['settings'],

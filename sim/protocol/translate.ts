@@ -1,4 +1,4 @@
-// Between the words of the protocol and the data that the simulator keeps of a node.
+// Converts entries, configurations and snapshots between the protocol's JSON and the simulator's types.
 
 import {
   type Configuration,
@@ -12,12 +12,12 @@ import {
 } from '../../core/index.ts';
 import type { AdapterEntry, AdapterSnapshot, Members } from './messages.ts';
 
-/** `3.17`: request 17 of client 3. */
+/** Formats a request id: `3.17` is request 17 of client 3. */
 export function requestText({ client, sequence }: RequestId): string {
   return `${client}.${sequence}`;
 }
 
-/** The request at the start of what `requestText` or `commandData` wrote. */
+/** Parses the request id at the start of what `requestText` or `commandData` wrote. */
 export function readRequest(data: string): RequestId {
   const [text] = data.split(' ', 1);
   const dot = text.indexOf('.');
@@ -55,8 +55,9 @@ export function configurationFrom({
 }
 
 /**
- * An entry as the log of the node has it. `previous` is the checksum of the log before it. Its members
- * are a part of it only if they count `onAppend`.
+ * Converts an adapter's entry for the mirror's log. `previous` is the checksum of the log before it. The
+ * entry keeps its configuration only with `onAppend`, which says that configurations take effect when
+ * appended.
  */
 export function entryFrom(previous: number, entry: AdapterEntry, onAppend: boolean): Entry {
   return makeEntry(previous, entry.index, entry.term, contentOf(entry, onAppend));
@@ -93,8 +94,8 @@ export function entryTo({
 type WithExtra = Snapshot & Pick<AdapterSnapshot, 'extra'>;
 
 /**
- * The data of a snapshot begins with what the simulator needs to know: the checksum of the log at its
- * end, the index of the members, and the checksum of the data itself.
+ * Converts a snapshot for an adapter. The protocol has no fields for the log's checksum, the configuration's
+ * index and the data's checksum, so these become a prefix of `data`.
  */
 export function snapshotTo(snapshot: WithExtra): AdapterSnapshot {
   const { index, term, checksum, configuration, configurationIndex, data, extra } = snapshot;

@@ -4,18 +4,18 @@
 import type { Node } from '../../core/index.ts';
 import type { AheadPacket } from '../index.ts';
 
-/** What has followed one kind of packet, on disks that take no time. */
+/** Statistics on the writes that a library makes after one kind of packet, on a disk without latency. */
 export interface WriteHabit {
-  /** How many such packets were watched. */
+  /** How many packets of this kind were observed. */
   seen: number;
-  /** The most writes in a row. */
+  /** The most consecutive writes that have followed one such packet. */
   most: number;
 }
 
 export class WriteHabits {
   private readonly byKind = new Map<string, WriteHabit[]>();
 
-  /** The habit for a packet that a node is about to get. */
+  /** The write statistics for a packet that a node is about to get. */
   of(node: Node, packet: AheadPacket): WriteHabit {
     const kind = packet.kind === 'client-request' ? packet.ask.kind : packet.kind;
     let habits = this.byKind.get(kind);
@@ -24,7 +24,10 @@ export class WriteHabits {
   }
 }
 
-/** A small number for what makes a difference to the writes of most libraries. */
+/**
+ * Classifies a packet by what decides most libraries' writes: a higher term, the node's role, and new or
+ * overlapping entries.
+ */
 function situationOf({ role, currentTerm, log }: Node, packet: AheadPacket): number {
   if (packet.kind !== 'client-request' && 'term' in packet && packet.term > currentTerm) return 0;
   if (packet.kind !== 'append-request') return role.kind === 'leader' ? 1 : 2;

@@ -28,27 +28,30 @@ export type Section =
 
 export interface ConformanceCheck {
   readonly name: string;
-  /** What an adapter must do. */
+  /** The requirement that the check tests, as a sentence for the report. */
   readonly required: string;
   readonly section: Section;
   readonly needs?: readonly Capability[];
-  /** What it reads of a node, beyond what a black box reports. */
+  /** What the adapter must report for this check to apply. */
   readonly reports?: readonly Report[];
-  /** Faults without which it makes no sense. A library's `model` can exclude them. */
+  /** The faults that the check injects. It is skipped if the library's fault model excludes one. */
   readonly faults?: readonly ExcludableFault[];
-  /** It talks to a server's kit directly, and all later checks rely on what it finds. */
+  /** The check tests a server's view, directly through the kit. If it fails, all later checks are skipped. */
   readonly isOfView?: true;
-  /** It delays a write, which needs an adapter that sees the library's syncs. */
+  /** The check delays a write, which needs an adapter that sees the library's syncs. */
   readonly delaysWrites?: true;
-  /** Rules that demand the same of a library. It does not apply if the adapter waives one. */
+  /** The rules that make the same demand in a run. The check is skipped if the adapter waives one. */
   readonly rules?: readonly string[];
-  /** Adapters for earlier versions of the protocol pass in spite of it, with a note. */
+  /** For an adapter with an older protocol version than this, a failure is only a note. */
   readonly isNoteBefore?: number;
-  /** False if the adapter's version of the protocol does not have what this is about. */
+  /** Whether the check applies to this adapter. If not, the results leave it out. */
   readonly concerns?: (hello: HelloAnswer) => boolean;
-  /** How many voters the cluster begins with. By default 3. `any`: 3, or else more. */
+  /**
+   * How many voters the cluster begins with; default 3. `any`: the smallest size from 3 on that the library
+   * allows.
+   */
   readonly voters?: number | 'any';
-  /** Gets a cluster whose nodes have not started. `newCluster` makes others like it. */
+  /** Runs the check on a cluster whose nodes have not started. `newCluster` makes others like it. */
   readonly run: (cluster: ConformanceHost, newCluster: () => ConformanceHost, stage: Stage) => void;
 }
 
@@ -57,7 +60,10 @@ export function takesGivenLogs({ hello }: ConformanceHost): boolean {
   return implementationOf(hello).can.has('given-logs');
 }
 
-/** For conformance checks that begin with a leader. They also get the ids of the other voters. */
+/**
+ * Wraps a check, so that it begins with running voters and an elected leader. `others` are the followers'
+ * ids.
+ */
 export function withLeader<Result>(
   run: (cluster: ConformanceHost, leader: ConformanceNode, others: readonly number[]) => Result,
 ): (cluster: ConformanceHost) => Result {
@@ -72,7 +78,10 @@ export function withLeader<Result>(
   };
 }
 
-/** The same, once all have applied `1.1 a`. Reads and changes wait for a commit in the leader's term. */
+/**
+ * Like `withLeader`, but all nodes have also applied the command `1.1 a`. Reads and membership changes need
+ * such a commit in the leader's term.
+ */
 export const withCommit: typeof withLeader = (run) =>
   withLeader((cluster, leader, others) => {
     propose(cluster, leader, '1.1 a');
@@ -81,7 +90,7 @@ export const withCommit: typeof withLeader = (run) =>
 
 const ELECTION = 'an election';
 
-/** Waits for a leader other than `old`, and keeps it. */
+/** Waits for a leader other than `old`, and prevents further elections (see `keptTerm`). */
 export function nextLeader(host: ConformanceHost, old?: ConformanceNode): ConformanceNode {
   const most = electionTicks(host);
   host.keptTerm = undefined;
@@ -101,8 +110,8 @@ export function nextLeader(host: ConformanceHost, old?: ConformanceNode): Confor
 }
 
 /**
- * Lets only one node campaign, until something is so. That needs no call but `tick`. The clocks of
- * the others begin late and go slowly, because a node that has just started may ignore candidates.
+ * Lets only one node campaign, until `isSo` holds. That needs no call but `tick`. The clocks of the others
+ * begin late and go slowly, because a node that has just started may ignore candidates.
  */
 export function campaignUntil(host: ConformanceHost, id: number, isSo: () => boolean): boolean {
   const { loses, options } = host;
@@ -116,7 +125,10 @@ export function campaignUntil(host: ConformanceHost, id: number, isSo: () => boo
   return isSo();
 }
 
-/** Moves one clock until the node asks for votes or pre-votes. Infinity if it does not. */
+/**
+ * Ticks one node until it requests votes or pre-votes. Returns the number of ticks, or Infinity if it never
+ * does.
+ */
 export function ticksToCampaign(host: ConformanceHost, id: number): number {
   const before = host.sent.length;
   const most = electionTicks(host);
@@ -127,7 +139,7 @@ export function ticksToCampaign(host: ConformanceHost, id: number): number {
   return Infinity;
 }
 
-/** Any message may, if the adapter does not report what messages say. */
+/** Whether a message may be a vote request. Any message may be, if the adapter does not report their kinds. */
 export function mayAskForVote(host: ConformanceHost, message: SentMessage): boolean {
   return asksForVote(message) || !host.reports('messages');
 }
@@ -136,12 +148,18 @@ export function ensureTaken(refusal: string | undefined): void {
   if (refusal !== undefined) throw new Mismatch(`the leader rejected it: ${refusal}`);
 }
 
-/** Asks a leader until it agrees. Errors: a `Mismatch` if it goes on refusing. */
+/**
+ * Repeats a request until the leader accepts it.
+ * Errors: throws a `Mismatch` if the leader keeps rejecting it.
+ */
 export function insist(host: ConformanceHost, ask: () => string | undefined): void {
   ensureTaken(refusalAfterAWhile(host, ask));
 }
 
-/** A leader may refuse until a quorum has answered it, or until a peer has caught up. */
+/**
+ * Retries a request for up to one election timeout, and returns the last rejection if none succeeds. A leader
+ * may reject requests until a quorum has answered it, or a peer has caught up.
+ */
 function refusalAfterAWhile(
   host: ConformanceHost,
   ask: () => string | undefined,
@@ -154,12 +172,12 @@ function refusalAfterAWhile(
   return refusal;
 }
 
-/** Proposes a command, and does not wait for it. */
+/** Proposes a command until the leader accepts it, without waiting for the commit. */
 export function offer(host: ConformanceHost, { id }: ConformanceNode, data: string): void {
   insist(host, () => host.call(id, { call: 'propose', data }).refused);
 }
 
-/** Proposes a command, and waits until all nodes have applied it, except some. */
+/** Proposes a command, and waits until all nodes have applied it, except those in `except`. */
 export function propose(
   host: ConformanceHost,
   leader: ConformanceNode,
@@ -209,7 +227,7 @@ export function ensureApplied(host: ConformanceHost, expected: readonly string[]
   }
 }
 
-/** Asks for other members, and waits for the outcome. Returns why the leader refused, if it did. */
+/** Requests a membership change, and waits for the outcome. Returns the reason if the leader rejects it. */
 export function askForChange(
   host: ConformanceHost,
   leader: ConformanceNode,
@@ -223,7 +241,7 @@ export function askForChange(
   return refusal();
 }
 
-/** Changes the members, and waits until the leader has applied that. */
+/** Makes a membership change, and waits until the leader has applied it. */
 export function change(host: ConformanceHost, leader: ConformanceNode, members: Members): void {
   insist(host, () => askForChange(host, leader, members));
   ensure(
@@ -236,12 +254,12 @@ export function hasMembers(node: ConformanceNode, members: Members): boolean {
   return node.members !== undefined && sameMembers(node.members, members);
 }
 
-/** The first members, but for one. */
+/** The initial configuration without the voter `removed`. */
 export function without({ members }: ConformanceHost, removed: number): Members {
   return { voters: members.voters.filter((id) => id !== removed) };
 }
 
-/** Ends a sentence with what each node is, if that is reported. */
+/** The role and term of each node, as a suffix for an error message. Empty if the adapter reports no status. */
 function statesOf(host: ConformanceHost): string {
   const states = [...host.nodes.values()].map(
     ({ id, status }) => `n${id} is a ${status.role} in term ${status.term}`,

@@ -62,7 +62,10 @@ export const SAME_HISTORY: ConformanceCheck = {
   },
 };
 
-/** It comes last, when the process has had many nodes, as it has after some runs. */
+/**
+ * Compares a used process with a fresh one. This check comes last, when the process has had many nodes, as in
+ * real use.
+ */
 export const NEW_PROCESS: ConformanceCheck = {
   name: 'a new process',
   required: 'no answer depends on the nodes that the process has had before',
@@ -70,7 +73,7 @@ export const NEW_PROCESS: ConformanceCheck = {
   voters: 'any',
   isNoteBefore: 4,
   run(cluster, newCluster, stage) {
-    // The second history has a past even if no other check has run.
+    // Run a first cluster, so that the process is a used one even if no other check has run.
     useAllFeatures(cluster);
     for (const id of [...cluster.nodes.keys()]) cluster.stop(id);
     const { length: from } = stage.exchanges;
@@ -97,7 +100,10 @@ function replaceLeader(cluster: ConformanceHost): void {
   cluster.run(3 * cluster.options.electionTimeoutTicksMin);
 }
 
-/** Goes as far as the library does. Other checks say whether that is right. */
+/**
+ * Exercises elections, snapshots and a membership change, as far as the library gets. Other checks judge the
+ * results.
+ */
 function useAllFeatures(cluster: ConformanceHost): void {
   const { can } = cluster.hello;
   replaceLeader(cluster);

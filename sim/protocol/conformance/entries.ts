@@ -33,7 +33,7 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     name: 'a command for a follower',
     required: 'a follower answers `refused`, or later `failed`, and does not pass the command on',
     section: 'refusals',
-    // A server answers its clients itself, so it may pass their requests on.
+    // A server answers its clients itself, so it may forward their requests to the leader.
     concerns: (hello) => serverIn(hello) === undefined,
     reports: ['status'],
     voters: 'any',
@@ -52,7 +52,7 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     section: 'messages',
     rules: ['entries-not-durable'],
     run: withCommit((cluster, leader, [slow, other]) => {
-      // A black box may pass commands on, so that the node that took them need not lead.
+      // A black box may forward commands, so the node that accepted them need not be the leader.
       const slowOnes = cluster.reports('status') ? [slow] : [slow, other];
       if (slowOnes.length === 1) cluster.stop(other);
       for (const id of slowOnes) cluster.slowDisks.add(id);
@@ -69,7 +69,8 @@ export const ENTRIES: readonly ConformanceCheck[] = [
       );
       cluster.slowDisks.clear();
       for (const id of slowOnes) cluster.finishWrites(id);
-      // Its followers may have deposed a leader that passes commands on.
+      // Without a status, the presumed leader may have been deposed meanwhile, so only check that a new
+      // command commits.
       if (cluster.reports('status')) ensureApplied(cluster, ['1.1 a', '1.2 b']);
       else propose(cluster, leader, '1.3 c');
     }),
@@ -106,13 +107,13 @@ export const ENTRIES: readonly ConformanceCheck[] = [
       cluster.isolate(old.id);
       for (const data of ['1.2 lost', '1.3 lost']) cluster.call(old.id, { call: 'propose', data });
       cluster.run(2);
-      // Otherwise it may step down, campaign, and come back with a higher term.
+      // Stop the old leader's clock, or it may step down, campaign, and come back with a higher term.
       cluster.paused.add(old.id);
       const leader = nextLeader(cluster, old);
       cluster.paused.clear();
       cluster.heal();
       propose(cluster, leader, '1.4 b');
-      // A node that passes commands on may have kept them, and not appended them.
+      // A black box may have queued the commands instead of appending them, and forward them later.
       ensureApplied(cluster, cluster.reports('status') ? ['1.1 a', '1.4 b'] : leader.commands);
       ensureSameLog(old, leader);
     }),
@@ -219,7 +220,10 @@ function continueFrom(cluster: ConformanceHost, disk: Partial<StoredState> | und
   }
 }
 
-/** Terms begin as in the given logs of tests. Version 1 cannot ask for empty entries, so it gets them. */
+/**
+ * A prepared disk with two commands of different terms. As in a test's initial logs, each term begins with a
+ * no-op if the library declares that. Protocol 1 cannot declare it, and gets the no-ops by default.
+ */
 function givenDisk({ hello }: ConformanceHost): Partial<StoredState> {
   const entries: AdapterEntry[] = [];
   for (const [term, data] of [

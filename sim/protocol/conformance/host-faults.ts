@@ -1,4 +1,5 @@
-// Conformance checks about what an adapter has offered for harsher hosts. One that offers none of it has none.
+// Conformance checks for optional host behaviour: a lagging or durable state machine, explicit joint
+// configurations, and library-specific settings. Each applies only if the adapter declares its feature.
 
 import type { Capability, HelloAnswer } from '../messages.ts';
 import { type ConformanceCheck, ensureTaken, propose, withCommit } from './check.ts';

@@ -41,7 +41,7 @@ export const OPTIONS = {
   inflightMax: 8,
 } as const;
 
-/** Settings that an adapter gets only if it lists them. */
+/** The values of the options that are sent only if the adapter lists them in `hello`. */
 const LISTED_OPTIONS: Required<Pick<Call<'start'>['options'], (typeof SENT_IF_LISTED)[number]>> = {
   noOp: true,
   jointConsensus: true,
@@ -51,15 +51,15 @@ const LISTED_OPTIONS: Required<Pick<Call<'start'>['options'], (typeof SENT_IF_LI
   leaseDriftPercent: 10,
 };
 
-/** Conformance checks are about the adapter, so they spare the server the harder choices. */
+/** Conformance checks test the adapter and not the server, so they turn off interleaved I/O and split streams. */
 const CHOICES = { interleavesIo: false, splitsStreams: false };
 
-/** Messages that are delivered in a tick. Some nodes answer each other without an end. */
+/** The most messages that one `settle` delivers, because some nodes answer each other for ever. */
 const DELIVERED_MAX = 200;
-/** Writes that may follow from one call. */
+/** The most consecutive writes that one call may cause. */
 const WRITES_MAX = 1000;
 
-/** A message that was sent, and after how many ticks of `run`. */
+/** A sent message with its sender, and the tick (`at`) in which it was sent. */
 export type SentMessage = AdapterMessage & { readonly from: number; readonly at: number };
 
 type OneNodeCall = { [C in Call as C['call']]: Omit<C, 'node'> }[Exclude<
@@ -69,39 +69,50 @@ type OneNodeCall = { [C in Call as C['call']]: Omit<C, 'node'> }[Exclude<
 
 type Starting = Partial<Pick<Call<'start'>, 'seed' | 'joins' | 'verbose' | 'applied'>>;
 
-/** The nodes of a cluster, by their ids. */
+/**
+ * Drives one cluster for a conformance check. `nodes` has only the running nodes, by id. Unless a node is in
+ * `slowDisks`, its writes are durable by the time `call` returns. Messages stay in `messages` until the check
+ * delivers them.
+ */
 export class ConformanceHost {
   readonly hello: HelloAnswer;
   readonly nodes = new Map<number, ConformanceNode>();
-  /** The members that the cluster begins with. */
+  /** The initial configuration. */
   readonly members: Members;
-  /** For the nodes that start from now on. */
+  /** The options for the nodes that start from now on. */
   readonly options: Call<'start'>['options'];
-  /** The library's own settings for them, where these differ from the usual ones. */
+  /** The library-specific settings for the nodes that start from now on, where they differ from the defaults. */
   settings: ReadonlyMap<string, number> = new Map();
-  /** What was sent and not delivered, in order. */
+  /** The messages in flight, oldest first. */
   messages: SentMessage[] = [];
   /** Everything that was sent. */
   readonly sent: SentMessage[] = [];
-  /** Nodes whose writes take until `finishWrite`. */
+  /** The nodes whose writes stay pending until `finishWrite`. */
   readonly slowDisks = new Set<number>();
   /** Nodes whose clocks stand still in `run`. */
   readonly paused = new Set<number>();
   /** Whether the network loses a message. */
   loses: (message: SentMessage) => boolean = () => false;
-  /** Whether its sender gets the call `lost` then. */
+  /** Whether the sender of a lost message gets the call `lost`. */
   reportsLosses: boolean;
   /**
-   * The term whose leader is kept. That stops the clock of each follower that has not heard from the
-   * leader for a while. So there is no election, however long the library takes to try a peer again.
-   * Followers that pull need their clocks to try again, so these stop only while they are cut off.
+   * The term whose leader is protected from elections. While it is set, the host stops the clock of each
+   * follower that has not heard from the leader for a while. So there is no election, however long the
+   * library takes to try a peer again. Followers that pull need their clocks to try again, so these stop only
+   * while they are cut off.
    */
   keptTerm: number | undefined;
-  /** Whether followers ask the leader for entries. It is found out when it first matters. */
+  /** Whether followers pull entries from the leader. An experiment finds that out on first use. */
   followersPull: () => boolean = () => false;
-  /** Without a status: the node that has last taken a command and applied it. */
+  /**
+   * The guessed leader of an adapter that reports no status: the last node that accepted a probe command and
+   * applied it.
+   */
   presumedLeader: ConformanceNode | undefined;
-  /** Whether a founder is restarted at once. Most conformance checks need a cluster without a leader. */
+  /**
+   * Whether a node that starts as leader without an election is restarted at once. Most checks need to begin
+   * without a leader.
+   */
   deposesFounder: boolean;
   /** The ticks of `run` so far. */
   now = 0;
@@ -109,7 +120,7 @@ export class ConformanceHost {
   /** The steps of all clocks together, so that no clock is ahead of this. */
   private steps = 0;
   private crashes = 0;
-  /** The messages in answers to `lost`. */
+  /** The messages that nodes sent in reaction to the call `lost`. */
   private readonly retries = new Set<SentMessage>();
   /** The bodies of lost retries, of which each node hears after its next step. */
   private readonly losses = new Map<ConformanceNode, unknown[]>();
@@ -120,7 +131,7 @@ export class ConformanceHost {
   private readonly wantingSnapshot = new Set<ConformanceNode>();
   private readonly connection: Pick<Connection, 'call'>;
   private readonly takeNumber: (id: number) => number;
-  /** How far the Raft is tested. */
+  /** For an unfinished Raft: the stage up to which its features are tested. */
   stage: Stage | undefined;
 
   constructor(
@@ -154,12 +165,15 @@ export class ConformanceHost {
     return isReported(this.about, report);
   }
 
-  /** Whether the stage and the model have a topic. */
+  /** Whether a feature, such as restarts, is within the tested stage and the library's fault model. */
   has(topic: StageTopic): boolean {
     return !isBeyond(this, topic) && !(topic === 'restarts' && excludesCrashes(this.hello));
   }
 
-  /** Errors: `BeyondStage` or `ExcludedRestart`. */
+  /**
+   * Skips the current check unless a feature is tested.
+   * Errors: throws `BeyondStage` or `ExcludedRestart`.
+   */
   private require(topic: StageTopic | undefined): void {
     if (topic === undefined || this.has(topic)) return;
     throw isBeyond(this, topic) ? new BeyondStage() : new ExcludedRestart();
@@ -173,9 +187,9 @@ export class ConformanceHost {
       .sort((one, other) => other.status.term - one.status.term)[0];
   }
 
-  /** The ticks that a leader gets for a task, which may begin with a lost message. */
+  /** How many ticks a check waits for a leader to finish a task, with time to recover from a lost message. */
   get patience(): number {
-    // Without messages, nothing can tell an adapter which `rpcTimeout` to declare.
+    // Wait longer if messages are not reported, because no check can then measure the library's `rpcTimeout`.
     const least = this.reports('messages') ? 6 : 20;
     return (least + 3 * contractOf(this.hello).rpcTimeout) * this.options.electionTimeoutTicksMin;
   }
@@ -240,19 +254,25 @@ export class ConformanceHost {
     return hasFounded && this.deposesFounder ? this.depose(id, { seed, verbose }) : node;
   }
 
-  /** A server names its connections by its seed, so a restart needs a new one. */
+  /**
+   * The seed for a node's start. A server kit derives connection ids from it, so each restart needs a new
+   * one.
+   */
   private seedOf(id: number): number {
     return id + 1 + (this.hello.wantsChoices === true ? 100 * this.crashes : 0);
   }
 
-  /** Restarts a founder as if it had crashed before its first entry as a leader. */
+  /**
+   * Restarts a node that began as leader without an election, as if it had crashed before its first entry as
+   * a leader.
+   */
   private depose(id: number, starting: Starting): ConformanceNode {
     const { entries, ...disk } = this.stop(id);
     const first = entries.filter(({ kind }) => kind === 'configuration');
     return this.start(id, { ...disk, commit: 0, entries: first }, starting);
   }
 
-  /** A crash. Returns what is left. */
+  /** Crashes a node, and returns its disk. */
   stop(id: number): StoredState {
     const node = this.node(id);
     this.connection.call({ call: 'stop', node: node.number });
@@ -262,7 +282,7 @@ export class ConformanceHost {
     return node.disk;
   }
 
-  /** Makes a call and does what the node wants done. */
+  /** Calls a node, and carries out its output. */
   call(id: number, call: OneNodeCall): AdapterOutput {
     const node = this.node(id);
     this.require(topicOfCall(call));
@@ -301,7 +321,10 @@ export class ConformanceHost {
     return ticks;
   }
 
-  /** What a node sends because of a loss takes time to be lost, or a prompt retry would never end. */
+  /**
+   * Reports a lost message to its sender. The loss of a retry is reported one step later, or a node that
+   * retries at once would loop for ever.
+   */
   private lose(message: SentMessage): void {
     const node = this.node(message.from);
     if (!this.retries.has(message)) this.tellLoss(node, message.body);
@@ -314,7 +337,7 @@ export class ConformanceHost {
     for (const message of this.sent.slice(length)) this.retries.add(message);
   }
 
-  /** Delivers what is under way, and what is sent because of it. */
+  /** Delivers the messages in flight, and those that they cause, up to a limit. */
   settle(): void {
     for (let count = 0; count < DELIVERED_MAX; count++) {
       const message = this.messages.shift();
@@ -359,7 +382,7 @@ export class ConformanceHost {
     }
   }
 
-  /** Runs until something is so, but at most so many ticks. Returns whether it is. */
+  /** Runs until `isSo` holds, for at most `most` ticks. Returns whether it holds. */
   runUntil(isSo: () => boolean, most = this.patience): boolean {
     for (let tick = 0; tick < most && !isSo(); tick++) this.run(1);
     return isSo();
@@ -372,7 +395,7 @@ export class ConformanceHost {
     this.ask(node, { call: 'written' });
   }
 
-  /** The same for all its writes, and for those that follow from them. */
+  /** Makes all pending writes of a node durable, and the writes that those cause. */
   finishWrites(id: number): void {
     for (let count = 0; this.node(id).writes.length > 0; count++) {
       ensure(count < WRITES_MAX, `n${id} answers each \`written\` with another \`write\``);
@@ -380,7 +403,7 @@ export class ConformanceHost {
     }
   }
 
-  /** Gives a node a snapshot of all that it has applied. Returns why it was refused. */
+  /** Gives a node a snapshot of all that it has applied. Returns the reason if the node rejects it. */
   offerSnapshot(node: ConformanceNode): string | undefined {
     const { last, members = this.members, commands } = node;
     const snapshot = { ...last, members, data: JSON.stringify(commands) };
@@ -392,7 +415,7 @@ export class ConformanceHost {
     return refused;
   }
 
-  /** Asks a node to remove what its snapshot covers. Returns why it was refused. */
+  /** Asks a node to compact its log up to its snapshot. Returns the reason if the node rejects that. */
   offerCompaction(node: ConformanceNode): string | undefined {
     const index = node.disk.snapshot?.index;
     if (index === undefined) return undefined;
@@ -401,7 +424,7 @@ export class ConformanceHost {
     return this.call(node.id, { call: 'compact', index }).refused;
   }
 
-  /** See `keptTerm`. */
+  /** Whether a follower's clock is stopped, so that it cannot start an election. See `keptTerm`. */
   private isHeldBack({ id, status, silence }: ConformanceNode): boolean {
     if (this.keptTerm === undefined || !this.reports('status') || status.role === 'leader')
       return false;
@@ -435,7 +458,7 @@ export class ConformanceHost {
     }
     if (panic !== undefined)
       throw mismatchOfPanic(panic, output, serverIn(this.hello) !== undefined);
-    // The adapter of a server does not choose what is reported.
+    // Skip this for a whole server, whose reports Whitewater derives itself.
     const undeclared = serverIn(this.hello)
       ? undefined
       : undeclaredIn(output, this.hello, this.about);
@@ -461,7 +484,10 @@ export class ConformanceHost {
     }
   }
 
-  /** The host has not made a server's snapshots, so only their index says what they contain. */
+  /**
+   * The commands in a snapshot. A whole server has its own format, so they are inferred from the snapshot's
+   * index.
+   */
   private commandsIn({ index, data }: AdapterSnapshot): readonly string[] {
     if (serverIn(this.hello) === undefined) return JSON.parse(data) as string[];
     return [...this.commands].flatMap(([at, command]) => (at <= index ? [command] : []));

@@ -40,7 +40,7 @@ export interface ConformanceResult
   readonly outcome: 'passed' | 'skipped' | 'failed';
   /** What the adapter did instead of what is required. If it has passed all the same, this is a note. */
   readonly answered?: string;
-  /** Why it is only a note. */
+  /** Why the mismatch is only a note, and not a failure. */
   readonly noteReason?: string;
   /** What to change in the answer to `hello`, or what to look for. */
   readonly advice?: string;
@@ -84,7 +84,7 @@ export function* checkConformance(
 ): Generator<ConformanceResult> {
   const connection = withViews(adapter);
   const hello = connection.call({ call: 'hello', protocol: PROTOCOL });
-  // The last digit of a node's number is its id, so that people can read the calls.
+  // A node's handle ends in its id, which makes transcripts easier to read.
   let starts = 0;
   const takeNumber = (id: number): number => (starts += 1) * 10 + id;
   const hosts: ConformanceHost[] = [];
@@ -104,7 +104,7 @@ export function* checkConformance(
       for (const { number } of nodes.values()) connection.call({ call: 'stop', node: number });
     }
   };
-  // Adapters of version 1 were never asked whether a follower catches up while its clock stands still.
+  // For protocol 1, followers are assumed not to pull, so that older adapters face no new experiment.
   let pulls = hello.protocol === 1 ? false : undefined;
   const failedSteps = new Set<string>();
   let hasWrongView = false;

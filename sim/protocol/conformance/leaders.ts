@@ -1,4 +1,4 @@
-// How a conformance check finds the leader: by the status, or by a command that a node takes and applies.
+// How a conformance check finds the leader: by the status, or by a command that a node accepts and applies.
 
 import type { ConformanceHost } from './host.ts';
 import { type ConformanceNode, PROBE } from './node.ts';
@@ -32,7 +32,10 @@ export function successorOf(host: ConformanceHost): ConformanceNode | undefined 
   return leader;
 }
 
-/** Offers a command to each node once in an election timeout, until a node has applied its own. */
+/**
+ * Finds the leader by proposing a command at every node, once per election timeout, until a node applies its
+ * own.
+ */
 function probeForLeader(host: ConformanceHost, old?: ConformanceNode): ConformanceNode | undefined {
   const taken: { node: ConformanceNode; data: string }[] = [];
   const applier = () => taken.find(({ node, data }) => node.probes.has(data))?.node;

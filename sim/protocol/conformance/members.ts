@@ -1,4 +1,4 @@
-// Conformance checks about members, and about requests that only a leader can answer.
+// Conformance checks about membership changes, and about requests that only a leader can answer.
 
 import { serverIn } from '../server/hello.ts';
 import {
@@ -148,7 +148,8 @@ export const MEMBERS: readonly ConformanceCheck[] = [
       const hasMoved = cluster.runUntil(() => cluster.leader?.id === to);
       const next = cluster.leader === undefined ? 'no node' : `n${cluster.leader.id}`;
       const answered = `${next} leads instead of n${to}`;
-      // The library has got the call if it has sent a TimeoutNow.
+      // A TimeoutNow proves that the adapter passed the call on, so a failed transfer is then the library's
+      // fault.
       ensure(hasMoved || cluster.sent.some(({ kind }) => kind === 'timeout-now'), answered);
       ensureRule('transfer-fails', hasMoved, answered);
     }),

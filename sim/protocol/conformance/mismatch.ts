@@ -1,17 +1,20 @@
-// How a conformance check compares what it gets, and how it ends if that is not what is required.
+// The assertions of conformance checks, and the errors that they throw.
 
 import type { Members } from '../messages.ts';
 
-/** What a field of the answer to `hello` should be. Undefined if it should be left out. */
+/**
+ * A suggested value for a field of the answer to `hello`. `value` is undefined if the field should be left
+ * out.
+ */
 export interface Correction {
   readonly part: 'fixed' | 'contract';
   readonly field: string;
   readonly value: unknown;
-  /** The bug that this value would hide. */
+  /** A bug that causes the same behaviour, and that declaring this value would hide. */
   readonly lookalike: string;
 }
 
-/** Ends a conformance check that does not go as required. The message says what was answered. */
+/** Thrown when a conformance check fails. The message says what the adapter did instead of what is required. */
 export class Mismatch extends Error {
   /** What to change in the answer to `hello`, or what to look for. */
   readonly advice: string | undefined;
@@ -24,9 +27,12 @@ export class Mismatch extends Error {
   }
 }
 
-/** Ends a check at a step that many checks begin with. Only the first of them fails by it. */
+/**
+ * Thrown when a shared setup step fails, such as an election. Only the first such check fails; later ones are
+ * skipped.
+ */
 export class StepNotReached extends Mismatch {
-  /** Continues "they need …". */
+  /** The setup step as a noun phrase, such as "an election". */
   readonly step: string;
 
   constructor(step: string, answered: string, advice?: string) {
@@ -53,7 +59,7 @@ export function ensure(isSo: boolean, answered: string, advice?: string): assert
   if (!isSo) throw new Mismatch(answered, advice);
 }
 
-/** Compares members in any order. A list that is left out is empty. */
+/** Whether two configurations are equal, ignoring order. A missing list counts as empty. */
 export function sameMembers(one: Members, other: Members): boolean {
   const lists = ({ voters, outgoing = [], learners = [] }: Members): number[][] =>
     [voters, outgoing, learners].map((ids) => ids.toSorted((a, b) => a - b));
@@ -64,7 +70,7 @@ export function same(one: unknown, other: unknown): boolean {
   return shown(one) === shown(other);
 }
 
-/** As JSON with sorted keys, because their order means nothing. */
+/** Formats a value as JSON with sorted keys, for comparisons and error messages. */
 export function shown(value: unknown): string {
   return JSON.stringify(value, (_, part: unknown) => sorted(part)) ?? 'nothing';
 }

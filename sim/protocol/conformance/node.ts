@@ -31,13 +31,13 @@ export const EMPTY_DISK: StoredState = {
   state: null,
 };
 
-/** Commands that only find out who leads begin like this. The state machine leaves them out. */
+/** The prefix of commands that only serve to find the leader. The state machine ignores them. */
 export const PROBE = '9.';
 
 /** A write that is not durable yet, and what waits for it. */
 interface PendingWrite {
   readonly write: Write;
-  /** The latest status when it began. */
+  /** The node's status when the write began, which supplies the commit index and the default term and vote. */
   readonly stored: Status;
   readonly messages: AdapterMessage[];
   readonly outputs: AdapterOutput[];
@@ -49,26 +49,26 @@ export class ConformanceNode {
   readonly number: number;
   status: Status = { role: 'follower', term: 0, vote: -1, leader: -1, commit: 0 };
   disk: StoredState;
-  /** Oldest first. */
+  /** The pending writes, oldest first. */
   readonly writes: PendingWrite[] = [];
-  /** All its answers, from that to `start` on. */
+  /** All answers of the node, beginning with the answer to `start`. */
   readonly answers: AdapterOutput[] = [];
-  /** The call that each of them answers. */
+  /** The name of the call for each item of `answers`. */
   readonly calls: Call['call'][] = [];
-  /** Each term and vote that its disk has had since its start. */
+  /** The durable term and vote after each write since the node started. */
   readonly votes: Pick<StoredState, 'term' | 'vote'>[] = [];
-  /** The log on its disk once it had started. */
+  /** The durable log right after the node started. */
   firstLog: readonly AdapterEntry[] = [];
-  /** The probes that it has applied. */
+  /** The leader-finding commands that the node has applied. */
   readonly probes = new Set<string>();
-  /** What it handed out to be applied. */
+  /** The committed entries that the node has applied since it started. */
   readonly applied: AdapterEntry[] = [];
-  /** Its state machine: all commands, in order, up to the entry `last`. */
+  /** The node's state machine: all commands, in order, up to the entry `last`. */
   commands: readonly string[] = [];
   last = { index: 0, term: 0 };
-  /** The last members that it applied. */
+  /** The last configuration that the node has applied. */
   members: Members | undefined;
-  /** Ticks of its clock since a leader has reached it. */
+  /** The node's ticks since it last heard from a leader. */
   silence = 0;
   private readonly commandsIn: (snapshot: AdapterSnapshot) => readonly string[];
 
@@ -89,13 +89,13 @@ export class ConformanceNode {
     return this.answers.flatMap(({ reads = [] }) => reads);
   }
 
-  /** Why it refused a request after its answer to the call, if it did. */
+  /** The reason with which the node has listed a request in `failed`, if it has. */
   lateRefusalOf(name: string): string | undefined {
     return this.answers.flatMap(({ failed = [] }) => failed).find(({ request }) => request === name)
       ?.why;
   }
 
-  /** Takes an answer. Returns the messages that may leave now. */
+  /** Processes an answer of the node. Returns the messages that need not wait for a write. */
   take(output: AdapterOutput, call: Call['call']): readonly AdapterMessage[] {
     const { status, statusAfterWrite, write, messages = [], messagesAfterWrite = [] } = output;
     this.answers.push(output);

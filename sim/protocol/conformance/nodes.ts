@@ -12,7 +12,7 @@ export const NODE_STARTS: ConformanceCheck = {
   section: 'status',
   voters: 'any',
   run(cluster) {
-    // From version 2 on, a library may keep its vote in `state`, which only it can write.
+    // From protocol 2 on, a library may keep its vote in `state`, which only it can write.
     const given = { term: 3, vote: cluster.hello.protocol === 1 ? 2 : -1 };
     const isGiven = cluster.has('restarts') && cluster.reports('writes') && takesGivenLogs(cluster);
     const { status, disk, answers } = cluster.start(0, isGiven ? given : {});
@@ -141,7 +141,10 @@ export const NODES: readonly ConformanceCheck[] = [
   },
 ];
 
-/** Randomness of less than a tick shows only once it has added up. */
+/**
+ * The lengths of a new node's first ten election timeouts. Jitter of less than a tick shows only across
+ * several.
+ */
 function timeoutsOf(cluster: ConformanceHost, seed: number): number[] {
   cluster.start(0, {}, { seed: seed * 7919 });
   return Array.from({ length: 10 }, () => ticksToCampaign(cluster, 0));
@@ -151,7 +154,10 @@ function hasAskedForVotes(cluster: ConformanceHost): boolean {
   return cluster.messages.some((message) => mayAskForVote(cluster, message));
 }
 
-/** A node may poll at fixed times, so only all that it sends in several timeouts shows a campaign. */
+/**
+ * Checks that a node with opaque messages behaves differently for different seeds. It may poll at fixed
+ * times, so this compares all that it sends during several election timeouts.
+ */
 function ensureDifferentMessages(newCluster: () => ConformanceHost): void {
   const series = new Set<string>();
   for (let seed = 1; seed <= 20 && series.size < 2; seed++) {

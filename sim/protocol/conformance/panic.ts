@@ -1,4 +1,5 @@
-// A panic ends whichever conformance check it happens in, so the name of that check says little.
+// Reports a panic with its place in the code. A panic can end any conformance check, so the check's name says
+// little.
 
 import { blamedFrames, ownFramesFirst } from '../../index.ts';
 import type { AdapterOutput } from '../messages.ts';

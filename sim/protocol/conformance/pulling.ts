@@ -24,7 +24,7 @@ export function followersPull(cluster: ConformanceHost): boolean {
       return cluster.runUntil(hasCaughtUp) && leader.status.term === term;
     })(cluster);
   } catch (error) {
-    // The conformance check that asked shows what is wrong, with its calls.
+    // Leave the failure to the calling check, which reports it with a transcript.
     if (error instanceof Mismatch) return false;
     throw error;
   }

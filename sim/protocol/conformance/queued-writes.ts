@@ -1,5 +1,5 @@
-// Conformance checks for a library that goes on while its writes wait in line. An adapter that reports
-// each of them only when its turn comes makes a correct library look wrong.
+// Conformance checks for a library that keeps running while its writes are queued. An adapter that reports
+// each write only when it begins makes a correct library look wrong.
 
 import { LATE_ENTRIES_ADVICE, IMPLIED_TERM_ADVICE, takesBack } from '../queued-writes.ts';
 import { type ConformanceCheck, withCommit } from './check.ts';
@@ -27,7 +27,8 @@ export const QUEUED_WRITES: readonly ConformanceCheck[] = [
       const replicated = Math.max(...others.map((id) => endOf(cluster.node(id).disk).index));
       if (replicated <= reported || leader.status.role !== 'leader') return;
       cluster.finishWrites(leader.id);
-      // Entries that are never written are the library's doing.
+      // Blame the adapter only if it reports the entries late. If they are never written, the library is at
+      // fault.
       ensure(
         lastReported(leader) < replicated,
         `n${leader.id} replicated its entries up to ${replicated} during a write, but the adapter reported those after ${reported} only when that write had ended`,
@@ -60,7 +61,10 @@ export const QUEUED_WRITES: readonly ConformanceCheck[] = [
   },
 ];
 
-/** A leader may reject them during a write. Then nothing waits in line. */
+/**
+ * Proposes three commands, one tick apart. A leader may reject them during a write, and then no write is
+ * queued.
+ */
 function proposeThree(cluster: ConformanceHost, { id }: ConformanceNode): void {
   for (const data of ['1.2 b', '1.3 c', '1.4 d']) {
     cluster.call(id, { call: 'propose', data });
@@ -77,7 +81,7 @@ function electAgain(cluster: ConformanceHost, ids: readonly number[]): void {
   cluster.run(1);
 }
 
-/** The highest index in any of a node's changes of its log. */
+/** The highest log index that a node has reported in `write` or `memory`. */
 function lastReported({ answers }: ConformanceNode): number {
   const changes = answers.flatMap(({ write = {}, memory = [] }) => [write, ...memory]);
   return Math.max(0, ...changes.map(({ entries }) => entries?.at(-1)?.index ?? 0));

@@ -5,22 +5,25 @@ import type { AdapterOutput, Call, TickAnswer } from '../messages.ts';
 import { Mismatch, same, shown } from './mismatch.ts';
 import type { Exchange } from './transcript.ts';
 
-/** What a repetition needs. */
+/** What a conformance check needs to replay its calls on new nodes. */
 export interface Stage {
-  /** The calls of the conformance check so far. Those of `recorded` are added. */
+  /** The calls and answers of the check so far. Calls made through `recorded` are appended. */
   readonly exchanges: readonly Exchange[];
   readonly recorded: Pick<Connection, 'call'>;
   readonly unrecorded: Pick<Connection, 'call'>;
   readonly takeNumber: (id: number) => number;
-  /** The files of a store with `unseenSyncs` may have the time of day, or random names. */
+  /**
+   * Whether writes are left out of the comparison. With `unseenSyncs`, files may have timestamps or random
+   * names.
+   */
   readonly ignoresWrites: boolean;
   /** Lets real time pass. */
   readonly pause: (milliseconds: number) => void;
-  /** Starts the adapter once more, for the time of `run`. */
+  /** Runs `run` on a fresh process of the adapter, and then ends that process. */
   readonly inNewProcess: (run: (stage: Stage) => void) => void;
 }
 
-/** A call to one node, and what came of it. */
+/** A recorded call of one node, with its answer. */
 interface Step {
   readonly node: number;
   readonly call: Exclude<Call, { call: 'hello' }>;
@@ -29,10 +32,10 @@ interface Step {
 
 type Outcome = AdapterOutput & { readonly ticks?: number };
 
-/** How a repetition differs from the first time. */
+/** How a replay differs from the original run, such as by real pauses between the calls. */
 export interface Variation {
   readonly when: string;
-  /** What can make an answer differ then. */
+  /** The likely causes if an answer differs in this variation, for the advice. */
   readonly suspects: string;
   readonly isNodeByNode?: true;
   readonly isVerbose?: true;
@@ -40,7 +43,10 @@ export interface Variation {
   readonly pauses?: true;
 }
 
-/** Short pauses let a thread overtake. The long one outlasts the usual timeouts and leases. */
+/**
+ * Short pauses give a stray real thread time to run. The long one outlasts the usual real-time timeouts and
+ * leases.
+ */
 const PAUSE_MILLISECONDS = { short: 3, long: 1100 };
 const SHORT_PAUSES = 50;
 const SHOWN_MAX = 120;
@@ -83,7 +89,7 @@ export function repeat(stage: Stage, variations: readonly Variation[]): void {
   }
 }
 
-/** A tick of several nodes is one step for each. */
+/** Splits an exchange into one recorded call for each node, since a `tick` can address several. */
 function stepsOf({ call, answer }: Exchange): Step[] {
   if (call.call === 'hello') return [];
   if (call.call !== 'tick')
@@ -96,7 +102,7 @@ function stepsOf({ call, answer }: Exchange): Step[] {
   }));
 }
 
-/** The long pause comes once a leader has committed something. */
+/** Yields the calls with real pauses between them. The long pause follows the first committed command. */
 function* slowly(steps: readonly Step[], { pause }: Stage): Generator<Step> {
   const long = steps.findIndex(
     ({ outcome: { committed = [], applied = [] } }) =>
@@ -113,7 +119,7 @@ function* slowly(steps: readonly Step[], { pause }: Stage): Generator<Step> {
 
 function outcomeOf({ recorded }: Stage, node: number, call: Step['call']): Outcome {
   if (call.call !== 'tick') return essenceOf(recorded.call({ ...call, node }));
-  // Time also stops for a line of the log.
+  // A log line also ends a `tick` early, so keep ticking until there is real output or the count is reached.
   for (let ticks = 0; ;) {
     const answer = recorded.call({ ...call, nodes: [node], count: call.count - ticks });
     const output = essenceOf(answer.outputs?.[0]);
@@ -123,7 +129,7 @@ function outcomeOf({ recorded }: Stage, node: number, call: Step['call']): Outco
   }
 }
 
-/** Without what is only for people. */
+/** An output without the node's handle, log lines, view and stacks, which may differ in a replay. */
 function essenceOf(output: AdapterOutput & { node?: number } = {}): AdapterOutput {
   const { node: _node, log: _log, view: _view, stacks: _stacks, ...rest } = output;
   return rest;

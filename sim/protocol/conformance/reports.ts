@@ -1,4 +1,5 @@
-// Conformance checks about `reports`: an adapter reports what it declares, and a status is a whole one.
+// Conformance checks about `reports`: an adapter reports what it declares, and never reads a status in the
+// middle of an update.
 
 import type { Report } from '../../index.ts';
 import type { HelloAnswer } from '../messages.ts';
@@ -15,14 +16,17 @@ import type { ConformanceHost } from './host.ts';
 import { ensure } from './mismatch.ts';
 import type { ConformanceNode } from './node.ts';
 
-/** Enough for a library that keeps a few entries behind its snapshot. */
+/**
+ * How many commands a stopped node misses. It then needs a snapshot even if the library keeps a few older
+ * entries.
+ */
 const MISSED_COMMANDS = 40;
 
 export function orTakeOut(report: Report): string {
   return `report that, or give \`reports\` without \`${report}\` in the answer to \`hello\``;
 }
 
-/** Earlier versions cannot choose what they report. */
+/** Whether the adapter's protocol version has the field `reports`. */
 const canChoose = ({ protocol }: HelloAnswer): boolean => protocol >= 3;
 
 export const DECLARED_REPORTS: readonly ConformanceCheck[] = [
@@ -94,7 +98,10 @@ function replace(cluster: ConformanceHost, old: ConformanceNode): void {
   for (const node of cluster.nodes.values()) ensureWholeStatus(node);
 }
 
-/** Half a status has the new term and the old role, which changes once nothing but writes have ended. */
+/**
+ * Fails if a status was read in the middle of a step-down: it shows a leader with the new term, and the node
+ * is a follower after nothing but `written` calls.
+ */
 function ensureWholeStatus({ id, answers, calls }: ConformanceNode): void {
   let last = answers[0].status;
   let half = undefined as string | undefined;

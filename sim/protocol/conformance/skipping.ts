@@ -1,4 +1,4 @@
-// Why a conformance check cannot be made with an adapter.
+// Decides which conformance checks to skip for an adapter.
 
 import type { Report, Stage } from '../../index.ts';
 import type { Capability, HelloAnswer } from '../messages.ts';
@@ -6,19 +6,19 @@ import { serverIn } from '../server/hello.ts';
 import type { ConformanceCheck } from './check.ts';
 import { isLaterCheck } from './stages.ts';
 
-/** One of these is given. */
+/** Why a conformance check is skipped. At most one field is set. */
 export interface Skip {
-  /** What `can` does not have. */
+  /** The capability that the check needs, and that the adapter lacks. */
   readonly lacks?: Capability;
-  /** What `reports` does not have. */
+  /** The report that the check needs, and that the adapter does not give. */
   readonly unreported?: Report;
   /** What `model` rules out: a fault, or a number of voters. */
   readonly excluded?: string;
-  /** The stage, which leaves out what it needs. */
+  /** The tested stage, if the check needs a feature of a later one. */
   readonly beyond?: Stage;
-  /** The rule in `waivers`. */
+  /** The rule that the check tests, and that the adapter waives. */
   readonly waived?: string;
-  /** The step that it needs, and at which an earlier check has failed. */
+  /** The setup step that the check needs, and at which an earlier check has failed. */
   readonly waitsFor?: string;
 }
 

@@ -12,7 +12,7 @@ import type { ConformanceHost } from './host.ts';
 import { ensure } from './mismatch.ts';
 import { endOf, type ConformanceNode } from './node.ts';
 
-/** How many offers, each after one more command, a library may let pass. */
+/** How many snapshot offers a library may ignore. One command is committed between two offers. */
 export const OFFERS_MAX = 200;
 
 export const SNAPSHOTS: readonly ConformanceCheck[] = [

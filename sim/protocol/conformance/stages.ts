@@ -1,4 +1,5 @@
-// Conformance checks at a stage. A check is skipped as soon as it does something that the stage leaves out.
+// Conformance checks for an unfinished Raft, which is tested only up to a stage. A check is skipped as soon
+// as it does something that the stage leaves out.
 
 import {
   electionsSuggestion,
@@ -15,7 +16,7 @@ import type { KitOutput } from '../schema/server.ts';
 import type { ConformanceCheck } from './check.ts';
 import type { Exchange } from './transcript.ts';
 
-/** Ends a conformance check as skipped. */
+/** Ends a conformance check as skipped, because it uses a feature beyond the tested stage. */
 export class BeyondStage extends Error {}
 
 /** Ends a conformance check as skipped, because it restarts a node and the model excludes crashes. */
@@ -37,7 +38,7 @@ export function topicOfCall({ call }: Pick<Call, 'call'>): StageTopic | undefine
   return TOPIC_OF_CALL[call];
 }
 
-/** Whether what a check declares shows that it comes after a stage. */
+/** Whether a check's `needs` or `rules` belong to a later stage than `stage`. */
 export function isLaterCheck(
   { needs = [], rules = [] }: ConformanceCheck,
   stage: Stage | undefined,
@@ -49,7 +50,10 @@ export function isLaterCheck(
   return topics.some((topic) => topic !== undefined && isBeyond({ stage }, topic));
 }
 
-/** What all conformance checks have seen of a Raft. */
+/**
+ * Records whether a Raft has led, applied or stored anything in any conformance check, to suggest a stage for
+ * it.
+ */
 export class Abilities {
   private hasStatus = false;
   private hasLed = false;
@@ -78,7 +82,7 @@ export class Abilities {
     this.hasApplied ||= (raft?.commit ?? 0) > 0 || answers.some(({ error }) => error === undefined);
   }
 
-  /** An earlier stage than that of the checks, if one would fit. */
+  /** Suggests an earlier stage if the Raft has never applied a command, or has never stored anything. */
   suggestion(
     stage: Stage | undefined,
     hello: Pick<HelloAnswer, 'model'> = {},

@@ -1,4 +1,4 @@
-// Calls and answers as people read them.
+// Formats the calls and answers of a conformance check for its report.
 
 import type { Call, TickAnswer } from '../messages.ts';
 
@@ -8,7 +8,7 @@ export interface Exchange {
   readonly answer: unknown;
 }
 
-/** The lines that crossed the pipe. Ticks in which nothing happened are counted instead. */
+/** One line for each call and each answer. Consecutive ticks without output are summed up in one line. */
 export function transcript(exchanges: readonly Exchange[]): string[] {
   const lines: string[] = [];
   let quiet = 0;

@@ -18,7 +18,7 @@ export const VOTES: readonly ConformanceCheck[] = [
       const leads = (): boolean => node.status.role === 'leader';
       const hasWon = campaignWithSlowDisk(cluster, node, leads);
       ensure(hasWon, `with n1 there to vote for it, n0 stayed a ${node.status.role}`);
-      // A leader may store that it leads in place of its vote.
+      // Search all writes, because a leader may later overwrite its vote with a record that it leads.
       const isDurable = node.votes.some(
         ({ term, vote }) => vote === 0 && term === node.status.term,
       );
@@ -151,10 +151,10 @@ function isVote({ kind, refused = false }: SentMessage): boolean {
   return kind === 'vote-response' && !refused;
 }
 
-/** The term, the vote and more may each be a write of its own. */
+/** The most writes in one election. The term, the vote and other state may each be a separate write. */
 const WRITES_MAX = 20;
 
-/** Lets n0 campaign until something is so. A write of `slow` ends only if nothing else can happen. */
+/** Lets n0 campaign until `isSo` holds. A write of `slow` completes only if nothing else can happen. */
 function campaignWithSlowDisk(
   cluster: ConformanceHost,
   slow: ConformanceNode,

@@ -19,7 +19,10 @@ import { takeViolations } from './violations.ts';
 import { takeWords } from './words.ts';
 import { takeMemory, takeWrite } from './writes.ts';
 
-/** Hands out the answers whose turn has come. `taken`: the message that the node was given. */
+/**
+ * Writes a node's queued answers into its mirror and into `out`. `taken`: the message that this call
+ * delivered, if any.
+ */
 export function handOut(node: MirroredNode, out: Output, taken?: Message): void {
   const { remote, mirror } = node;
   const { writesAsked } = mirror;
@@ -38,7 +41,7 @@ function take(node: MirroredNode, answer: DerivedOutput, out: Output): void {
   const output = mirror.hasLog ? answer : withoutLog(answer);
   const { write, stopped, statusAfterWrite } = output;
   if (mirror.hasStopped) return;
-  // From version 3 on, a node may also stop at its removal, which only the host can judge.
+  // From protocol 3 on, a node may also stop at its removal, which only the host can judge.
   const mayStop = mirror.mayStop || mirror.adapter.hello.protocol >= 3;
   const panic = output.panic ?? (mayStop ? undefined : stopped);
   const status = statusAfterWrite ?? output.status;
@@ -50,7 +53,7 @@ function take(node: MirroredNode, answer: DerivedOutput, out: Output): void {
   if (output.raised !== undefined)
     for (const { access } of output.raised) mirror.notify({ kind: 'raised', access });
   if (stopped !== undefined) {
-    // It ends before any of this answer is carried out.
+    // The node stops before the rest of this answer is carried out.
     mirror.hasStopped = true;
     const offered = { by: mirror.offeredBy, index: mirror.offeredIndex };
     return mirror.notify({
@@ -112,7 +115,10 @@ function take(node: MirroredNode, answer: DerivedOutput, out: Output): void {
   }
 }
 
-/** Entries from `next` up to a snapshot at `covered` were to be applied before it, so they are only checked. */
+/**
+ * Filters out the committed entries from `next` up to `covered`, the index of a snapshot that the same answer
+ * installs. The snapshot replaces their effect, so they are checked but not applied.
+ */
 function withoutCovered(
   { mirror }: MirroredNode,
   committed: readonly AdapterEntry[],
@@ -135,7 +141,8 @@ function send(
 ): void {
   if (messages === undefined) return;
   for (const each of messages) {
-    // The core's output has no kind `other`, but the world sends all of it as packets, which do.
+    // The cast is safe: `Message` lacks the kind `other`, but the world sends the output as packets, which
+    // have it.
     const message = messageFrom(node, each) as Message;
     if (isInFormerName(node, message)) node.mirror.wasHeldBack = true;
     else out.push(message);
@@ -159,7 +166,10 @@ function takeCommit(
   for (const entry of committed) takeCommitted(node, entry, out);
 }
 
-/** An entry is to be applied: the one in the log, unless the implementation hands out another. */
+/**
+ * Queues a committed entry to be applied, and adopts its configuration. If it differs from the entry in the
+ * log, the library's version is applied, so that the checks see the difference.
+ */
 function takeCommitted(node: MirroredNode, committed: AdapterEntry, out: Output): void {
   const { index, members } = committed;
   if (!node.mirror.hasLog) {
@@ -182,7 +192,7 @@ function takeCommitted(node: MirroredNode, committed: AdapterEntry, out: Output)
   out.events.push({ kind: 'configuration-changed', configuration, index });
 }
 
-/** Takes what became of earlier requests. */
+/** Processes an answer's confirmed reads and late rejections. */
 function takeOutcomes(
   node: MirroredNode,
   output: AdapterOutput,
@@ -190,7 +200,7 @@ function takeOutcomes(
   out: Output,
 ): void {
   const { remote, mirror } = node;
-  // With version 1, a read that is confirmed as its leader changes is refused.
+  // In protocol 1, a read is rejected if the answer that confirms it also changes the node's leader.
   if (hasNewLeader && mirror.adapter.hello.protocol === 1) refuseReads(node, out);
   for (const { request: name, index: given } of output.reads ?? []) {
     const index = mirror.hasLog ? given : mirror.commandCount;
@@ -206,7 +216,10 @@ function takeOutcomes(
   if (hasNewLeader) refuseReads(node, out);
 }
 
-/** The reads that a node has begun are lost with its leader. Only the host knows who waits for them. */
+/**
+ * Rejects a node's pending reads after its leader has changed. A library may drop them, and only the host
+ * knows their clients.
+ */
 function refuseReads({ remote, mirror }: MirroredNode, out: Output): void {
   for (const [name, { request, hasBegun }] of remote.reads) {
     if (!hasBegun) continue;

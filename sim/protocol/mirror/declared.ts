@@ -1,5 +1,5 @@
-// Notices an adapter of version 3 that reports less than it has declared, before a rule takes that for a
-// fault of the library.
+// Detects an adapter that reports less than it has declared (protocol 3 and later), before a rule blames the
+// library.
 
 import { isReported } from '../../index.ts';
 import { ownError } from '../check-answer.ts';
@@ -19,7 +19,10 @@ export function checkFields(node: MirroredNode, output: AdapterOutput): void {
     throw adapter.fail(withLastLines(ownError(`on n${id}`, output.adapterError), node, output));
 }
 
-/** Takes an answer before the mirror does. Errors: throws if it shows that something is left out. */
+/**
+ * Throws if an answer shows that the adapter omits a status, message kinds or entries. Call it before the
+ * mirror is updated.
+ */
 export function checkComplete(node: MirroredNode, output: AdapterOutput): void {
   const { adapter } = node.mirror;
   if (adapter.hello.protocol < 3) return;
@@ -42,7 +45,7 @@ function missingStatus(
   return 'has started without a `status`: report one in the answer to `start` and after each change, or answer `hello` with `"reports": []`';
 }
 
-/** A node that is elected, or campaigns after a pre-vote, has asked for votes. */
+/** Returns an error text if a node has won votes or pre-votes, although all its messages had the kind `other`. */
 function missingKinds(node: MirroredNode, output: AdapterOutput): string | undefined {
   const { mirror, role, configuration } = node;
   if (mirror.hasSentKind || !isReported(mirror.adapter.about, 'messages')) return undefined;

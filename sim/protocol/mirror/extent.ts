@@ -5,9 +5,12 @@ import type { LogIndex, NodeId } from '../../../core/index.ts';
 import { AdapterFailure } from '../connection.ts';
 import type { AdapterOutput, Members, Status } from '../messages.ts';
 
-/** One for each cluster. It only grows. */
+/**
+ * The highest node id and log index that one cluster has had. Both only grow, so copies of a world can share
+ * them.
+ */
 export class Extent {
-  /** The names that its nodes have reported in `own`. */
+  /** The names of the library-specific values that any node has reported in `own`. */
   readonly ownNames = new Set<string>();
   private lastId: NodeId = 0;
   private lastIndex: LogIndex = 0;
@@ -22,17 +25,20 @@ export class Extent {
     return this.lastIndex > 0;
   }
 
-  /** Takes note of nodes that the host has named. */
+  /** Raises the highest node id to cover a configuration that comes from the host. */
   addNodes({ voters, learners = [], outgoing = [] }: Nodes): void {
     this.lastId = Math.max(this.lastId, ...voters, ...learners, ...outgoing);
   }
 
-  /** Takes note of a log that reaches so far. */
+  /** Raises the highest log index to at least `index`. */
   addIndex(index: LogIndex = 0): void {
     if (index > this.lastIndex) this.lastIndex = index;
   }
 
-  /** Takes an answer of node `id`. Errors: throws an `AdapterFailure` that names the field. */
+  /**
+   * Checks that an answer of node `id` names no unknown node, and commits no entry beyond every log.
+   * Errors: throws an `AdapterFailure` that names the field.
+   */
   check(id: NodeId, output: AdapterOutput): void {
     const { write, messages, messagesAfterWrite, status, statusAfterWrite, progress } = output;
     if (write !== undefined) this.checkChange(id, 'write', write);
@@ -62,7 +68,10 @@ export class Extent {
     for (const { members } of entries) this.checkMembers(id, `${field}.entries`, members);
   }
 
-  /** A node may know of a commit before it writes the entries, so its own log is no bound. */
+  /**
+   * Checks a status against the longest log of the cluster, because a node may learn of a commit before it
+   * has the entries.
+   */
   private checkStatus(id: NodeId, field: string, { vote, leader, commit }: Status): void {
     if (vote > this.lastId) this.checkNode(id, `${field}.vote`, vote);
     if (leader > this.lastId) this.checkNode(id, `${field}.leader`, leader);
@@ -75,7 +84,7 @@ export class Extent {
     throw new AdapterFailure(
       'unclear',
       `\`${field}.commit\` of n${id} is ${commit}, but no node has written an entry after ${this.lastIndex}: report entries in \`write\` no later than the status that counts on them`,
-      // A library can cause this too, so a list of known findings needs a fact for it.
+      // A library's bug can cause this too, so a list of known bugs needs a stable text to match.
       'it commits entries that no node has',
     );
   }

@@ -1,5 +1,5 @@
-// With version 1 of the protocol, the answer to `start` is handed out with the node's next call, and
-// the hashes of its runs depend on that. The checks must not take it for the effect of that call.
+// With version 1 of the protocol, the answer to `start` is processed with the node's next call, and the
+// hashes of its runs depend on that. The checks must not take it for the effect of that call.
 
 import type { Message, Output } from '../../../core/index.ts';
 import type { AdapterOutput } from '../messages.ts';
@@ -7,9 +7,9 @@ import { handOut } from './answers.ts';
 import type { MirroredNode } from './mirror.ts';
 
 /**
- * Hands out the answer to a request of an earlier term. Checks look at what such a request changed
- * as soon as `step` returns. So if only earlier answers change something, all waits for `finishCall`.
- * `earlierCount`: how many answers waited before the request came.
+ * Processes the answer to a request with a stale term. As soon as `step` returns, the checks verify that such
+ * a request changed nothing. So if the node has ignored it, but `earlierCount` older answers are still
+ * queued, all answers wait for `finishCall`. Otherwise their changes would be blamed on the stale request.
  */
 export function handOutAfterOldRequest(
   node: MirroredNode,
@@ -24,7 +24,10 @@ export function handOutAfterOldRequest(
   else handOut(node, out, request);
 }
 
-/** Hands out what has waited, before the host looks at the call as a whole. */
+/**
+ * Processes the answers that `handOutAfterOldRequest` has postponed, before the host handles the call's
+ * output.
+ */
 export function finishCall(node: MirroredNode): void {
   const { postponed } = node.mirror;
   if (postponed === null) return;

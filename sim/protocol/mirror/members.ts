@@ -1,4 +1,4 @@
-// The members that a mirrored node goes by.
+// Tracks the configuration that is in effect on a mirrored node.
 
 import type { Configuration, LogIndex, Node, Output } from '../../../core/index.ts';
 import type { StandIns } from '../../index.ts';
@@ -6,7 +6,10 @@ import type { AdapterOutput } from '../messages.ts';
 import { configurationFrom } from '../translate.ts';
 import type { MirroredNode } from './mirror.ts';
 
-/** `assumedFrom` is absent if the library has reported these members with their entry. */
+/**
+ * Puts a configuration into effect on a mirrored node. `assumedFrom` says what the mirror inferred it from,
+ * and is absent if the library has reported it.
+ */
 export function adoptMembers(
   node: MirroredNode,
   index: LogIndex,
@@ -17,12 +20,12 @@ export function adoptMembers(
     node.mirror.assumedMembers = assumedFrom;
   node.configuration = configuration;
   node.configurationIndex = index;
-  // After a restart, an entry is handed out again.
+  // A restarted node applies its entries again, so do not record a configuration twice.
   const { index: last = -1 } = node.configurations.at(-1) ?? {};
   if (index > last) node.configurations.push({ index, configuration });
 }
 
-/** A node has a configuration from its disk, and has yet to apply the entries up to there again. */
+/** Adopts a configuration that a restarted node has loaded from its disk, before it applies that entry again. */
 export function takeStoredMembers(
   node: MirroredNode,
   { index, members }: NonNullable<AdapterOutput['storedMembers']>,
@@ -36,13 +39,16 @@ export function takeStoredMembers(
   out.events.push({ kind: 'configuration-adopted', configuration, index });
 }
 
-/** Keeps an earlier configuration than the one in effect, for a snapshot that ends in between. */
+/**
+ * Records a configuration that is older than the one in effect, because a snapshot between the two will need
+ * it.
+ */
 export function rememberMembers(node: Node, index: LogIndex, configuration: Configuration): void {
   const others = node.configurations.filter((known) => known.index !== index);
   node.configurations = [...others, { index, configuration }].sort((a, b) => a.index - b.index);
 }
 
-/** Returns to the members before `from`, because the log was truncated there. */
+/** Returns to the configuration before `from`, because the log was truncated there. */
 export function rollBackMembers(node: MirroredNode, from: LogIndex, out: Output): void {
   if (node.configurationIndex < from) return;
   node.configurations = node.configurations.filter(({ index }, at) => at === 0 || index < from);

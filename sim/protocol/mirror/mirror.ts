@@ -1,5 +1,5 @@
-// The mirror of a foreign node: a `Node` into which its answers are written, so that checks,
-// conditions and diagrams work as usual. What the protocol does not report stays empty.
+// The mirror of a library's node: a `Node` into which its answers are written, so that checks, conditions and
+// diagrams work as usual. What the protocol does not report stays empty.
 
 import {
   type Configuration,
@@ -28,9 +28,9 @@ export interface MirroredNode extends Node {
   waitingCommit?: LogIndex;
 }
 
-/** A commit that counts only once a write is durable. */
+/** A commit index and entries from `statusAfterWrite`, which take effect only once a write is durable. */
 interface WaitingCommit {
-  /** The number of that write, from 1. */
+  /** The number of the write to wait for, counted from 1 since the node started. */
   readonly write: number;
   readonly commit: LogIndex | undefined;
   readonly committed: readonly AdapterEntry[];
@@ -38,80 +38,105 @@ interface WaitingCommit {
 
 const NO_VALUES: ReadonlyMap<string, string> = new Map();
 
-/** What a `Node` has no place for. Lists are replaced and never changed, so copies share them. */
+/**
+ * The state of a library's node for which `Node` has no field. Each start of the node gets a new one.
+ *
+ * - `writesDurable` never exceeds `writesAsked`, and between calls, `writes` adds up to their difference. So
+ *   the library gets exactly one `written` for each of its writes.
+ * - `waiting` is in the order of the writes, so entries are applied in the order in which they were reported.
+ * - Lists and maps are replaced and never changed, so copies share them.
+ */
 export class Mirror {
   readonly adapter: Adapter;
   readonly extent: Extent;
   /** How often the node was started, including this time. */
   readonly incarnation: number;
-  /** Whether its adapter reports its writes. */
+  /** Whether the adapter reports its writes. If not, the mirror's log stays empty. */
   readonly hasLog: boolean;
   stored: Stored;
-  /** Only once its memory and its disk have differed. */
+  /** The log as written to disk. Undefined until it first differs from the log in memory. */
   written: WrittenLog | undefined = undefined;
-  /** The entry of the configuration that it has from `storedMembers`. Earlier ones take no effect. */
+  /**
+   * The index of the configuration from `storedMembers`. Applying an earlier configuration entry does not
+   * replace it.
+   */
   storedMembersIndex: LogIndex = 0;
   lastWrite: AdapterOutput['write'] = undefined;
-  /** How many writes it has asked for, and how many of them are durable. */
+  /** How many writes the node has asked for, and how many of them are durable. */
   writesAsked = 0;
   writesDurable = 0;
-  /** By write of the server that is not durable yet, oldest first: how many of the node's it is. */
+  /** For each pending write of the simulated disk, oldest first: how many of the library's writes it combines. */
   writes: readonly number[] = [];
-  /** How often the end of a write has led to another, since any other call. */
+  /** How many `written` calls in a row the node has answered with another write. */
   writesInRow = 0;
   /** The node's term and last index at the first of the writes that `writesInRow` counts. */
   termOfFirstWrite = 0;
   indexOfFirstWrite = 0;
   /** The calls and ticks that the node got while it was writing, and may have queued. */
   backlog = 0;
-  /** Set from the limit of writes in a row until the next write is durable. */
+  /** Whether the next write must take a tick, because the node has reached the limit of consecutive writes. */
   delaysWrite = false;
   waiting: readonly WaitingCommit[] = [];
-  /** If its writes are not reported: how many commands it has applied, or loaded with a snapshot. */
+  /** If writes are not reported: how many commands the node has applied, or loaded with a snapshot. */
   commandCount = 0;
-  /** The last requests that it has not responded to, oldest first. */
+  /** The last requests that the node has not responded to, oldest first. */
   unanswered: readonly Message[] = [];
-  /** The id of the newest request that it has got. */
+  /** The id of the newest request that the node has received. */
   newestRequest = 0;
-  /** The last leader that has sent it entries or a snapshot, and up to where. */
+  /**
+   * The last leader that has sent the node entries or a snapshot. `offeredIndex` is the highest index that it
+   * sent.
+   */
   offeredBy = NOBODY;
   offeredIndex: LogIndex = 0;
-  /** Whether it has got a message of the kind `other`, which may say anything. */
+  /** Whether the node has received a message of the kind `other`, whose content is unknown. */
   hasGotOther = false;
-  /** A configuration that it has appended before any node could have told it one. */
+  /** A configuration that the node has appended by itself, before it heard from any leader. */
   inventedMembers: Configuration | null = null;
-  /** The commit index in its last status. */
+  /** The commit index in the node's last status. */
   reportedCommit: LogIndex = 0;
   hasReportedCommit = false;
-  /** These five are only for `StandIns`. The logs agree again once the mirror's is compacted up to `agreesAt`. */
+  /**
+   * Why the mirror's log starts at another index than the library's, until it is compacted up to `agreesAt`.
+   * This field and the next four only feed `StandIns`, which tells a report what the mirror has assumed.
+   */
   logStart: { readonly cause: StandIns['logStart']; readonly agreesAt: LogIndex } | null = null;
   assumedMembers: StandIns['members'] = undefined;
   wasHeldBack = false;
   hasGuessedRejection = false;
   refusedStepDown: string | undefined = undefined;
-  /** Only within a call: a request whose answer is handed out at the end. See first-call.ts. */
+  /** A stale request whose answer is processed at the end of the current call. See first-call.ts. */
   postponed: { readonly out: Output; readonly request: Message } | null = null;
   notices: readonly Notice[] = [];
   served: readonly ServerAnswer[] = [];
-  /** The values that it has reported in `own`, by name. */
+  /** The library-specific values that the node has reported in `own`, by name. */
   own: ReadonlyMap<string, string> = NO_VALUES;
   unheardTicks = 0;
   wantsSnapshot = false;
-  /** The two switches of `Edition` with these names. */
+  /**
+   * Whether an unanswered vote request counts as rejected. This and the next field copy switches of
+   * `Edition`.
+   */
   guessesRejections = false;
   guessesRedirects = false;
-  /** How far its durable state machine had come when it started. */
+  /** The last index that the node's durable state machine had applied when the node started. */
   appliedAtStart: LogIndex = 0;
-  /** Whether it was told of a storage error, and whether it has given up because of one. */
+  /** Whether a storage error was injected, after which the library may stop the node. */
   mayStop = false;
   hasStopped = false;
-  /** Whether it has reported a status, and sent a message of the kind `other` and of another, since it started. */
+  /**
+   * Whether the node has reported a status since it started. The next two say whether it has sent a message
+   * of the kind `other`, and one of any other kind.
+   */
   hasStatus = false;
   hasSentOther = false;
   hasSentKind = false;
-  /** The node that it was last asked to hand over to. */
+  /** The target of the last leadership transfer that the node accepted. */
   transferTarget = -1;
-  /** Where the last offers of a snapshot and of a compaction ended. Neither is repeated. */
+  /**
+   * The indexes of the last snapshot and the last compaction that the host offered, so that it repeats
+   * neither.
+   */
   offeredSnapshot: LogIndex = 0;
   offeredCompaction: LogIndex = 0;
 
@@ -127,7 +152,7 @@ export class Mirror {
     this.notices = [...this.notices, notice];
   }
 
-  /** A request of a leader reaches the node. */
+  /** Records that the node has received an AppendEntries or an InstallSnapshot, and up to which index. */
   noteOffer(request: Extract<Message, { kind: 'append-request' | 'snapshot-request' }>): void {
     const index =
       request.kind === 'append-request'

@@ -7,7 +7,7 @@ import type { AdapterEntry, AdapterOutput, Status } from '../messages.ts';
 import { entryFrom } from '../translate.ts';
 import type { MirroredNode } from './mirror.ts';
 
-/** How every command begins that Whitewater proposes. */
+/** Matches the request id with which every command from Whitewater begins. */
 const PROPOSED = /^\d+\.\d+ /;
 
 /** An answer without the parts of its status that mean nothing without a log. */
@@ -22,7 +22,10 @@ function roleOf(status: Status): Status {
   return { ...status, vote: NOBODY, commit: 0 };
 }
 
-/** Takes `restored`. What was to be applied before is part of the snapshot. */
+/**
+ * Processes `restored`, the commands of a loaded snapshot. It covers the entries that were waiting to be
+ * applied.
+ */
 export function takeRestored(node: MirroredNode, commands: readonly string[], out: Output): void {
   const { mirror } = node;
   out.committed.clear();
@@ -34,7 +37,7 @@ export function takeRestored(node: MirroredNode, commands: readonly string[], ou
   mirror.notify({ kind: 'restored', entries });
 }
 
-/** The commands of `applied`, each with its place. */
+/** Turns the commands of `applied` into entries with consecutive indexes. */
 export function numbered(
   { mirror }: MirroredNode,
   commands: readonly string[] = [],

@@ -14,14 +14,17 @@ import { isReported, type OtherMessage, UNREPORTED_TERM } from '../../index.ts';
 import type { AdapterMessage } from '../messages.ts';
 import type { MirroredNode } from './mirror.ts';
 
-/** A message that an adapter made, in the simulator's words, with the original. */
+/** A library's message as a packet of the simulator, with the original in `body`. */
 export type Carried = (Message | OtherMessage) & {
   readonly body: unknown;
-  /** How often its sender had been started. */
+  /** How often the sender had been started. */
   readonly incarnation: number;
-  /** Only if a response says no more than where the log ends: the term of that entry. */
+  /** For a response with `logEnd`, which only says where its sender's log ends: the term of that last entry. */
   readonly endTerm?: Term | undefined;
-  /** Only if it may answer a leader: the id of the newest request that its sender had got. */
+  /**
+   * For a response to AppendEntries or InstallSnapshot: the id of the newest request that its sender had
+   * received.
+   */
   readonly newestRequest?: number;
 };
 
@@ -168,7 +171,7 @@ export function messageFrom(
   }
 }
 
-/** Entries are in the log of the node that sends them, so an adapter only says how many. */
+/** Looks up the entries of an AppendEntries in its sender's log, because an adapter reports only their number. */
 function entriesAfter(log: Log, index: number, count: number): readonly Entry[] {
   const entries: Entry[] = [];
   const last = Math.min(index + count, log.lastIndex);
@@ -179,10 +182,13 @@ function entriesAfter(log: Log, index: number, count: number): readonly Entry[] 
   return entries;
 }
 
-/** More entries than this in one message are not told apart. */
+/** The most placeholder entries that are created for one message. */
 const UNSEEN_MAX = 1000;
 
-/** Entries of a log that is not reported. Only their indexes are known. */
+/**
+ * Placeholders for the entries of an AppendEntries, if the adapter reports no log. Only their indexes are
+ * real.
+ */
 function unseenEntries(index: number, count: number): readonly Entry[] {
   const content = {
     kind: 'command',

@@ -6,7 +6,7 @@ import type { AdapterOutput } from '../messages.ts';
 import type { MirroredNode } from './mirror.ts';
 import { withLastLines } from './words.ts';
 
-/** Ends the adapter, and returns what to throw. */
+/** Builds the failure to throw for a node's panic, and ends the adapter or its nodes. */
 export function failureOfPanic(
   node: MirroredNode,
   said: string,
@@ -26,7 +26,8 @@ function partsOf(
   hasView: boolean,
 ): Omit<Panic, 'node'> {
   const given = stacks?.find(({ at }) => at === 'panic')?.frames ?? [];
-  // Lists of known bugs name a panic by its first frame, so that stays the same for adapters of 1.0.
+  // Reorder frames only for an adapter with a view. Lists of known bugs identify a panic by its first frame,
+  // which must not change for the adapters of release 1.0.
   const frames = hasView ? ownFramesFirst(given) : given;
   const nameless = namelessFrames(frames);
   return {

@@ -5,7 +5,10 @@ import type { AdapterOutput } from '../messages.ts';
 import { IMPLIED_TERM_ADVICE, LATE_ENTRIES_ADVICE, takesBack } from '../queued-writes.ts';
 import type { MirroredNode } from './mirror.ts';
 
-/** Takes a write before the mirror has stored its term and vote. */
+/**
+ * Flags a write that reverts the term or vote which the previous write took from the status. Call it before
+ * `mirror.stored` is updated.
+ */
 export function watchTerm(node: MirroredNode, write: NonNullable<AdapterOutput['write']>): void {
   const { id, mirror } = node;
   const { lastWrite } = mirror;
@@ -24,7 +27,10 @@ export function watchTerm(node: MirroredNode, write: NonNullable<AdapterOutput['
   });
 }
 
-/** Takes an answer after the mirror has its changes of the log. */
+/**
+ * Flags a node that sends or applies an entry which its adapter has not reported yet. Call it after the
+ * mirror's log is updated.
+ */
 export function watchEntries({ id, mirror, log }: MirroredNode, output: AdapterOutput): void {
   // An answer with a write is skipped, because its messages may have been sent before that write
   // shortened the log.

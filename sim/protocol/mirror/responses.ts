@@ -1,5 +1,6 @@
-// Which request a response belongs to, and what it refuses. Silence refuses nothing, because a node
-// with blocking storage responds only after its write. `Edition.guessesRejections` is the exception.
+// Matches a library's responses to their requests, and derives events for rejections. Silence is no
+// rejection, because a node with blocking storage responds only after its write. `Edition.guessesRejections`
+// is the exception.
 
 import {
   type Message,
@@ -22,7 +23,10 @@ const RESPONSE_TO = new Map<Message['kind'], Message['kind']>([
 ]);
 const RESPONSES = new Set(RESPONSE_TO.values());
 
-/** Looks at the responses in `out`. `taken`: the message that this call gave the node, if any. */
+/**
+ * Gives each response in `out` the id of its request, and records rejections. `taken`: the message that this
+ * call delivered, if any.
+ */
 export function noteResponses(node: MirroredNode, out: Output, taken?: Message): void {
   let open = taken !== undefined && RESPONSE_TO.has(taken.kind) ? taken : undefined;
   open = noteResponsesIn(out.messagesAfterWrite, node, out, open);
@@ -64,7 +68,10 @@ function answers(response: Message, { kind, from }: Message): boolean {
   );
 }
 
-/** The oldest request that fits a late response, and if possible one of its term. */
+/**
+ * Removes and returns the request that a late response answers: the oldest that fits and has the response's
+ * term, or else the newest that fits.
+ */
 function takeEarlier({ mirror }: MirroredNode, response: Message): Message | undefined {
   const fitting = mirror.unanswered.filter((request) => answers(response, request));
   const request = fitting.find((one) => termOf(one) === termOf(response)) ?? fitting.at(-1);
@@ -104,7 +111,7 @@ function noteRefusal(
   }
 }
 
-/** A reason for which Raft demands the refusal, if there is one. */
+/** The reason for which Raft requires this vote request to be rejected, or `unknown` if there is none. */
 function reasonOf(
   { currentTerm, votedFor, log }: Node,
   { kind, from, term, lastLogIndex, lastLogTerm }: Extract<Message, { lastLogIndex: number }>,
@@ -113,7 +120,8 @@ function reasonOf(
   const isBehind =
     lastLogTerm < log.lastTerm || (lastLogTerm === log.lastTerm && lastLogIndex < log.lastIndex);
   if (isBehind) return 'log-behind';
-  // A vote binds no pre-vote, whose term may be the candidate's present one or its next.
+  // An earlier vote does not explain a rejected pre-vote, whose term may be the candidate's current or next
+  // one.
   if (kind === 'pre-vote-request') return 'unknown';
   return term === currentTerm && votedFor !== NOBODY && votedFor !== from ? 'voted' : 'unknown';
 }

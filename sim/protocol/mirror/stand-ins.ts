@@ -1,4 +1,4 @@
-// What the mirror of a node shows although its library has not reported it.
+// Lists where a node's mirror shows an assumption of the host, and not what the library has reported.
 
 import { awaitsAddition } from '../../../core/index.ts';
 import type { StandIns } from '../../index.ts';
@@ -7,7 +7,7 @@ import type { MirroredNode } from './mirror.ts';
 export function standInsOf(node: MirroredNode): StandIns {
   const { mirror, remote, log } = node;
   const { logStart } = mirror;
-  // With version 1, the answer to `start` is not handed out before the node's next call.
+  // In protocol 1, the answer to `start` stays queued until the node's next call.
   const unread = remote.waiting.findLast(({ status }) => status !== undefined)?.status;
   const isKnown = mirror.hasLog && (mirror.hasReportedCommit || unread !== undefined);
   const commitIndex = unread?.commit ?? mirror.reportedCommit;

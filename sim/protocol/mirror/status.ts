@@ -10,7 +10,10 @@ import {
 import type { AdapterOutput, Status } from '../messages.ts';
 import type { MirroredNode } from './mirror.ts';
 
-/** Takes all of a status but its commit index. */
+/**
+ * Copies the role, term, vote and leader of a status into the mirror. `takeCommitIndex` handles the commit
+ * index.
+ */
 export function takeStatus(node: Node, status: Status, out: Output): void {
   const { role, term, vote, leader } = status;
   if (role !== node.role.kind || term !== node.currentTerm) noteRole(node, status, out);
@@ -23,8 +26,8 @@ export function takeStatus(node: Node, status: Status, out: Output): void {
 }
 
 export function takeCommitIndex(node: MirroredNode, commit: LogIndex): void {
-  // A node may know that entries are committed before it hands them out to be written. And its
-  // snapshot and its durable state are committed, whether or not the library's variable says so.
+  // Clamp the reported commit index. It may be beyond the log, if the node has not written those entries yet.
+  // It may also be below the snapshot or the durable state machine, whose entries are committed anyway.
   const { mirror } = node;
   const least = Math.max(node.snapshot?.index ?? 0, mirror.appliedAtStart);
   const within = Math.max(Math.min(commit, node.log.lastIndex), least);
@@ -40,7 +43,7 @@ export function takeCommitIndex(node: MirroredNode, commit: LogIndex): void {
 
 export function takeProgress({ id: own, role }: Node, progress: AdapterOutput['progress']): void {
   if (progress === undefined || role.kind !== 'leader') return;
-  // On such short lists, `fill` takes many times as long.
+  // Loops are many times faster than `fill` on such short arrays.
   for (let id = 0; id < role.matchIndex.length; id++) role.matchIndex[id] = undefined;
   for (let id = 0; id < role.nextIndex.length; id++) role.nextIndex[id] = undefined;
   const targets: number[] = [];
@@ -54,7 +57,7 @@ export function takeProgress({ id: own, role }: Node, progress: AdapterOutput['p
   role.targets = isSorted ? targets : targets.sort((a, b) => a - b);
 }
 
-/** Tells what a change of role or term means, as the core does itself. */
+/** Emits the event that the built-in Raft would for this change of role or term: a campaign, or a step-down. */
 function noteRole({ role, currentTerm }: Node, next: Status, out: Output): void {
   const { term } = next;
   if (next.role === 'pre-candidate') {

@@ -1,14 +1,20 @@
-// The violations of its own rules that an adapter reports.
+// Violations of rules that an adapter defines and checks itself.
 
 import { adapterRuleCode, harmless, topFrames } from '../../index.ts';
 import { adapterFault } from '../connection.ts';
 import type { AdapterOutput } from '../messages.ts';
 import type { MirroredNode } from './mirror.ts';
 
-/** More than for other stacks, because the first frames are the adapter's. */
+/**
+ * The most stack frames kept for a violation. It is more than for other stacks, because the first are the
+ * adapter's.
+ */
 const FRAMES_MAX = 8;
 
-/** Takes the first of each rule. Errors: throws an `AdapterFailure` if a name cannot be that of a rule. */
+/**
+ * Passes on the first violation of each rule in an answer.
+ * Errors: throws an `AdapterFailure` if a rule's name is invalid.
+ */
 export function takeViolations(
   { id, mirror }: MirroredNode,
   violations: NonNullable<AdapterOutput['violations']>,

@@ -1,4 +1,5 @@
-// What a node says for people and for conditions: log lines, its view, stacks and its own values. No check reads it.
+// A node's diagnostics: log lines, its view, stacks and library-specific values. Reports and a test's
+// conditions read them, but no rule does.
 
 import { isServer, ownFramesFirst, RollingHash, topFrames } from '../../index.ts';
 import { adapterFault, type AdapterFailure } from '../connection.ts';
@@ -8,12 +9,15 @@ import type { MirroredNode } from './mirror.ts';
 /** The most lines and stacks of one answer that are passed on. */
 const LOG_LINES_MAX = 100;
 const STACKS_MAX = 100;
-/** The most own values of a node, and the most characters of one. */
+/** The most library-specific values (`own`) of a node, and the most characters in each. */
 const VALUES_MAX = 32;
 const VALUE_LENGTH_MAX = 200;
 const NAME = /^[A-Za-z]\w{0,39}$/;
 
-/** Errors: throws an `AdapterFailure` if an own value is beyond the limits. */
+/**
+ * Passes on an answer's diagnostics and goroutine pauses.
+ * Errors: throws an `AdapterFailure` if `own` has an invalid name, or too many names.
+ */
 export function takeWords(node: MirroredNode, output: AdapterOutput): void {
   const { mirror } = node;
   const { log, view, own, stacks, paused } = output;
@@ -35,7 +39,10 @@ export function takeWords(node: MirroredNode, output: AdapterOutput): void {
   }
 }
 
-/** Adds what a node has logged last to its failure, because the world hears no notices of a failed call. */
+/**
+ * Attaches a node's last log lines to its failure, because the world never processes the notices of a failed
+ * call.
+ */
 export function withLastLines(
   failure: AdapterFailure,
   { id, mirror }: MirroredNode,
@@ -65,7 +72,7 @@ function problemOf(name: string, own: ReadonlyMap<string, string>): string | und
   return `more than ${VALUES_MAX} names in \`own\`, the last being \`${name}\`: report fewer, or join several in one text`;
 }
 
-/** A long value ends in its hash, so that two that differ only further on still differ. */
+/** Truncates a long value and appends its hash, so that values with the same beginning still differ. */
 function shortened(value: string): string {
   if (value.length <= VALUE_LENGTH_MAX) return value;
   const hash = new RollingHash();

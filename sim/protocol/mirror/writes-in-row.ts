@@ -3,23 +3,37 @@
 import { AdapterFailure } from '../connection.ts';
 import type { Mirror, MirroredNode } from './mirror.ts';
 
-/** Writes that may follow each other without another call. Each takes a level of the stack. */
+/**
+ * The most consecutive writes without any other call. The host confirms them recursively, so each takes stack
+ * space.
+ */
 const WRITES_IN_ROW_MAX = 500;
 
-/** The same for a disk that cannot wait, whose writes take no stack. One request may bring hundreds of entries, each with several writes. */
+/**
+ * The limit on consecutive writes with `unseenSyncs`, where writes cannot be delayed, but take no stack
+ * space. One request may bring hundreds of entries, each with several writes.
+ */
 const UNSEEN_WRITES_MAX = 10_000;
 
-/** The writes that one queued call or tick explains. */
+/** How many writes a node may need for each call or tick that it has queued. */
 const WRITES_PER_INPUT = 20;
 
-/** A call or a tick ends the row. The wait at the limit adds no backlog, so endless writes use theirs up. */
+/**
+ * Resets the count of consecutive writes at a call or a tick, and adds that input to the backlog of a node
+ * that is writing. Inputs during the forced delay at the limit do not count, so endless writes use up the
+ * backlog.
+ */
 export function countInput(mirror: Mirror): void {
   mirror.writesInRow = 0;
   if (mirror.writes.length === 0) mirror.backlog = 0;
   else if (!mirror.delaysWrite) mirror.backlog += 1;
 }
 
-/** Errors: throws at the limit, unless the node works off a backlog or stores its leader's entries, and the disk `canWait` for the next tick. */
+/**
+ * Counts a write that answers `written`. At the limit, the write is delayed by a tick if the disk `canWait`,
+ * and the node is working off a backlog or storing its leader's entries.
+ * Errors: throws an `AdapterFailure` at the limit in any other case.
+ */
 export function countWriteInRow(node: MirroredNode, canWait: boolean): void {
   const { id, mirror, currentTerm, log, role } = node;
   if (mirror.writesInRow === 0) {

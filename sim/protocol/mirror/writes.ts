@@ -1,4 +1,5 @@
-// What a node writes to its log and its snapshot, written into its mirror. The disk follows that.
+// Applies a node's reported changes of its log and snapshot to its mirror, from which the simulated disk
+// copies them.
 
 import {
   continueAfterFailures,
@@ -29,7 +30,10 @@ export function takeWrite(node: MirroredNode, write: Write, out: Output): void {
   mirror.written?.take(node, write);
 }
 
-/** The checks see the change in `out.write`, but that needs no write. */
+/**
+ * Applies a change of the log that is only in memory. The checks see it in `out.write`, but no disk write
+ * begins.
+ */
 export function takeMemory(node: MirroredNode, change: Write, out: Output): void {
   const { needed } = out.write;
   partFromDisk(node, out);
@@ -37,7 +41,7 @@ export function takeMemory(node: MirroredNode, change: Write, out: Output): void
   out.write.needed = needed;
 }
 
-/** Begins to keep the log of the disk apart. */
+/** Starts to track the log on disk separately from the log in memory. */
 function partFromDisk({ mirror, log, snapshot }: MirroredNode, out: Output): void {
   mirror.written ??= new WrittenLog(log.copy(), snapshot, out.write);
 }
@@ -55,7 +59,7 @@ function changeLog(node: MirroredNode, change: Write, out: Output): void {
 function install(node: MirroredNode, snapshot: Snapshot, keepsLog: boolean, out: Output): void {
   const { index, term } = snapshot;
   const { log } = node;
-  // What was to be applied before is part of the snapshot.
+  // The snapshot covers the entries that were waiting to be applied.
   out.committed.clear();
   node.mirror.waiting = [];
   node.handedOutIndex = index;
@@ -95,7 +99,7 @@ function replaceLog(node: MirroredNode, snapshot: Snapshot, out: Output): void {
 
 function keepTaken(node: MirroredNode, snapshot: Snapshot, out: Output): void {
   node.mirror.notify({ kind: 'taken', snapshot });
-  // A newer one may have arrived while this one was written.
+  // A newer snapshot may have been installed while this one was being written.
   if (snapshot.index <= coveredIndex(node) || snapshot.index > node.log.lastIndex) return;
   store(node, snapshot, out);
   out.events.push({ kind: 'snapshot-taken', index: snapshot.index });
@@ -108,7 +112,8 @@ function store(node: MirroredNode, snapshot: Snapshot, out: Output): void {
 
 function truncateFrom(node: MirroredNode, asked: LogIndex, out: Output): void {
   const covered = coveredIndex(node);
-  // The log then continues after the snapshot, and what is left before that gap is of no use.
+  // A truncation inside the snapshot leaves a gap before the next entry, so drop all that the snapshot
+  // covers.
   if (asked <= covered) {
     if (asked > node.log.baseIndex + 1) noteCoveredWrite(node);
     compactTo(node, covered, out);
@@ -121,7 +126,7 @@ function truncateFrom(node: MirroredNode, asked: LogIndex, out: Output): void {
   if (countsOnAppend(node)) rollBackMembers(node, index, out);
 }
 
-/** Entries replace the end of the log from the first of them on. */
+/** Appends entries to the mirror's log, replacing everything from the first entry's index on. */
 function takeEntries(node: MirroredNode, entries: readonly AdapterEntry[], out: Output): void {
   const { id, log } = node;
   const covered = coveredIndex(node);
@@ -134,7 +139,7 @@ function takeEntries(node: MirroredNode, entries: readonly AdapterEntry[], out: 
       const range =
         previous === undefined ? `${log.baseIndex + 1} to ${log.lastIndex + 1}` : previous + 1;
       const message = `n${id} writes entries from index ${index} on, but its log can continue only at ${range}`;
-      // A library can cause a gap too, so a list of known findings needs a fact for it.
+      // A library's bug can cause a gap too, so a list of known bugs needs a stable text to match.
       const fact = index > log.lastIndex + 1 ? 'its log has a gap' : '';
       throw new AdapterFailure('unclear', message, fact);
     }
@@ -164,7 +169,8 @@ function append(node: MirroredNode, written: AdapterEntry, out: Output): void {
       ? withWrittenMembers(plain, configurationFrom(members))
       : plain;
   const { index, kind, configuration } = entry;
-  // A falling term was reported as the library's. The mirror follows it, so that the run can go on.
+  // The rules have been told if the term decreases. Append the entry despite the log's assertion, so the run
+  // can continue.
   if (entry.term >= log.lastTerm) log.append(entry);
   else
     continueAfterFailures(

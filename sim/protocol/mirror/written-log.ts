@@ -16,13 +16,20 @@ import type { AdapterEntry, AdapterOutput } from '../messages.ts';
 import { entryFrom, entryTo, snapshotFrom } from '../translate.ts';
 import type { MirroredNode } from './mirror.ts';
 
+/**
+ * `log` has no holes, but need not contain the last entry of `snapshot`: a library may store a snapshot first, and
+ * cut its log in a later write. Every change is also recorded in `changes`, so that the simulated disk can follow.
+ */
 export class WrittenLog {
   private readonly log: Log;
-  /** It may be ahead of the log, or conflict with it. */
+  /** The newest stored snapshot. It may be ahead of the log, or conflict with it. */
   private snapshot: Snapshot | null;
-  /** Stored after `snapshot`, but older. A node that never loaded the newer one continues its log from here. */
+  /**
+   * A snapshot with a lower index that was stored after `snapshot`. A node that never loaded the newer one
+   * continues its log from here.
+   */
   private older: Snapshot | undefined;
-  /** Only within a call: what the disk has yet to hear of. */
+  /** The changes of the current call that the simulated disk has not collected yet. */
   private changes: Output | undefined;
 
   /** `earlier`: what an earlier answer within this call has written. */
@@ -32,7 +39,10 @@ export class WrittenLog {
     if (earlier?.needed === true) Object.assign(this.out.write, earlier);
   }
 
-  /** Undefined if the log on a disk leads to its snapshot, as it does unless a crash came in between. */
+  /**
+   * Returns the log of a disk on which it lacks the snapshot's last entry, as after a crash between the two
+   * writes. Undefined for any other disk.
+   */
   static apartFromSnapshot({ snapshot, base, entries }: DurableState): WrittenLog | undefined {
     if (snapshot === null) return undefined;
     const log = new Log(entries, base);
@@ -41,7 +51,8 @@ export class WrittenLog {
 
   take(node: MirroredNode, write: NonNullable<AdapterOutput['write']>): void {
     const { snapshot, keepsLog = false, taken, truncate, entries = [], compact } = write;
-    // The mirror's log tells the rules of any other write.
+    // Report only `diskOnly` writes to the rules. writes.ts reports the others when it changes the mirror's
+    // log.
     const tell = (what: LogWrite): void => {
       if (write.diskOnly === true) node.mirror.notify({ kind: 'wrote', write: what });
     };
@@ -55,7 +66,7 @@ export class WrittenLog {
     if (compact !== undefined) this.compactTo(node, compact, tell);
   }
 
-  /** Stores a snapshot. A restart gets the newest. */
+  /** Stores a snapshot without changing the log. A restart gets the snapshot with the highest index. */
   keep(snapshot: Snapshot): void {
     const newest = this.snapshot?.index ?? 0;
     if (snapshot.index < newest) this.older = snapshot;
@@ -83,7 +94,10 @@ export class WrittenLog {
     for (const entry of rest) this.append(node, entryTo(entry));
   }
 
-  /** The last index up to `most` at which it has the entry of a node's memory, or a snapshot. */
+  /**
+   * The highest index up to `most` at which the written log matches the log in memory, or that the snapshot
+   * covers.
+   */
   agreedIndex(memory: Log, most: LogIndex): LogIndex {
     const { log } = this;
     const covered = Math.min(most, this.snapshot?.index ?? 0);
@@ -92,7 +106,7 @@ export class WrittenLog {
     return Math.max(index, covered);
   }
 
-  /** What the writes since the last such call do to the disk. */
+  /** Returns and clears the changes that the simulated disk has not collected yet. */
   takeChanges({ log, commitIndex }: MirroredNode): NonNullable<Stored['written']> {
     const { write } = this.out;
     this.changes = undefined;
@@ -109,7 +123,7 @@ export class WrittenLog {
     return (this.changes ??= new Output());
   }
 
-  /** The snapshot on which a log rests that is to begin after this index. */
+  /** The snapshot that must precede the log if the log is to begin after `index`. */
   private snapshotFor(index: LogIndex): Snapshot | null {
     return this.older?.index === index && index > this.log.baseIndex ? this.older : this.snapshot;
   }
@@ -155,7 +169,8 @@ export class WrittenLog {
     const onAppend = node.mirror.adapter.about.membersCountOn === 'append';
     const entry = entryFrom(log.lastChecksum, written, onAppend);
     const own = node.log.entryAt(index);
-    // The mirror's log reports a falling term once the node has the entry in memory.
+    // Ignore the log's assertion on a decreasing term. That is reported once the node has the entry in
+    // memory.
     continueAfterFailures(
       () => undefined,
       () => log.append(own?.checksum === entry.checksum ? own : entry),

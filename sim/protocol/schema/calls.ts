@@ -1,11 +1,11 @@
-// What Whitewater asks of an adapter.
+// The schemas of the calls that Whitewater sends to an adapter.
 
 import { type TProperties, Type } from '@sinclair/typebox';
 import { GOROUTINES, STORAGE_ACCESSES } from '../../index.ts';
 import { EntrySchema, MembersSchema, SnapshotSchema } from './data.ts';
 import { choice, flag, natural, nodeId, nodeOrNone, object, text } from './parts.ts';
 
-/** A call, with the name in `call` and these parameters. */
+/** The schema of a call, with the name in `call` and these parameters. */
 function call<N extends string, P extends TProperties>(
   name: N,
   parameters: P,

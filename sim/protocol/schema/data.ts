@@ -1,4 +1,4 @@
-// What both calls and answers contain: members, entries and snapshots.
+// The schemas that calls and answers share: configurations, entries and snapshots.
 
 import { Type } from '@sinclair/typebox';
 import { flag, ids, natural, object, text } from './parts.ts';

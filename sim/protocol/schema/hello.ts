@@ -13,7 +13,7 @@ import { choice, flag, natural, object, text } from './parts.ts';
 /** The newest version of the protocol that this simulator speaks. */
 export const PROTOCOL = 5;
 
-/** What an implementation may be able to do, each with what it makes possible. */
+/** The capabilities that an adapter can declare in `can`, each with the calls or checks that it enables. */
 export const CAPABILITIES = {
   campaign: '`campaign`',
   timeouts: '`timeout`',
@@ -55,10 +55,10 @@ export const CAPABILITIES = {
   'start-errors': '`failing` in `start`, and `raised` in answers',
 } as const;
 
-/** Something that an implementation may be able to do. */
+/** An optional feature that an adapter declares in `can`. */
 export type Capability = keyof typeof CAPABILITIES;
 
-/** Settings that are sent only to an adapter that lists them. */
+/** The options that are sent only to an adapter that lists them in `hello`. */
 export const SENT_IF_LISTED = [
   'noOp',
   'jointConsensus',
@@ -68,7 +68,10 @@ export const SENT_IF_LISTED = [
   'leaseDriftPercent',
 ] as const;
 
-/** Settings that an implementation may follow. All must follow the shortest election timeout and the heartbeat interval. */
+/**
+ * The options that an adapter can list as supported. Every adapter gets the minimum election timeout and the
+ * heartbeat interval.
+ */
 export const ADJUSTABLE = [
   'electionTimeoutTicksMax',
   'preVote',

@@ -1,8 +1,8 @@
-// The types of fields, each with its description for the manual.
+// Shorthands for the schemas of fields, each with a description for the manual.
 
 import { type TObject, type TProperties, Type } from '@sinclair/typebox';
 
-/** An object without other fields than these, so that a misspelled one is noticed. */
+/** The schema of an object that allows no other fields, so that a misspelled one is noticed. */
 export function object<P extends TProperties>(properties: P, description?: string): TObject<P> {
   return Type.Object(properties, {
     additionalProperties: false,

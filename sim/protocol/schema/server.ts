@@ -15,7 +15,10 @@ const oneOf = <const Word extends string>(words: readonly Word[], description: s
     ),
   );
 
-/** Each of `fields` is a name in the paper, and its value is the server's name for that field. */
+/**
+ * The schema by which an adapter names one RPC. It maps each of the paper's `fields` to the server's name for
+ * it.
+ */
 function rpc(description: string, ...fields: readonly string[]) {
   const names = ['term', 'replyTerm', ...fields].map(
     (field) => [field, Type.Optional(Type.String())] as const,
@@ -157,7 +160,7 @@ export type KitView = Static<typeof ViewSchema>;
 export type KitItem = Static<typeof ItemSchema>;
 export type KitRpc = Static<typeof RpcSchema>;
 
-/** What the call `request` asks of the adapter's functions. */
+/** An operation that the call `request` runs on a whole server, through the adapter's functions. */
 export type Operation =
   | { op: 'put'; key: string; value: string; client: number; sequence: number }
   | { op: 'delete'; key: string; client: number; sequence: number }

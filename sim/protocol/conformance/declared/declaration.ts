@@ -12,7 +12,10 @@ import { type Fields, type Fixed, lookalikeOf, withLookalike } from './lookalike
 
 const OF_VERSION_1: readonly string[] = ['configuration', 'applies', 'removedLeader'];
 
-/** What the library did, and the value that says so. `allows` names others that are true as well. */
+/**
+ * The observed value of a declared field, with the evidence. `allows` accepts other values that fit the
+ * behaviour too.
+ */
 export interface Seen<Value> {
   readonly value: Value;
   readonly because: string;
@@ -20,12 +23,12 @@ export interface Seen<Value> {
 }
 
 interface About<Value> extends Pick<ConformanceCheck, 'needs' | 'reports' | 'voters'> {
-  /** Continues "`contract.ids` says …". */
+  /** What the field declares, worded to complete a sentence such as "`contract.ids` says …". */
   readonly says: string;
   readonly watch: (cluster: ConformanceHost, newCluster: () => ConformanceHost) => Seen<Value>;
 }
 
-/** The conformance check about one field. */
+/** Builds the conformance check that compares a field of `contract` or `fixed` with the library's behaviour. */
 export function declaration<Field extends keyof Fields>(
   field: Field,
   { says, watch, ...rest }: About<Fields[Field]>,
@@ -76,7 +79,10 @@ export function declaration<Field extends keyof Fields>(
   };
 }
 
-/** Two conformance checks about a setting, of which one runs: it is fixed, or a test can choose it. */
+/**
+ * Builds two conformance checks for a boolean option. One applies if the option is fixed, and the other if
+ * tests can set it.
+ */
 export function setting(option: keyof Fixed, about: About<boolean>): ConformanceCheck[] {
   const { says, watch, ...rest } = about;
   const chosen: ConformanceCheck = {

@@ -1,4 +1,4 @@
-// What an adapter declares about the start of a cluster, and about elections.
+// Checks what an adapter declares about the start of a cluster, and about elections.
 
 import { campaignUntil, type ConformanceCheck, ticksToCampaign, withLeader } from '../check.ts';
 import { asksForVote, type SentMessage } from '../host.ts';

@@ -1,4 +1,4 @@
-// What an adapter declares about committing, applying and compacting entries.
+// Checks what an adapter declares about committing, applying and compacting entries.
 
 import { type ConformanceCheck, propose, withCommit } from '../check.ts';
 import type { ConformanceHost } from '../host.ts';
@@ -40,7 +40,7 @@ export const DECLARED_LOG: readonly ConformanceCheck[] = [
       return {
         value: 'after-write',
         because: 'a follower and a leader with slow disks both waited for `written`',
-        // In version 1, the other value is only a permission.
+        // In protocol 1, `during-write` only permits early applying, so declaring it is never wrong.
         allows: () => cluster.hello.protocol === 1,
       };
     }),
@@ -71,7 +71,7 @@ export const DECLARED_LOG: readonly ConformanceCheck[] = [
   }),
 ];
 
-/** Whether a node applies more than its disk has, while that is slow and a command is proposed. */
+/** Whether a node with a slow disk applies an entry before that entry is durable there. */
 function appliesEarly(
   cluster: ConformanceHost,
   leader: ConformanceNode,

@@ -1,5 +1,6 @@
 // A declaration makes the checks accept a behaviour, so it can hide a bug that shows in the same way. This
-// has such a bug for every value that Whitewater can advise, and the compiler asks for one with each new design.
+// file describes such a bug for every value that Whitewater can advise, and the compiler asks for one with
+// each new design.
 
 import type { Contract } from '../../hello.ts';
 import type { HelloAnswer } from '../../messages.ts';
@@ -7,14 +8,14 @@ import type { HelloAnswer } from '../../messages.ts';
 export type Fixed = Required<NonNullable<HelloAnswer['fixed']>>;
 export type Fields = Contract & Fixed;
 
-/** A number is declared or, as 0, left out. */
+/** A field's possible values, as keys of a table. A number has two cases: declared, or left out (0). */
 type Cases<Value> = Value extends number
   ? 'declared' | 'left-out'
   : Value extends string | boolean
     ? `${Value}`
     : never;
 
-/** Each continues "a bug looks the same: …". */
+/** For each value of each field, a bug with the same behaviour, worded to follow "a bug that looks the same:". */
 const LOOKALIKES: { readonly [Field in keyof Fields]: Record<Cases<Fields[Field]>, string> } = {
   noOp: {
     true: 'a new leader may write old entries again under new indexes',
@@ -109,7 +110,7 @@ export function lookalikeOf<Field extends keyof Fields>(
   return bugs[value === 0 ? 'left-out' : 'declared'];
 }
 
-/** Ends every advice to declare a design. */
+/** Appends to an advice the warning that a bug could cause the same behaviour. */
 export function withLookalike(advice: string, lookalike: string): string {
   return `${advice}, but first rule out a bug that looks the same: ${lookalike}`;
 }

@@ -1,4 +1,4 @@
-// What an adapter declares about changes of members.
+// Checks what an adapter declares about membership changes.
 
 import { contractOf } from '../../hello.ts';
 import {
@@ -93,14 +93,14 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
         return {
           value: 'told',
           because: `a node that was cut off for ${patience} ticks still applied its removal`,
-          // A follower that pulls finds out by itself.
+          // A follower that pulls learns of its removal by itself, so `not-told` is right as well.
           allows: () => cluster.followersPull(),
         };
       }
       return {
         value: 'not-told',
         because: 'a node that was cut off during its removal never applied it',
-        // A leader may give up in the end.
+        // A leader may give up after a while, so `told` is right if it holds for a short partition.
         allows: () => isToldAfter(newCluster(), cluster.options.heartbeatTicks),
       };
     },
@@ -128,7 +128,7 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
           because: `n${id} did not catch up when it was added again`,
         };
       }
-      // A manual may forbid what the library does not prevent.
+      // `never-reused` is right as well, because a library's manual may forbid what its code allows.
       return { value: 'reusable', because: `n${id} was added again`, allows: () => true };
     }),
   }),
@@ -148,7 +148,7 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
 const configurationAtLeader = withCommit(
   (cluster, leader, [removed, away]): Seen<'append' | 'apply'> => {
     const before = leader.last.index;
-    // The two that are left are a majority of the old voters, but not of the new ones.
+    // The two connected nodes are a majority of the old voters, but not of the new ones.
     cluster.isolate(away);
     const refusal = askForChange(cluster, leader, without(cluster, removed));
     if (leader.last.index > before) {
@@ -167,7 +167,10 @@ const configurationAtLeader = withCommit(
   },
 );
 
-/** A leader may count a removal earlier than its followers do. Elections go by theirs. */
+/**
+ * Whether a follower with an uncommitted removal in its log can be elected by the old voters alone. A leader
+ * may adopt a configuration earlier than its followers, but elections depend on the followers.
+ */
 const isElectedByOldVoters = withCommit((cluster, leader, [removed, id]) => {
   const follower = cluster.node(id);
   const before = leader.last.index;
@@ -182,7 +185,7 @@ const isElectedByOldVoters = withCommit((cluster, leader, [removed, id]) => {
   return campaignUntil(cluster, id, () => follower.status.role === 'leader');
 });
 
-/** Whether a node learns of its removal, if it is cut off until so many ticks after the commit. */
+/** Whether a node learns of its removal, if it is cut off until `ticks` after the commit. */
 function isToldAfter(cluster: ConformanceHost, ticks: number): boolean {
   return withCommit((_, leader, [id]) => {
     const members = without(cluster, id);

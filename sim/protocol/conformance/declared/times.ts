@@ -1,5 +1,5 @@
-// What an adapter declares about time. Liveness checks allow as much time as is declared, so a
-// number must cover what the library takes, and must not be far more generous than that.
+// Checks what an adapter declares about time. Liveness checks allow as much time as is declared, so a number
+// must cover what the library takes, and must not be far more generous than that.
 
 import { contractOf } from '../../hello.ts';
 import { serverIn } from '../../server/hello.ts';
@@ -8,7 +8,10 @@ import { isFromLeader, type ConformanceHost, type SentMessage } from '../host.ts
 import { ensure } from '../mismatch.ts';
 import { declaration } from './declaration.ts';
 
-/** A shortest election timeout in which heartbeats can be counted, and two intervals for them. */
+/**
+ * A minimum election timeout that is long enough to count heartbeats in. The next two are the intervals to
+ * try.
+ */
 const LONG_TIMEOUT = 100;
 const OFTEN = 2;
 const SELDOM = 30;
@@ -27,7 +30,7 @@ export const DECLARED_TIMES: readonly ConformanceCheck[] = [
         ? `a leader was silent for up to ${(100 * longest) / LONG_TIMEOUT}% of an election timeout`
         : `with \`heartbeatTicks\` ${OFTEN} and ${SELDOM} and an election timeout of ${LONG_TIMEOUT}, a leader was silent for up to ${often} and ${seldom} ticks`;
       const count = Math.floor(LONG_TIMEOUT / longest);
-      // A timer that is not counted in ticks can be one late.
+      // A timer that does not count in ticks can fire one tick late.
       const isInTime = often <= OFTEN + 1 && seldom <= SELDOM + 1;
       const allows = (declared: number) =>
         declared * (longest - 1) <= LONG_TIMEOUT && 2 * declared >= count;
@@ -43,7 +46,8 @@ export const DECLARED_TIMES: readonly ConformanceCheck[] = [
     watch: withCommit((cluster, leader, [peer]) => {
       const timeout = cluster.options.electionTimeoutTicksMin;
       const usual = longestGap(cluster, requestsDuring(cluster, peer, 3 * timeout));
-      // The time that it needs anyway, for a heartbeat and what follows from the response.
+      // The ticks that catching up takes without any RPC timeout: a heartbeat, and the request after its
+      // response.
       const slack = 2 * usual + 1;
       let wait = 0;
       let waiter = 'a leader';
@@ -54,11 +58,12 @@ export const DECLARED_TIMES: readonly ConformanceCheck[] = [
         cluster.isolate(peer);
         propose(cluster, leader, data, [peer]);
         const requests = requestsDuring(cluster, peer, timeouts * timeout);
-        // Heartbeats may have a connection of their own.
+        // Measure requests with entries separately, because heartbeats may use another connection.
         const withEntries = requests.filter(({ entries = 0 }) => entries > 0);
         const gaps = [longestGap(cluster, requests), ...gapsOf(withEntries)];
         const ticks = ticksToCatchUp(cluster, peer, data);
-        // A follower that pulls does the waiting, and had begun before its clock stood still.
+        // If followers pull, the follower is the one that waits, and it had waited half a timeout before its
+        // clock stopped.
         const pulls = Math.max(ticks, ...gaps) > slack && cluster.followersPull();
         if (pulls) waiter = 'a follower';
         wait = Math.max(wait, ...(pulls ? [ticks + timeout / 2] : [...gaps, ticks]));
@@ -89,7 +94,7 @@ function longestSilence(cluster: ConformanceHost, heartbeatTicks: number): numbe
   })(cluster);
 }
 
-/** Runs so many ticks. Returns what the leader sent to a peer in them. */
+/** Runs for `ticks`, and returns the AppendEntries and InstallSnapshot requests sent to `peer` meanwhile. */
 function requestsDuring(cluster: ConformanceHost, peer: number, ticks: number): SentMessage[] {
   const before = cluster.sent.length;
   cluster.run(ticks);
@@ -98,7 +103,7 @@ function requestsDuring(cluster: ConformanceHost, peer: number, ticks: number): 
     .filter((message) => message.to === peer && isFromLeader(message));
 }
 
-/** Between two of the messages, or from the last one until now. */
+/** The most ticks between two consecutive messages, or from the last message until now. */
 function longestGap({ now }: ConformanceHost, messages: readonly SentMessage[]): number {
   return Math.max(0, ...gapsOf([...messages, { at: now }]));
 }

@@ -1,4 +1,4 @@
-// Whether the adapter's functions for clients, and the entries that they lead to, show what the server does.
+// Checks a server adapter's `put`, `get` and `delete`, and how its view shows the entries that they append.
 
 import type { KitItem } from '../../schema/server.ts';
 import { withLookalike } from '../declared/lookalikes.ts';
@@ -110,7 +110,8 @@ export const REJECTIONS = viewCheck(
     );
     if (cluster.server.reads === 'local') return;
     const get = cluster.ask(id, { op: 'get', key }, ticks);
-    // The right value is no rejection that the adapter has swallowed. The suite judges such reads.
+    // The right value passes, since it is no rejection that the adapter has swallowed. The suite checks for
+    // stale reads.
     ensure(
       get === undefined || get.error !== undefined || get.value === value,
       `\`get\` returned ${shown(get?.value)} instead of "${value}" on n${id}, a follower that was cut off from all other nodes`,
@@ -119,7 +120,10 @@ export const REJECTIONS = viewCheck(
   },
 );
 
-/** The leader's new `items` are undefined if a snapshot or an election has come between. */
+/**
+ * Runs `act`, and returns its result and the entries that the leader has appended. `items` is undefined if a
+ * snapshot or an election came in between.
+ */
 function appendedBy<Result>(
   cluster: ServerCluster,
   act: () => Result,

@@ -1,5 +1,5 @@
-// A healthy cluster of a server, as its kit shows it. Nothing is derived here, because all that Whitewater
-// derives rests on the declarations that these checks test.
+// Drives a healthy cluster of a whole server, and reads the kit's raw answers. Whitewater's usual translation
+// of those answers is bypassed, because it relies on the declarations that these checks test.
 
 import { AdapterFailure } from '../../connection.ts';
 import type { KitOutput, KitView, Operation, ServerHello } from '../../schema/server.ts';
@@ -18,11 +18,11 @@ import type { Exchange } from '../transcript.ts';
 
 type Put = Extract<Operation, { op: 'put' }>;
 
-/** The names of these checks begin with it. */
+/** The prefix of the names of the checks that test a server's view. */
 export const VIEW_PREFIX = 'the adapter’s ';
-/** A new leader may reject the first requests. */
+/** How often a request is tried, because a new leader may reject the first ones. */
 const ATTEMPTS = 3;
-/** Enough for the usual thresholds of a server whose adapter has no function `snapshot`. */
+/** How many puts should trigger a server's own snapshot, if its adapter has no function `snapshot`. */
 const PUTS_FOR_SNAPSHOT = 110;
 
 export function viewCheck(
@@ -48,14 +48,14 @@ export function viewCheck(
   };
 }
 
-/** A kit sends only what has changed. The result has the whole log and store. */
+/** Merges a kit's incremental view into the previous one. The result has the whole log and store. */
 export function wholeView(before: KitView | undefined, given: KitView): KitView {
   const store = given.store ?? before?.store;
   const log = [...(before?.log.slice(0, given.kept) ?? []), ...given.log];
   return { ...given, kept: 0, log, ...(store && { store }) };
 }
 
-/** What would end a run as an error of the adapter ends only the check. */
+/** Runs `read`, and turns an `AdapterFailure` into a `Mismatch`, so that only the current check fails. */
 export function orMismatch<Result>(read: () => Result): Result {
   try {
     return read();
@@ -100,7 +100,7 @@ export class ServerCluster {
     return view;
   }
 
-  /** How Whitewater understands a view, but with the server's own indexes. */
+  /** The role and the log's bounds that Whitewater derives from a view, in the server's own indexes. */
   read(view: KitView) {
     const read = orMismatch(() => readView({ ...view, vote: '', log: [] }, undefined, this.server));
     const shift = shiftOf(this.server);
@@ -168,7 +168,10 @@ export class ServerCluster {
     return this.confirmed(() => this.nextPut()).operation;
   }
 
-  /** Asks the leader until it confirms. Each attempt is a new request, because a server may have sessions. */
+  /**
+   * Sends an operation to the leader until it succeeds. Each attempt is a new request, because a server may
+   * have sessions.
+   */
   confirmed<Made extends Operation>(make: () => Made): { operation: Made; value: string } {
     for (let attempt = 1; ; attempt++) {
       const operation = make();
@@ -191,7 +194,7 @@ export class ServerCluster {
     }
   }
 
-  /** Undefined if the adapter's function does not return in time. */
+  /** Sends an operation to a node, and waits for the answer. Undefined if none comes within `ticks`. */
   ask(id: number, operation: Operation, ticks?: number): KitAnswer | undefined {
     const { host } = this;
     if (!host.has('clients')) throw new BeyondStage();

@@ -13,14 +13,17 @@ interface SentRequest {
   readonly sender: KitView;
 }
 
-/** `before` and `after` are the views of the receiver. */
+/** A delivered RPC request, with its receiver's views `before` and `after` it. */
 export interface RpcSample extends SentRequest {
   readonly before: KitView;
   after: KitView;
   response?: KitRpc;
 }
 
-/** All requests that were delivered. What a node does until its next call but `written` counts as their effect. */
+/**
+ * All RPC requests that were delivered. A request's effect is all that its receiver does until the next call
+ * other than `written`.
+ */
 export function samplesOf({ exchanges }: ServerCluster): RpcSample[] {
   const samples: RpcSample[] = [];
   const views = new Map<number, KitView>();
@@ -58,7 +61,7 @@ export function samplesOf({ exchanges }: ServerCluster): RpcSample[] {
   return samples;
 }
 
-/** Undefined if the effect does not tell. */
+/** Classifies an RPC by its effect on the receiver; undefined if the effect does not tell. */
 export function kindOf(cluster: ServerCluster, sample: RpcSample): SampledKind | undefined {
   const [sender, before, after] = [sample.sender, sample.before, sample.after].map((view) => ({
     ...view,

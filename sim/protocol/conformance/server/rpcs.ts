@@ -1,4 +1,4 @@
-// Whether `rpcs` names the right RPCs and fields. If it does not, this looks for the names that would fit.
+// Checks that an adapter's `rpcs` names the right RPCs and fields, and otherwise suggests names that fit.
 
 import { harmless } from '../../../index.ts';
 import { AdapterFailure } from '../../connection.ts';
@@ -17,7 +17,10 @@ const EFFECTS: Readonly<Record<SampledKind, string>> = {
 const RESPONSE_FIELDS = ['replyTerm', 'voteGranted', 'success'];
 const SOME = 'a list with entries';
 
-/** The values that a field may have, the usual one first. Empty if the views do not tell. */
+/**
+ * The values that an RPC's field may have according to the nodes' views, the usual one first. Empty if
+ * unknown.
+ */
 type Expected = readonly (number | boolean | typeof SOME)[];
 
 export const RPCS = viewCheck(
@@ -45,7 +48,10 @@ interface NamedRpc {
   readonly samples: readonly RpcSample[];
 }
 
-/** In a calm first term, many fields are equal. They differ once later leaders update the earlier ones. */
+/**
+ * Produces RPCs whose fields can be told apart. Many fields are equal in the first term, so this changes the
+ * leader several times, and lets the old leaders catch up.
+ */
 function exercise(cluster: ServerCluster): void {
   const { host } = cluster;
   const put = (count: number): void => {
@@ -68,7 +74,7 @@ function exercise(cluster: ServerCluster): void {
   const late = cluster.follower();
   cluster.suspend(late);
   cluster.compact();
-  // The next leader sends the snapshot, so its term is not that of the request.
+  // Let a new leader send the snapshot, so that the snapshot's term differs from the request's.
   const old = cluster.leader();
   cluster.resume();
   cluster.suspend(old);
@@ -100,7 +106,10 @@ function ensureName(
   );
 }
 
-/** Each field that is found is corrected for the later ones, so that one report has both halves of a swap. */
+/**
+ * Checks the field names of one RPC. A wrong name is corrected before the next field is checked, so that one
+ * report shows both of two swapped names.
+ */
 function ensureFields(cluster: ServerCluster, { kind, names: given, samples }: NamedRpc): void {
   const named = samples.filter(({ request }) => fieldsOf(request, cluster.server)?.kind === kind);
   if (named.length === 0) return;
@@ -121,7 +130,7 @@ function ensureFields(cluster: ServerCluster, { kind, names: given, samples }: N
       field,
       cases.map(({ rpc }) => rpc),
     ).find((name) => misfits({ ...names, [field]: name }).length === 0);
-    // A name that is mostly right, and has no better rival, is no mistake of the adapter.
+    // Accept a name that fits at least half of the samples, if no other name fits all.
     if (right === undefined && 2 * failed.length <= cases.length) continue;
     const { rpc, expected } = last;
     const name = names[field] ?? (field === 'replyTerm' ? (names.term ?? 'term') : field);
@@ -150,7 +159,7 @@ function expectedOf(
   { request, sender, before, after }: RpcSample,
 ): Record<string, Expected> {
   const { firstIndex = 1 } = cluster.server;
-  // Before the first entry, servers write 0 or -1.
+  // Expect no particular index before the first entry, where servers send either 0 or -1.
   const real = (index: number | undefined) =>
     index === undefined || index < firstIndex ? [] : [index];
   const termAt = (view: KitView, index: number | undefined): Expected =>
@@ -202,7 +211,10 @@ function unlessFaulty<Result>(read: () => Result): Result | undefined {
   }
 }
 
-/** All names that an adapter could give, the likeliest first: an id can equal a term by chance. */
+/**
+ * All names that an adapter could give for a field. Those most like the paper's name come first, because an
+ * unrelated field, such as an id, can equal a term by chance.
+ */
 function candidatesFor(field: string, rpcs: readonly KitRpc[]): string[] {
   const contents = rpcs.map(({ fields }) => unlessFaulty((): unknown => JSON.parse(fields)));
   const words = field.split(/(?=[A-Z])/).map((word) => word.toLowerCase());

@@ -1,4 +1,4 @@
-// Whether the fields of a view mean what Whitewater takes them for.
+// Checks that the fields of a server's view mean what Whitewater assumes.
 
 import { NOBODY } from '../../../../core/index.ts';
 import type { KitView } from '../../schema/server.ts';
