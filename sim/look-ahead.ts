@@ -59,21 +59,22 @@ export function lookAtDue(world: World, tick: number, precedesClocks: boolean): 
 export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect): number {
   const steps: Ahead[] = [];
   /** Nodes that may get an unpredictable call, so that none of their later calls is guessed. */
-  const waiting: NodeId[] = [];
+  const unpredictable: NodeId[] = [];
   /**
    * Nodes that get a message of the kind `other`. Their later calls are guessed, but enter their
    * agenda (protocol/agenda.ts) only at the next look-ahead.
    */
   const unlisted: NodeId[] = [];
-  let seen = due.length;
+  let untilLookAhead = due.length;
   for (let offset = 0; offset < due.length; offset++) {
     const packet = due[offset];
     const { to } = packet;
     if (isClient(to) || packet.kind === 'client-response') continue;
     const server = world.nodes[to];
     if (!isRunning(server) || !arrives(world, server, packet)) continue;
-    if (waiting.includes(to) || unlisted.includes(to)) seen = Math.min(seen, offset);
-    if (waiting.includes(to)) continue;
+    if (unpredictable.includes(to) || unlisted.includes(to))
+      untilLookAhead = Math.min(untilLookAhead, offset);
+    if (unpredictable.includes(to)) continue;
     if (packet.kind === 'other') unlisted.push(to);
     if (isCertain(world, packet)) {
       const isDurable = isDurableBy(world, server, writesUntil);
@@ -81,22 +82,24 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect)
       const isInDoubt = isLate || world.network.order?.isBehind(packet) === true;
       const isLast = mayLeadToSnapshot(world, server.core, packet, steps.length);
       steps.push({ node: server.core, packet, isDurable, isInDoubt, isLast });
-      if (mayInterrupt(world, server)) waiting.push(to);
-    } else waiting.push(to);
+      if (mayInterrupt(world, server)) unpredictable.push(to);
+    } else unpredictable.push(to);
   }
   const clocks: Node[] = [];
   const writing: Node[] = [];
   for (const server of ticking) {
     const ticks = ticksDue(world, server);
-    if (ticks === 0 || !isRunning(server) || waiting.includes(server.id)) continue;
+    if (ticks === 0 || !isRunning(server) || unpredictable.includes(server.id)) continue;
     clocks.push(server.core);
     if (ticks === 1 && endsWriteNext(world, server)) writing.push(server.core);
   }
   if (steps.length + clocks.length > 0)
     world.raft.workAhead?.(steps, clocks, writing, isCalm(world, due));
   const looksAgain =
-    seen < due.length && due.length <= PACKETS_MAX && !due.slice(seen).some(isRead);
-  return looksAgain ? seen : due.length;
+    untilLookAhead < due.length &&
+    due.length <= PACKETS_MAX &&
+    !due.slice(untilLookAhead).some(isRead);
+  return looksAgain ? untilLookAhead : due.length;
 }
 
 /** Lets the adapter run up to `count` ticks of a node in one batch, unless another call may come between them. */

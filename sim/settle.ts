@@ -41,19 +41,19 @@ export function settle(world: World, only: readonly NodeId[] | null, most: numbe
   const looksAhead = world.raft.workAhead !== null;
   let lastRequest = -DELIVERIES_PER_REQUEST;
   /** Packets to deliver before the next look-ahead. */
-  let seen = 0;
+  let untilLookAhead = 0;
   for (let count = 0; count <= most; count++) {
     if (world.halted) return 'settled';
     if (polls?.isCertain === true && wheel.count > 0) return 'polling';
-    if (looksAhead && seen <= 0) {
+    if (looksAhead && untilLookAhead <= 0) {
       // Predict only the packets that arrive before anything that is sent from now on.
       const last = world.now + world.network.latencyMin;
       const due = wheel.dueNext(world.now, last).filter((packet) => accepts?.(packet) ?? true);
-      seen = lookAhead(world, { due, ticking: [], writesUntil: Infinity });
+      untilLookAhead = lookAhead(world, { due, ticking: [], writesUntil: Infinity });
     }
     const packet = wheel.takeFirst(world.now, accepts);
     if (packet === undefined) return 'settled';
-    seen -= 1;
+    untilLookAhead -= 1;
     if (isClient(packet.from)) lastRequest = count;
     const to = deliver(world, packet, wheel.cause);
     if (!isClient(to)) completeWrites(world, world.nodes[to]);

@@ -90,7 +90,7 @@ export class CarefulOperator {
     return copy;
   }
 
-  private get acts(): boolean {
+  private get isEnabled(): boolean {
     return this.world.edition.hasCarefulOperator === true;
   }
 
@@ -100,7 +100,7 @@ export class CarefulOperator {
     this.advance();
     if (given.ask.kind === 'change') {
       const { configuration } = world.checker.committedConfiguration;
-      const planned = this.acts ? this.afterOrders(configuration) : configuration;
+      const planned = this.isEnabled ? this.afterOrders(configuration) : configuration;
       prepareChange(world, given.ask.change, planned);
     }
     const client = freeOperator(world);
@@ -113,8 +113,8 @@ export class CarefulOperator {
       isPutOff: false,
     };
     this.orders.push(order);
-    const earlier = this.obstacleOf(order)?.ask;
-    if (earlier !== undefined && this.stepsIn('sent-early', order.request, earlier)) {
+    const earlier = this.blockerOf(order)?.ask;
+    if (earlier !== undefined && this.intervenes('sent-early', order.request, earlier)) {
       // Create the client now. Clients act in the order of their creation, which must not depend on who looks
       // them up first.
       clientOf(world, client);
@@ -127,8 +127,8 @@ export class CarefulOperator {
   advance(): void {
     for (const order of this.orders) {
       if (this.world.halted || !this.orders.includes(order)) return;
-      if (order.sent !== null) this.review(order);
-      else if (this.obstacleOf(order) === undefined) this.send(order);
+      if (order.sent !== null) this.closeIfOver(order);
+      else if (this.blockerOf(order) === undefined) this.send(order);
       else return;
     }
   }
@@ -137,7 +137,7 @@ export class CarefulOperator {
   get waiting(): readonly Omit<Incident, 'kind'>[] {
     return this.orders
       .filter(({ sent }) => sent === null)
-      .map((order) => ({ request: order.request, earlier: (this.obstacleOf(order) ?? order).ask }));
+      .map((order) => ({ request: order.request, earlier: (this.blockerOf(order) ?? order).ask }));
   }
 
   /** Whether a client is kept for an order that is not sent yet. */
@@ -158,7 +158,7 @@ export class CarefulOperator {
   get hasBacklog(): boolean {
     const isDue = ({ sent, isPutOff, effect }: OpenOrder): boolean =>
       sent === null || (isPutOff && effect === undefined);
-    return this.acts && this.orders.some(isDue);
+    return this.isEnabled && this.orders.some(isDue);
   }
 
   /** The configuration once all open orders have taken effect. */
@@ -177,7 +177,8 @@ export class CarefulOperator {
   beforeAttempt(client: Client): Answer | undefined {
     const order = this.orderOf(client);
     if (order === undefined || client.outstanding === null) return undefined;
-    if (client.outstanding.attempts > 1) return this.acts ? this.confirmation(order) : undefined;
+    if (client.outstanding.attempts > 1)
+      return this.isEnabled ? this.confirmation(order) : undefined;
     order.sent = outsetOf(this.world, client.outstanding.operation.ask);
     order.effect = undefined;
     return undefined;
@@ -203,19 +204,19 @@ export class CarefulOperator {
     if (answer.reason === 'not-caught-up' && !this.mayCatchUp(order, from, answer.learner))
       return answer;
     order.isPutOff = client.outstanding?.accepted === false;
-    return isFinal && this.stepsIn('not-retried', order.request) ? 'retry' : answer;
+    return isFinal && this.intervenes('not-retried', order.request) ? 'retry' : answer;
   }
 
   /** Whether a copy of a request, which the network has delayed or duplicated, must not reach the Raft. */
   withdraws(request: RequestId): boolean {
     const isObsolete = this.obsolete.get(request.client)?.includes(request.sequence) === true;
-    return isObsolete && this.stepsIn('repeated', request);
+    return isObsolete && this.intervenes('repeated', request);
   }
 
   /** Whether this edition lets the operator intervene. If not, records the missed intervention as an incident. */
-  private stepsIn(kind: Incident['kind'], request: RequestId, earlier?: Ask): boolean {
-    if (!this.acts) this.record(kind, request, earlier);
-    return this.acts;
+  private intervenes(kind: Incident['kind'], request: RequestId, earlier?: Ask): boolean {
+    if (!this.isEnabled) this.record(kind, request, earlier);
+    return this.isEnabled;
   }
 
   private record(kind: Incident['kind'], request: RequestId, earlier?: Ask): void {
@@ -245,7 +246,7 @@ export class CarefulOperator {
   }
 
   /** The nearest earlier order that keeps this one from being sent. */
-  private obstacleOf(order: OpenOrder): OpenOrder | undefined {
+  private blockerOf(order: OpenOrder): OpenOrder | undefined {
     return this.orders
       .slice(0, this.orders.indexOf(order))
       .findLast(
@@ -280,7 +281,7 @@ export class CarefulOperator {
   }
 
   /** Closes a sent order if nothing more will come of it. */
-  private review(order: OpenOrder): void {
+  private closeIfOver(order: OpenOrder): void {
     const { world } = this;
     const client = clientOf(world, order.request.client);
     this.lookForEffect(order);
@@ -294,7 +295,7 @@ export class CarefulOperator {
     this.orders = this.orders.filter((one) => one !== order);
     this.finished.push(order.request, ended?.request ?? order.request);
     if (status !== 'unknown' || hasEffect) return;
-    if (this.acts && order.isPutOff) this.record('given-up', ended?.request ?? order.request);
+    if (this.isEnabled && order.isPutOff) this.record('given-up', ended?.request ?? order.request);
     if (order.through === null) this.abandonAfter(order);
   }
 
@@ -314,7 +315,7 @@ export class CarefulOperator {
   /** The success answer for an order that has taken effect; undefined otherwise, and in editions before 1.1. */
   private confirmation(order: OpenOrder): Answer | undefined {
     this.lookForEffect(order);
-    if (order.effect === undefined || !this.stepsIn('repeated', order.request)) return undefined;
+    if (order.effect === undefined || !this.intervenes('repeated', order.request)) return undefined;
     const { ask } = order.sent ?? order;
     this.world.remark('note', `\`${askText(ask)}\` has taken effect, so it is not repeated`);
     return order.effect;

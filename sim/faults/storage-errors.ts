@@ -23,11 +23,13 @@ export function failStorage(
   const server = world.node(id);
   const { core, disk } = server;
   const { library, about } = world.raft;
-  if (core === null ? world.edition.failsStarts !== true : !server.isLive) return false;
+  const canInject = core === null ? world.edition.failsStarts === true : server.isLive;
+  if (!canInject) return false;
   if (core === null && !about.can.has('start-errors')) throw Unsupported.of('start-errors');
   const isOfSnapshot = access === 'save' || access === 'load';
   const text = `its next ${isOfSnapshot ? 'snapshot ' : ''}${access} will return an error`;
-  const [code, more] = isStored ? ['stored', ', although it is stored'] : [access, ''];
+  const code = isStored ? 'stored' : access;
+  const more = isStored ? ', although it is stored' : '';
   world.noteFault(id, `disk-fails ${code}`, text + more, { kind: 'storage-error' });
   world.noteHost(isOfSnapshot ? 'snapshots fail' : 'storage returns errors');
   if (isStored) world.noteHost('a write is stored although it fails');

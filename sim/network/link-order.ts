@@ -14,7 +14,7 @@ interface Stream {
   /** The highest sequence number that has reached the receiver. */
   received: number;
   /** The test allows the packets up to this sequence number to be overtaken. */
-  loose: number;
+  overtakableUpTo: number;
   /** The tick in which the last packet is due. */
   due: number;
 }
@@ -33,14 +33,14 @@ export class LinkOrder {
   /** The state of each link, by `linkKey`. */
   private streams = new Map<number, Stream>();
   /** The link and the sequence number of each packet. They never change, so copies share this map. */
-  private places = new WeakMap<Packet, { readonly link: number; readonly place: number }>();
+  private sequences = new WeakMap<Packet, { readonly link: number; readonly sequence: number }>();
 
   /** Gives a packet the next sequence number on its link. */
   enter(packet: Packet, link: number): void {
     if (isClient(packet.from) || isClient(packet.to)) return;
-    const stream = this.streams.get(link) ?? { sent: 0, received: 0, loose: 0, due: 0 };
+    const stream = this.streams.get(link) ?? { sent: 0, received: 0, overtakableUpTo: 0, due: 0 };
     this.streams.set(link, stream);
-    this.places.set(packet, { link, place: ++stream.sent });
+    this.sequences.set(packet, { link, sequence: ++stream.sent });
   }
 
   /**
@@ -59,41 +59,43 @@ export class LinkOrder {
   /** Lets this packet, and those before it, be overtaken. */
   loosen(packet: Packet): void {
     const stream = this.streamOf(packet);
-    if (stream !== undefined) stream.loose = Math.max(stream.loose, this.placeOf(packet));
+    if (stream !== undefined)
+      stream.overtakableUpTo = Math.max(stream.overtakableUpTo, this.sequenceOf(packet));
   }
 
   /** Undoes every `loosen`, so that all overtaken packets count as stale. */
   tighten(): void {
-    for (const stream of this.streams.values()) stream.loose = 0;
+    for (const stream of this.streams.values()) stream.overtakableUpTo = 0;
   }
 
   /** Notes that a packet has reached its receiver. */
   arrive(packet: Packet): Turn {
     const stream = this.streamOf(packet);
-    const place = this.placeOf(packet);
+    const sequence = this.sequenceOf(packet);
     if (stream === undefined) return 'in-order';
-    if (place < stream.received) return place <= stream.loose ? 'overtaken' : 'stale';
-    stream.received = place;
+    if (sequence < stream.received)
+      return sequence <= stream.overtakableUpTo ? 'overtaken' : 'stale';
+    stream.received = sequence;
     return 'in-order';
   }
 
   /** Whether a packet that was sent later on the same link has already arrived. */
   isBehind(packet: Packet): boolean {
-    return this.placeOf(packet) < (this.streamOf(packet)?.received ?? 0);
+    return this.sequenceOf(packet) < (this.streamOf(packet)?.received ?? 0);
   }
 
   private streamOf(packet: Packet): Stream | undefined {
-    return this.streams.get(this.places.get(packet)?.link ?? -1);
+    return this.streams.get(this.sequences.get(packet)?.link ?? -1);
   }
 
-  private placeOf(packet: Packet): number {
-    return this.places.get(packet)?.place ?? 0;
+  private sequenceOf(packet: Packet): number {
+    return this.sequences.get(packet)?.sequence ?? 0;
   }
 
   copy(): LinkOrder {
     const copy = new LinkOrder();
     copy.streams = new Map([...this.streams].map(([link, stream]) => [link, { ...stream }]));
-    copy.places = this.places;
+    copy.sequences = this.sequences;
     return copy;
   }
 }

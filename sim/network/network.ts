@@ -122,11 +122,11 @@ export class Network {
   /** The latencies that are set for single links, by `linkKey`. */
   private delays = new Map<number, Latency>();
   /** Latencies for the packets that match a filter. The last match applies. */
-  private slowKinds: readonly SlowKind[] = [];
+  private filteredDelays: readonly SlowKind[] = [];
   /** Pending delays and duplications of single packets. The first match applies. */
   private detours: readonly Detour[] = [];
   /** The probabilities of random faults that are set for single links, by `linkKey`. */
-  private ownChances = new Map<number, Partial<Chances>>();
+  private linkChances = new Map<number, Partial<Chances>>();
   /** The tick in which each cut link was cut, by `linkKey`. */
   private cuts = new Map<number, number>();
   /**
@@ -163,19 +163,19 @@ export class Network {
   }
 
   private get hasDelays(): boolean {
-    return this.delay !== null || this.delays.size > 0 || this.slowKinds.length > 0;
+    return this.delay !== null || this.delays.size > 0 || this.filteredDelays.length > 0;
   }
 
   private get isWithoutChances(): boolean {
     const { lose, duplicate, reorder, replay } = this.chances;
     return (
-      lose + duplicate + reorder + replay === 0 && this.queue === 0 && this.ownChances.size === 0
+      lose + duplicate + reorder + replay === 0 && this.queue === 0 && this.linkChances.size === 0
     );
   }
 
   private get latencies(): readonly Latency[] {
     const latencies = [this.latency, this.delay ?? this.latency, ...this.delays.values()];
-    for (const { latency } of this.slowKinds) latencies.push(latency);
+    for (const { latency } of this.filteredDelays) latencies.push(latency);
     return latencies;
   }
 
@@ -187,7 +187,7 @@ export class Network {
   /** The most ticks that a packet takes on any link, unless it is reordered or held. */
   get latencyMax(): number {
     // The checks read this in every tick, so the usual case builds no list.
-    if (this.delays.size + this.slowKinds.length === 0)
+    if (this.delays.size + this.filteredDelays.length === 0)
       return Math.max(this.latency.max, this.delay?.max ?? 0);
     return Math.max(...this.latencies.map(({ max }) => max));
   }
@@ -219,7 +219,7 @@ export class Network {
   private sendByChance(packet: Packet, key: number, cause: number, now: number): Sending {
     const link = this.linkState(key, now);
     const { salt, lose, duplicate, reorder, replay } = link;
-    const own = this.slowKinds.length > 0 ? this.latencyOfKind(packet) : undefined;
+    const own = this.filteredDelays.length > 0 ? this.latencyOfKind(packet) : undefined;
     const latency = own ?? link.latency;
     const base = link.ordinal++ * DRAWS_PER_PACKET;
     if (drawChance(salt, now, base + 1, lose)) return this.lose(packet, key, 'lost', now);
@@ -234,12 +234,16 @@ export class Network {
       this.reordered.set(key, (this.reordered.get(key) ?? 0) + 1);
       this.order?.loosen(packet);
     } else if (own !== undefined) this.order?.loosen(packet);
-    else due = this.inTurn(packet, due, now);
+    else due = this.dueInOrder(packet, due, now);
     if (!this.enqueue(packet, cause, due, now)) return this.lose(packet, key, 'overflow', now);
     let sending: Sending = 'once';
     if (drawChance(salt, now, base + 4, duplicate)) {
       const travel = drawLatency(salt, now, base + 5, latency);
-      const second = this.inTurn(packet, now + travel + drawReordering(salt, now, base + 6), now);
+      const second = this.dueInOrder(
+        packet,
+        now + travel + drawReordering(salt, now, base + 6),
+        now,
+      );
       if (this.enqueue(packet, cause, second, now)) sending = 'twice';
     }
     const later = replayAfter(salt, now, base + 7, replay);
@@ -263,11 +267,11 @@ export class Network {
   }
 
   private latencyOfKind(packet: Packet): Latency | undefined {
-    return this.slowKinds.findLast(({ filter }) => matches(filter, packet))?.latency;
+    return this.filteredDelays.findLast(({ filter }) => matches(filter, packet))?.latency;
   }
 
   /** The tick in which a packet is due. On a FIFO link, that is no earlier than the packet before it. */
-  private inTurn(packet: Packet, due: number, now: number): number {
+  private dueInOrder(packet: Packet, due: number, now: number): number {
     if (this.order === null) return due;
     const { from, to } = packet;
     return this.order.dueOf(packet, due, () => this.wheel.countBetween(from, to, now) === 0);
@@ -322,7 +326,7 @@ export class Network {
   /** Works out which settings apply to a link. Its draws continue from `known`. */
   private resolve(key: number, known: LinkState | undefined): LinkState {
     const { from, to } = linkEnds(key);
-    const own = this.ownChances.get(key);
+    const own = this.linkChances.get(key);
     const all = isClient(from) || isClient(to) ? NO_CHANCES : this.chances;
     return {
       revision: this.revision,
@@ -363,7 +367,7 @@ export class Network {
 
   /** @internal The filters of all rules and delays. */
   get filters(): readonly PacketFilter[] {
-    return [...this.rules, ...this.slowKinds, ...this.detours].map(({ filter }) => filter);
+    return [...this.rules, ...this.filteredDelays, ...this.detours].map(({ filter }) => filter);
   }
 
   /**
@@ -395,7 +399,7 @@ export class Network {
     const links = [
       [...this.cuts.keys(), ...this.laterCuts],
       [...this.delays],
-      [...this.ownChances],
+      [...this.linkChances],
       this.clogs.count,
     ];
     return [
@@ -406,7 +410,7 @@ export class Network {
       links,
       this.rules.length,
       this.held.length,
-      this.slowKinds.length,
+      this.filteredDelays.length,
       this.detours.length,
     ];
   }
@@ -448,8 +452,8 @@ export class Network {
     const heirs = (key: number): readonly Link[] => heirsOf(linkEnds(key), id);
     for (const { from, to } of [...this.laterCuts].flatMap(heirs)) this.cut(from, to, now);
     for (const [key, latency] of [...this.delays]) this.setDelay(heirs(key), latency);
-    for (const [key, chances] of [...this.ownChances])
-      for (const { from, to } of heirs(key)) this.ownChances.set(linkKey(from, to), chances);
+    for (const [key, chances] of [...this.linkChances])
+      for (const { from, to } of heirs(key)) this.linkChances.set(linkKey(from, to), chances);
     this.clogs.spread((key) => heirs(key).map(({ from, to }) => linkKey(from, to)));
   }
 
@@ -502,16 +506,17 @@ export class Network {
 
   /** Like `saveDelay`, for the probability of a random fault. */
   saveChance(link: Link | null, chance: Chance): (network: Network, on?: Link | null) => void {
-    const chances = link === null ? this.chances : this.ownChances.get(linkKey(link.from, link.to));
+    const chances =
+      link === null ? this.chances : this.linkChances.get(linkKey(link.from, link.to));
     const saved = chances?.[chance];
     return (network, on = link) => {
       if (saved !== undefined) return network.setChance(on && [on], chance, saved);
       const key = on === null ? -1 : linkKey(on.from, on.to);
-      const others = Object.entries(network.ownChances.get(key) ?? {}).filter(
+      const others = Object.entries(network.linkChances.get(key) ?? {}).filter(
         ([name]) => name !== chance,
       );
-      if (others.length === 0) network.ownChances.delete(key);
-      else network.ownChances.set(key, Object.fromEntries(others));
+      if (others.length === 0) network.linkChances.delete(key);
+      else network.linkChances.set(key, Object.fromEntries(others));
       network.update();
     };
   }
@@ -540,8 +545,8 @@ export class Network {
    * filter object.
    */
   setDelayOf(filter: PacketFilter, latency: Latency | null): void {
-    const others = this.slowKinds.filter((slow) => slow.filter !== filter);
-    this.slowKinds = latency === null ? others : [...others, { filter, latency }];
+    const others = this.filteredDelays.filter((slow) => slow.filter !== filter);
+    this.filteredDelays = latency === null ? others : [...others, { filter, latency }];
     this.update();
   }
 
@@ -556,14 +561,14 @@ export class Network {
     if (links === null) this.chances = { ...this.chances, [chance]: percent };
     for (const { from, to } of links ?? []) {
       const key = linkKey(from, to);
-      this.ownChances.set(key, { ...this.ownChances.get(key), [chance]: percent });
+      this.linkChances.set(key, { ...this.linkChances.get(key), [chance]: percent });
     }
     this.update();
   }
 
   /** The probability of a random fault on a link, in percent. */
   chanceOn(from: Endpoint, to: Endpoint, chance: Chance): number {
-    return this.ownChances.get(linkKey(from, to))?.[chance] ?? this.chances[chance];
+    return this.linkChances.get(linkKey(from, to))?.[chance] ?? this.chances[chance];
   }
 
   /** The latency that holds on a link. */
@@ -578,9 +583,9 @@ export class Network {
   clearFaults(now: number): void {
     this.mend(() => true, now);
     this.delays.clear();
-    this.slowKinds = [];
+    this.filteredDelays = [];
     this.detours = [];
-    this.ownChances.clear();
+    this.linkChances.clear();
     this.delay = null;
     this.rules = [];
     this.queue = 0;
@@ -598,9 +603,9 @@ export class Network {
     copy.clogs = this.clogs.copy();
     copy.order = this.order?.copy() ?? null;
     copy.delays = new Map(this.delays);
-    copy.slowKinds = this.slowKinds;
+    copy.filteredDelays = this.filteredDelays;
     copy.detours = this.detours;
-    copy.ownChances = new Map(this.ownChances);
+    copy.linkChances = new Map(this.linkChances);
     copy.cuts = new Map(this.cuts);
     copy.laterCuts = new Set(this.laterCuts);
     copy.reordered = new Map(this.reordered);

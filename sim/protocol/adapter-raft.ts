@@ -240,12 +240,12 @@ export class AdapterRaft implements Raft {
 
   takeSnapshot(node: Node, data: string, out: Output): Snapshot | null {
     const { mirror } = mirrored(node);
-    const snapshot = this.onlyOffers
+    const snapshot = this.libraryDecidesSnapshots
       ? offerOf(mirrored(node), data)
       : takeSnapshot(node, data, out);
     if (snapshot !== null) {
       mirror.offeredSnapshot = snapshot.index;
-      if (!this.onlyOffers) mirror.written?.keep(snapshot);
+      if (!this.libraryDecidesSnapshots) mirror.written?.keep(snapshot);
       act(node, { call: 'snapshot', snapshot: snapshotTo(snapshot) }, out);
     }
     mirror.wantsSnapshot = false;
@@ -256,7 +256,7 @@ export class AdapterRaft implements Raft {
     const { mirror, log, snapshot } = mirrored(node);
     const index = Math.min(upTo, snapshot?.index ?? 0);
     if (index <= Math.max(log.baseIndex, mirror.offeredCompaction)) return;
-    if (this.onlyOffers) mirror.offeredCompaction = index;
+    if (this.libraryDecidesSnapshots) mirror.offeredCompaction = index;
     else {
       compactTo(mirrored(node), index, out);
       mirror.written?.compactTo(mirrored(node), index);
@@ -264,7 +264,7 @@ export class AdapterRaft implements Raft {
     act(node, { call: 'compact', index }, out);
   }
 
-  private get onlyOffers(): boolean {
+  private get libraryDecidesSnapshots(): boolean {
     return designOf(this.about).snapshots === 'library';
   }
 
@@ -432,10 +432,10 @@ function ageTransfer({ role, options }: Node, ticks: number): void {
 }
 
 /** The index of the first matching entry after `after`; `UNPLACED` if the node has not appended it yet. */
-function placeOf({ log }: Node, after: LogIndex, isIt: (entry: Entry) => boolean): LogIndex {
+function placeOf({ log }: Node, after: LogIndex, isWanted: (entry: Entry) => boolean): LogIndex {
   for (let index = after + 1; index <= log.lastIndex; index++) {
     const entry = log.entryAt(index);
-    if (entry !== undefined && isIt(entry)) return index;
+    if (entry !== undefined && isWanted(entry)) return index;
   }
   return UNPLACED;
 }

@@ -76,7 +76,10 @@ export class Adapter implements RaftFactory {
     let since = this.received;
     const begin = (survival?: Survival): Raft => {
       const bytes = root.tree.bytes + this.received - since;
-      if (bytes > REMEMBERED_BYTES_MAX) [root, since] = [new KnownPast(), this.received];
+      if (bytes > REMEMBERED_BYTES_MAX) {
+        root = new KnownPast();
+        since = this.received;
+      }
       return this.beginAt(root, survival);
     };
     return { about: this.about, begin, end: () => this.end() };
@@ -118,7 +121,7 @@ export class Adapter implements RaftFactory {
     try {
       return this.attempt(make);
     } catch (error) {
-      if (this.outlives(error)) return this.ask(make);
+      if (this.mayRetryAfterKill(error)) return this.ask(make);
       const isSilent = error instanceof AdapterFailure && error.isSilent;
       if (!isSilent || !this.isFirstAttempt) throw error;
       this.isFirstAttempt = false;
@@ -139,7 +142,7 @@ export class Adapter implements RaftFactory {
     try {
       this.attempt((connection) => connection.call({ call: 'stop', node }));
     } catch (error) {
-      if (!this.outlives(error)) throw error;
+      if (!this.mayRetryAfterKill(error)) throw error;
     }
   }
 
@@ -181,14 +184,14 @@ export class Adapter implements RaftFactory {
     try {
       return this.attempt(greet);
     } catch (error) {
-      if (!this.outlives(error)) throw error;
+      if (!this.mayRetryAfterKill(error)) throw error;
       this.connection = withViews(this.open());
       return this.firstGreeting();
     }
   }
 
   /** Whether the error is a kill of the adapter's process after which the run may retry. Counts the kill. */
-  private outlives(error: unknown): boolean {
+  private mayRetryAfterKill(error: unknown): boolean {
     if (!(error instanceof AdapterFailure) || !error.isKilled || error.isStopped) return false;
     this.kills += 1;
     return this.kills <= KILLS_MAX;

@@ -28,8 +28,8 @@ export class Agenda {
   }
 
   /**
-   * Records that an event has happened. Any but the predicted one, or a completed write, discards the rest of
-   * the agenda.
+   * Records that an event has happened. Completed writes are ignored. Any other event that was not predicted
+   * next discards the rest of the agenda.
    */
   reach(turn: Turn | undefined): void {
     const { turns, reached } = this;

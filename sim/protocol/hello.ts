@@ -218,13 +218,15 @@ const BOUNDS = new Map([
 
 const ABILITIES_OF_4 = ['late-write-errors', 'snapshot-errors', 'shutdown'];
 
+function helloFieldOfVersion4(hello: HelloAnswer): string | undefined {
+  if (hello.wantsClock) return 'wantsClock';
+  if (hello.model?.electionTimeoutTicksMin !== undefined) return 'model.electionTimeoutTicksMin';
+  return (['bounds', 'places'] as const).find((field) => (hello[field] ?? []).length > 0);
+}
+
 function contradictionInVersion4(hello: HelloAnswer): string | undefined {
   const { protocol, bounds = [], waivers = [] } = hello;
-  const early = hello.wantsClock
-    ? 'wantsClock'
-    : hello.model?.electionTimeoutTicksMin !== undefined
-      ? 'model.electionTimeoutTicksMin'
-      : (['bounds', 'places'] as const).find((field) => (hello[field] ?? []).length > 0);
+  const early = helloFieldOfVersion4(hello);
   if (protocol < 4 && early !== undefined)
     return `has \`${early}\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 4\``;
   const ability = hello.can.find((capability) => ABILITIES_OF_4.includes(capability));

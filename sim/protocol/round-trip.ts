@@ -30,7 +30,7 @@ interface Question {
 export function askTick(adapter: Adapter, remote: RemoteNode): void {
   const trip = new RoundTrip(adapter, true);
   trip.addTick(remote);
-  trip.make();
+  trip.send();
 }
 
 /**
@@ -56,14 +56,14 @@ export class RoundTrip {
   private readonly adapter: Adapter;
   /** Whether no test can intervene, so that the first predicted call of each node is certain. */
   private readonly isCalm: boolean;
-  private readonly questions: Question[] = [];
+  private readonly batch: Question[] = [];
   private readonly ticking: RemoteNode[] = [];
   /** How many calls of the batch come before its `tick` call; -1 if it has none. */
   private tickOffset = -1;
   /** The nodes that have at least one guess in this batch. */
-  private readonly begun: RemoteNode[] = [];
+  private readonly guessed: RemoteNode[] = [];
   /** The nodes with a call whose answer is not cached, so that none of their later answers is either. */
-  private readonly open: RemoteNode[] = [];
+  private readonly uncached: RemoteNode[] = [];
   /** The nodes that get no further guess in this batch. */
   private readonly closed: RemoteNode[] = [];
 
@@ -76,14 +76,14 @@ export class RoundTrip {
    * Whether one more call may be guessed for a node. Any call after its first depends on an answer that is
    * not known yet, and so reserves credit in the budget.
    */
-  takes(remote: RemoteNode, turn: Turn, isInDoubt = false): boolean {
+  mayGuess(remote: RemoteNode, turn: Turn, isInDoubt = false): boolean {
     if (!this.adapter.budget.allowsGuesses || this.closed.includes(remote)) return false;
-    const isFirst = !this.begun.includes(remote);
+    const isFirst = !this.guessed.includes(remote);
     const isCertain = isFirst && this.isCalm && !isInDoubt && !this.adapter.budget.isInDebt;
     const isWorthIt = this.isCalm || (isFirst && turn === 'tick') || remote.age <= RESTLESS_AGE_MAX;
     const isTaken = isWorthIt && !(isFirst && remote.isAhead) && (isCertain || remote.stake());
     if (!isTaken) this.closed.push(remote);
-    else if (isFirst) this.begun.push(remote);
+    else if (isFirst) this.guessed.push(remote);
     return isTaken;
   }
 
@@ -96,16 +96,16 @@ export class RoundTrip {
    * follow it.
    */
   add(remote: RemoteNode, turn: Turn, asked: NodeCall, habit: WriteHabit | null = null): void {
-    if (!this.recalls(remote, turn, asked, habit))
-      this.questions.push({ remote, turn, asked, habit, needsWrite: false });
+    if (!this.takeFromCache(remote, turn, asked, habit))
+      this.batch.push({ remote, turn, asked, habit, needsWrite: false });
   }
 
   /** Adds up to `count` speculative `written` calls, in case each answer has another write. */
   addWrites(remote: RemoteNode, count: number): void {
     for (let left = count; left > 0; left--) {
-      if (!this.open.includes(remote) && remote.answerAhead?.write === undefined) return;
-      if (this.recalls(remote, 'written', WRITTEN, null)) continue;
-      this.questions.push({
+      if (!this.uncached.includes(remote) && remote.answerAhead?.write === undefined) return;
+      if (this.takeFromCache(remote, 'written', WRITTEN, null)) continue;
+      this.batch.push({
         remote,
         turn: 'written',
         asked: WRITTEN,
@@ -116,44 +116,49 @@ export class RoundTrip {
   }
 
   addTick(remote: RemoteNode): void {
-    if (this.recalls(remote, 'tick', 1, null)) return;
+    if (this.takeFromCache(remote, 'tick', 1, null)) return;
     this.ticking.push(remote);
-    this.tickOffset = this.questions.length;
+    this.tickOffset = this.batch.length;
   }
 
   /**
    * Sends the batch, unless all its answers were cached.
    * Errors: throws an `AdapterFailure`.
    */
-  make(): void {
-    if (this.open.length > 0) this.adapter.ask((connection) => this.exchange(connection));
+  send(): void {
+    if (this.uncached.length > 0) this.adapter.ask((connection) => this.exchange(connection));
   }
 
   /** Takes a call's answer from the cache. Returns false if the adapter has to be asked. */
-  private recalls(remote: RemoteNode, turn: Turn, asked: Asked, habit: WriteHabit | null): boolean {
-    if (this.open.includes(remote)) return false;
+  private takeFromCache(
+    remote: RemoteNode,
+    turn: Turn,
+    asked: Asked,
+    habit: WriteHabit | null,
+  ): boolean {
+    if (this.uncached.includes(remote)) return false;
     if (remote.recall(turn, asked, habit)) return true;
-    this.open.push(remote);
+    this.uncached.push(remote);
     return false;
   }
 
   private exchange(connection: Connection): void {
-    const { questions, ticking, tickOffset } = this;
+    const { batch, ticking, tickOffset } = this;
     const nodes: number[] = [];
     for (const remote of ticking) nodes.push(remote.wake(connection));
-    const count = questions.length + Math.min(ticking.length, 1);
+    const count = batch.length + Math.min(ticking.length, 1);
     const calls: Call[] = [];
     for (let at = 0, next = 0; at < count; at++) {
       if (at === tickOffset) calls.push({ call: 'tick', nodes, count: 1 });
       else {
-        const { remote, asked } = questions[next++];
+        const { remote, asked } = batch[next++];
         calls.push(addressed(remote.wake(connection), asked));
       }
     }
     const answers = connection.callAll(calls);
     for (let at = 0, next = 0; at < count; at++) {
       if (at === tickOffset) this.takeTicks(nodes, answers[at] as TickAnswer);
-      else takeAnswer(questions[next++], answers[at] as AdapterOutput);
+      else takeAnswer(batch[next++], answers[at] as AdapterOutput);
     }
   }
 
@@ -167,9 +172,9 @@ export class RoundTrip {
 }
 
 function checkTicks({ ticks, outputs }: TickAnswer, nodes: readonly number[], count: number): void {
-  const stranger = outputs?.find(({ node }) => !nodes.includes(node));
-  if (stranger !== undefined) {
-    const message = `the adapter answered \`tick\` for node ${stranger.node}, which was not asked`;
+  const unasked = outputs?.find(({ node }) => !nodes.includes(node));
+  if (unasked !== undefined) {
+    const message = `the adapter answered \`tick\` for node ${unasked.node}, which was not asked`;
     throw new AdapterFailure('unclear', message);
   }
   if (ticks < 1 || ticks > count) {

@@ -60,11 +60,12 @@ export function splitWrite(disk: Disk, kept: WriteParts): void {
     last === undefined ? isWhole : isWhole || disk.writtenAt(last.index)?.term !== last.term;
   const term = kept.term ? write.term : disk.term;
   const hasVote = kept.vote && term === write.term;
+  const earlierVote = term === disk.term ? disk.votedFor : NOBODY;
   const agreed = isWhole ? write.lastIndex : (last?.index ?? write.fromIndex - 1);
   const first: PendingWrite = {
     ...write,
     term,
-    votedFor: hasVote ? write.votedFor : term === disk.term ? disk.votedFor : NOBODY,
+    votedFor: hasVote ? write.votedFor : earlierVote,
     state: hasVote ? write.state : disk.state,
     commitIndex: Math.max(disk.commitIndex, kept.commit ? Math.min(write.commitIndex, agreed) : 0),
     ...(changesLog ? { entries } : { fromIndex: 0, entries: [] }),

@@ -25,18 +25,18 @@ export function whyMayStop(
   if (!isUnprovoked) return 'storage-error';
   const { id, configurations } = server;
   const [committed, ...open] = activeConfigurations(world, world.nodes);
-  const includesIt = ({ configuration }: Pick<ActiveConfiguration, 'configuration'>): boolean =>
+  const includesNode = ({ configuration }: Pick<ActiveConfiguration, 'configuration'>): boolean =>
     isMember(configuration, id);
-  const removesIt = ({ configuration }: ActiveConfiguration): boolean =>
+  const removesNode = ({ configuration }: ActiveConfiguration): boolean =>
     hasLeft(world, configuration, id);
   const reached = open.filter(
     ({ holder, index }) => holder === id || (holder === offered?.by && index <= offered.index),
   );
   const known = offered === undefined ? open : reached;
-  if (includesIt(committed)) return known.some(removesIt) ? 'removed' : undefined;
-  if (reached.some((one) => includesIt(one) && mayCommit(world, one))) return undefined;
-  if (removesIt(committed)) return 'removed';
-  const added = configurations.findLast(includesIt)?.index ?? 0;
+  if (includesNode(committed)) return known.some(removesNode) ? 'removed' : undefined;
+  if (reached.some((one) => includesNode(one) && mayCommit(world, one))) return undefined;
+  if (removesNode(committed)) return 'removed';
+  const added = configurations.findLast(includesNode)?.index ?? 0;
   return added > 0 && added <= world.checker.committedIndex ? 'lost-addition' : undefined;
 }
 

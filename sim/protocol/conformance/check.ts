@@ -52,7 +52,11 @@ export interface ConformanceCheck {
    */
   readonly voters?: number | 'any';
   /** Runs the check on a cluster whose nodes have not started. `newCluster` makes others like it. */
-  readonly run: (cluster: ConformanceHost, newCluster: () => ConformanceHost, stage: Stage) => void;
+  readonly run: (
+    cluster: ConformanceHost,
+    newCluster: () => ConformanceHost,
+    context: Stage,
+  ) => void;
 }
 
 /** Whether a node can start from a disk that the library has not written itself. */

@@ -44,10 +44,10 @@ export const SAME_CALLS: ConformanceCheck = {
   required: 'the same `start` and the same calls give the same answers, whatever other nodes do',
   section: 'nodes',
   voters: 'any',
-  run(cluster, _, stage) {
+  run(cluster, _, context) {
     for (const id of [0, 1]) cluster.start(id);
     for (let round = 0; round < 20; round++) ticksToCampaign(cluster, round % 2);
-    repeat(stage, [AGAIN, NODE_BY_NODE, ...verboseIfKnown(cluster)]);
+    repeat(context, [AGAIN, NODE_BY_NODE, ...verboseIfKnown(cluster)]);
   },
 };
 
@@ -56,9 +56,9 @@ export const SAME_HISTORY: ConformanceCheck = {
   required: 'no answer depends on a real clock, a real thread, or state that nodes share',
   section: 'nodes',
   voters: 'any',
-  run(cluster, _, stage) {
+  run(cluster, _, context) {
     replaceLeader(cluster);
-    repeat(stage, [AGAIN, SLOWLY, NODE_BY_NODE, ...verboseIfKnown(cluster)]);
+    repeat(context, [AGAIN, SLOWLY, NODE_BY_NODE, ...verboseIfKnown(cluster)]);
   },
 };
 
@@ -72,14 +72,14 @@ export const NEW_PROCESS: ConformanceCheck = {
   section: 'nodes',
   voters: 'any',
   isNoteBefore: 4,
-  run(cluster, newCluster, stage) {
+  run(cluster, newCluster, context) {
     // Run a first cluster, so that the process is a used one even if no other check has run.
     useAllFeatures(cluster);
     for (const id of [...cluster.nodes.keys()]) cluster.stop(id);
-    const { length: from } = stage.exchanges;
+    const { length: from } = context.exchanges;
     useAllFeatures(newCluster());
-    const exchanges = stage.exchanges.slice(from);
-    stage.inNewProcess((other) => repeat({ ...other, exchanges }, [FRESH]));
+    const exchanges = context.exchanges.slice(from);
+    context.inNewProcess((other) => repeat({ ...other, exchanges }, [FRESH]));
   },
 };
 

@@ -132,7 +132,7 @@ export function* checkConformance(
       return host;
     };
     try {
-      const stageOn = (one: Connection): Stage => ({
+      const contextOn = (one: Connection): Stage => ({
         exchanges,
         recorded: recording(one, exchanges),
         unrecorded: one,
@@ -144,13 +144,13 @@ export function* checkConformance(
           if (other === undefined) return;
           try {
             other.call({ call: 'hello', protocol: PROTOCOL });
-            run(stageOn(other));
+            run(contextOn(other));
           } finally {
             other.end();
           }
         },
       });
-      check.run(newCluster(), newCluster, stageOn(connection));
+      check.run(newCluster(), newCluster, contextOn(connection));
       yield { ...about, outcome: 'passed' };
     } catch (error) {
       if (error instanceof AdapterFailure) {

@@ -20,7 +20,7 @@ export interface Stage {
   /** Lets real time pass. */
   readonly pause: (milliseconds: number) => void;
   /** Runs `run` on a fresh process of the adapter, and then ends that process. */
-  readonly inNewProcess: (run: (stage: Stage) => void) => void;
+  readonly inNewProcess: (run: (context: Stage) => void) => void;
 }
 
 /** A recorded call of one node, with its answer. */
@@ -52,24 +52,24 @@ const SHORT_PAUSES = 50;
 const SHOWN_MAX = 120;
 
 /** Repeats the calls so far once for each variation. Errors: a `Mismatch` at the first difference. */
-export function repeat(stage: Stage, variations: readonly Variation[]): void {
-  const steps = stage.exchanges.flatMap(stepsOf);
+export function repeat(context: Stage, variations: readonly Variation[]): void {
+  const steps = context.exchanges.flatMap(stepsOf);
   for (const variation of variations) {
     const copies = new Map<number, { number: number; id: number; calls: number }>();
     try {
       const ordered = variation.isNodeByNode ? steps.toSorted((a, b) => b.node - a.node) : steps;
-      for (const { node, call, outcome } of variation.pauses ? slowly(ordered, stage) : ordered) {
+      for (const { node, call, outcome } of variation.pauses ? slowly(ordered, context) : ordered) {
         if (call.call === 'start')
-          copies.set(node, { number: stage.takeNumber(call.id), id: call.id, calls: 0 });
+          copies.set(node, { number: context.takeNumber(call.id), id: call.id, calls: 0 });
         const copy = copies.get(node);
         if (copy === undefined) continue;
         copy.calls += 1;
         if (call.call === 'stop') copies.delete(node);
         const verbose = call.call === 'start' &&
           variation.isVerbose && { verbose: true, ...(variation.hasStacks && { stacks: true }) };
-        const again = outcomeOf(stage, copy.number, { ...call, ...verbose });
+        const again = outcomeOf(context, copy.number, { ...call, ...verbose });
         const [was, is] = [outcome, again].map((one) =>
-          stage.ignoresWrites ? { ...one, write: null } : one,
+          context.ignoresWrites ? { ...one, write: null } : one,
         );
         if (same(was, is)) continue;
         const which = `answer ${copy.calls} of n${copy.id}, to \`${call.call}\``;
@@ -84,7 +84,7 @@ export function repeat(stage: Stage, variations: readonly Variation[]): void {
       throw error;
     } finally {
       for (const { number } of copies.values())
-        stage.unrecorded.call({ call: 'stop', node: number });
+        context.unrecorded.call({ call: 'stop', node: number });
     }
   }
 }

@@ -95,8 +95,8 @@ export const VOTES: readonly ConformanceCheck[] = [
       const before = cluster.sent.length;
       const next = cluster.start(ahead, cluster.stop(ahead));
       cluster.start(behind, short);
-      const sent = (from: number, isIt: (one: SentMessage) => boolean): boolean =>
-        cluster.sent.slice(before).some((one) => one.from === from && isIt(one));
+      const sent = (from: number, isWanted: (one: SentMessage) => boolean): boolean =>
+        cluster.sent.slice(before).some((one) => one.from === from && isWanted(one));
 
       const end = endOf(short);
       cluster.messages = cluster.messages.filter(({ from }) => from === behind);
@@ -171,12 +171,12 @@ function campaignWithSlowDisk(
 
 /** Runs a new node until it asks n1 for its vote. */
 function voteRequestOf(cluster: ConformanceHost, id: number): SentMessage {
-  const isIt = ({ kind, from, to }: SentMessage) =>
+  const isWanted = ({ kind, from, to }: SentMessage) =>
     kind === 'vote-request' && from === id && to === 1;
   cluster.start(id);
-  campaignUntil(cluster, id, () => cluster.sent.some(isIt));
+  campaignUntil(cluster, id, () => cluster.sent.some(isWanted));
   cluster.stop(id);
-  const request = cluster.sent.find(isIt);
+  const request = cluster.sent.find(isWanted);
   ensure(request !== undefined, `n${id} sent no \`vote-request\` to n1`);
   return request;
 }

@@ -133,9 +133,9 @@ function takeEntries(node: MirroredNode, entries: readonly AdapterEntry[], out: 
   let previous: LogIndex | undefined;
   for (const entry of entries) {
     const { index, term } = entry;
-    if (
-      previous === undefined ? index === 0 || index > log.lastIndex + 1 : index !== previous + 1
-    ) {
+    const isOutOfSequence =
+      previous === undefined ? index === 0 || index > log.lastIndex + 1 : index !== previous + 1;
+    if (isOutOfSequence) {
       const range =
         previous === undefined ? `${log.baseIndex + 1} to ${log.lastIndex + 1}` : previous + 1;
       const message = `n${id} writes entries from index ${index} on, but its log can continue only at ${range}`;

@@ -79,11 +79,12 @@ export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
     watch(_, newCluster) {
       for (const id of [1, 2]) {
         const cluster = newCluster();
-        const isIt = ({ kind, from }: SentMessage) => kind === 'vote-request' && from === id;
+        const isVoteRequest = ({ kind, from }: SentMessage) =>
+          kind === 'vote-request' && from === id;
         cluster.start(0);
         const before = cluster.start(id).status.term;
-        campaignUntil(cluster, id, () => cluster.sent.some(isIt));
-        const term = cluster.sent.find(isIt)?.term;
+        campaignUntil(cluster, id, () => cluster.sent.some(isVoteRequest));
+        const term = cluster.sent.find(isVoteRequest)?.term;
         ensure(term !== undefined, `n${id} sent no \`vote-request\``);
         if (term === before + 1) continue;
         return { value: 'mapped', because: `n${id} went from term ${before} to term ${term}` };
