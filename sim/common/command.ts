@@ -1,5 +1,5 @@
-// The commands of the simulator's state machine, and how they travel through the core, which sees
-// only text.
+// The commands of the simulator's key-value state machine, and their encoding as the strings that Raft
+// replicates.
 
 import type { Ask } from '../../core/client/index.ts';
 
@@ -10,10 +10,10 @@ export type Command =
   | { readonly kind: 'delete'; readonly key: string }
   | { readonly kind: 'cas'; readonly key: string; readonly from: string; readonly to: string };
 
-/** Between the parts of a command that is not a plain value; no scenario can write this character. */
+/** Separates the fields of an encoded command. No scenario can contain this character. */
 const SEPARATOR = '\u0001';
 
-/** A command as the core carries it. A plain value is carried as it is. */
+/** Encodes a command as the string that goes into the log. A plain value is its own encoding. */
 export function encodeCommand(command: Command): string {
   switch (command.kind) {
     case 'value':
@@ -28,14 +28,14 @@ export function encodeCommand(command: Command): string {
   }
 }
 
-/** A command as a client asks for it. */
+/** Wraps a command as the body of a client request. */
 export function commandAsk(command: Command): Ask {
   return { kind: 'command', command: encodeCommand(command) };
 }
 
 const READ = [SEPARATOR, 'read', ''].join(SEPARATOR);
 
-/** A read that goes through the log. It changes nothing, and is answered where it is applied. */
+/** Encodes a read that goes through the log. The read changes no state, and is answered when it is applied. */
 export function readCommand(key: string): string {
   return `${READ}${key}`;
 }
@@ -44,12 +44,14 @@ export function isReadCommand(text: string): boolean {
   return !isPlainValue(text) && text.startsWith(READ);
 }
 
-/** Whether an encoded command is a plain value, which is carried as it is. */
+/** Whether an encoded command is a bare value, as in `client foo`, and not an operation on a key. */
 export function isPlainValue(text: string): boolean {
   return text === '' || text[0] !== SEPARATOR;
 }
 
-/** The last command that was split. All nodes apply a command at about the same time. */
+/**
+ * Caches the last decoded command. One entry is enough, since all nodes apply a command at about the same time.
+ */
 let last: { readonly text: string; readonly command: Command } | undefined;
 
 /** The inverse of `encodeCommand`. */
@@ -85,12 +87,15 @@ export function commandText(text: string): string {
   }
 }
 
-/** A value as an item of a list: in quotes unless it is one word. */
+/** Formats a value as a list item: quoted, unless it is a single word. */
 export function itemText(value: string): string {
   return /^[^\s"]+$/.test(value) ? value : JSON.stringify(value);
 }
 
-/** A list with one more item. A missing key is an empty list, and any other value becomes the first item. */
+/**
+ * The value of a key after an `append`: `[a b]` and `c` give `[a b c]`. A missing key counts as an empty list,
+ * and an old value that is not a list becomes the first item.
+ */
 export function appended(list: string | undefined, value: string): string {
   if (list === undefined || list === '' || list === '[]') return `[${itemText(value)}]`;
   const isList = list.startsWith('[') && list.endsWith(']');

@@ -1,48 +1,57 @@
-// Endpoints send and receive: nodes, numbered from 0, and clients, numbered in a range of their
-// own, so that one network, one set of rules and one trace serve both.
+// An endpoint is the network address of a node or a client. Nodes are numbered from 0 and clients from 4096, so
+// one network, one set of packet rules and one trace serve both.
 
 import type { LogIndex, RequestId, Term } from '../../core/index.ts';
 
 /** A node's id, or a client's as `clientEndpoint(number)`. */
 export type Endpoint = number;
 
-/** The world itself, where something happens to no endpoint in particular. */
+/** The pseudo-endpoint of events that concern no particular node or client. */
 export const WORLD: Endpoint = -1;
 
 /** Endpoints from here on are clients. Nodes lie below. */
 const FIRST_CLIENT = 4096;
 
-/** In a fault, it stands for every node that does not exist yet. Such a node inherits the faults on it. */
+/**
+ * A pseudo-endpoint in network faults that stands for all nodes not created yet. A new node inherits its
+ * faults.
+ */
 export const LATER: Endpoint = FIRST_CLIENT - 1;
 
-/** The probe: the client that makes the new write of a convergence. Scenarios name up to c999. */
+/**
+ * The number of the client that sends the final check's write. A probe is a client that the checks own, not the
+ * test. Scenarios can name clients only up to c999.
+ */
 export const PROBE = 1023;
 
-/** The first operator (a client that changes the membership), and how many there can be. */
+/** The client number of the first operator. An operator is a client that requests membership changes. */
 export const OPERATORS_FIRST = 1024;
 export const OPERATORS_MAX = 2048;
 
-/** More probes, for when a session is forgotten: the last numbers of operators, counting down. */
+/**
+ * The highest client number of an extra probe. The checks take extra probes from the top of the operators'
+ * range, counting down, when a probe's session has expired.
+ */
 export const PROBES_LAST = OPERATORS_FIRST + OPERATORS_MAX - 1;
 const PROBES_MAX = 64;
-/** The lowest number of a probe among them. */
+/** The lowest client number of an extra probe. */
 export const PROBES_FIRST = PROBES_LAST - PROBES_MAX + 1;
-/** The probes after the first, up to this one, send the reads of the final check. */
+/** The clients from `PROBES_FIRST + 1` up to this number send the final check's reads. */
 export const READS_LAST = PROBES_FIRST + 5;
 
-/** Whether a client is a probe. */
+/** Whether the checks, not the test, own this client. */
 export function isProbe(client: number): boolean {
   return client === PROBE || client > PROBES_LAST - PROBES_MAX;
 }
 
-/** What the client with a name asks for in the final check; undefined if it is no probe. */
+/** Whether the named client sends the final check's read or its write. Undefined for the test's own clients. */
 export function probeRequestOf(name: string): 'read' | 'write' | undefined {
   const client = clientNamed(name) ?? 0;
   if (!isProbe(client)) return undefined;
   return client > PROBES_FIRST && client <= READS_LAST ? 'read' : 'write';
 }
 
-/** Nodes a cluster may have at most. */
+/** The maximum number of nodes in a cluster. */
 export const NODES_MAX = 1001;
 
 /** The endpoint of client `number` (from 0). */
@@ -50,17 +59,16 @@ export function clientEndpoint(number: number): Endpoint {
   return FIRST_CLIENT + number;
 }
 
-/** Whether an endpoint is a client. */
 export function isClient(endpoint: Endpoint): boolean {
   return endpoint >= FIRST_CLIENT;
 }
 
-/** The number of a client's endpoint. */
+/** The inverse of `clientEndpoint`. */
 export function clientNumber(endpoint: Endpoint): number {
   return endpoint - FIRST_CLIENT;
 }
 
-/** `n0`, `c1`, `probe`, or `world`. */
+/** The name of an endpoint in reports: `n0`, `c1`, `probe` or `world`. */
 export function endpointName(endpoint: Endpoint): string {
   if (endpoint < 0) return 'world';
   if (endpoint === LATER) return 'later nodes';
@@ -76,7 +84,9 @@ export function endpointNamed(name: string): Endpoint | undefined {
   return client === undefined ? undefined : clientEndpoint(client);
 }
 
-/** `c1`, `probe`, `operator`, or `operator2` for another at the same time. */
+/**
+ * The name of a client in reports: `c1`, `probe`, `operator`, or `operator2` for a second concurrent operator.
+ */
 export function clientName(client: number): string {
   if (client < PROBE) return `c${client}`;
   if (client === PROBE) return 'probe';
@@ -87,16 +97,13 @@ export function clientName(client: number): string {
 export function clientNamed(name: string): number | undefined {
   if (name === 'probe') return PROBE;
   const [, kind, digits = ''] = /^(c|operator)(0|[1-9]\d{0,3})?$/.exec(name) ?? [];
-  const number =
-    kind === 'c' && digits !== ''
-      ? Number(digits)
-      : kind === 'operator'
-        ? OPERATORS_FIRST + (digits === '' ? 0 : Number(digits) - 1)
-        : -1;
+  let number = -1;
+  if (kind === 'c' && digits !== '') number = Number(digits);
+  else if (kind === 'operator') number = OPERATORS_FIRST + (digits === '' ? 0 : Number(digits) - 1);
   return number >= 0 && clientName(number) === name ? number : undefined;
 }
 
-/** A client's request: `c1.3`, `probe.1`. */
+/** The name of a client request: `c1.3` is the third request of client c1. */
 export function requestName({ client, sequence }: RequestId): string {
   return `${clientName(client)}.${sequence}`;
 }
@@ -108,7 +115,7 @@ export function requestNamed(name: string): RequestId | undefined {
   return client === undefined ? undefined : { client, sequence: Number(sequence) };
 }
 
-/** `n0`, `n0 and n1`, `n0, n1 and n2`; `nobody` for an empty list. */
+/** Lists endpoints in prose: `n0`, `n0 and n1`, `n0, n1 and n2`, or `nobody`. */
 export function endpointNames(endpoints: readonly Endpoint[]): string {
   const names = endpoints.map(endpointName);
   if (names.length === 0) return 'nobody';
@@ -116,12 +123,12 @@ export function endpointNames(endpoints: readonly Endpoint[]): string {
   return `${names.slice(0, -1).join(', ')} and ${names[names.length - 1]}`;
 }
 
-/** `n0 n1`: endpoints in the codes of faults, which hashes cover. */
+/** Lists endpoints as `n0 n1`, for the code of a fault. Such codes are hashed, so the format must not change. */
 export function endpointCodes(endpoints: readonly Endpoint[]): string {
   return endpoints.map(endpointName).join(' ');
 }
 
-/** A place in a log, `3@2`: index 3, term 2. */
+/** Formats a log position: `3@2` is index 3, term 2. */
 export function positionName(index: LogIndex, term: Term): string {
   return `${index}@${term}`;
 }

@@ -1,4 +1,4 @@
-// What the checks are told of a fault.
+// The description of an injected fault that the checks receive.
 
 export type Fault =
   /** A node is told to campaign. */
@@ -12,19 +12,19 @@ export type Fault =
       readonly kind:
         | 'step-down'
         | 'forget-leader'
-        /** A node's present election timeout is set. */
+        /** The test overrides a node's current election timeout. */
         | 'election-timeout'
         /** A node is told that a peer is unreachable. */
         | 'unreachable'
         | 'storage-error'
         | 'pause'
-        /** A goroutine begins to wait, or goes on. */
+        /** A goroutine is paused or resumed. */
         | 'goroutine-pause'
         | 'clock-stop'
         | 'clock-rate'
         /** A wiped node comes back as a new member. */
         | 'renew'
-        /** No check depends on what it is. */
+        /** Any fault that the checks need not tell apart. */
         | 'other';
       /** The peer that is said to be unreachable. */
       readonly peer?: number;

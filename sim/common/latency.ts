@@ -1,5 +1,5 @@
-// How long a message travels: a range, and how the ticks in it are spread. Shapes are tables of
-// whole numbers, so that every platform draws the same.
+// Message latencies: a range of ticks, and a distribution over that range. Distributions are tables of
+// integers, so that every platform draws the same values.
 
 import { drawBetween, type Salt } from './determinism/random.ts';
 
@@ -16,15 +16,17 @@ export interface Range {
  */
 export type LatencyShape = 'exponential' | 'bimodal';
 
-/** Ticks a message travels; without a shape every number of ticks is as likely as any other. */
+/** The latency of a message in ticks. Without a `shape`, it is uniform over the range. */
 export interface Latency extends Range {
   readonly shape?: LatencyShape;
 }
 
-/** The share of the messages, in 1024ths, that take at most this part of the range, in 32768ths. */
+/**
+ * A point of a quantile function: `share`/1024 of the messages take at most `part`/32768 of the latency range.
+ */
 type Knot = readonly [share: number, part: number];
 
-/** The knots that a share lies between; the part rises evenly from one to the next. */
+/** The quantile function of each distribution, as points with linear interpolation between them. */
 const QUANTILES: Readonly<Record<LatencyShape, readonly Knot[]>> = {
   // -ln(1 - share) / 5, cut off at the whole range.
   exponential: [
@@ -46,7 +48,7 @@ const QUANTILES: Readonly<Record<LatencyShape, readonly Knot[]>> = {
   ],
 };
 
-/** Draws how long a message travels. One draw, of the ordinal given. */
+/** Draws a message's latency in ticks. Uses only the one draw at `ordinal`. */
 export function drawLatency(salt: Salt, tick: number, ordinal: number, latency: Latency): number {
   const { min, max, shape } = latency;
   if (shape === undefined) return drawBetween(salt, tick, ordinal, min, max);
@@ -55,7 +57,7 @@ export function drawLatency(salt: Salt, tick: number, ordinal: number, latency: 
   return min + Math.floor(ticks / 32768);
 }
 
-/** The part of the range, in 32768ths and always below the whole, that belongs to a share from 0 to 1023. */
+/** Interpolates a quantile function at `share` (0 to 1023). Returns a fraction of the range, from 0 to 32767. */
 function partAt(knots: readonly Knot[], share: number): number {
   let below = knots[0];
   for (const knot of knots) {
@@ -69,7 +71,7 @@ function partAt(knots: readonly Knot[], share: number): number {
 }
 
 /**
- * More than any tick, term or count. Fields of the simulator hold this instead of Infinity, which
- * makes V8 box the field in all objects of that shape, and every field that it is copied to.
+ * Larger than any tick, term or count. Fields hold this instead of Infinity, because Infinity makes V8 box the
+ * field in all objects of that shape, and in every field that the value is copied to.
  */
 export const NEVER = 2 ** 31 - 1;

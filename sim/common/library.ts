@@ -1,4 +1,5 @@
-// What a host and a library exchange besides the calls of `Raft` and their `Output`.
+// What the simulated host and an external Raft library exchange, besides the calls of `Raft` and their
+// `Output`.
 
 import type {
   ConfigurationAt,
@@ -20,19 +21,24 @@ import type { ServerAnswer, ViewFault } from './declared/whole-server.ts';
 import type { Stack } from './findings/stack.ts';
 import type { Violation } from './findings/violation.ts';
 
-/** What a write stores besides the log. It may lag behind the node's memory, or be ahead of it. */
+/**
+ * The state that a disk write persists besides the log. It may be older or newer than the node's state in
+ * memory.
+ */
 export interface Stored {
   readonly currentTerm: Term;
   readonly votedFor: NodeId;
-  /** Opaque to the host. */
+  /** Library-specific persistent state, which the host does not interpret. */
   readonly state?: string | undefined;
-  /** What a crash during the write leaves in the place of the earlier `state`. */
+  /** The `state` that is left on disk if the node crashes during this write. */
   readonly partialState?: string | undefined;
-  /** Only if the log in memory differs: the log that the write leaves, and what it changes. */
+  /**
+   * The log on disk after this write, and the change that leads to it. Set only if the log in memory differs.
+   */
   readonly written?: { readonly log: Log; readonly commitIndex: LogIndex; readonly write: Write };
 }
 
-/** Something that a library's answer tells its host. */
+/** A side effect or an observation in a library's response that `Output` has no field for. */
 export type Notice =
   | { readonly kind: 'log' | 'view'; readonly text: string }
   | { readonly kind: 'own'; readonly text: string }
@@ -44,9 +50,9 @@ export type Notice =
   | { readonly kind: 'confirmed'; readonly write: Pick<Entry, 'request' | 'command'> }
   /** The host refuses a read that the library has begun under `name`, because the leader changed. */
   | { readonly kind: 'read-dropped'; readonly name: string; readonly request: RequestId }
-  /** The library confirms a read for which the host no longer waits. */
+  /** The library confirms a read that the host has already given up. */
   | { readonly kind: 'late-read'; readonly name: string; readonly index: LogIndex }
-  /** The library has got an error that the test asked for. */
+  /** An injected storage error has been returned to the library. */
   | { readonly kind: 'raised'; readonly access: StorageAccess }
   | Stopped
   /**
@@ -61,13 +67,11 @@ export type Notice =
    * commit index does not follow it there.
    */
   | { readonly kind: 'commit-fell'; readonly commitIndex: LogIndex }
-  /**
-   * The mirror keeps only the part of the library's commit index that lies within the node's log.
-   */
+  /** The library's commit index is outside the node's log. The mirror clamps its own commit index to the log. */
   | { readonly kind: 'commit-beyond-log' | 'commit-fell-outside-log' }
-  /** The library's own shutdown has returned, and so many requests still wait for it. */
+  /** The library's shutdown has returned, and has left `open` requests unanswered. */
   | { readonly kind: 'shut-down'; readonly open: number }
-  /** The library stores a snapshot that it was offered. */
+  /** The library stores a snapshot that a leader sent it. */
   | { readonly kind: 'taken'; readonly snapshot: Snapshot }
   /** A library that does not report its writes has loaded a snapshot with these commands. */
   | { readonly kind: 'restored'; readonly entries: readonly Entry[] }
@@ -76,32 +80,43 @@ export type Notice =
   | { readonly kind: 'adapter-sign'; readonly seen: string; readonly advice: string }
   /** One of the adapter's own operations has ended. */
   | { readonly kind: 'returned'; readonly request: string; readonly error: string | undefined }
-  /** A server's files have changed, but not what it would recover from them. They are on its disk at once. */
+  /**
+   * A server's files have changed, but not the Raft state that it would recover from them. The change is
+   * durable at once.
+   */
   | { readonly kind: 'files'; readonly files: string }
   | { readonly kind: 'view-fault'; readonly fault: ViewFault }
   /** A server's view does not show its key-value store. */
   | { readonly kind: 'no-store' }
-  /** A server's view or message counts only by this exemption. */
+  /** A server's view or message is legal only under the named exemption. */
   | {
       readonly kind: 'exempt';
       readonly name: 'two-leaders/during-write' | 'vote-not-asked-for/earlier-term-in-reply';
     }
   | StoredMembers
   | CoveredApply
-  /** An adapter, or a `Raft` of a program, has found a violation by itself. */
+  /** An adapter, or a `Raft` that a user's program supplies, has found a violation by itself. */
   | { readonly kind: 'violation'; readonly violation: Omit<Violation, 'tick' | 'node'> };
 
-/** The library gives up. The rest of that answer is dropped, so its log may not show why. */
+/**
+ * Notice that the library has stopped itself. The rest of its response is dropped, so its log may not show why.
+ */
 export interface Stopped {
   readonly kind: 'stopped';
   readonly why: string;
-  /** The test caused no error of its storage, so it may stop only if it is no member. */
+  /** Set if the test injected no storage error. The node may then stop only if it is not a member. */
   readonly isUnprovoked?: boolean;
-  /** The last leader that sent it entries, and up to where. Absent if it got messages whose content is not reported. */
+  /**
+   * The last leader that sent the node entries, and the last index sent. Absent if the node got messages whose
+   * content is not reported.
+   */
   readonly offered?: { readonly by: NodeId; readonly index: LogIndex };
 }
 
-/** The library hands out an entry that its host does not apply, because a snapshot in the same answer covers it. */
+/**
+ * Notice that the host skips an entry which the library wants applied, because a snapshot in the same response
+ * covers it.
+ */
 export interface CoveredApply {
   readonly kind: 'covered-apply';
   readonly entry: Entry;
@@ -115,20 +130,23 @@ export interface StoredMembers {
 
 type Position = Pick<Snapshot, 'index' | 'term'>;
 
-/** A change of a log that the node's data cannot show afterwards. */
+/** A change to a log that the checks must be told of, because the resulting log no longer shows it. */
 export type LogWrite =
-  /** It installs a snapshot, has an entry of `ownTerm` at its end, and keeps the entries from `next` on. */
+  /**
+   * The node installs a snapshot, and keeps its entries from `next` on. Its entry at the snapshot's index had
+   * `ownTerm`.
+   */
   | {
       readonly kind: 'rest-kept';
       readonly snapshot: Position;
       readonly ownTerm: Term;
       readonly next: Position;
     }
-  /** It writes an entry that its snapshot covers with one of `coveredTerm`. */
+  /** The node writes an entry at an index that its snapshot covers. The covered entry had `coveredTerm`. */
   | { readonly kind: 'covered'; readonly entry: Position; readonly coveredTerm: Term }
-  /** It appends an entry of another term than its `last`. */
+  /** The node appends an entry whose term differs from that of its `last` entry. */
   | { readonly kind: 'other-term'; readonly entry: Position; readonly last: Position }
-  /** It removes the entries up to `upTo` of a log that ends at `lastIndex`. Its snapshot ends at `covered`. */
+  /** The node compacts up to `upTo`, while its log ends at `lastIndex` and its snapshot at `covered`. */
   | {
       readonly kind: 'compaction';
       readonly upTo: LogIndex;
@@ -136,52 +154,58 @@ export type LogWrite =
       readonly covered: LogIndex;
     };
 
-/** What can return an error: a write or read of the storage, or a state machine that saves or loads a snapshot. */
+/** The operations that can get an injected error: storage writes and reads, and saving or loading a snapshot. */
 export const STORAGE_ACCESSES = ['write', 'read', 'save', 'load'] as const;
 export type StorageAccess = (typeof STORAGE_ACCESSES)[number];
 
-/** An access that is to fail, as in the call `failStorage`. */
+/** A storage operation into which an error is to be injected, as in the protocol's call `failStorage`. */
 export interface FailingAccess {
   readonly access: StorageAccess;
   readonly when?: 'late' | 'stored';
 }
 
-/** A call of the protocol, without its node. */
+/** A call of the adapter protocol: its name and its parameters, without the target node. */
 export interface Order {
   readonly call: string;
   readonly [parameter: string]: unknown;
 }
 
+/** The extra calls of a `Raft` whose nodes mirror an external library behind an adapter. */
 export interface Library {
   /** Whether a node wants to know which of its messages were lost. */
   readonly hearsOfLosses: boolean;
-  /** Hands out what a node wants done as it starts. Null if that comes with its next call. */
+  /**
+   * Collects the output that a node produces as it starts. Null if that output comes with the node's next call.
+   */
   readonly afterStart: ((node: Node, out: Output) => void) | null;
   /**
-   * Passes a call of the adapter protocol to a node as it is. `packet` is the message of a `step`.
-   * Returns why the call was refused.
+   * Forwards a call of the adapter protocol to a node. `packet` is the message for the call `step`. Returns the
+   * reason if the call was rejected.
    */
   order(node: Node, order: Order, out: Output, packet?: OtherMessage): string | undefined;
-  /** Lets a node take its next ticks in one round trip, up to the first with output. It changes no run. */
+  /**
+   * Runs up to `most` of a node's next ticks in one round trip, until one has output. Never changes a run's
+   * result.
+   */
   tickAhead?(node: Node, most: number): void;
-  /** What the node's last write stores. Ask once for each write. */
+  /** The state that the node's last write persists. Call this once per write. */
   stored(node: Node): Stored;
   /** Whether the node has made so many writes in a row that the next must take a tick. */
   delaysWrite?(node: Node): boolean;
-  /** The node's ticks since it started, or since a request of its term's leader reached it. */
+  /** The ticks since the node last got a request from the leader of its term, or else since it started. */
   unheardTicks(node: Node): number;
-  /** The values that nodes report in `own`. */
+  /** Library-specific values, which nodes report in the field `own`. */
   readonly own?: {
-    /** Those that any node of the cluster has reported so far. */
+    /** The names of all values that any node has reported so far. */
     readonly names: ReadonlySet<string>;
-    /** Empty if the node has none. */
+    /** The node's value with this name, or an empty string. */
     valueOf(node: Node, name: string): string;
   };
-  /** What the node's data shows although the library has not reported it. */
+  /** The parts of the node's mirrored state that Whitewater supplied, and the library did not report. */
   standIns?(node: Node): StandIns;
-  /** The notices since this was asked last. */
+  /** Returns and clears the node's pending notices. */
   takeNotices(node: Node): readonly Notice[];
-  /** @internal What a server has answered its clients since this was asked last. */
+  /** @internal Returns and clears the answers that a server has given its clients. */
   takeAnswers?(node: Node): readonly ServerAnswer[];
   /** Whether the node has asked for a snapshot, and one can be taken now. */
   wantsSnapshot(node: Node): boolean;

@@ -1,10 +1,11 @@
-// Counts and compares members for the checks, because the core's own counting is under test too.
+// Quorum and membership helpers for the checks. They share no code with the built-in Raft, which is under test
+// too.
 
 import type { Configuration, NodeId } from '../../core/index.ts';
 import { designOf } from './declared/design.ts';
 import type { Implementation } from './declared/implementation.ts';
 
-/** Whether more than half of the voters count; while joint, more than half of each half. */
+/** Whether `counts` holds for a majority of the voters. A joint configuration needs a majority of each half. */
 export function hasMajority(
   { voters, outgoing }: Configuration,
   counts: (id: NodeId) => boolean,
@@ -12,7 +13,7 @@ export function hasMajority(
   return isMost(voters, counts) && (outgoing.length === 0 || isMost(outgoing, counts));
 }
 
-/** Whether half of the voters count, which meets every majority of them. */
+/** Whether `counts` holds for at least half of the voters, old and new. Such a set overlaps every majority. */
 export function hasHalf(
   { voters, outgoing }: Configuration,
   counts: (id: NodeId) => boolean,
@@ -20,12 +21,12 @@ export function hasHalf(
   return [voters, outgoing].every((part) => 2 * part.filter(counts).length >= part.length);
 }
 
-/** What is enough for a commit. Such nodes also keep any other from being elected. */
+/** The implementation's test for a commit quorum. A commit quorum can also block any other node's election. */
 export function quorumOf(about: Implementation): typeof hasMajority {
   return designOf(about).commitQuorum === 'half' ? hasHalf : hasMajority;
 }
 
-/** Whether a node is a voter of either half. */
+/** Whether a node is a voter, in either half of a joint configuration. */
 export function mayVote({ voters, outgoing }: Configuration, id: NodeId): boolean {
   return voters.includes(id) || outgoing.includes(id);
 }
@@ -45,7 +46,7 @@ export function isJoint({ outgoing }: Configuration): boolean {
   return outgoing.length > 0;
 }
 
-/** Whether two configurations name the same members in the same parts. */
+/** Whether two configurations have the same voters, outgoing voters, learners and staged learners. */
 export function haveSameMembers(one: Configuration, other: Configuration): boolean {
   return (
     areSameNodes(one.voters, other.voters) &&

@@ -1,5 +1,5 @@
-// What can be known of a node of any implementation. Checks, explanations and coverage read this
-// type, so the compiler finds each use of something that only some implementations show.
+// The node state that every implementation exposes. Checks, explanations and coverage read this type instead of
+// `Node`, so the compiler flags any use of state that only the built-in Raft has.
 
 import type {
   Configuration,
@@ -14,41 +14,52 @@ import type {
   Term,
 } from '../../core/index.ts';
 
-/** By peer. Undefined for all peers without the capability `progress`. */
+/** A log index for each peer id. All are undefined if the implementation lacks the capability `progress`. */
 type Progress = readonly (LogIndex | undefined)[];
 
 type RoleView =
   | { readonly kind: Exclude<RoleKind, 'leader'> }
   | { readonly kind: 'leader'; readonly matchIndex: Progress; readonly nextIndex: Progress };
 
-/** A node as its status, its writes and its host show it. `Node` satisfies it, so nothing is copied. */
+/**
+ * A node's state, as known from its status, its writes and its host. `Node` satisfies this type, so a view is
+ * the live node and not a copy: copy any value that must outlast the node's next call.
+ */
 export interface NodeView {
   readonly id: NodeId;
   readonly options: Options;
   readonly currentTerm: Term;
-  /** What it stores as its vote. Some replace that by the winner's name; `Evidence` has the votes. */
+  /**
+   * The stored vote. Some libraries overwrite it with the election's winner, so use `Evidence` for the votes
+   * cast.
+   */
   readonly votedFor: NodeId;
   readonly role: RoleView;
-  /** The leader that it names, which may be that of an earlier term. */
+  /** The leader that the node believes in, which may be the leader of an earlier term. */
   readonly leaderId: NodeId;
   readonly log: Log;
   readonly snapshot: Snapshot | null;
   readonly commitIndex: LogIndex;
-  /** The last commitIndex that it reported for the time when its writes are durable, if any. */
+  /** The commit index that the node has reported, but that takes effect only once its writes are durable. */
   readonly waitingCommit?: LogIndex;
   readonly lastApplied: LogIndex;
-  /** The last index and the term whose writes the host has confirmed. */
+  /** The last log index, and the term, that the host has confirmed as durable. */
   readonly stableIndex: LogIndex;
   readonly stableTerm: Term;
-  /** The members that count for it, the index of their entry, and the earlier ones up to them. */
+  /** The node's active configuration, the index of its entry, and the history of configurations up to it. */
   readonly configuration: Configuration;
   readonly configurationIndex: LogIndex;
   readonly configurations: readonly ConfigurationAt[];
-  /** Set if the node runs elsewhere. All other fields of `Node` are then only placeholders. */
+  /**
+   * Set if the node mirrors an external library. The fields of `Node` that this view omits are then
+   * placeholders.
+   */
   readonly isMirror?: true;
 }
 
-/** The rest of a node's state, such as timers, flows and leases. Undefined if it does not show that. */
+/**
+ * The node with its internal state, such as timers, pipelines and leases. Undefined if it is down or a mirror.
+ */
 export function insideOf(node: NodeView | null): Node | undefined {
   return node === null || node.isMirror === true ? undefined : (node as Node);
 }

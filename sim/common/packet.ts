@@ -1,12 +1,10 @@
-// What travels over the simulated network: the core's messages, and those between clients and
-// nodes.
+// The packets of the simulated network: Raft messages, and the requests and responses of clients.
 
 import type { Answer, Ask } from '../../core/client/index.ts';
 import type { Entry, Message, MessageId, NodeId, RequestId, Term } from '../../core/index.ts';
 import { MESSAGE_KINDS } from '../../core/index.ts';
 import type { Endpoint } from './endpoint.ts';
 
-/** A client asks a node for something. */
 export interface ClientRequest {
   readonly kind: 'client-request';
   readonly from: Endpoint;
@@ -16,7 +14,6 @@ export interface ClientRequest {
   readonly ask: Ask;
 }
 
-/** A node answers a client. */
 export interface ClientResponse {
   readonly kind: 'client-response';
   readonly from: NodeId;
@@ -26,17 +23,17 @@ export interface ClientResponse {
   readonly answer: Answer;
 }
 
-/** A message of a library that is none of Raft's. */
+/** A library-specific message that is not one of Raft's RPCs. */
 export interface OtherMessage {
   readonly kind: 'other';
   readonly from: NodeId;
   readonly to: NodeId;
   id: MessageId;
   readonly term: Term;
-  /** What the library calls it. */
+  /** The library's name for this kind of message. */
   readonly name: string;
   readonly body: unknown;
-  /** Set if its adapter describes no message, so that `term` means nothing. */
+  /** Set if the adapter does not report the content of messages. `term` is then meaningless. */
   readonly isOpaque?: boolean;
 }
 
@@ -52,19 +49,18 @@ export const PACKET_KINDS: readonly PacketKind[] = [
   'other',
 ];
 
-/** A packet on its way. */
+/** A packet in flight. */
 export interface Travelling {
   readonly packet: Packet;
-  /** Trace event that sent it; -1 without a trace. */
+  /** The id of the trace event that sent the packet; -1 without a trace. */
   readonly cause: number;
 }
 
-/** Whether two ids name the same request. */
 export function isSameRequest(one: RequestId, other: RequestId): boolean {
   return one.client === other.client && one.sequence === other.sequence;
 }
 
-/** The client requests that some entries are for, in order. */
+/** The ids of the client requests in these entries, in log order. */
 export function requestsOf(entries: readonly Entry[]): readonly RequestId[] {
   return entries.flatMap(({ request }) => (request.sequence > 0 ? [request] : []));
 }

@@ -1,4 +1,4 @@
-// What the world needs from an implementation of Raft. The built-in Raft is the first one.
+// The interface through which the simulator drives any Raft, and its implementation for the built-in Raft.
 
 import * as core from '../../core/index.ts';
 import type { KitChoices } from './declared/choices.ts';
@@ -15,60 +15,65 @@ type Core = typeof core;
 export interface Boot {
   /** @internal */
   readonly choices?: KitChoices | undefined;
-  /** The members that the cluster started with. */
+  /** The cluster's initial configuration. */
   readonly members: core.Configuration;
-  /** The commitIndex when the disk was last written. The core does without it. */
+  /** The commit index at the time of the last disk write. The built-in Raft ignores it. */
   readonly commitIndex: core.LogIndex;
-  /** How often it was started, including this time. */
+  /** How often the node has been started, including this time. */
   readonly incarnation: number;
-  /** For random choices that the world does not make for the node. Below 2^31. */
+  /** The seed for random choices that the library makes itself. Below 2^31. */
   readonly seed: number;
-  /** What else the implementation has stored. */
+  /** Library-specific state that the node had persisted. */
   readonly state?: string | undefined;
   /** Whether anything listens to what the library logs. */
   readonly isVerbose?: boolean;
-  /** What the test has chosen of the library's own settings. */
+  /** The values that the test has chosen for library-specific settings. */
   readonly settings?: SettingValues;
-  /** By place: which of its goroutines wait there. */
+  /** For each pause point, by name: which goroutines are paused there. */
   readonly pauses?: ReadonlyMap<string, Goroutines>;
-  /** The accesses to its storage whose next one fails. */
+  /** The storage operations that will fail the next time the node tries them. */
   readonly failing?: readonly FailingAccess[];
-  /** The members as of the last entry that a durable state machine has applied. */
+  /** The configuration as of the last entry that a durable state machine has applied. */
   readonly appliedMembers?: core.ConfigurationAt | undefined;
   readonly edition?: Edition;
-  /** What its clock shows, in ticks. That goes on while the node is down. */
+  /** The node's clock, in ticks. The clock keeps running while the node is down. */
   readonly clock?: number;
   /** See `Disk.isWrittenApart`. */
   readonly isWrittenApart?: boolean;
 }
 
-/** What a node can get ahead of its turn. */
+/** The packets that `Raft.workAhead` can hand to a node before the simulator delivers them. */
 export type AheadPacket = core.Message | OtherMessage | ClientRequest;
 
-/** The next packet that a node gets. */
+/** A delivery that the simulator predicts, so that `Raft.workAhead` can run it early. */
 export interface Ahead {
   readonly node: core.Node;
   readonly packet: AheadPacket;
-  /** Whether a write that follows from it is durable at once. */
+  /** Whether a disk write that the packet causes is durable at once. */
   readonly isDurable: boolean;
-  /** Whether the packet may still be lost, or another call come before the end of that write. */
+  /** Whether the prediction may fail: the packet may be lost, or another call may come before its write ends. */
   readonly isInDoubt?: boolean;
-  /** Whether the node may get a snapshot after it, so that later guesses would often be wrong. */
+  /** Whether to stop predicting after this packet, because the node may get a snapshot next. */
   readonly isLast?: boolean;
 }
 
-/** A call that other implementations may refuse for reasons that the core does not have. */
+/**
+ * Extends a call of the built-in Raft with the result `refused`, for another library's own reasons to reject
+ * it.
+ */
 type Refusable<Call extends (...parameters: never[]) => unknown> = (
   ...parameters: Parameters<Call>
 ) => ReturnType<Call> | { readonly ok: false; readonly reason: 'refused'; readonly why: string };
 
-/** The index of an entry that is not in the log yet. Its request shows which one it is. */
+/**
+ * Placeholder index for a proposal that is not in the log yet. Its entry is later recognized by the request id.
+ */
 export const UNPLACED: core.LogIndex = 0;
 
 /**
- * The calls that create, copy or change a node. Each must do what the function of the same name in
- * `core/` says, leave what it wants done in `out`, and keep the node's data up to date, because the
- * world, the checks and the reports read it.
+ * The calls that create, copy or change a node. Each call must behave like the function of the same name in
+ * `core/`, and put its messages, writes and applies into `out`. It must also keep the `Node` up to date,
+ * because the simulator, the checks and the reports read that object directly.
  */
 export interface Raft extends Pick<
   Core,
@@ -87,7 +92,7 @@ export interface Raft extends Pick<
   | 'tick'
 > {
   readonly about: Implementation;
-  /** Only if the nodes mirror a library that keeps its own data. */
+  /** Set only if the nodes mirror an external library, which keeps the real state. */
   readonly library?: Library;
   readonly propose: Refusable<Core['propose']>;
   readonly changeConfiguration: Refusable<Core['changeConfiguration']>;
@@ -95,13 +100,18 @@ export interface Raft extends Pick<
   restoreNode(
     ...parameters: [...Parameters<Core['restoreNode']>, boot: Boot]
   ): ReturnType<Core['restoreNode']>;
-  /** The node has crashed. */
+  /** Tells the implementation that the node has crashed. */
   stopNode(node: core.Node): void;
   /**
-   * Lets nodes take what the world is about to give them: first these packets, each node's in order,
-   * then one tick of each node in `ticking`, then the end of a write for those of them in `writing`.
-   * Nodes that are still ahead take nothing. The calls follow, and may come after others that could
-   * not be foreseen, unless `isCalm`: then the first thing listed for a node is its next call. Null if nothing is gained by it.
+   * Saves round trips to an adapter by running the predicted next calls in one batch:
+   *
+   * 1. the packets in `steps`, in order for each node;
+   * 2. one tick of each node in `ticking`;
+   * 3. the end of a disk write for those of them that are in `writing`.
+   *
+   * Nodes that are still ahead from an earlier batch are skipped. The simulator then makes the real calls as
+   * usual, and unforeseen calls may come first. With `isCalm`, the first call listed for a node is certain to
+   * be its next one. Null if the implementation gains nothing from batching.
    */
   readonly workAhead:
     | ((
@@ -115,16 +125,16 @@ export interface Raft extends Pick<
   snapshotSent(node: core.Node, to: core.NodeId, arrived: boolean): void;
   /** The host could not reach a peer of this node. */
   reportUnreachable?(node: core.Node, peer: core.NodeId, out: core.Output): void;
-  /** Lets a node go by other options from now on. */
+  /** Changes the options of a running node. */
   setOptions(node: core.Node, options: core.Options): void;
-  /** Puts a damaged entry in the place of the one that the node holds in memory. */
+  /** Replaces an entry in the node's memory with a corrupt one. */
   damageEntry(node: core.Node, damaged: core.Entry): void;
 }
 
-/** What became of a process that goes on after panics. The implementation sets both fields. */
+/** The state of an adapter process that is kept running after panics. The implementation sets both fields. */
 export interface Survival {
   hasPanicked: boolean;
-  /** Whether it has ended since. */
+  /** Whether the process has ended after a panic. */
   hasEnded: boolean;
 }
 
@@ -132,16 +142,17 @@ export interface Survival {
 export interface RaftFactory {
   readonly about: Implementation;
   /**
-   * What runs the nodes of a new cluster. With `survival`, a panic does not end the process, which serves only
-   * clusters with the same `survival` afterwards. A panic can damage global state, so confirm results without it.
+   * Returns the `Raft` for a new cluster. With `survival`, a panic does not end the adapter's process, which
+   * afterwards serves only clusters with the same `survival`. A panic can damage global state, so confirm
+   * results in a run without `survival`.
    */
   begin(survival?: Survival): Raft;
   /**
-   * The same for many similar runs: a node is not asked what one with the same past has answered. That
-   * hides an implementation that is not deterministic, so confirm results without it.
+   * A caching factory for many similar runs: a node with the same history of calls reuses the earlier response.
+   * The cache hides nondeterminism in the implementation, so confirm results without it.
    */
   remembering?(): RaftFactory;
-  /** Ends its process, if it has one. It starts again when it is needed. */
+  /** Ends the adapter's process, if there is one. The process starts again when it is needed. */
   end(): void;
 }
 

@@ -1,36 +1,42 @@
-// Where the host or the mirror answers in the place of a library. A line of a test that depends on such
-// an answer gets a note. docs/reference/protocol.md has the list.
+// Records where Whitewater, as host or mirror, supplied a value or an answer instead of the library. A
+// statement that depends on such a stand-in gets a note. docs/reference/protocol.md lists them.
 
 import type { LogIndex } from '../../core/index.ts';
 
 /** How the mirror of a node differs from what its library has reported. */
 export interface StandIns {
-  /** The library's own commit index, if the mirror has another. */
+  /** The library's own commit index, if the mirror's differs. */
   readonly commitIndex: LogIndex | undefined;
-  /** Where the mirror has its configuration from, if not from an entry that the library has just reported. */
+  /** The source of the mirror's configuration, unless that is an entry which the library has just reported. */
   readonly members: 'disk' | 'snapshot' | 'truncation' | undefined;
   /** Why the library's log begins at another entry than the mirror's. */
   readonly logStart: 'restart' | 'compaction' | 'covered-write' | undefined;
   /** Whether the host has kept a wiped node from campaigning, and still would. */
   readonly isHeldBack: boolean;
-  /** Whether its silence has counted as the rejection of a vote. */
+  /** Whether the node's silence was counted as rejecting a vote. */
   readonly hasGuessedRejection: boolean;
-  /** The library's words, if it has rejected the last order to step down. */
+  /** The library's error message, if it rejected the last request to step down. */
   readonly refusedStepDown: string | undefined;
 }
 
-/** The host has rejected a request by itself, or has chosen the error for the library's `words`. */
+/**
+ * The host's part in a rejection. `because`: the host rejected the request itself. `words`: the library
+ * rejected it with this message, and the host chose the error code.
+ */
 type RefusalOrigin = { readonly because: string } | { readonly words: string };
 
-/** A symbol stays in a copy of a refusal, and out of traces and reports. */
+/**
+ * The key for a rejection's origin. A symbol survives an object spread, but stays out of traces and JSON
+ * reports.
+ */
 const ORIGIN = Symbol('origin');
 
-/** Marks a refusal that did not come from the library. */
+/** Marks a rejection as made by the host, not by the library. */
 export function byHost<const Refusal extends object>(refusal: Refusal, because: string): Refusal {
   return { ...refusal, [ORIGIN]: { because } };
 }
 
-/** Marks a refusal of the library whose error was inferred from the node's state. */
+/** Marks a rejection by the library whose error code the host inferred from the node's state. */
 export function namedByHost<Refusal extends object>(refusal: Refusal, words: string): Refusal {
   return { ...refusal, [ORIGIN]: { words } };
 }

@@ -1,5 +1,5 @@
-// Where a configuration takes effect when it is applied, its entry has none until then. An adapter may
-// still say which one it will be.
+// If a library's configurations take effect when they are applied, a configuration entry has no `configuration`
+// until then. An adapter may still announce the result when the entry is written, which `writtenMembers` holds.
 
 import type { Configuration, Entry } from '../../core/index.ts';
 

@@ -1,10 +1,13 @@
-// What an adapter has gained after a release. Random runs of earlier editions leave it out, so that their replay ids keep
-// their hashes. Written scenarios of every edition can use it.
+// Capabilities and settings that an adapter gained after a release. Random runs of earlier editions do not use
+// them, so that old replay ids keep their hashes. Written scenarios of every edition can use them.
 
 import { type Edition, isNewer } from '../edition.ts';
 import type { Capability, Implementation } from './implementation.ts';
 
-/** The capabilities that change a run only if a line uses them, and that the generator asks for before it draws such a line. */
+/**
+ * The capabilities that an adapter may declare as added in a later edition. Hiding one of them is safe: it
+ * affects a run only if a statement uses it, and the generator checks for it before drawing such a statement.
+ */
 export const ADDABLE: readonly Capability[] = [
   'write-errors',
   'read-errors',
@@ -14,7 +17,7 @@ export const ADDABLE: readonly Capability[] = [
   'shutdown',
 ];
 
-/** An implementation without what it has gained after this edition. */
+/** The implementation without the capabilities and settings that its adapter added after `edition`. */
 export function asOfEdition(about: Implementation, edition: Edition): Implementation {
   const later = about.added?.filter((one) => isNewer(one.edition, edition.name)) ?? [];
   if (later.length === 0) return about;

@@ -1,10 +1,11 @@
-// What a real machine leaves open for a server. Tests choose these like a library's own settings.
+// Behaviour of the operating system that differs between real machines, such as whether a stream arrives in
+// pieces. A test of a server switches each behaviour on or off like a library's own setting.
 
 export const CHOICES = ['refusesConnections', 'interleavesIo', 'splitsStreams'] as const;
 
 export type Choice = (typeof CHOICES)[number];
 
-/** The choices that a kit carries out. */
+/** The operating-system behaviours that the server kit implements. The simulator implements the others. */
 export type KitChoices = Readonly<Record<'interleavesIo' | 'splitsStreams', boolean>>;
 
 export function choiceNamed(name: string): Choice | undefined {

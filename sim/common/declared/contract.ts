@@ -1,5 +1,5 @@
-// What a field of the answer to `hello` means if an adapter leaves it out. The checks, `check-adapter`, the
-// descriptions in the protocol's schema and the manual all take it from here.
+// Defaults for the fields that an adapter omits from its `hello` response. The checks, `check-adapter`, the
+// protocol's schema and the manual all read them from here.
 
 export const HELLO_DEFAULTS = {
   writeOrder: 'atomic',
@@ -12,13 +12,14 @@ export const HELLO_DEFAULTS = {
     ids: 'reusable',
     demotions: 'possible',
     commitQuorum: 'majority',
-    // With a `firstEntry`, a node with an empty log cannot know the members: see `contractOf`.
+    // `contractOf` overrides this default if there is a `firstEntry`: a node with an empty log then cannot know
+    // the configuration.
     joiners: 'first-members',
     firstEntry: 'none',
     firstLeader: 'elected',
     snapshots: 'host',
     terms: 'plain',
-    // An adapter cannot declare 0, which stands for "does not apply".
+    // 0 means "does not apply". It is only a default, which an adapter cannot declare.
     rpcTimeout: 0,
     heartbeatsPerTimeout: 0,
   },

@@ -1,8 +1,11 @@
-// What an adapter's answer to `hello` must say so that a test is no longer skipped for a capability.
+// Hints for skipped tests: what an adapter must declare in its `hello` response to gain a missing capability.
 
 import { CAPABILITIES, type Capability } from './implementation.ts';
 
-/** The capabilities that are not simply named in `can`. Null if only the built-in Raft can have it. */
+/**
+ * Where `hello` declares each capability that is not simply listed in `can`. Null: only the built-in Raft has
+ * it.
+ */
 const DECLARED_BY: Partial<Record<Capability, string | null>> = {
   'pre-vote': '`preVote` in `options` or `fixed`',
   'check-quorum': '`checkQuorum` in `options` or `fixed`',
@@ -26,13 +29,18 @@ const DECLARED_BY: Partial<Record<Capability, string | null>> = {
   core: null,
 };
 
-/** Such as "`timeouts` in `can`". Undefined if no adapter can declare it. */
+/**
+ * How an adapter declares a capability, such as "`timeouts` in `can`". Undefined if no adapter can declare it.
+ */
 export function declarationOf(capability: Capability): string | undefined {
   const declared = DECLARED_BY[capability];
   return declared === undefined ? `\`${capability}\` in \`can\`` : (declared ?? undefined);
 }
 
-/** The reason for a skip, with what to declare. `code` is that of its lack or its gap. */
+/**
+ * Adds to the reason for a skipped test a hint on how to declare the missing capability. `code` is the code of
+ * the `Lack` or `Gap`, such as `needs-timeouts`.
+ */
 export function withDeclaration(reason: string, code: string): string {
   const name = /(?:^|\/)needs-(.*)/.exec(code)?.[1] ?? '';
   if (!Object.hasOwn(CAPABILITIES, name)) return reason;

@@ -1,5 +1,6 @@
-// The choices of an implementation where Raft allows several safe designs. A choice selects another
-// rule for the checks, and never turns one off. What can be seen from messages and writes is not here.
+// The choices that an implementation declares where Raft allows several safe designs. A choice makes the checks
+// apply a different rule, and never turns a rule off. Choices that show in messages and writes need no
+// declaration.
 
 import type { Configuration, NodeId } from '../../../core/index.ts';
 import { HELLO_DEFAULTS } from './contract.ts';
@@ -8,31 +9,36 @@ import type { Implementation } from './implementation.ts';
 export interface Design {
   /** What a leader does once its own removal is committed. */
   readonly removedLeader: 'steps-down' | 'steps-down-later' | 'keeps-leading';
-  /** `half`: with an even number of voters, half of them commit. Elections need a majority. */
+  /** `half`: with an even number of voters, half of them suffice to commit. Elections still need a majority. */
   readonly commitQuorum: 'majority' | 'half';
-  /** What a node knows when it starts to join: no members, or those that the cluster began with. */
+  /** The configuration that a joining node starts with: an empty one, or the cluster's initial one. */
   readonly joiners: 'empty' | 'first-members';
-  /** `members`: each of the first members begins its log with an entry that names them. */
+  /** `members`: each initial member starts with a log entry that holds the initial configuration. */
   readonly firstEntry: 'none' | 'members';
-  /** `founder`: one of the first members leads term 1 without votes. Left out, it is `elected`. */
+  /** `founder`: the initial voter with the lowest id leads term 1 without an election. Default: `elected`. */
   readonly firstLeader?: 'elected' | 'founder';
-  /** What each term of a given log begins with. Some logs can only change their term in a `no-op`. */
+  /**
+   * The kind of each term's first entry in a log that a test provides. Some libraries require a `no-op` there.
+   */
   readonly termStart: 'command' | 'no-op';
   /** Which side decides when a snapshot is taken, and how much of the log is removed. */
   readonly snapshots: 'host' | 'library';
   /**
-   * How long a node waits for a response before it sends that peer the next request, in shortest
-   * election timeouts. 0 if it does not wait.
+   * How long a node waits for a response before it sends the same peer another request, in minimum election
+   * timeouts. 0 if the node does not wait.
    */
   readonly rpcTimeout: number;
-  /** Heartbeats in a shortest election timeout. 0 if `heartbeatTicks` decides. */
+  /** Heartbeats per minimum election timeout. 0 if the option `heartbeatTicks` sets the interval. */
   readonly heartbeatsPerTimeout: number;
 }
 
-/** Which parts of a write a crash can leave: see sim/server/partial-writes.ts. */
+/**
+ * The order in which the parts of a write reach the disk, which decides what survives a crash during the write.
+ * See sim/server/partial-writes.ts.
+ */
 export type WriteOrder = 'atomic' | 'entries-first' | 'state-first' | 'any';
 
-/** The part of a contract that is a design. */
+/** Extracts the design choices from the contract that an adapter declares. */
 export function designIn(
   contract: Omit<Design, 'termStart'>,
   termStart: Design['termStart'],
@@ -52,7 +58,7 @@ export function designIn(
   };
 }
 
-/** The design of the paper. */
+/** The design choices of the Raft paper. */
 const PAPER = designIn({ ...HELLO_DEFAULTS.contract, joiners: 'empty' }, 'command');
 
 const KEEPS_LEADING: Design = { ...PAPER, removedLeader: 'keeps-leading' };

@@ -1,5 +1,5 @@
-// What a Raft implementation can do, and the choices it makes where Raft leaves one. Scenarios that
-// need more are skipped, and checks expect no more than this.
+// Describes the Raft under test: its capabilities and its design choices. A scenario that needs a missing
+// capability is skipped, and the checks demand only what is declared here.
 
 import type { NodeId, Options } from '../../../core/index.ts';
 import type { Design, WriteOrder } from './design.ts';
@@ -14,8 +14,7 @@ import type { Stage } from './stage.ts';
 import type { EvidenceKind, RuleWaiver } from '../findings/strictness.ts';
 
 /**
- * What an implementation may be able to do, as it reads in "cannot …". The built-in Raft can do
- * all of it.
+ * All optional capabilities, each with the phrase that completes "it cannot …". The built-in Raft has them all.
  */
 export const CAPABILITIES = {
   campaign: 'start an election when told to',
@@ -72,62 +71,75 @@ export const CAPABILITIES = {
   core: 'stand in for the built-in Raft',
 } as const;
 
-/** Something that an implementation may be able to do. */
+/** An optional feature of a Raft implementation, such as `learners`. */
 export type Capability = keyof typeof CAPABILITIES;
 
-/** What the checks and the reports must know about an implementation. */
+/**
+ * What the checks and the reports must know about the Raft under test.
+ *
+ * An object of this type never changes, because derived data is cached by its identity. A variant, such as the
+ * same Raft at an earlier stage, is a new object.
+ */
 export interface Implementation {
-  /** For people, such as `etcd raft`. */
+  /** The name in reports, such as `etcd raft`. */
   readonly name: string;
   readonly version: string;
   readonly can: ReadonlySet<Capability>;
-  /** Options that are always like this, whatever a test says. */
+  /** Options whose value the implementation hard-codes, so that a test cannot change them. */
   readonly fixed: Partial<Options>;
-  /** Kinds of events that it does not report. */
+  /** The kinds of node events that the implementation does not report. */
   readonly unreported: ReadonlySet<string>;
   /** Options that a test can choose; null for all. */
   readonly options: ReadonlySet<string> | null;
-  /** When new members count: once their entry is in a node's log, or once the node applies it. */
+  /** When a configuration takes effect at a node: when its entry is appended, or when it is applied. */
   readonly membersCountOn: 'append' | 'apply';
   /** Whether a node may apply entries that it has not finished writing. */
   readonly appliesDuringWrite: boolean;
   /** Whether a leader steps down when it applies its own removal. */
   readonly removedLeaderStepsDown: boolean;
-  /** Whether a node shows its newest state while it writes, and not only after that. */
+  /** Whether a node's status is up to date during a disk write. Otherwise it is updated when the write ends. */
   readonly isAlwaysCurrent: boolean;
-  /** Its other choices. Without them, those of the paper. */
+  /** Further design choices. Default: those of the Raft paper. */
   readonly design?: Design;
-  /** Its own settings, besides the options that all implementations share. */
+  /** Library-specific settings, besides the options that all implementations share. */
   readonly settings?: readonly OwnSetting[];
-  /** @internal Whether it is a server whose kit follows the settings of `choices.ts`. */
+  /** @internal Whether this is a server whose kit supports the operating-system behaviours in `choices.ts`. */
   readonly hasChoices?: boolean;
-  /** @internal How many ticks of its adapter, and how many messages in a row, fit into one tick. Default 1. */
+  /** @internal How many adapter ticks, and how many message hops, fit into one simulator tick. Default 1. */
   readonly stepsPerTick?: number;
   /** In which order a host may store the parts of one write. Default `atomic`. */
   readonly writeOrder?: WriteOrder;
-  /** What its adapter reports. Default: all. */
+  /** Which of status, messages and writes the adapter reports. Default: all three. */
   readonly reports?: ReadonlySet<Report>;
   /** The weakest evidence that fails a run, unless the user chooses. Default `convention`. */
   readonly failOn?: EvidenceKind;
   readonly waivers?: readonly RuleWaiver[];
-  /** @internal Set before protocol 5, where a rejected write that is applied is only a warning. */
+  /**
+   * @internal Set for adapters older than protocol version 5. Applying a rejected write is then only a warning.
+   */
   readonly warnsOfRejectedWrites?: true | undefined;
   readonly model?: FaultModel;
-  /** What makes syncs that its adapter cannot see. Each write is then durable at once. */
+  /** Names the storage whose fsync calls the adapter cannot observe. If set, each write is durable at once. */
   readonly unseenSyncs?: string;
-  /** @internal Only for a server whose adapter gives a view. */
+  /** @internal Set only for a whole server whose adapter exposes the node's Raft state (a view). */
   readonly server?: WholeServer;
-  /** How far it is tested in one run. The user says that, and not the adapter. Default: everything. */
+  /**
+   * Limits a run to the parts of Raft that are written so far. Set by the user, not the adapter. Default: no
+   * limit.
+   */
   readonly stage?: Stage;
-  /** Where a test can pause its goroutines. */
+  /** The points in the implementation's code at which a test can pause goroutines. */
   readonly places?: readonly Place[];
-  /** Its own calls, which a test makes with `call`. Absent if it has none. */
+  /** Library-specific operations, which a test invokes with `call`. Absent if there are none. */
   readonly operations?: readonly OwnOperation[];
-  /** Capabilities and settings that its adapter has gained, each with the first edition whose random runs draw it. */
+  /**
+   * Capabilities and settings that the adapter added later, each with the first edition whose random runs use
+   * it.
+   */
   readonly added?: readonly { readonly name: string; readonly edition: string }[];
 }
 
-/** The first of `needs` that an implementation cannot do. */
+/** The first capability in `needs` that the implementation does not have. */
 export function lacking(
   needs: readonly Capability[],
   { can }: Implementation,
@@ -140,13 +152,16 @@ export function leasesAllReads({ can }: Implementation, { leaseReads }: Options)
   return leaseReads && can.has('lease-reads') && !can.has('reads-beside-leases');
 }
 
-/** An option that changes, although the implementation does not follow it. */
+/**
+ * The name of the first option that differs between `before` and `after`, but that the implementation cannot
+ * set.
+ */
 export function unfollowed(
   before: Options,
   after: Options,
   about: Implementation,
 ): string | undefined {
-  // Twice the shortest timeout stands for the range that a library chooses itself.
+  // A maximum of twice the minimum election timeout means "the library's own range", so it needs no support.
   const isDouble = after.electionTimeoutTicksMax === 2 * after.electionTimeoutTicksMin;
   const names = (Object.keys(after) as (keyof Options)[]).filter(
     (name) => name !== 'electionTimeoutTicksMax' || !isDouble,
@@ -155,23 +170,23 @@ export function unfollowed(
   return names.find((name) => unasked[name] !== after[name] && about.options?.has(name) === false);
 }
 
-/** The options that an implementation works out from others. */
+/** The options that the implementation computes from other options: today only the heartbeat interval. */
 export function derivedOptions(options: Options, { design }: Implementation): Partial<Options> {
   const heartbeats = design?.heartbeatsPerTimeout ?? 0;
   if (heartbeats === 0) return {};
   return { heartbeatTicks: Math.ceil(options.electionTimeoutTicksMin / heartbeats) };
 }
 
-/** `etcd raft 3.7.0`. */
+/** The implementation's name and version, such as `etcd raft 3.7.0`. */
 export function nameOf({ name, version }: Pick<Implementation, 'name' | 'version'>): string {
   return `${name} ${version}`;
 }
 
-/** Something that the implementation under test cannot do. Ends a test as skipped. */
+/** Thrown when a test needs something that the implementation cannot do. The test ends as skipped. */
 export class Unsupported extends Error {
-  /** What it lacks, if that is a capability. */
+  /** The missing capability, if that is the cause. */
   capability?: Capability;
-  /** The same if it is something that its adapter does not report. */
+  /** The report that the adapter does not provide, if that is the cause. */
   report?: Report;
 
   static of(capability: Capability): Unsupported {
@@ -179,27 +194,27 @@ export class Unsupported extends Error {
   }
 }
 
-/** The implementation under test crashed, or did not answer as it must. Ends a test. */
+/** Thrown when the implementation under test crashes, hangs or breaks the adapter protocol. Ends the test. */
 export class ImplementationFailure extends Error {
-  /** Whether it did not answer in time, which may have other causes. */
+  /** Whether the implementation timed out. A timeout need not be the implementation's fault. */
   readonly isSilent: boolean;
-  /** The last lines that it wrote for people. */
+  /** The last lines of diagnostic output from the implementation's process. */
   lastOutput = '';
   /** What the node that failed has logged in its last call. */
   lastLines: { readonly node: NodeId; readonly lines: readonly string[] } | undefined;
-  /** Its own words for a crash, which tell one crash from another. */
+  /** The implementation's own crash message, which distinguishes one crash from another. */
   ownWords = '';
-  /** The same as data, if its adapter reports that. */
+  /** The crash as structured data, if the adapter reports it. */
   panic: Panic | undefined;
-  /** @internal What happened, if nothing crashed. */
+  /** @internal A short description of the failure, if it was not a crash. */
   headline: string | undefined;
   /** Whether the fault is known to be in the adapter's own code, so that it says nothing about the library. */
   isOfAdapter = false;
-  /** Whether its process was ended from outside, as when memory runs out. */
+  /** Whether the process was killed from outside, as when memory runs out. */
   isKilled = false;
-  /** The known violations before it, in the world where it happened. That may be the copy of a recovery check. */
+  /** The known bugs that showed before this failure in the same world, which may be a recovery check's copy. */
   after: readonly Tolerated[] | undefined;
-  /** The details of its finding, from that same world. */
+  /** The `details` of this failure's finding, taken from the world in which it happened. */
   details: readonly string[] | undefined;
 
   constructor(message: string, isSilent: boolean) {

@@ -1,4 +1,4 @@
-// What an adapter reports of its library, and which faults the library is made to bear.
+// How much an adapter reports about its library, and which faults the library is designed to survive.
 
 import type { Edition } from '../edition.ts';
 import { type Capability, type Implementation, Unsupported } from './implementation.ts';
@@ -12,7 +12,10 @@ export function isReported({ reports }: Pick<Implementation, 'reports'>, report:
   return reports?.has(report) ?? true;
 }
 
-/** The term of a command whose entry is not reported. No leader has it. Its index counts only commands. */
+/**
+ * Placeholder term for a command whose log entry the adapter does not report. No leader has term 0. The index
+ * of such a command is its position among the applied commands, not in the log.
+ */
 export const UNREPORTED_TERM = 0;
 
 /** The reports that an adapter leaves out, in the order in which it can add them. */
@@ -20,14 +23,18 @@ export function missingReports(about: Implementation): readonly Report[] {
   return REPORTS.filter((report) => !isReported(about, report));
 }
 
-/** What the kits for whole servers declare as `unseenSyncs`. Such a kit owns the messages, the files and the model. */
+/**
+ * The value that server kits declare as `unseenSyncs`. For a server, the kit and not the adapter's author
+ * decides on messages, files and the fault model.
+ */
 const SERVER_FILES = "the node's own files";
 
-/** Whether an adapter uses a kit for whole servers, with or without a view. */
+/** Whether the implementation is a whole server that runs under a server kit, as opposed to a library. */
 export function isServer(about: Implementation): boolean {
   const { server, unseenSyncs, options, design, model } = about;
   if (server !== undefined || unseenSyncs === SERVER_FILES) return true;
-  // With power cuts, a kit of 1.0 shows only by its timeouts: they are all fixed, and have a minimum.
+  // A server kit of release 1.0 with power cuts on sets neither field above. It can be recognized only by its
+  // timeouts, which are all fixed and have a minimum.
   const hasFixedTimeouts = options?.size === 1 && (design?.heartbeatsPerTimeout ?? 0) > 0;
   const hasMinimum =
     model?.electionTimeoutTicksMin !== undefined && about.stepsPerTick === undefined;
@@ -63,19 +70,19 @@ export function reportsLess({ reports }: Implementation): boolean {
 /** Whether a read is proposed like a command, and answered when that is applied. */
 export function readsThroughLog(about: Implementation, edition: Edition): boolean {
   if (about.can.has('reads')) return false;
-  // No run of an older edition has a stage.
+  // Stages are newer than the editions without this switch, so the fallback changes none of their stored runs.
   if (edition.fallsBackToLogReads === true || about.stage !== undefined) return true;
   return !isReported(about, 'writes') || about.server !== undefined;
 }
 
-/** What each report shows, as it reads in "does not report …". */
+/** For each report, the phrase that completes "does not report …". */
 export const REPORT_TEXTS: Readonly<Record<Report, string>> = {
   status: 'roles and terms',
   messages: 'what messages say',
   writes: 'logs and what is stored',
 };
 
-/** The capabilities that make no sense without a report. */
+/** For each report, the capabilities that an adapter can only have if it provides that report. */
 const CAPABILITIES_WITH: Readonly<Record<Report, readonly Capability[]>> = {
   status: [
     'campaign',
@@ -124,7 +131,10 @@ export const EXCLUDABLE_FAULTS = {
 
 export type ExcludableFault = keyof typeof EXCLUDABLE_FAULTS;
 
-/** It limits what random runs and the suite do, and never the rules. */
+/**
+ * The faults and clusters that a library is designed for. Limits random runs and the suite, but turns off no
+ * rule.
+ */
 export interface FaultModel {
   readonly excludes?: readonly ExcludableFault[];
   /** The numbers of voters with which a cluster may start. Default: all. */
@@ -133,17 +143,19 @@ export interface FaultModel {
   readonly electionTimeoutTicksMin?: number;
 }
 
-/** A way in which a test can leave a model. */
+/** A way in which a test can go outside a library's fault model. */
 export type Departure = ExcludableFault | 'cluster-size' | 'short-timeout';
 
-/** Whether a library's model rules something out. `voters`: how many the cluster starts with. */
+/**
+ * Whether the library's fault model excludes `departure`. `voters` is the cluster's initial number of voters.
+ */
 export function isOutside({ model }: Implementation, departure: Departure, voters = 0): boolean {
   if (departure === 'cluster-size') return model?.clusterSizes?.includes(voters) === false;
   if (departure === 'short-timeout') return model?.electionTimeoutTicksMin !== undefined;
   return model?.excludes?.includes(departure) === true;
 }
 
-/** `a link delivers a message twice`. */
+/** Describes a departure from the fault model, such as `a link delivers a message twice`. */
 export function departureText({ model }: Implementation, departure: Departure): string {
   if (departure === 'short-timeout')
     return `an election timeout is shorter than ${model?.electionTimeoutTicksMin ?? 0} ticks`;
@@ -151,7 +163,10 @@ export function departureText({ model }: Implementation, departure: Departure): 
   return `the number of voters at the start is not ${(model?.clusterSizes ?? []).join(' or ')}`;
 }
 
-/** What has put a fault outside the model, which the adapter's author may never have declared. */
+/**
+ * The subject of "… rules out that …" in the reason for a skip. A kit can exclude a fault that the adapter's
+ * author never listed, so the text names the declaration behind the exclusion.
+ */
 function excluderOf(about: Implementation, departure: Departure): string {
   const { unseenSyncs, server } = about;
   if (server?.inMemory === true && (departure === 'disk-faults' || departure === 'crashes'))
@@ -164,7 +179,9 @@ function excluderOf(about: Implementation, departure: Departure): string {
   return isOfTimes && isServer(about) ? 'the server has fixed timeouts, which' : 'its model';
 }
 
-/** A test that must stay within the library's model is about to leave it. Ends the test as skipped. */
+/**
+ * Thrown when a test that must stay within the library's fault model is about to leave it. The test is skipped.
+ */
 export class OutsideModel extends Unsupported {
   readonly departure: Departure;
 

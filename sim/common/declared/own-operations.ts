@@ -1,13 +1,13 @@
-// The calls that only one library has, and that its adapter declares.
+// Library-specific operations, which an adapter declares and a test invokes with `call`.
 
 import type { Lack } from '../findings/gaps.ts';
 
 export interface OwnOperation {
   readonly name: string;
-  /** The range of its number, by default from 0. Without `max`, it takes none. */
+  /** The range of the operation's numeric argument. `min` defaults to 0. Without `max`, there is no argument. */
   readonly min?: number;
   readonly max?: number;
-  /** Whether random runs leave it out. */
+  /** If set, only written scenarios use the operation, and random runs never do. */
   readonly scripted?: boolean;
 }
 
@@ -15,7 +15,7 @@ export interface OwnOperation {
 export interface OpenOperation {
   readonly request: string;
   readonly name: string;
-  /** Its name and its number, as in the statement. */
+  /** The operation's name and argument, as written in the `call` statement. */
   readonly text: string;
   readonly since: number;
 }
@@ -25,7 +25,7 @@ export const NO_OPERATIONS: Lack = {
   reason: 'it declares no operations',
 };
 
-/** A name matches in any case. */
+/** Finds a declared operation by its name, ignoring case. */
 export function ownOperation(
   { operations = [] }: { readonly operations?: readonly OwnOperation[] },
   name: string,

@@ -1,4 +1,4 @@
-// The settings that only one library has, and whose ranges its adapter declares.
+// Library-specific numeric settings, whose ranges the adapter declares.
 
 import type { Lack } from '../findings/gaps.ts';
 import { CHOICES } from './choices.ts';
@@ -7,18 +7,18 @@ export interface OwnSetting {
   readonly name: string;
   readonly min: number;
   readonly max: number;
-  /** The value unless a test chooses one. */
+  /** The default value. */
   readonly usual: number;
   /** Whether all nodes must have the same value for the life of the cluster. */
   readonly shared?: boolean;
-  /** Whether random runs keep its usual value. */
+  /** If set, only written scenarios change the setting, and random runs keep the default. */
   readonly scripted?: boolean;
 }
 
 /** The highest value that a setting may have. */
 export const SETTING_MAX = 1_000_000_000;
 
-/** Values by the name of their setting, in any case. The last one of a name counts. */
+/** Setting values by name. Names ignore case; if two keys differ only in case, the later one wins. */
 export type SettingValues = ReadonlyMap<string, number>;
 
 interface HasSettings {
@@ -35,7 +35,7 @@ export function ownSetting(about: HasSettings, name: string): OwnSetting | undef
   return allSettings(about).find((one) => one.name.toLowerCase() === name.toLowerCase());
 }
 
-/** Why an implementation cannot have this value. */
+/** Why the implementation cannot take this setting: unknown name, or value out of range. Undefined if it can. */
 export function lackOfSetting(about: HasSettings, name: string, value: number): Lack | undefined {
   const setting = ownSetting(about, name);
   const code = `setting-${name.toLowerCase()}`;
@@ -49,7 +49,10 @@ export function lackOfSetting(about: HasSettings, name: string, value: number): 
   return { code, reason: `${general}, so it cannot be ${value}`, general };
 }
 
-/** The value of a setting. One that is out of range counts as not chosen, as in a plan for another version. */
+/**
+ * The chosen value of a setting, or else its default. A value that is out of range also gives the default,
+ * since a recorded run may come from another version of the library.
+ */
 export function valueOfSetting(
   { name, min, max, usual }: OwnSetting,
   chosen?: SettingValues,

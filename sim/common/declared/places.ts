@@ -1,25 +1,25 @@
 // Places in an implementation's code at which a test can pause goroutines.
 
 export interface Place {
-  /** Its function and its ordinal there, such as `Start/2`. An added line does not change it. */
+  /** The enclosing function and the place's ordinal in it, such as `Start/2`. Stays the same when lines move. */
   readonly name: string;
-  /** Such as `raft.go:76`. */
+  /** The file and line, such as `raft.go:76`. */
   readonly where: string;
 }
 
-/** Which goroutines wait at a place. */
+/** Which of the goroutines that reach a pause point are paused there. */
 export const GOROUTINES = ['next', 'all', 'none'] as const;
 export type Goroutines = (typeof GOROUTINES)[number];
 
-/** A goroutine that begins to wait at a place, or goes on. */
+/** Reports that a goroutine was paused at a place (`waits`), or has resumed. */
 export interface PausedGoroutine {
   readonly place: string;
-  /** Its line and function, and their callers. */
+  /** The goroutine's line and function, followed by its callers. */
   readonly where: string;
   readonly waits: boolean;
 }
 
-/** `Start` for `Start/2`. */
+/** The function name in the name of a pause point: `Start` for `Start/2`. */
 export function functionOf(place: string): string {
   return place.replace(/\/\d*$/, '');
 }

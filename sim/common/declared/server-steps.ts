@@ -1,11 +1,12 @@
-// Why a test is skipped on a whole server. Its kit answers `hello`, so its adapter has other means than that of a library.
+// Reasons for skipping a test on a whole server. The server kit answers `hello`, so the advice for a library's
+// adapter does not apply: a server's adapter gains capabilities through its functions and declarations.
 
 import { CAPABILITIES, type Capability, type Implementation } from './implementation.ts';
 
 const noFunction = (name: string): string => `its adapter has no function \`${name}\``;
 const undeclared = (line: string): string => `its adapter does not declare \`${line}\``;
 
-/** By the capability or the report that a test needs. */
+/** Skip reasons for every kind of server, keyed by the capability or report that the test needs. */
 const OF_ALL = new Map([
   ['pre-vote', undeclared('fixed: { preVote: true }')],
   ['check-quorum', undeclared('fixed: { checkQuorum: true }')],
@@ -27,7 +28,7 @@ const WITHOUT_VIEW = new Map([
   ['reads', 'its adapter has no `reads` in `can`'],
 ]);
 
-/** The codes of other lacks that a declaration or a function ends. */
+/** Further skip codes that a server's adapter can resolve by adding a declaration or a function. */
 const DECLARABLE = [
   'server-deletes',
   'server-sessions',
@@ -39,7 +40,7 @@ const DECLARABLE = [
   'option-noOp',
 ];
 
-/** The reason for a lack with this code, unless the usual words fit a server too. */
+/** The server-specific reason for a skip code. Undefined if the wording for libraries fits a server too. */
 export function serverReason(code: string, about: Implementation): string | undefined {
   const need = needIn(code);
   const reason = reasonsFor(about).get(need);
@@ -47,7 +48,7 @@ export function serverReason(code: string, about: Implementation): string | unde
   return `only the adapter of a library lets a node ${CAPABILITIES[need as Capability]}`;
 }
 
-/** Whether the adapter of a server can end a lack with this code. */
+/** Whether a change to the server's adapter would let the tests with this skip code run. */
 export function isUpToAdapter(code: string, about: Implementation): boolean {
   return DECLARABLE.includes(code) || reasonsFor(about).has(needIn(code));
 }

@@ -1,17 +1,20 @@
-// Stages say how far a Raft is written, so that it is not tested for what it cannot do yet. They follow MIT's labs.
-// Without a stage, everything is tested.
+// A stage says how much of an unfinished Raft is written, so that the missing parts are not tested. The stages
+// follow MIT's Raft labs. Without a stage, everything is tested.
 
 import type { Gap, Lack } from '../findings/gaps.ts';
 import type { Capability, Implementation } from './implementation.ts';
 import { type ExcludableFault, isOutside } from './model.ts';
 import type { Raft } from '../raft.ts';
 
-/** Earliest first. */
+/** The stages of writing a Raft, earliest first. */
 export const STAGES = ['elections', 'replication', 'persistence'] as const;
 
 export type Stage = (typeof STAGES)[number];
 
-/** What comes after elections, and the first stage that has it. No stage has the last two. */
+/**
+ * The features beyond elections, each with the first stage that tests it. Snapshots and membership changes are
+ * tested only in runs without a stage.
+ */
 const TOPICS = {
   clients: { text: 'writes or reads', from: 'replication' },
   restarts: { text: 'restarts', from: 'persistence' },
@@ -39,14 +42,13 @@ const CAPABILITIES_OF: Partial<Record<StageTopic, readonly Capability[]>> = {
   ],
 };
 
-/** A random crash is followed by a restart. */
+/** The topic that each fault needs. Crashes need `restarts`, because a random run restarts a crashed node. */
 const TOPIC_OF_FAULT: Partial<Record<ExcludableFault, StageTopic>> = {
   clients: 'clients',
   crashes: 'restarts',
   'disk-faults': 'disks',
 };
 
-/** Anything that may have a stage. */
 interface Staged {
   readonly stage?: Stage | undefined;
 }
@@ -64,7 +66,7 @@ export function isEarlierStage(stage: Stage | undefined, than: Stage | undefined
   return than === undefined || STAGES.indexOf(stage) < STAGES.indexOf(than);
 }
 
-/** Whether a stage leaves a topic out. */
+/** Whether a topic is not tested yet at the given stage. */
 export function isBeyond({ stage }: Staged, topic: StageTopic): boolean {
   return isEarlierStage(stage, TOPICS[topic].from);
 }
@@ -75,14 +77,14 @@ export function leavesOut(about: Implementation, fault: ExcludableFault): boolea
   return isOutside(about, fault) || (topic !== undefined && isBeyond(about, topic));
 }
 
-/** That a stage leaves a topic out; undefined if it does not. */
+/** The reason to skip a topic that is not tested yet at this stage. Undefined if the topic is tested. */
 export function stageLack(staged: Staged, topic: StageTopic | undefined): Lack | undefined {
   if (topic === undefined || !isBeyond(staged, topic)) return undefined;
   const { text, from } = TOPICS[topic];
   return laterStageLack(from, `the stage \`${staged.stage ?? ''}\` has no ${text}`);
 }
 
-/** That something needs a later stage, or none. */
+/** The reason to skip a test that needs the stage `needed`, or a run without a stage if that is undefined. */
 export function laterStageLack(needed: Stage | undefined, why: string): Lack {
   const general = `it needs ${needed === undefined ? 'a run without a stage' : `the stage \`${needed}\``}`;
   return { code: `stage-${needed ?? 'none'}`, reason: `${why}, so ${general}`, general };
@@ -101,7 +103,7 @@ function topics(): StageTopic[] {
   return Object.keys(TOPICS) as StageTopic[];
 }
 
-/** What every run at a stage leaves out. */
+/** The "not checked" entry that lists the topics which come after a stage. */
 export function stageGap(stage: Stage): Gap {
   const left = topics()
     .filter((topic) => isBeyond({ stage }, topic))
@@ -115,10 +117,16 @@ export function withStageName(name: string, stage: Stage | undefined): string {
   return stage === undefined ? name : `${name} at stage ${stage}`;
 }
 
-/** Much is worked out once for each implementation, so each has one form for each stage. */
+/**
+ * Caches the results of `atStage`. Other caches are keyed by the implementation object, so it must stay the
+ * same.
+ */
 const STAGED = new WeakMap<Implementation, Partial<Record<Stage, Implementation>>>();
 
-/** Without writes, no failure reaches a client, so at `elections` what the status shows must fail a run. */
+/**
+ * The implementation, limited to a stage. The stage `elections` has no clients that could see a failure, so
+ * there a violation that shows only in a node's status must fail the run.
+ */
 export function atStage(about: Implementation, stage: Stage | undefined): Implementation {
   if (stage === undefined) return about;
   const forms = STAGED.get(about) ?? {};
@@ -130,25 +138,28 @@ export function atStage(about: Implementation, stage: Stage | undefined): Implem
   });
 }
 
-/** The same Raft, whose `about` has the stage. */
+/** Wraps a Raft so that its `about` is limited to the stage. */
 export function raftAtStage(raft: Raft, stage: Stage | undefined): Raft {
   if (stage === undefined) return raft;
   return Object.create(raft, { about: { value: atStage(raft.about, stage) } }) as Raft;
 }
 
-/** A stage that would fit a Raft, and what showed that. */
+/** Advice to test an unfinished Raft at a certain stage, with the observation that suggests it. */
 export interface StageSuggestion {
   readonly stage: Stage;
   /** A clause, such as `no node has stored anything`. */
   readonly observed: string;
 }
 
-/** Whether a crash reads like that of a stub in one of the kits' languages. */
+/** Whether a crash message comes from unwritten code, such as "not implemented" or "todo". */
 export function isOfStub(words: string): boolean {
   return /not ?(yet )?implemented|unimplemented|\btodo\b|propose is not a function/i.test(words);
 }
 
-/** For a Raft that applies no write. Without its status, nothing shows a leader, and that stage cannot test it. */
+/**
+ * Suggests the stage `elections` for a Raft that never applies a write. That stage needs the `status` report to
+ * see a leader, so the advice asks for the report if it is missing.
+ */
 export function electionsSuggestion(hasStatus: boolean): StageSuggestion {
   const observed = hasStatus
     ? 'a leader was elected, but no write was ever applied'
@@ -156,7 +167,7 @@ export function electionsSuggestion(hasStatus: boolean): StageSuggestion {
   return { stage: 'elections', observed };
 }
 
-/** Ends with a colon, after which a command or a flag follows. */
+/** The suggestion as text. It ends with a colon, after which the caller adds a command or a flag. */
 export function suggestionText({ stage, observed }: StageSuggestion): string {
   const state = stage === 'elections' ? 'only elects leaders' : 'keeps its state in memory';
   return `${observed}. If this Raft ${state} so far, test it at the stage \`${stage}\`:`;

@@ -1,10 +1,11 @@
-// What the adapter of a whole server declares if it gives a view of the node. Such a server answers the clients itself.
+// Types for a whole server whose adapter gives a view, that is, exposes the node's Raft state. Such a server
+// answers its clients itself.
 
 import type { LogIndex, RequestId, Term } from '../../../core/index.ts';
 
 export const SERVER_READS = ['quorum', 'lease', 'log', 'local'] as const;
 
-/** The optional functions of such an adapter. */
+/** The optional functions that a server's adapter can provide. */
 export const SERVER_FUNCTIONS = ['delete', 'snapshot', 'save', 'change', 'transfer'] as const;
 
 export interface WholeServer {
@@ -19,14 +20,14 @@ export interface ServerAnswer {
   readonly request: RequestId;
   /** The server has not confirmed the request. A write may take effect all the same. */
   readonly error?: string | undefined;
-  /** What a read has found, as the scenario names it. */
+  /** The value that a read returned, in the scenario's spelling. */
   readonly value: string;
-  /** The entry of a write, or else the last one that the node has committed. */
+  /** The log position of a write. For other requests, that of the node's last committed entry. */
   readonly index: LogIndex;
   readonly term: Term;
 }
 
-/** What is wrong with a view, and would not show in the status or the log that Whitewater derives from it. */
+/** A violation found in a server's view that would not show in the status or the log derived from that view. */
 export interface ViewFault {
   readonly rule: 'cannot-recover' | 'store-differs' | 'snapshot-fits-no-log';
   readonly fact: string;

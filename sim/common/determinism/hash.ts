@@ -23,20 +23,19 @@ function turned(bits: number): number {
 }
 
 /**
- * The rolling hash of a run. It covers what happened, not how it was written: no line numbers,
- * names or layout, and nothing that depends on whether a trace is kept.
+ * The rolling hash of a run. It covers the run's events, but not the scenario's line numbers, names or layout,
+ * and nothing that depends on whether a trace is recorded.
  */
 export class RollingHash {
   private a = 0x243f6a88;
   private b = 0x13198a2e;
 
-  /** Folds one integer in. */
   add(value: number): void {
     this.a = turned(Math.imul(this.a ^ value, 0x85ebca6b));
     this.b = Math.imul(this.b + value, 0xc2b2ae35) ^ this.a;
   }
 
-  /** `add` four times. Every message passes here, so the fields are written only once. */
+  /** Equals four calls of `add`, but writes the fields only once. Every message takes this path. */
   addFour(first: number, second: number, third: number, fourth: number): void {
     let { a, b } = this;
     a = turned(Math.imul(a ^ first, 0x85ebca6b));
@@ -51,12 +50,11 @@ export class RollingHash {
     this.b = b;
   }
 
-  /** Folds a text in. */
   addText(text: string): void {
     this.add(foldText(0, text));
   }
 
-  /** Folds plain data in: its values in their order, but not their names. */
+  /** Hashes plain data recursively: the values in their order, but not the object keys. */
   addData(data: unknown): void {
     if (typeof data === 'number') this.add(data);
     else if (typeof data === 'string') this.addText(data);

@@ -1,11 +1,13 @@
-// What the hash of a run covers of a packet that is delivered.
+// The fields of a delivered packet that go into the hash of a run.
 
 import type { Answer, Ask } from '../../../core/client/index.ts';
 import type { AppendRequest, AppendResponse } from '../../../core/index.ts';
 import type { RollingHash } from './hash.ts';
 import type { Packet } from '../packet.ts';
 
-/** Adds a delivery to a hash: its tick, kind, ends and content. The codes of the kinds never change. */
+/**
+ * Hashes a delivery: its tick, kind, sender, receiver and content. The numbers for the kinds must never change.
+ */
 export function hashPacket(hash: RollingHash, now: number, packet: Packet): void {
   const { kind } = packet;
   if (kind === 'append-request') return hashAppendRequest(hash, now, packet);
@@ -82,7 +84,10 @@ export function hashAppendResponse(hash: RollingHash, now: number, response: App
   hash.add(response.success ? response.matchIndex : -response.rejectedIndex - 1);
 }
 
-/** The frequent kinds go field by field, which is faster than `addData`. */
+/**
+ * Hashes the body of a client request. Frequent kinds are hashed field by field, which is faster than
+ * `addData`.
+ */
 function hashAsk(hash: RollingHash, ask: Ask): void {
   if (ask.kind === 'command') return hash.addText(ask.command);
   hash.addText(ask.kind);
@@ -103,7 +108,7 @@ function hashAnswer(hash: RollingHash, answer: Answer): void {
     hash.addText(answer.reason);
     hash.add(answer.leader);
   } else if (!answer.ok && answer.reason === 'no-change') {
-    // Its configuration is in the hash already, by the entry that made it.
+    // Leave out the answer's configuration: the entry that created it is already in the hash.
     hash.addData({ ok: false, reason: answer.reason });
   } else hash.addData(answer);
 }

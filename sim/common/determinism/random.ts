@@ -1,6 +1,6 @@
-// Randomness without a generator: a draw is a pure mix of (salt, tick, ordinal). Deleting one
-// message or statement therefore never shifts what others draw. Salts come from the seed by name,
-// one per concern and entity.
+// Stateless randomness: each draw is a pure function of (salt, tick, ordinal). Deleting one message or
+// statement therefore never shifts other draws, which shrinking relies on. Each concern, such as one node's
+// timer or one link, has its own salt, derived from the seed and a name.
 
 import seedrandom from 'seedrandom';
 
@@ -41,7 +41,7 @@ export function drawChance(salt: Salt, tick: number, ordinal: number, percent: n
   return percent > 0 && drawBetween(salt, tick, ordinal, 0, 99) < percent;
 }
 
-/** Puts numbers in a random order. Uses the draws `ordinal` to `ordinal` + their count of the tick. */
+/** Shuffles `order` in place. Uses this tick's draws from `ordinal` up to `ordinal + order.length`. */
 export function shuffle(order: number[], salt: Salt, tick: number, ordinal = 0): void {
   for (let place = order.length - 1; place > 0; place--) {
     const other = drawBetween(salt, tick, ordinal + place, 0, place);

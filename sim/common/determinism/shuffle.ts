@@ -1,13 +1,15 @@
-// A random order for each tick: of the deliveries that are due and of the
-// nodes' timers, so that no timer always loses and no sender always comes first.
+// Shuffles the due deliveries and the nodes' timers in each tick, so that no node always goes first.
 
 import { type Salt, saltOf, shuffle } from './random.ts';
 
-/** The draws of one world's orders. Holds no state that a copy would need: each order follows from seed and tick. */
+/**
+ * The random orders of deliveries and timers. Each depends only on the seed and the tick, so there is no state
+ * to copy.
+ */
 export class Shuffle {
   readonly deliveries: Salt;
   private readonly timers: Salt;
-  /** Filled again for each tick. */
+  /** A buffer that `orderOfTimers` reuses in each tick. */
   private readonly order: number[] = [];
 
   constructor(seed: string) {
@@ -15,7 +17,7 @@ export class Shuffle {
     this.timers = saltOf(seed, 'order/timers');
   }
 
-  /** The numbers below `count` in the order of this tick. Valid until it is called again. */
+  /** This tick's permutation of 0 to `count - 1`. The next call overwrites the returned array. */
   orderOfTimers(count: number, tick: number): readonly number[] {
     const { order } = this;
     order.length = count;

@@ -1,39 +1,53 @@
-// What a failure is, apart from the nodes, numbers and words of one run. sim/same-bug/ compares findings.
+// A finding identifies a failure without the nodes, numbers and wording of one run. sim/same-bug/ compares
+// findings.
 
 import type { Violation } from './violation.ts';
 
-/** How much a finding matters. An application would notice `harm`; a `rule` is a step of Raft's safety argument; an `expectation` is what a feature or a test promises. */
+/**
+ * The severity of a finding. `harm` is a user-visible failure, `rule` is a violated invariant of Raft's safety
+ * argument, and `expectation` is an unmet promise of a feature or a test.
+ */
 export type Level = 'harm' | 'rule' | 'expectation';
 
-/** A finding is the same for all runs that fail in the same way. */
+/**
+ * The identity of a failure. All runs that fail in the same way must give the same finding, so its codes name
+ * no nodes, indexes or ticks, and its lists are sorted. Lists of known bugs store these codes, so they never
+ * change.
+ */
 export interface Finding {
   /** The id of a property, or `statement` if a line of a test failed. */
   readonly property: string;
   /** Which rule of the property broke, or the text of the line. Empty if the check does not say. */
   readonly rule: string;
-  /** The circumstances, sorted. */
+  /** Sorted codes for the circumstances that tell causes apart, such as `told-to-campaign`. */
   readonly facts: readonly string[];
-  /** What else may have caused the failure, sorted. A known case names those that its defect needs. Signatures leave them out. */
+  /**
+   * Sorted codes for further circumstances that may have caused the failure. A known bug can require some of
+   * them. Unlike `facts`, they are not part of the signature.
+   */
   readonly details?: readonly string[];
   /** For a panic: the library's function in which it happened, if the adapter says so. */
   readonly site?: string;
   /** The panic's line. Edits move lines, so a list of known bugs stores none. */
   readonly line?: number;
-  /** The known rules and expectations that broke earlier in the run, each as `ruleName` writes it. */
+  /** The known bugs that showed earlier in the run, each as its `ruleName`. */
   readonly after: readonly string[];
 }
 
-/** The findings that count as one that is known. */
+/** A pattern that matches the findings of a known bug. */
 export interface FindingPattern extends Finding {
-  /** Facts that make no difference. */
+  /** Facts that are ignored when a finding is matched against the pattern. */
   readonly ignoring?: readonly string[];
-  /** The place of the pattern's entry in a list of known findings. */
+  /** The index of the pattern's entry in its list of known bugs. */
   readonly entry?: number;
-  /** The version of the list, from 2 on. Then the rules in `after` count only if the same entry has accepted them. */
+  /**
+   * The list's format version; absent for version 1. From version 2 on, a rule in `after` matches only if the
+   * same entry accepted that earlier violation.
+   */
   readonly version?: 2;
 }
 
-/** The first time in a run that a known rule or expectation broke. The run went on. */
+/** The first occurrence in a run of a violation that the list of known bugs accepts. The run continued. */
 export interface Tolerated extends Finding {
   readonly tick: number;
   readonly message: string;
@@ -45,12 +59,12 @@ export interface RunFindings {
   readonly failure?: { readonly finding?: Finding | undefined } | undefined;
 }
 
-/** All that a run has found: what it went on past, and what ended it. */
+/** All findings of a run: the accepted known bugs, then the failure that ended the run. */
 export function findingsOf({ tolerated = [], failure }: RunFindings): readonly Finding[] {
   return failure?.finding === undefined ? tolerated : [...tolerated, failure.finding];
 }
 
-/** The finding of a violation, in a run that has gone on past `earlier` ones. */
+/** Builds the finding for a violation. `earlier` has the known bugs that the run has already met. */
 export function findingOf(
   {
     property,
@@ -71,7 +85,7 @@ export function findingOf(
   };
 }
 
-/** The detail of a finding whose facts name only one of several mistakes that would explain it. */
+/** The code in `details` that says: several bugs could explain this finding, and its facts name only one. */
 export const AMBIGUOUS = 'several-mistakes-fit';
 
 /** Whether a finding is a crash with a message, which is its only fact. */
@@ -79,18 +93,18 @@ export function isPanic({ rule, facts }: Finding): boolean {
   return rule === 'crash' && facts.length === 1;
 }
 
-/** `durable-promises/vote-not-durable`. */
+/** The finding's property and rule, such as `durable-promises/vote-not-durable`. */
 export function ruleName({ property, rule }: Finding): string {
   return rule === '' ? property : `${property}/${rule}`;
 }
 
-/** The rule with its facts, whatever came before. */
+/** Formats a finding as `property/rule (fact, fact)`, without the violations that preceded it. */
 export function findingName(finding: Finding): string {
   const { facts } = finding;
   return `${ruleName(finding)}${facts.length === 0 ? '' : ` (${facts.join(', ')})`}`;
 }
 
-/** The rule with its facts and details. */
+/** Like `findingName`, but also lists the finding's details. */
 export function detailedName(finding: Finding): string {
   return findingName({ ...finding, facts: [...finding.facts, ...(finding.details ?? [])] });
 }

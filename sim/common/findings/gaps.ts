@@ -1,4 +1,4 @@
-// What a run did not test. A run that passes says nothing about its gaps, so every report counts them.
+// A gap is something that a run did not check. A pass proves nothing about it, so every report counts the gaps.
 
 import {
   CAPABILITIES,
@@ -23,21 +23,21 @@ import { isStageLack, stageGap, stageLack, topicOfCapability } from '../declared
 /** Something that a run did not test. */
 export interface Gap {
   /**
-   * `skipped`: the implementation cannot do it. `excused`: no correct implementation could have done
-   * better. `unchecked`: a check was off, or could not see enough.
+   * `skipped`: the implementation lacks a capability. `excused`: an exemption applied, because no correct
+   * implementation could have done better. `unchecked`: a check was off, or could not see enough.
    */
   readonly kind: 'skipped' | 'excused' | 'unchecked';
-  /** What and why, such as `convergence/no-majority`. It never changes, and occurs once in a run. */
+  /** A stable `subject/reason` code, such as `convergence/no-majority`. A run lists each code at most once. */
   readonly code: string;
-  /** The code in words. */
+  /** The description that reports print for the code. */
   readonly text: string;
-  /** The circumstances in this run, the first time. */
+  /** The circumstances of the first occurrence in this run. */
   readonly detail?: string;
 }
 
 /**
- * Why a check may demand nothing. An excuse is valid only if no correct implementation could have
- * done better with the same design, faults and options.
+ * The exemptions under which a check demands nothing, by code. An exemption is valid only if no correct
+ * implementation could have done better with the same design, faults and options.
  */
 export const EXCUSES = {
   'no-majority': 'a majority of the committed configuration is gone',
@@ -60,7 +60,7 @@ export const EXCUSES = {
   'broken-lease': 'the test broke the clock or timer assumptions of leases',
 } as const;
 
-/** Why a check did not look, although an implementation could have failed it. */
+/** The reasons why a check did not run or reached no verdict. Unlike an exemption, these can hide a real bug. */
 export const OMISSIONS = {
   'turned-off': 'the test turned it off',
   'leader-changed': 'the leader changed during the final reads',
@@ -78,7 +78,7 @@ export const OMISSIONS = {
 
 export type GapReason = keyof typeof EXCUSES | keyof typeof OMISSIONS;
 
-/** Parts of properties that can be left out on their own. */
+/** The parts of properties that can be reported as not checked on their own, with their names in reports. */
 const PARTS = {
   'recover-alone': 'recovery of a majority alone',
   'catch-up': 'catching up in an idle cluster',
@@ -97,7 +97,7 @@ export type GapPart = keyof typeof PARTS;
 
 export type GapSubject = PropertyId | GapPart;
 
-/** A reason with its circumstances. */
+/** An exemption that applies to a run: its code, and a description of the circumstances. */
 export interface Excuse {
   readonly code: keyof typeof EXCUSES;
   readonly detail: string;
@@ -109,7 +109,7 @@ export function excuseOf(code: Excuse['code'], detail: string | undefined): Excu
 
 export const GAP_REASONS = { ...EXCUSES, ...OMISSIONS };
 
-/** That a property, or a part of one, was not checked. */
+/** Builds the record that a property, or a part of one, was not checked. */
 export function checkGap(subject: GapSubject, reason: GapReason, detail?: string): Gap {
   const name = isPart(subject) ? PARTS[subject] : propertyOf(subject).name;
   return {
@@ -124,11 +124,11 @@ function isPart(subject: GapSubject): subject is GapPart {
   return subject in PARTS;
 }
 
-/** Something that an implementation cannot do: a stable code, and a sentence that starts with "it". */
+/** The reason for a skip: something that the implementation cannot do, as a stable code and a sentence. */
 export interface Lack {
   readonly code: string;
   readonly reason: string;
-  /** The same for every lack with this code, if `reason` is not. */
+  /** A wording that fits every skip with this code. Set if `reason` has details of one test. */
   readonly general?: string;
 }
 
@@ -146,7 +146,7 @@ export function lackOf(needs: readonly Requirement[], about: Implementation): La
   );
   if (missing === undefined) return undefined;
   if (isReport(missing)) return reportLack(missing, about);
-  // The library may well be able to, but its adapter cannot say so yet.
+  // The library may well have the capability, but its adapter cannot declare it without this report.
   const report = reportFor(missing);
   if (report !== undefined && !isReported(about, report)) return reportLack(report, about);
   return wordedFor(about, {
@@ -155,7 +155,9 @@ export function lackOf(needs: readonly Requirement[], about: Implementation): La
   });
 }
 
-/** On a server, a lack says what its own kind of adapter is missing. */
+/**
+ * For a whole server, rewords the reason for a skip in terms of a server's adapter. Libraries keep the reason.
+ */
 export function wordedFor<One extends Lack>(about: Implementation, lack: One): One {
   const reason = isServer(about) ? serverReason(lack.code, about) : undefined;
   return reason === undefined ? lack : { ...lack, reason };
@@ -175,8 +177,8 @@ function isReport(need: string): need is Report {
 }
 
 /**
- * A call or a tick was left halfway, so the world is in no state that a cluster could have. Any other `Unsupported` only
- * says that one statement cannot run.
+ * Thrown when an unsupported feature aborts a call or a tick halfway. The world is then inconsistent, so the
+ * run must end. Any other `Unsupported` only means that one statement cannot run.
  */
 export class CannotContinue extends Unsupported {
   readonly lack: Lack;
@@ -187,7 +189,7 @@ export class CannotContinue extends Unsupported {
   }
 }
 
-/** What an implementation turned out to lack while it ran. */
+/** Converts an `Unsupported` that was thrown during a run into the reason for a skip. */
 export function lackIn(error: Unsupported): Lack {
   if (error instanceof CannotContinue) return error.lack;
   const { message: reason, capability, report } = error;
@@ -197,13 +199,13 @@ export function lackIn(error: Unsupported): Lack {
   return { code: 'refused', reason, general: 'it refused to do what was asked' };
 }
 
-/** Errors: throws `Unsupported` unless the adapter reports this. For what only a run can tell. */
+/** Throws `Unsupported` unless the adapter provides `report`. For needs that show only while a test runs. */
 export function requireReport(about: Implementation, report: Report): void {
   const lack = lackOf([report], about);
   if (lack !== undefined) throw Object.assign(new Unsupported(lack.reason), { report });
 }
 
-/** That a whole test, some of its statements or some of its options were left out. */
+/** Builds the record that a whole test, some of its statements or some of its options were skipped. */
 export function skipGap(subject: 'test' | 'statements' | 'options', lack: Lack): Gap {
   const { code, reason, general = reason } = lack;
   const gap = {
@@ -214,7 +216,10 @@ export function skipGap(subject: 'test' | 'statements' | 'options', lack: Lack):
   return general === reason ? gap : { ...gap, detail: reason };
 }
 
-/** What random runs leave out because of a library's model; undefined if nothing. */
+/**
+ * The record of the faults that random runs omit because of the library's fault model. Undefined if there are
+ * none.
+ */
 export function modelGap({ model = {} }: Implementation): Gap | undefined {
   const { excludes = [], clusterSizes, electionTimeoutTicksMin: least } = model;
   const sizes = clusterSizes ? [`cluster sizes other than ${clusterSizes.join(' or ')}`] : [];
@@ -230,11 +235,12 @@ export function uncheckedOn(about: Implementation): readonly Property[] {
   return PROPERTIES.filter(({ needs }) => lacking(needs, about) !== undefined);
 }
 
-/** All gaps of a run: those that every run on its implementation has, then those that it `met`. */
+/** All that a run did not check: what no run on this implementation can check, then what this run `met`. */
 export function gapsOf(about: Implementation, met: readonly Gap[]): readonly Gap[] {
   const always = PROPERTIES.flatMap(({ id, name, needs }): Gap[] => {
     const lack = lackOf(needs, about);
-    // One gap counts all rules that need another report, and one all that a stage leaves out.
+    // Properties that need a missing report or a later stage are summarized in one entry each, so skip them
+    // here.
     if (lack === undefined || isStageLack(lack) || isReport(lack.code.slice('needs-'.length)))
       return [];
     return [{ kind: 'unchecked', code: `${id}/${lack.code}`, text: `${name}: ${lack.reason}` }];

@@ -4,8 +4,9 @@
 import type { Finding } from './finding.ts';
 
 /**
- * Whether a node that is no voter was told to campaign, or a change was to leave no voter. For a crash, it says only that
- * the run had such a change before, so one run of that crash without it is better evidence.
+ * Whether a finding follows an invalid request: a non-voter was told to campaign, or a membership change would
+ * have left no voter. For a crash, this only means that such a change came earlier in the run. One run with the
+ * same crash and no such change is therefore better evidence.
  */
 export function followsInvalidRequest({ property, rule, facts, details = [] }: Finding): boolean {
   if (property === 'only-voters-campaign') return facts.includes('told-to-campaign');

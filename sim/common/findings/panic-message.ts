@@ -1,22 +1,29 @@
-// The message of a panic as a fact, and which of its parts are values. Where that is in doubt, a part is no value.
+// Normalizes and compares panic messages, so that panics which differ only in run-time values count as one bug.
+// A part of a message is masked only if it is certainly a value.
 
 const FACT_MAX = 200;
 
-/** It quotes source code: a condition in C or Rust, or the name of what is missing in Java, Python or JavaScript. */
+/**
+ * Matches messages that quote source code: an asserted condition in C or Rust, or an identifier in an error of
+ * Java, Python or JavaScript. Brackets and quotes in such a message are not values.
+ */
 const QUOTES_CODE =
   /^assertion failed: |\bAssertion [`'].*' failed|^[\w.]*(?:NullPointerException|(?:Attribute|Name|UnboundLocal|Type|Reference)Error)\b/;
-/** The language has worded it, and would do so alike in any function. */
+/** Matches the generic messages of a language runtime, which read the same in any function. */
 const OF_LANGUAGE =
   /^assertion (?:failed|`)|^[\w.]*AssertionError\b|^called `\w+::unwrap|^runtime error: |^index out of bounds|^attempt to \w+ with overflow|^explicit panic|^internal error: entered|^[\w.]+(?:Error|Exception)$/;
-/** What comes before and after the author's own words. */
+/** Matches the kind of error, such as `runtime error:`, that precedes the author's own message. */
 const KIND =
   /^(?:assertion (?:`.*?` )?failed|runtime error|[\w.$]*(?:Error|Exception)\b(?: \[\w+\])?):?/;
 const PLACE = / at (?:\S+:N|\/\S*)$/;
-/** A field or a call, as a macro quotes it. */
+/** Matches a field access or a call that an assertion macro has quoted, such as `self.term` or `len()`. */
 const CODE = /\b(?:self|this)\.\w+|\w+\(\)/g;
 
 const VALUE = '…';
-/** Each finds an innermost value. A bracket at the start is a logger's tag, and a quoted sentence is an error. */
+/**
+ * Patterns for run-time values. Each matches only the innermost value, so `templateOf` repeats them. They skip
+ * a bracket at the start, which is a logger's tag, and a quoted sentence, which is a wrapped error.
+ */
 const VALUES = [
   /"[^"\s]*"|(?<!\w)'[^'\s]*'(?!\w)/g,
   /(?<!^)(?:\[[^[\]{}]*\]|\{[^[\]{}]*\})/g,
@@ -24,7 +31,7 @@ const VALUES = [
   /(?<=\w=)[\w.-]+(?![\w.(-])|(?<=: ?)(?:[Tt]rue|[Ff]alse|null|nil|undefined)\b/g,
 ];
 
-/** What an implementation said as it crashed, as a fact: the first line, without numbers and addresses. */
+/** The facts of a crash's finding: the first line of the message, with `N` for each number and address. */
 export function crashFacts(said: string): string[] {
   const [line] = said.trim().split('\n', 1);
   const words = line
@@ -34,12 +41,12 @@ export function crashFacts(said: string): string[] {
   return words === '' ? [] : [words.slice(0, FACT_MAX).trim()];
 }
 
-/** Whether the same fact in two functions is no sign of one bug. */
+/** Whether a panic message is so generic that seeing it in two functions does not suggest one bug. */
 export function isCommonplace(fact: string): boolean {
   return OF_LANGUAGE.test(fact);
 }
 
-/** A fact without its file, and without what can only be a value. */
+/** A panic message without its source location, and with `…` for each run-time value. */
 export function templateOf(fact: string): string {
   let template = fact.slice(0, FACT_MAX).replace(PLACE, '');
   if (QUOTES_CODE.test(fact)) return template;
@@ -58,7 +65,10 @@ export function haveOneTemplate(one: string, other: string): boolean {
   return (isCut(one) && theirs.startsWith(ours)) || (isCut(other) && ours.startsWith(theirs));
 }
 
-/** For two panics of one line, where any word can be a value. But such a line can also pass on different errors. */
+/**
+ * Whether two panics from the same source line are similar enough to be one bug. Any word may be a value, but
+ * one line can also rethrow unrelated errors, so about half of the words must agree.
+ */
 export function shareHalfTheirWords(one: string, other: string): boolean {
   if (KIND.exec(one)?.[0] !== KIND.exec(other)?.[0]) return false;
   const [code, otherCode] = [one, other].map(
@@ -69,7 +79,7 @@ export function shareHalfTheirWords(one: string, other: string): boolean {
   return ours.filter((word) => !theirs.includes(word)).length <= Math.max(1, ours.length / 2);
 }
 
-/** For two panics of one scenario, whose message can have a random word, such as the name of a folder. */
+/** Whether two panics from the same scenario differ only in a few words, such as a temporary folder's name. */
 export function differInFewWords(one: string, other: string): boolean {
   if (QUOTES_CODE.test(one) || !shareHalfTheirWords(one, other)) return false;
   const [ours, theirs] = [one, other].map(ownWordsOf);
@@ -82,8 +92,8 @@ function ownWordsOf(fact: string): string[] {
 }
 
 /**
- * Whether the length limit has cut off more of a fact than the file and line at its end. A cut fact
- * can be one character below the limit, because a trailing blank is trimmed.
+ * Whether the length limit has truncated the message itself, and not just the source location at its end. A
+ * truncated message can be one character below the limit, because a trailing blank is trimmed.
  */
 function isCut(fact: string): boolean {
   return fact.length >= FACT_MAX - 1 && !PLACE.test(fact);

@@ -1,23 +1,22 @@
-// The properties that are checked: what each says, where it comes from, and which names of
-// violations it answers to.
+// The checked properties: what each one states, its source in the literature, and its names in scenarios.
 
 import type { Level } from './finding.ts';
 import type { Capability } from '../declared/implementation.ts';
 
-/** A property in words. */
+/** The description of a property, before the defaults are filled in. */
 interface PropertyText {
-  /** How a scenario and a report name it, if not by its id with spaces. */
+  /** The property's name in scenarios and reports. Default: its id, with spaces for hyphens. */
   readonly name?: string;
   /** One sentence that is always true of a correct cluster. */
   readonly statement: string;
   readonly source: string;
-  /** Default: `rule`. */
+  /** The severity of a violation. Default: `rule`. */
   readonly level?: Level;
-  /** What an implementation must do or show. Without it, the property is reported as unchecked. */
+  /** The capabilities that the check needs. Without them, the property is reported as not checked. */
   readonly needs?: readonly Capability[];
   /**
-   * The properties that this one guards: a scenario that expects one of those to break also passes
-   * when this one breaks first.
+   * The properties that depend on this one. A scenario that expects a violation of one of them also passes if
+   * this property is violated first.
    */
   readonly guards?: readonly PropertyId[];
 }
@@ -229,10 +228,8 @@ const TEXTS = {
   },
 } as const;
 
-/** The id of a property. */
 export type PropertyId = keyof typeof TEXTS;
 
-/** All properties. */
 export const PROPERTIES: readonly Property[] = Object.entries<PropertyText>(TEXTS).map(
   ([id, text]) => ({
     id: id as PropertyId,
@@ -244,14 +241,13 @@ export const PROPERTIES: readonly Property[] = Object.entries<PropertyText>(TEXT
   }),
 );
 
-/** A property by id. */
 export function propertyOf(id: PropertyId): Property {
   const property = PROPERTIES.find((candidate) => candidate.id === id);
   if (property === undefined) throw new Error(`no property ${id}`);
   return property;
 }
 
-/** The property a scenario names: by name or id, any case, `-` and blanks alike; undefined when there is none. */
+/** Finds a property by its name, id or alias. Ignores case, and treats hyphens as spaces. */
 export function findProperty(name: string): Property | undefined {
   const wanted = normalise(name);
   const id = ALIASES[wanted];

@@ -1,4 +1,5 @@
-// What a pass does not cover on a whole server, each with a step that its adapter can take.
+// What a passing run on a whole server has not checked, each with advice on how the adapter can enable the
+// check.
 
 import type { Implementation } from '../declared/implementation.ts';
 import { isReported, isServer } from '../declared/model.ts';
@@ -24,7 +25,10 @@ const TEXTS = {
 
 type Name = keyof typeof TEXTS;
 
-/** `hasSnapshot`: whether any node of the run has one. */
+/**
+ * What a run on a whole server did not check; empty for a library. `hasSnapshot`: whether any node has a
+ * snapshot.
+ */
 export function serverGaps(about: Implementation, hasSnapshot: boolean) {
   if (!isServer(about)) return [];
   const { server, unseenSyncs } = about;

@@ -1,14 +1,16 @@
-// Where a library was in its own code. All texts are the user's, so views must escape them.
+// Stack traces of the library under test. Their strings come from the user's code, so views must escape them.
 
 import type { NodeId } from '../../../core/index.ts';
 
-/** The library calls its host to send, store or apply, or it panics. */
+/**
+ * The moments at which a stack is captured: the library calls its host to send, store or apply, or it panics.
+ */
 export const STACK_OCCASIONS = ['send', 'store', 'apply', 'panic'] as const;
 
 export interface StackFrame {
   readonly function: string;
   readonly file: string;
-  /** From 1; 0 if it is unknown. */
+  /** The line number, from 1. 0 if it is unknown. */
   readonly line: number;
 }
 
@@ -24,14 +26,14 @@ export interface NodeStack extends Stack {
   readonly tick: number;
 }
 
-/** Where a node was when its adapter reported a violation of a rule of its own. */
+/** The node and the stack at which an adapter reported a violation of one of its own rules. */
 export interface ReportedAt {
   readonly node: NodeId;
-  /** Innermost first, with those of the adapter. */
+  /** Innermost first, including the adapter's own frames. */
   readonly frames: readonly StackFrame[];
 }
 
-/** The answer `panic` of an adapter, from version 4 of the protocol on. */
+/** A crash as an adapter reports it, from protocol version 4 on. */
 export interface Panic {
   readonly node: NodeId;
   /** The library's words, or what the adapter has detected, without the node and the kind. */
@@ -41,10 +43,7 @@ export interface Panic {
   readonly place?: string;
   /** From the function that panicked outwards. Empty if the adapter names none. */
   readonly frames: readonly StackFrame[];
-  /**
-   * If the panic is in a function without a name: the frames that are further in than the first of
-   * `frames`.
-   */
+  /** If the panic is in an anonymous function: the frames between the panic and the first of `frames`. */
   readonly nameless?: readonly StackFrame[];
 }
 
@@ -60,32 +59,38 @@ export function topFrames(frames: readonly StackFrame[], most = FRAMES_MAX): Sta
   }));
 }
 
-/** Where npm, pip and Go put dependencies. The folder of a Go module ends with its version. */
+/** Matches the paths in which npm, pip and Go keep dependencies. A Go module's folder ends with its version. */
 const OF_DEPENDENCY = /(?:^|[\\/])(?:node_modules|(?:site|dist)-packages|vendor)[\\/]|@v\d+\.\d/;
 
-/** A server sends and stores through frameworks, whose frames would push its own out of a report. */
+/**
+ * Sorts the frames of dependencies last. A server sends and stores through frameworks, whose frames would
+ * otherwise push the server's own frames out of a report.
+ */
 export function ownFramesFirst(frames: readonly StackFrame[]): StackFrame[] {
   const rankOf = ({ file }: StackFrame): number => Number(OF_DEPENDENCY.test(file));
   return frames.toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
-/** A type or a package that logs or asserts. `log` alone is often the Raft log. */
+/**
+ * Matches the names of logging and assertion types or packages. Plain `log` is left out: it is often the Raft
+ * log.
+ */
 const OF_HELPERS =
   /logger\b|\b(?:logging|slf4j|slog|hclog|zap|logrus|asserts?|preconditions|validit)\W/i;
-/** A function that panics on behalf of its caller. */
+/** Matches the names of functions that panic on behalf of their caller, such as `assert` or `Panicf`. */
 const HELPER =
   /^_*(?:(?:[Aa]ssert|[Pp]anic|[Ff]atal|[Mm]ust|[Rr]equire)(?:f|ln)?(?![a-z])|(?:[Ii]nvariant|[Uu]nreachable|[Ff]ail|check(?:State|Argument|NotNull))$)/;
 
 /**
- * The stack of a panic from the function that is to blame. Many panics share a logger or an assertion helper, and a
- * name such as `<lambda>` fits many functions.
+ * The stack of a panic, starting at the first function that identifies it. Skips loggers, assertion helpers and
+ * anonymous functions such as `<lambda>`, which many unrelated panics share.
  */
 export function blamedFrames(frames: readonly StackFrame[]): StackFrame[] {
   const first = frames.findIndex(isBlamed);
   return first < 0 ? [] : topFrames(frames.slice(first));
 }
 
-/** The frames that `blamedFrames` skips for lack of a name. They have the line of the panic all the same. */
+/** The anonymous frames that `blamedFrames` skips. They are still needed for the line of the panic. */
 export function namelessFrames(frames: readonly StackFrame[]): StackFrame[] {
   const end = frames.findIndex(isBlamed);
   return topFrames(frames.slice(0, end < 0 ? undefined : end).filter((frame) => !isHelper(frame)));

@@ -4,9 +4,11 @@ import type { PropertyId } from './properties.ts';
 import type { Stage } from '../declared/stage.ts';
 
 /**
- * The strongest first. `outcome`: an application or operator sees it. `act`: a node sent, stored or applied
- * something that the paper's safety argument rules out. `convention`: it is read from the status, is a timing
- * bound, or is only the paper's way.
+ * The kinds of evidence for a violation, strongest first.
+ * - `outcome`: an application or an operator sees the failure.
+ * - `act`: a node sent, stored or applied something that the paper's safety argument rules out.
+ * - `convention`: the violation shows only in a node's status, exceeds a timing bound, or merely departs from
+ *   the paper's way of doing things.
  */
 export const EVIDENCE_KINDS = ['outcome', 'act', 'convention'] as const;
 
@@ -17,9 +19,9 @@ export function fails(evidence: EvidenceKind, failOn: EvidenceKind): boolean {
   return EVIDENCE_KINDS.indexOf(evidence) <= EVIDENCE_KINDS.indexOf(failOn);
 }
 
-/** The first time in a run that a rule broke with evidence too weak to fail it. The run went on. */
+/** The first violation of a rule in a run, where the evidence is too weak to fail the run. */
 export interface RuleWarning {
-  /** `statement` for a claim of the suite, whose rule is `status-claim` or `log-claim`. */
+  /** `statement` if an assertion in a test of the suite failed. `rule` is then `status-claim` or `log-claim`. */
   readonly property: PropertyId | 'statement';
   readonly rule: string;
   readonly evidence: EvidenceKind;
@@ -27,7 +29,7 @@ export interface RuleWarning {
   readonly guardsSafety: boolean;
   readonly tick: number;
   readonly message: string;
-  /** Set if no `failOn` makes it fail. */
+  /** Set if this stays a warning with every value of `failOn`. */
   readonly onlyWarns?: true;
 }
 
@@ -35,7 +37,7 @@ export interface RuleWarning {
 export interface RuleWaiver {
   readonly rule: string;
   readonly reason: string;
-  /** If set, a timing rule is waived only for so many minimum election timeouts. */
+  /** If set, the waiver of a timing rule lasts only this many minimum election timeouts. */
   readonly timeouts?: number | undefined;
 }
 
@@ -43,8 +45,8 @@ export interface RuleWaiver {
 export interface Strictness {
   /** The weakest evidence that fails. Weaker findings are warnings. Default: what the adapter asks for, or `convention`. */
   readonly failOn?: EvidenceKind | undefined;
-  /** Codes of rules that do not apply. Outcomes cannot be waived. */
+  /** The codes of the rules to turn off. User-visible failures cannot be waived. */
   readonly waive?: readonly string[] | undefined;
-  /** How far the Raft is written. What comes later is not tested. Default: everything is. */
+  /** How much of the Raft is written. Later stages are not tested. Default: everything is tested. */
   readonly stage?: Stage | undefined;
 }

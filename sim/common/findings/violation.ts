@@ -5,7 +5,10 @@ import type { PropertyId } from './properties.ts';
 import type { ReportedAt } from './stack.ts';
 import type { EvidenceKind } from './strictness.ts';
 
-/** What a message names, as data. Reports choose their steps by it, and the page marks it. */
+/**
+ * The nodes, entry, term and requests that a failure is about. Reports use them to select the relevant events,
+ * and the viewer highlights them.
+ */
 export interface Subjects {
   readonly nodes?: readonly NodeId[] | undefined;
   readonly index?: LogIndex | undefined;
@@ -13,46 +16,55 @@ export interface Subjects {
   readonly requests?: readonly RequestId[];
 }
 
-/** A property that broke, in words. */
+/**
+ * A violation of a property. `property`, `rule` and `facts` identify the bug across runs and releases, so they
+ * must stay stable. The other texts describe this run to a person, and may be reworded.
+ */
 export interface Violation {
   readonly property: PropertyId;
-  /** Which rule of the property broke, such as `vote-not-durable`. Unlike the words, it never changes. */
+  /** The stable code of the violated rule, such as `vote-not-durable`. */
   readonly rule?: string;
   /** Circumstances that tell causes apart, sorted: stable codes without nodes, indexes or ticks. */
   readonly facts?: readonly string[];
-  /** What else may have caused it. New codes go here, because released lists and signatures rely on `facts` as they are. */
+  /**
+   * Codes for further circumstances that may have caused the violation. New codes go here, because released
+   * lists and signatures rely on `facts` staying as they are.
+   */
   readonly details?: readonly string[];
-  /** Absent if it is that of the rule. */
+  /** Overrides the kind of evidence that the rule declares. */
   readonly evidence?: EvidenceKind;
-  /** Set if it is a warning whatever `failOn` says. */
+  /** Set if the violation is only a warning, whatever `failOn` says. */
   readonly onlyWarns?: true;
-  /** @internal Set if only the user's `failOn` can make it fail, and not the adapter's. */
+  /** @internal Set if the violation fails a run only under the user's `failOn`, and not under the adapter's. */
   readonly failsOnRequest?: true;
   readonly tick: number;
   readonly node: NodeId;
-  /** What happened, in a few words. Absent if it is the headline of the rule. */
+  /** What happened, in a few words. Default: the rule's headline. */
   readonly headline?: string;
-  /** The same in a sentence or two, if a user of the cluster would not put it as `message` does. */
+  /**
+   * What happened, as a user of the cluster would put it in a sentence or two. Absent if `message` already
+   * does.
+   */
   readonly story?: string;
-  /** What clashes, naming both sides. */
+  /** Describes the violation by naming the two facts that contradict each other. */
   readonly message: string;
   readonly expected: string;
   readonly observed: string;
   /** The other nodes, the entry and the term that the message names. */
   readonly about?: Subjects;
-  /** Reasons in words, where the two sides do not explain it. */
+  /** Further explanations, if `expected` and `observed` are not enough. */
   readonly why?: readonly string[];
-  /** The request that a client was answered wrongly, where one is to blame. */
+  /** The client request that got a wrong answer, if there is a single one. */
   readonly request?: RequestId;
-  /** Only for a rule of an adapter. */
+  /** The stack at which the adapter reported the violation. Set only for an adapter's own rules. */
   readonly reportedAt?: ReportedAt;
 }
 
-/** A violation in words. */
+/** The fields of a violation that describe it, without the property, the node and the tick. */
 export type Words = Pick<
   Violation,
   'rule' | 'facts' | 'message' | 'expected' | 'observed' | 'about'
 >;
 
-/** Takes note of a violation. */
+/** The callback through which a check reports a violation. The receiver adds the tick. */
 export type ReportViolation = (violation: Omit<Violation, 'tick'>) => void;

@@ -1,4 +1,4 @@
-// What clients ask and what they are answered, in words.
+// Formats client requests, their answers and configurations for reports.
 
 import type { Answer, Ask, MemberChange, Refusal } from '../../../core/client/index.ts';
 import { type Configuration, NOBODY } from '../../../core/index.ts';
@@ -82,7 +82,7 @@ function valueText(value: string): string {
   return value === '' ? 'unset' : value;
 }
 
-/** Why a node did not do it, as a clause. */
+/** Why a node rejected a request, as a clause for reports. */
 export function refusedText(refusal: Refusal): string {
   switch (refusal.reason) {
     case 'not-leader':
@@ -92,7 +92,7 @@ export function refusedText(refusal: Refusal): string {
     case 'transfer-in-progress':
       return `it is handing leadership over to ${endpointName(refusal.target)}`;
     case 'change-in-progress':
-      // Other implementations may not say where it is.
+      // Index 0 means that the library did not say which entry holds the pending change.
       if (refusal.index === 0) return 'another change of the members is not finished';
       return `another change of the members, at entry ${refusal.index}, is not finished`;
     case 'not-caught-up':

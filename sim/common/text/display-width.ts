@@ -1,6 +1,6 @@
-// How wide a text is where every letter has the same width, as in a terminal.
+// The width of text in a monospaced font, as in a terminal.
 
-/** Columns a text takes in a font of one width: two for a wide letter, none for a mark on the one before. */
+/** The terminal columns that a text takes. A wide character takes two, and a combining mark none. */
 export function cellsOf(text: string): number {
   let cells = 0;
   for (const letter of text) cells += cellsOfLetter(letter);

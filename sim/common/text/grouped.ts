@@ -1,6 +1,6 @@
-// Counts as every message writes them.
+// Formats counts for messages.
 
-/** `1,000,000`. */
+/** Formats a number with thousands separators: `1,000,000`. */
 export function grouped(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
