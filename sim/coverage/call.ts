@@ -1,5 +1,4 @@
-// What the detectors are given: the run so far, or one call of the core, seen before anything of it
-// is carried out.
+// The input of the coverage detectors in detect-*.ts: the run so far, and one call into a node.
 
 import type { LogIndex, Message, NodeId, Output, PeerProgress, Term } from '../../core/index.ts';
 import type { NodeView } from '../common/node-view.ts';
@@ -9,29 +8,35 @@ import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import type { SituationId } from './catalogue.ts';
 
-/** A run, and what is known of it. */
+/** The context that every coverage detector gets. */
 export interface Watched {
   readonly world: World;
   readonly memory: Memory;
-  /** Notes that a situation came up. */
+  /** Records that the run has reached a coverage point. */
   readonly reach: (id: SituationId) => void;
 }
 
-/** A call of the core. Valid until the next one. */
+/**
+ * A call into a node, after it returned and before the host acts on its output. The object is reused for the
+ * next call, so a detector must not keep it.
+ */
 export interface Call extends Watched {
   readonly server: Server;
   readonly core: NodeView;
-  /** The node as it was. */
+  /** The node's state before the call. */
   readonly before: Before;
-  /** What the core asks for, not carried out yet. */
+  /** The call's output, which the host has not acted on yet. */
   readonly out: Output;
-  /** The message that was taken; null when a timer, a write, a client or the scenario made the call. */
+  /** The message that the node handled. Null if a timer, a write, a client or the scenario caused the call. */
   readonly message: Message | null;
-  /** The client's request that was taken. */
+  /** The client request that the node handled, if any. */
   readonly request: ClientRequest | null;
 }
 
-/** What is remembered of a run. Plain data; copied with the world. */
+/**
+ * What the coverage detectors remember of a run. All fields must be plain data, because a copied world clones
+ * them.
+ */
 export class Memory {
   /** The leader of each term. */
   leaderOf = new Map<Term, NodeId>();
@@ -40,21 +45,29 @@ export class Memory {
   /** The last leader, and all nodes that ever led. */
   lastLeader: NodeId = -1;
   led = new Set<NodeId>();
-  /** By node: the last term whose leader ordered it to campaign. */
+  /** By node: the last term in which it got a TimeoutNow from its leader. */
   orderedTerm: (Term | undefined)[] = [];
-  /** By node: the term in which it restarted with a vote it had given. */
+  /** By node: its term at the last restart, if it had voted in that term. */
   votedBeforeRestart: (Term | undefined)[] = [];
-  /** The highest id of a message that was delivered, and by node what it was when the node restarted. */
+  /**
+   * The highest message id delivered so far. `idAtRestart` has, by node, its value at the node's last restart.
+   */
   newestId = 0;
   idAtRestart: (number | undefined)[] = [];
-  /** By leader and peer, as a number: the newest append-request that the peer acknowledged. */
+  /**
+   * The id of the newest AppendEntries that a peer has acknowledged. The key packs the leader's and the peer's
+   * ids.
+   */
   acknowledged = new Map<number, number>();
   /** Requests that their clients gave up, as `client/sequence`. */
   givenUp = new Set<string>();
-  /** How the leader fed the peer that an append-response is from, and where it stood. */
+  /** The leader's replication mode and nextIndex for a peer, just before it handled that peer's response. */
   flow: PeerProgress['flow'] | null = null;
   nextIndex: LogIndex = 0;
-  /** By `from/to`: when the first answer that still waits was held, and its receiver's term then. */
+  /**
+   * By link `from/to`: the tick at which the network held back the oldest waiting response, and the receiver's
+   * term then.
+   */
   heldAnswers = new Map<string, { readonly tick: number; readonly term: Term }>();
   /** By node: the tick in which an append-response from it last arrived. */
   answeredAt: (number | undefined)[] = [];

@@ -1,7 +1,7 @@
-// The situations that a Raft implementation must survive. What counts as one is decided in the
-// detect-*.ts files. Random runs reach each now and then.
+// The coverage points ("situations" in the API): events that a Raft must survive, and that random runs reach
+// now and then. The detect-*.ts files define exactly when each point is reached.
 
-/** What happened, by family, by where the literature describes it, and by the situation's name. */
+/** The description of each coverage point, keyed by family, then by source in the literature, then by id. */
 const CATALOGUE = {
   elections: {
     'paper section 5.2': {
@@ -339,28 +339,28 @@ const CATALOGUE = {
 
 type Catalogue = typeof CATALOGUE;
 
-/** A group of related situations. */
+/** A group of related coverage points, such as `elections`. */
 export type Family = keyof Catalogue;
 
-/** The name of a situation, in reports and files. Names never change. */
+/** The id of a coverage point in reports and files. Ids never change. */
 export type SituationId = {
   [F in Family]: { [Source in keyof Catalogue[F]]: keyof Catalogue[F][Source] }[keyof Catalogue[F]];
 }[Family];
 
-/** Something that happens to a correct cluster now and then, and that its tests should have seen. */
+/** A coverage point: something that happens to a correct cluster now and then, and that tests should reach. */
 export interface Situation {
   readonly id: SituationId;
   readonly family: Family;
-  /** One sentence for people. */
+  /** The description in reports. */
   readonly sentence: string;
-  /** Where it is described in the literature. */
+  /** The section of the paper, the thesis or another source that describes the coverage point. */
   readonly source: string;
 }
 
-/** The families, in the order of the catalogue. */
+/** The families of coverage points, in catalogue order. */
 export const FAMILIES = Object.keys(CATALOGUE) as readonly Family[];
 
-/** All situations, in the order of the catalogue. */
+/** All coverage points, in catalogue order. */
 export const SITUATIONS: readonly Situation[] = FAMILIES.flatMap((family) =>
   Object.entries<Readonly<Record<string, string>>>(CATALOGUE[family]).flatMap(([source, group]) =>
     Object.entries(group).map(([id, sentence]) => ({

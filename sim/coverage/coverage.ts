@@ -1,6 +1,5 @@
-// What came up: in how many runs each situation of the catalogue did, and which messages reached
-// which nodes. The coverage of one run and that of a campaign are the same thing. Adding up loses
-// nothing and does not depend on the order.
+// Coverage counts: how many runs reached each coverage point, and which kinds of messages reached which roles.
+// One type serves a single run and a whole fuzz session. Merging is lossless, and independent of order.
 
 import { ROLE_KINDS, type RoleKind } from '../../core/index.ts';
 import { PACKET_KINDS, type PacketKind } from '../common/packet.ts';
@@ -9,28 +8,30 @@ import { type SituationId, SITUATIONS } from './catalogue.ts';
 /** The receiver of a message: a node in one of its roles, or a client. */
 export type Receiver = RoleKind | 'client';
 
-/** All receivers, in the order of the rows of the table. */
+/** All kinds of receivers, in the row order of the coverage report's table of messages. */
 export const RECEIVERS: readonly Receiver[] = [...ROLE_KINDS, 'client'];
 
-/** Coverage as plain data. What never came up is left out. */
+/** Coverage as plain data. Counts of zero are omitted. */
 export interface CoverageData {
-  /** Runs it is drawn from. */
+  /** The number of runs that were counted. */
   readonly runs: number;
-  /** By situation: in how many of the runs it came up. At most `runs` each. */
+  /** By coverage point: how many runs reached it. At most `runs` each. */
   readonly situations: Readonly<Partial<Record<SituationId, number>>>;
   /** By receiver and kind: how many messages were delivered, in all runs together. */
   readonly messages: Readonly<
     Partial<Record<Receiver, Readonly<Partial<Record<PacketKind, number>>>>>
   >;
-  /** By case of the protocol: in how many of the runs a node was in it. A release may refine the cases. */
+  /** By protocol case: how many runs reached it. The ids of cases may change between releases. */
   readonly cases?: Readonly<Record<string, number>>;
 }
 
-/** Counts by situation, and by receiver and kind of message. */
+/**
+ * The coverage of one run, or the sum of many. `situations` and `cases` count runs, so they never exceed
+ * `runs`. `messages` counts deliveries.
+ */
 export class Coverage {
-  /** Runs that are counted here. */
   runs: number;
-  /** In how many of the runs each situation came up. */
+  /** By coverage point: how many runs reached it. */
   readonly situations = recordOf(
     SITUATIONS.map(({ id }) => id),
     () => 0,
@@ -43,7 +44,7 @@ export class Coverage {
     this.runs = runs;
   }
 
-  /** Notes that a situation came up in this run. Once is as good as often. */
+  /** Records that this run reached a coverage point. Reaching it again does not raise the count. */
   reach(id: SituationId): void {
     this.situations[id] = 1;
   }
@@ -53,12 +54,12 @@ export class Coverage {
     this.messages[receiver][kind] += 1;
   }
 
-  /** The situations that never came up, in the order of the catalogue. */
+  /** The coverage points that no run reached, in catalogue order. */
   missing(): readonly SituationId[] {
     return SITUATIONS.map(({ id }) => id).filter((id) => this.situations[id] === 0);
   }
 
-  /** Adds the runs of another one to these. */
+  /** Adds the counts of other runs to this coverage. */
   merge({ runs, situations, messages, cases = {} }: CoverageData): void {
     this.runs += runs;
     add(this.situations, situations);
@@ -66,7 +67,7 @@ export class Coverage {
     for (const receiver of RECEIVERS) add(this.messages[receiver], messages[receiver] ?? {});
   }
 
-  /** As plain data, in the order of the catalogue and the table; equal counts have equal texts. */
+  /** The counts as plain data. Keys are in a fixed order, so equal coverage gives equal JSON. */
   toJSON(): CoverageData {
     const messages = RECEIVERS.map((name) => [name, withoutZeros(this.messages[name])] as const);
     const cases = Object.entries(this.cases).sort(([one], [other]) => (one < other ? -1 : 1));
@@ -79,8 +80,8 @@ export class Coverage {
   }
 
   /**
-   * The inverse of `toJSON`. Errors: throws when the data counts what this version does not know,
-   * or counts it in no whole number, so that a sum never hides what it left out.
+   * The inverse of `toJSON`. Throws on a name that this version does not know, and on a count that is not a
+   * non-negative integer, so that a sum never drops data silently.
    */
   static fromJSON(data: CoverageData): Coverage {
     const coverage = new Coverage(0);

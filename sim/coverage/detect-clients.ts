@@ -1,4 +1,4 @@
-// Situations that clients see: reads, answers, and requests that take effect later or once.
+// Detects the coverage points of clients: reads, answers, and retried or abandoned requests.
 // Source: paper section 8; thesis chapter 6.
 
 import type { Ended, Refusal } from '../../core/client/index.ts';
@@ -10,12 +10,12 @@ import type { ApplyResult } from '../server/state-machine.ts';
 import type { Call, Watched } from './call.ts';
 import type { SituationId } from './catalogue.ts';
 
-/** Before a node is asked by another one for a read. */
+/** Runs before a node handles a ReadIndex request that a follower has forwarded. */
 export function seeReadRequest({ reach }: Watched, core: NodeView): void {
   reach(core.role.kind === 'leader' ? 'read-through-follower' : 'read-asked-of-former-leader');
 }
 
-/** After a call: what became of reads. */
+/** Detects the coverage points of reads, after a call into a node. */
 export function seeReads(call: Call): void {
   const { core, out, message, request, reach } = call;
   if (out.reads.count > 0) seeOutcomes(call, out);
@@ -23,7 +23,7 @@ export function seeReads(call: Call): void {
   const isAsked = request?.ask.kind === 'read' || message?.kind === 'read-request';
   const role = insideOf(core)?.role;
   if (!isAsked || role?.kind !== 'leader') return;
-  // Unknown is below every index.
+  // A negative read index means that the leader does not know the index yet.
   if ((role.reads.at(-1)?.readIndex ?? 0) < 0) reach('read-waits-for-first-commit');
 }
 
@@ -47,7 +47,7 @@ function seeOwnRead(call: Call, manner: 'index' | 'lease' | 'stale'): void {
   }
 }
 
-/** Refusals that are a situation by themselves. */
+/** The coverage point that each reason for a rejection reaches. */
 const SITUATION_OF_REFUSAL: Readonly<Partial<Record<Refusal['reason'], SituationId>>> = {
   'transfer-in-progress': 'request-refused-in-transfer',
   'change-in-progress': 'change-refused-in-progress',
@@ -56,7 +56,7 @@ const SITUATION_OF_REFUSAL: Readonly<Partial<Record<Refusal['reason'], Situation
   'session-expired': 'session-expired',
 };
 
-/** Before a client takes an answer. */
+/** Detects late answers, rejections and redirects, before a client handles a response. */
 export function seeClientAnswer(
   { world, memory, reach }: Watched,
   { to, request, answer }: ClientResponse,
@@ -71,7 +71,7 @@ export function seeClientAnswer(
   else if (memory.led.size > 0) reach('no-leader-known');
 }
 
-/** A client's request has ended. */
+/** Detects a failed compare-and-set or a timeout when a client's request ends. */
 export function seeEnd({ memory, reach }: Watched, { request, outcome }: Ended): void {
   if (outcome.status === 'error' && outcome.reason === 'cas-mismatch') reach('compare-fails');
   if (outcome.status !== 'unknown' || outcome.reason !== 'timed-out') return;
@@ -79,7 +79,9 @@ export function seeEnd({ memory, reach }: Watched, { request, outcome }: Ended):
   memory.givenUp.add(`${request.client}/${request.sequence}`);
 }
 
-/** A node has applied an entry. `hadEffect`: its state machine did what it says. */
+/**
+ * Detects deduplicated and abandoned requests when an entry is applied. `hadEffect`: the command was executed.
+ */
 export function seeApply(
   { memory, reach }: Watched,
   entry: Entry,

@@ -1,12 +1,12 @@
-// Situations of elections and of handing over. Source: paper sections 5.1 and 5.2; thesis chapters
-// 3, 4, 6, 9.
+// Detects the coverage points of elections and leadership transfers.
+// Source: paper sections 5.1 and 5.2; thesis chapters 3, 4, 6 and 9.
 
 import type { CoreEvent, Message, StepDownReason } from '../../core/index.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { isJoint, isMember, mayVote } from '../common/majority.ts';
 import { type Call, isElected, type Watched } from './call.ts';
 
-/** Before a message is taken: copies and late ones, which the node will ignore. */
+/** Detects duplicate and late election messages, before the node handles them. */
 export function seeLateElection(
   { world, memory, reach }: Watched,
   core: NodeView,
@@ -41,7 +41,7 @@ export function seeLateElection(
   }
 }
 
-/** After a call: campaigns, elections and lost candidacies. */
+/** Detects the coverage points of a change of role or term, after a call into a node. */
 export function seeRole(call: Call): void {
   const { core, before, memory } = call;
   const isSame = before.role === core.role.kind && before.term === core.currentTerm;
@@ -100,7 +100,7 @@ function seeElection({ world, server, core, memory, reach }: Call): void {
   memory.lastLeader = id;
 }
 
-/** What the core says of elections and hand-overs. */
+/** Detects coverage points in the events that a node emits about elections and leadership transfers. */
 export function seeElectionEvent(call: Call, event: CoreEvent): void {
   const { world, core, message, request, reach } = call;
   switch (event.kind) {
@@ -126,7 +126,9 @@ export function seeElectionEvent(call: Call, event: CoreEvent): void {
   }
 }
 
-/** Without a reason, a voter that steps down in its term has lost its quorum. */
+/**
+ * Detects why a leader stepped down. If it gives no reason and was not removed, it must have lost its quorum.
+ */
 function seeStepDown({ core, reach }: Call, reason: StepDownReason | undefined): void {
   const { configuration, configurationIndex, commitIndex, id } = core;
   const isRemoved = !mayVote(configuration, id) && configurationIndex <= commitIndex;

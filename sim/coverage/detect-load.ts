@@ -1,4 +1,4 @@
-// Situations of a healthy, busy cluster.
+// Detects the coverage points of a healthy, busy cluster.
 
 import type { WorldView } from '../listener.ts';
 import type { Call } from './call.ts';
@@ -6,7 +6,7 @@ import type { Call } from './call.ts';
 /** A cluster is busy when this many requests wait for an answer. */
 const BUSY_REQUESTS = 3;
 
-/** After a call: what a leader did under load. */
+/** Detects commits, transfers, promotions and reads under load, after a call into a node. */
 export function seeLoad({ world, core, before, out, message, reach }: Call): void {
   const commits = before.role === 'leader' && core.commitIndex > before.commitIndex;
   const takesOver = message?.kind === 'timeout-now' && core.currentTerm > before.term;

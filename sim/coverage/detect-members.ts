@@ -1,10 +1,10 @@
-// Situations of changing the members. Source: paper section 6; thesis chapter 4.
+// Detects the coverage points of membership changes. Source: paper section 6; thesis chapter 4.
 
 import { type Ballot, type Configuration, majorityOf, type NodeId } from '../../core/index.ts';
 import { areSameNodes, isJoint, isMember } from '../common/majority.ts';
 import type { Call } from './call.ts';
 
-/** A configuration came into force. */
+/** Runs when a new configuration takes effect at a node. */
 export function seeAdoption(call: Call, configuration: Configuration): void {
   const { core, before, reach } = call;
   const earlier = before.configuration;
@@ -31,7 +31,7 @@ function seeOwnChange(call: Call, earlier: Configuration, configuration: Configu
   }
 }
 
-/** After a vote: whether it is the other half that a candidate waits for. */
+/** Detects a candidate that has a majority in only one half of a joint configuration. */
 export function seeHalfVotes({ world, core, message, reach }: Call): void {
   if (message?.kind !== 'vote-response' || core.role.kind !== 'candidate') return;
   const { configuration } = core;

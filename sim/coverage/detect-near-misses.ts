@@ -1,24 +1,24 @@
-// Situations in which a message only just arrives, or only just fails to.
+// Detects the coverage points in which a message only just arrives, or only just fails to.
 
 import { isClient } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
 import type { Watched } from './call.ts';
 
-/** The role that times out without answers of each kind. */
+/** For each kind of response, the role that waits for it and times out without it. */
 const WAITING_ROLES: Readonly<Partial<Record<Packet['kind'], string>>> = {
   'append-response': 'leader',
   'vote-response': 'candidate',
   'pre-vote-response': 'pre-candidate',
 };
 
-/** The network holds a packet back. */
+/** Records when the network first holds back a response on a link. */
 export function seeHeld({ world, memory }: Watched, { kind, from, to }: Packet): void {
   const link = `${from}/${to}`;
   if (WAITING_ROLES[kind] === undefined || memory.heldAnswers.has(link)) return;
   memory.heldAnswers.set(link, { tick: world.now, term: world.nodes[to].core?.currentTerm ?? -1 });
 }
 
-/** A packet is about to be taken. */
+/** Records a delivery, and detects a held response that arrives just before its receiver would time out. */
 export function seeArrival({ world, memory, reach }: Watched, packet: Packet): void {
   memory.delivered = packet;
   memory.deliveredAt = world.now;
@@ -38,12 +38,14 @@ export function seeArrival({ world, memory, reach }: Watched, packet: Packet): v
   }
 }
 
-/** Links have been cut. */
+/** When links are cut, records the last packet that was delivered in the same tick. */
 export function seeCut({ world, memory }: Watched): void {
   memory.deliveredBeforeCut = memory.deliveredAt === world.now ? memory.delivered : null;
 }
 
-/** A cut stops a packet: whether another of the same broadcast, or another answer to it, got through. */
+/**
+ * Runs when a cut link drops a packet. Detects a cut in the middle of a broadcast, or of the responses to one.
+ */
 export function seeCutOff({ world, memory, reach }: Watched, { kind, from, to }: Packet): void {
   reach('message-cut-off-under-way');
   const last = memory.deliveredBeforeCut;

@@ -1,5 +1,4 @@
-// Situations of crashes, restarts and disks, and what the network does. Source: paper Figure 2,
-// section 5.5.
+// Detects the coverage points of crashes, restarts, disks and deliveries. Source: paper Figure 2, section 5.5.
 
 import { NOBODY } from '../../core/index.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
@@ -9,7 +8,7 @@ import type { Packet } from '../common/packet.ts';
 import type { Server } from '../server/server.ts';
 import type { Call, Watched } from './call.ts';
 
-/** A node is about to crash: what it loses. */
+/** Runs just before a node crashes, and detects which state the crash loses. */
 export function seeCrash({ world, reach }: Watched, server: Server): void {
   const { core, disk } = server;
   if (core === null) return;
@@ -23,7 +22,7 @@ export function seeCrash({ world, reach }: Watched, server: Server): void {
   if (others.length > 0 && others.every((other) => other.core === null)) reach('all-nodes-down');
 }
 
-/** A node has started from its disk. */
+/** Records a node's restart, and detects a leader that restarts in its own term. */
 export function seeStart({ memory, reach }: Watched, server: Server, core: NodeView): void {
   if (server.incarnation <= 1) return;
   const { id, currentTerm, votedFor } = core;
@@ -32,7 +31,7 @@ export function seeStart({ memory, reach }: Watched, server: Server, core: NodeV
   if (memory.leaderOf.get(currentTerm) === id) reach('leader-restarts-in-its-term');
 }
 
-/** A server has read its disk, whether or not its node starts. */
+/** Detects damaged records when a server reads its disk, whether or not the node then starts. */
 export function seeDamage({ reach }: Watched, { disk }: Server): void {
   const { entries, snapshot, termAndVote } = disk.damage;
   if (termAndVote !== null) reach('damaged-term-or-vote-read');
@@ -41,7 +40,9 @@ export function seeDamage({ reach }: Watched, { disk }: Server): void {
   for (const { index } of records) reach(index === 0 ? 'zeroed-record-read' : 'stale-record-read');
 }
 
-/** A write has become durable, and what waited for it may leave. */
+/**
+ * Runs when a write becomes durable. Detects messages that waited for it, and a write that is already outdated.
+ */
 export function seeWritten({ reach }: Watched, core: NodeView, write: PendingWrite): void {
   if (write.waiting.length > 0) reach('answer-waits-for-disk');
   const isCurrent =
@@ -49,12 +50,12 @@ export function seeWritten({ reach }: Watched, core: NodeView, write: PendingWri
   if (!isCurrent) reach('overtaken-write');
 }
 
-/** After a call: whether there is room for what the node has to write. */
+/** Detects a node that must write while its disk is full. */
 export function seeFullDisk({ server, out, reach }: Call): void {
   if (out.write.needed && server.disk.fullSince >= 0) reach('write-waits-for-room');
 }
 
-/** A packet is about to be taken. */
+/** Detects one-way links and responses from before a restart, just before a packet is delivered. */
 export function seeDelivery({ world, memory, reach }: Watched, packet: Packet): void {
   const { network } = world;
   const { from, to, id } = packet;

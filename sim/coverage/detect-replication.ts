@@ -1,5 +1,5 @@
-// Situations of replication and commitment. Source: paper sections 5.3 and 5.4; thesis sections
-// 3.10, 10.2.
+// Detects the coverage points of replication and commitment.
+// Source: paper sections 5.3 and 5.4; thesis sections 3.10 and 10.2.
 
 import {
   type AppendRequest,
@@ -14,10 +14,13 @@ import { insideOf, type NodeView } from '../common/node-view.ts';
 import { isJoint } from '../common/majority.ts';
 import type { Call, Watched } from './call.ts';
 
-/** More than any node has, see `NODES_MAX`. */
+/** The multiplier that packs two node ids into one key. It must exceed every id: see `NODES_MAX`. */
 const NODES = 8192;
 
-/** Before an answer is taken: copies, and answers that come too late. Remembers where its sender stands. */
+/**
+ * Detects duplicate and late AppendEntries responses, before the node handles them. Also saves the leader's
+ * progress for that peer, to compare it after the call.
+ */
 export function seeAnswer(
   { memory, reach }: Watched,
   core: NodeView,
@@ -38,7 +41,7 @@ export function seeAnswer(
   else memory.acknowledged.set(pair, message.id);
 }
 
-/** After a call: what became of entries. */
+/** Detects the coverage points of replication and commitment, after a call into a node. */
 export function seeReplication(call: Call): void {
   const { core, message, request } = call;
   if (message?.kind === 'append-request') seeAppend(call, message);
@@ -53,7 +56,7 @@ export function seeReplication(call: Call): void {
   if (core.commitIndex > call.before.commitIndex) seeCommit(call);
 }
 
-/** The pipelines of a leader, if it shows them. */
+/** A leader's internal replication state. Undefined for other roles, and for an external library. */
 function leaderIn(node: NodeView): Leader | undefined {
   const role = insideOf(node)?.role;
   return role?.kind === 'leader' ? role : undefined;
@@ -76,14 +79,13 @@ function seeAppend(call: Call, message: AppendRequest): void {
   if (entries.length > 1 && entries.length === core.options.batchEntriesMax) reach('batch-full');
   if (leaderCommit <= matched) return;
   reach('commit-ahead-of-entries');
-  // It has an entry that is committed elsewhere at that index, and nothing says that it is this
-  // one.
+  // The follower has an entry at a committed index, but cannot tell yet whether it is the committed entry.
   if (core.commitIndex < Math.min(leaderCommit, core.log.lastIndex)) {
     reach('unproven-tail-not-committed');
   }
 }
 
-/** Whether the request was refused, and why. */
+/** Returns whether the node rejected the AppendEntries, and records the coverage point for the reason. */
 function seeRefusal({ out, reach }: Call): boolean {
   for (const event of out.events) {
     if (event.kind !== 'append-refused') continue;
@@ -110,7 +112,7 @@ function seeAcknowledged(call: Call, leader: Leader, message: AppendResponse): v
   }
 }
 
-/** A quorum, or a half of one, holds what is not committed all the same. */
+/** Detects an entry that stays uncommitted although a quorum, or one half of a joint configuration, has it. */
 function seeQuorum({ world, core, reach }: Call): void {
   const matchIndex = world.nodes.map(({ id }) =>
     id === core.id ? core.stableIndex : world.evidence.acknowledged(core, id),
@@ -125,12 +127,12 @@ function seeQuorum({ world, core, reach }: Call): void {
   if (Math.max(byNew, byOld) > Math.max(commitIndex, held)) reach('one-half-is-not-enough');
 }
 
-/** One half of a joint configuration, by itself. */
+/** A simple configuration with only these voters, for counting one half of a joint configuration. */
 export function halfOf(voters: readonly NodeId[]): Configuration {
   return { voters, outgoing: [], learners: [], staged: [] };
 }
 
-/** How full the pipeline to a peer is. */
+/** Detects several AppendEntries in flight to a peer, and a full window. */
 function seeFlow({ core, reach }: Call, leader: Leader, peer: NodeId): void {
   const progress = leader.peers[peer];
   if (progress?.flow !== 'replicate' || progress.inflight.length < 2) return;

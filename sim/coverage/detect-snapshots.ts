@@ -1,12 +1,11 @@
-// Situations of snapshots, and of read-only peers, which are fed like that as well. Source: paper
-// section 7.
+// Detects the coverage points of snapshots and of read-only peers. Source: paper section 7.
 
 import type { AppendRequest, Snapshot, SnapshotRequest } from '../../core/index.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import { haveSameMembers, isJoint } from '../common/majority.ts';
 import type { Call, Watched } from './call.ts';
 
-/** Before a piece is taken: what it is to a node that has something already. */
+/** Compares a snapshot chunk with the receiver's term, log and partial snapshot, before the node handles it. */
 export function seePiece({ reach }: Watched, core: NodeView, message: SnapshotRequest): void {
   const { index, indexTerm, term } = message;
   if (term < core.currentTerm) reach('old-snapshot-refused');
@@ -27,7 +26,7 @@ function seeArrival(reach: Watched['reach'], core: NodeView, message: SnapshotRe
   else if (isSame && offset < receiving.received.length) reach('snapshot-piece-repeated');
 }
 
-/** After a call: what a snapshot replaced, and which read-only peers got entries. */
+/** Detects installed snapshots and the progress of read-only peers, after a call into a node. */
 export function seeSnapshots(call: Call): void {
   const { out, message, before, core, reach } = call;
   if (out.install !== null) seeInstall(call, out.install);
@@ -52,19 +51,19 @@ function seeInstall({ core, before, message, reach }: Call, snapshot: Snapshot):
   if (message?.kind !== 'snapshot-request') return;
   if (message.offset > 0) reach('snapshot-in-pieces');
   if (before.lastIndex === 0) reach('snapshot-to-empty-node');
-  // It was installed because the log does not hold its end: what stands there is another entry.
+  // A snapshot is installed only if the log lacks its last entry. So a log that reaches that index conflicts.
   if (before.lastIndex >= snapshot.index) reach('snapshot-over-conflicting-log');
   if (before.lastIndex > before.commitIndex) reach('snapshot-drops-uncommitted-entries');
 }
 
-/** A node took a snapshot. */
+/** Detects a snapshot that is taken in a joint configuration. */
 export function seeSnapshotTaken({ core, reach }: Call): void {
   if (core.snapshot !== null && isJoint(core.snapshot.configuration)) {
     reach('snapshot-of-joint-configuration');
   }
 }
 
-/** A node has compacted its log: whether its last confirmation was lost. */
+/** Detects a follower that compacts its log after its last AppendEntries response was lost. */
 export function seeCompaction({ world, core, memory, reach }: Call): void {
   if (core.role.kind !== 'follower' || core.leaderId < 0) return;
   const loss = world.network.lastLoss(core.id, core.leaderId);
@@ -73,7 +72,7 @@ export function seeCompaction({ world, core, memory, reach }: Call): void {
   }
 }
 
-/** Before entries are taken: whether they start before the log does. */
+/** Detects an AppendEntries that starts in the compacted part of the receiver's log. */
 export function seeEntries({ reach }: Watched, core: NodeView, request: AppendRequest): void {
   if (request.term !== core.currentTerm || request.entries.length === 0) return;
   if (request.prevLogIndex < core.log.baseIndex) reach('compacted-entries-repeated');

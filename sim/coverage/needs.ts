@@ -1,4 +1,4 @@
-// What an implementation must do or show for a situation to occur and be seen.
+// The capabilities that an implementation needs so that each coverage point can occur and be observed.
 
 import {
   type Capability,
@@ -15,7 +15,7 @@ const FAMILY_NEEDS: Readonly<Partial<Record<Family, Capability>>> = {
   'read-only peers': 'read-only-peers',
 };
 
-/** By capability: the situations that need it, besides those of its family. */
+/** By capability: the coverage points that need it, in addition to what their family needs. */
 const NEEDED_BY: Readonly<Partial<Record<Capability, readonly SituationId[]>>> = {
   'automatic-promotion': ['learner-caught-up', 'learner-promotes-itself', 'promotion-refused'],
   'check-quorum': ['leader-loses-quorum'],
@@ -36,7 +36,7 @@ const NEEDED_BY: Readonly<Partial<Record<Capability, readonly SituationId[]>>> =
     'stale-read-behind',
     'transfer-aborted',
     'window-full',
-    // A refusal may be silence, which shows neither that there was one nor its reason.
+    // A library may reject a request by ignoring it, which shows neither the rejection nor its reason.
     'log-mismatch-refused',
     'old-leader-refused',
     'pre-vote-lost',
@@ -47,7 +47,7 @@ const NEEDED_BY: Readonly<Partial<Record<Capability, readonly SituationId[]>>> =
     'vote-refused-log-behind',
     'vote-refused-term-over',
     'vote-refused-voted',
-    // Nothing says whether a library forwards reads, or refuses requests instead of holding them.
+    // Adapters do not declare whether a library forwards reads, or rejects requests instead of queuing them.
     'change-refused-in-progress',
     'read-asked-of-former-leader',
     'read-through-follower',
@@ -81,7 +81,7 @@ function needsOf({ id, family }: Situation): readonly Capability[] {
   return own.concat(FAMILY_NEEDS[family] ?? []);
 }
 
-/** The situations that can occur on an implementation and be seen, in the order of the catalogue. */
+/** The coverage points that can occur and be observed on an implementation, in catalogue order. */
 export function situationsOn(about: Implementation): readonly SituationId[] {
   return SITUATIONS.filter((situation) => lacking(needsOf(situation), about) === undefined).map(
     ({ id }) => id,

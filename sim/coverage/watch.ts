@@ -1,5 +1,4 @@
-// Sees a run from outside of the core and notes which situations come up. Listening changes nothing
-// about the run.
+// A listener that passes the events of a run to the coverage detectors. It never changes the run.
 
 import type { Ended } from '../../core/client/index.ts';
 import type { CoreEvent, Entry, Message } from '../../core/index.ts';
@@ -39,7 +38,7 @@ import {
   seeSnapshotTaken,
 } from './detect-snapshots.ts';
 
-/** Situations that are a verb of an operator or of a disk, by the code the world notes them with. */
+/** The coverage points that a fault reaches just by happening, keyed by the fault's code. */
 const SITUATION_OF_FAULT = new Map<string, SituationId>([
   ['torn', 'torn-tail-cut-off'],
   ['renew', 'wiped-server-comes-back'],
@@ -48,18 +47,18 @@ const SITUATION_OF_FAULT = new Map<string, SituationId>([
 
 type Changing<T> = { -readonly [Key in keyof T]: T[Key] };
 
-/** What came up in one run. A copied world has a copy: what led there came up in both. */
+/** Collects the coverage of one run. A copied world gets a copy, which keeps the points reached so far. */
 export class CoverageWatch implements Listener, Watched {
   readonly world: World;
   readonly coverage: Coverage;
   readonly memory: Memory;
   /** @internal A second listener, which adds the cases of the protocol to the same coverage. */
   cases: CaseWatch;
-  /** What the next call of the core is about. */
+  /** The message or client request that the next call into a node handles. */
   private message: Message | null = null;
   private request: ClientRequest | null = null;
   private call: Changing<Call> | null = null;
-  /** Bound, for the same reason as `World.reportViolation`. */
+  /** A bound function instead of a closure, for the same reason as `World.reportViolation`. */
   readonly reach: (id: SituationId) => void;
 
   constructor(world: World, coverage = new Coverage(1), memory = new Memory()) {
@@ -147,7 +146,7 @@ export class CoverageWatch implements Listener, Watched {
     const call = this.callOf(server, core);
     call.message = message;
     call.request = request;
-    // Roles first: the others ask who led which term.
+    // Detect role changes first, because the other detectors look up who led each term.
     seeRole(call);
     seeReplication(call);
     seeSnapshots(call);
@@ -159,16 +158,25 @@ export class CoverageWatch implements Listener, Watched {
     for (let offset = 0; offset < events.count; offset++) seeEvent(call, events.items[offset]);
   }
 
-  /** One object for all calls: there is one for every message of a run. */
+  /** Fills in and returns the one shared call object, to avoid an allocation for every message. */
   private callOf(server: Server, core: NodeView): Changing<Call> {
     const { call } = this;
     if (call === null) {
       const { world, memory, reach } = this;
       const { before, out } = world;
-      const none = { message: null, request: null };
-      return (this.call = { world, server, core, before, out, ...none, memory, reach });
+      return (this.call = {
+        world,
+        server,
+        core,
+        before,
+        out,
+        message: null,
+        request: null,
+        memory,
+        reach,
+      });
     }
-    // A watch stays with one world, and that world with its view and its output.
+    // The other fields stay valid: this listener has one world, which reuses its `before` and `out`.
     call.server = server;
     call.core = core;
     return call;

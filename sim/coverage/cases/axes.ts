@@ -1,4 +1,4 @@
-// The distinctions that several tables make.
+// Axes and predicates that several tables of protocol cases share. table.ts explains tables and axes.
 
 import type { LogIndex, Message, NodeId, VoteRequest } from '../../../core/index.ts';
 import { hasHalf, hasMajority } from '../../common/majority.ts';
@@ -9,7 +9,7 @@ import { axis } from './table.ts';
 
 type TermMessage = Extract<Message, { readonly term: number }>;
 
-/** Chooses by whether `value` is below, at or above `mark`. */
+/** Returns the first, second or third name if `value` is below, equal to or above `mark`. */
 export function compared<const Name>(
   value: number,
   mark: number,
@@ -31,7 +31,7 @@ export const ROLE = axis(
   },
 );
 
-/** For inputs that all roles but the leader treat alike. */
+/** The axis "leader or former leader", for responses that all non-leaders treat alike. */
 export const LEADS = axis({ leader: 'A leader', former: 'A former leader' }, ({ node }: Step) =>
   node.role.kind === 'leader' ? 'leader' : 'former',
 );
@@ -47,7 +47,7 @@ export const ANSWER = axis(
   ({ input }: Step<'append-response'>) => (input.success ? 'accepted' : 'rejected'),
 );
 
-/** Whether a message's term is not over for its receiver. */
+/** Whether a message's term is at least its receiver's term. */
 export function isCurrent({ input, node }: Step<TermMessage['kind']>): boolean {
   return input.term >= node.currentTerm;
 }
@@ -56,7 +56,7 @@ export function isToItsLeader({ input, node }: Step<PeerResponse['kind']>): bool
   return node.role.kind === 'leader' && input.term === node.currentTerm;
 }
 
-/** Whether a follower must adopt the term of a request, and reject its log. */
+/** Whether a RequestVote has a newer term than the follower that gets it, but a less up-to-date log. */
 export function isOutdatedCampaign(
   request: VoteRequest,
   { role, currentTerm, log }: NodeView,
@@ -71,14 +71,20 @@ export const SHARES = {
   majority: 'a majority',
 } as const;
 
-/** The share of the voters that a node has together with the peers that count. */
+/**
+ * Whether a node and the peers for which `counts` holds are a minority, exactly half or a majority of the
+ * voters.
+ */
 export function shareOf(node: NodeView, counts: (peer: NodeId) => boolean): keyof typeof SHARES {
   const has = (id: NodeId): boolean => id === node.id || counts(id);
   if (hasMajority(node.configuration, has)) return 'majority';
   return hasHalf(node.configuration, has) ? 'half' : 'minority';
 }
 
-/** The index that a response acknowledges, or 0. Some responses only name the end of the peer's log. */
+/**
+ * The index that a response acknowledges, or 0. A response with `endTerm` only reports where the peer's log
+ * ends, which is an acknowledgement only if the leader has the same entry.
+ */
 export function acknowledgedIn(
   { matchIndex, endTerm }: PeerResponse & { readonly endTerm?: number | undefined },
   { log }: NodeView,
@@ -86,7 +92,10 @@ export function acknowledgedIn(
   return endTerm === undefined || log.holds(matchIndex, endTerm) ? matchIndex : 0;
 }
 
-/** Whether the log has a membership change after an index. A first entry only names the founders. */
+/**
+ * Whether the log has a membership change after `index`. Entry 1 is ignored, as it may hold the initial
+ * configuration.
+ */
 export function hasChangeAfter({ log }: NodeView, index: LogIndex): boolean {
   for (let at = log.lastIndex; at > Math.max(index, log.baseIndex, 1); at--) {
     if (log.entryAt(at)?.kind === 'configuration') return true;

@@ -1,4 +1,4 @@
-// All cases of the protocol, and which of them an implementation can be in.
+// All protocol cases that coverage counts, and which of them a given implementation can reach.
 
 import { MESSAGE_KINDS } from '../../../core/index.ts';
 import type { Implementation } from '../../common/declared/implementation.ts';

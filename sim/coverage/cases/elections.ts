@@ -29,7 +29,10 @@ const GRANT = axis(
     input.granted ? 'granted' : 'rejected',
 );
 
-/** Whether only the logs decide a vote. */
+/**
+ * Whether only the log comparison decides the vote: the request has a newer term, and the voter hears no
+ * leader.
+ */
 function isFree({ input, node, past }: Asked): boolean {
   const hearsLeader =
     node.role.kind === 'leader' ||

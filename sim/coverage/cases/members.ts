@@ -1,4 +1,4 @@
-// The cases in which a configuration decides, and those of clients' requests.
+// The protocol cases that depend on the configuration, and the cases of client requests.
 
 import type { NodeId } from '../../../core/index.ts';
 import { hasMajority, isJoint, isSoleVoter, mayVote } from '../../common/majority.ts';

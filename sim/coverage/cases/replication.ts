@@ -28,7 +28,9 @@ function matches(step: Append): boolean {
   return isCurrent(step) && step.node.log.holds(step.input.prevLogIndex, step.input.prevLogTerm);
 }
 
-/** The first entry of a matching request that replaces one of the follower's. */
+/**
+ * The first entry of an AppendEntries that conflicts with the follower's log, if the consistency check passes.
+ */
 export function conflictIn(step: Append): Entry | undefined {
   if (!matches(step)) return undefined;
   const { log } = step.node;
@@ -102,7 +104,7 @@ export function isProgress(step: Response): boolean {
   return isToItsLeader(step) && acknowledgedIn(input, node) > known;
 }
 
-/** Whether a peer has acknowledged as much as this response does. */
+/** Whether peer `id` has acknowledged at least the index that this response acknowledges. */
 export function hasAsMuch({ input, past }: Response, id: number): boolean {
   return id === input.from || (past.acknowledged[id] ?? 0) >= input.matchIndex;
 }

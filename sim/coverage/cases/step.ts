@@ -1,4 +1,5 @@
-// What the tables of cases classify: one input of one node, with that node's state and past.
+// A step is what the tables of protocol cases classify: one input to one node, with that node's state and
+// history.
 
 import type { LogIndex, NodeId, RoleKind, Term } from '../../../core/index.ts';
 import type { NodeView } from '../../common/node-view.ts';
@@ -22,7 +23,7 @@ type InputByKind = { readonly [One in Input as One['kind']]: One };
 
 export interface Step<out Kind extends StepKind = StepKind> {
   readonly input: InputByKind[Kind];
-  /** The node before it takes a packet or a completed write, and after any other input. */
+  /** The node's state: before the input for a packet or a completed write, and after the input otherwise. */
   readonly node: NodeView;
   readonly server: Server;
   readonly world: World;
@@ -31,12 +32,18 @@ export interface Step<out Kind extends StepKind = StepKind> {
   readonly askedIn: Term | undefined;
 }
 
-/** What a node has seen since it started, as far as no adapter reports that. Plain data. */
+/**
+ * The history of a node since its last start, which no adapter reports. The fields from `quietTicks` on are
+ * reset whenever the node's term or role changes. All fields must be plain data, because a copied world clones
+ * them.
+ */
 export interface Past {
   readonly startTerm: Term;
-  /** What the node's last step was, if that was a special one. */
+  /** Set if the node's last step was a restart, a restart from a snapshot, or the installation of a snapshot. */
   after: 'start' | 'restore' | 'install' | undefined;
-  /** The highest index of a snapshot that a leader has sent to the node, apart from those that its log made needless. */
+  /**
+   * The highest index of a snapshot sent to the node, ignoring snapshots whose last entry the node already had.
+   */
   received: LogIndex;
   /** The highest index at which an AppendEntries to the node has ended. */
   offered: LogIndex;
@@ -46,7 +53,7 @@ export interface Past {
   wins: number;
   /** The last command that the node has appended as a leader. */
   lastWrite: { readonly index: LogIndex; readonly term: Term } | undefined;
-  /** How many of the node's latest messages, in a row, were campaigns with an outdated log. */
+  /** How many RequestVotes with a newer term and an outdated log the node has just received in a row. */
   outdatedCampaigns: number;
   /** The last term in which a leader reached the node. */
   followedIn: Term;
@@ -54,9 +61,9 @@ export interface Past {
   quietTicks: number;
   /** Who has granted a vote since the node's term or role changed. */
   votes: NodeId[];
-  /** By peer: the highest index that it has acknowledged since then. */
+  /** By peer: the highest index that it has acknowledged since the node's term or role changed. */
   acknowledged: (LogIndex | undefined)[];
-  /** By peer: its rejections since then, or since its last acknowledgement. */
+  /** By peer: how many AppendEntries in a row it has rejected since the node's term or role changed. */
   rejections: (number | undefined)[];
   /** Whether a client's read has arrived since the node's term or role changed. */
   wasAskedToRead: boolean;

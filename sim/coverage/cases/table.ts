@@ -1,5 +1,9 @@
-// A table of protocol cases. A table is a sentence with axes in it. Each axis is a distinction that a
-// correct node must make, and each combination of their values is one case.
+// Tables of protocol cases, which measure how much of Raft's behaviour the tests exercise.
+//
+// A table is a sentence with variable parts, called axes. Each axis is a distinction that a correct node must
+// make, and each combination of axis values is one case. For example, "(role) gets a RequestVote (term)" has
+// four roles and three terms, so twelve cases. One is `vote-request/leader/newer`: "A leader gets a RequestVote
+// of a later term."
 
 import type { Capability } from '../../common/declared/implementation.ts';
 import type { Report } from '../../common/declared/model.ts';
@@ -8,12 +12,14 @@ import type { Step, StepKind } from './step.ts';
 /** What a Raft must support, or its adapter report, for a case to occur and be seen. */
 export type Need = Capability | Report;
 
-/** The words for one value of an axis, with what that value needs. */
+/**
+ * The phrase for one value of an axis, optionally followed by the capabilities or reports that the value needs.
+ */
 type Wording = string | readonly [words: string, ...needs: Need[]];
 
 export interface Axis<Of> {
   readonly values: Readonly<Record<string, Wording>>;
-  /** Undefined if the step does not belong into the table. */
+  /** The step's value on this axis. Undefined if the table does not cover the step. */
   valueIn(step: Of): string | undefined;
 }
 
@@ -33,7 +39,7 @@ export interface Table<Kind extends StepKind = StepKind> {
   readonly seesBlocked?: true;
   when?(step: Step<NoInfer<Kind>>): boolean;
   readonly sentence: readonly (string | Axis<Step<NoInfer<Kind>>>)[];
-  /** By pattern of values: why no correct cluster gets there. */
+  /** The cases that no correct cluster reaches: a pattern of axis values (see `matchesCase`), and the reason. */
   readonly impossible?: Readonly<Record<string, string>>;
 }
 
@@ -51,7 +57,10 @@ export interface ProtocolCase {
   readonly impossible?: string | undefined;
 }
 
-/** In a pattern, a star is any value, `a|b` is either, and axes at the end may be left out. */
+/**
+ * Whether a case id matches a pattern. `*` matches any value, `a|b` either value, and trailing axes may be
+ * omitted.
+ */
 export function matchesCase(pattern: string, id: string): boolean {
   const values = id.split('/');
   return pattern

@@ -1,4 +1,4 @@
-// Turns the events of a run into steps, and notes the case of each. Listening changes nothing about the run.
+// A listener that records which protocol case each input to a node falls into. It never changes the run.
 
 import type { Snapshot, Term } from '../../../core/index.ts';
 import { isClient } from '../../common/endpoint.ts';
@@ -20,9 +20,12 @@ export class CaseWatch implements Partial<Events> {
   private readonly world: World;
   private readonly coverage: Coverage;
   private readonly pasts: (Past | undefined)[];
-  /** By response: the term of its request. Copies of a world share packets, and so this map. */
+  /**
+   * For each response, the term of the request that it answers. Copies of a world share packets, so they share
+   * this map.
+   */
   private readonly askedIn: WeakMap<Input, Term>;
-  /** What the next call of a node is about. */
+  /** The packet or timer that triggers the next call into a node. */
   private cause: Packet | 'timer' | undefined;
 
   constructor(world: World, coverage: Coverage, original?: CaseWatch) {
@@ -36,7 +39,7 @@ export class CaseWatch implements Partial<Events> {
     this.pasts[node.id] = undefined;
     const past = this.pastOf(node);
     if (server.incarnation <= 1) return;
-    this.see(server, node, { kind: 'start' });
+    this.recordCases(server, node, { kind: 'start' });
     past.after = node.snapshot === null ? 'start' : 'restore';
   }
 
@@ -45,7 +48,7 @@ export class CaseWatch implements Partial<Events> {
     const server = this.world.nodes[packet.to];
     if (server.core === null) return;
     this.cause = packet;
-    this.see(server, server.core, packet);
+    this.recordCases(server, server.core, packet);
     remember(this.pastOf(server.core), server.core, packet);
   }
 
@@ -85,7 +88,7 @@ export class CaseWatch implements Partial<Events> {
     if (before.role === node.role.kind && before.term === node.currentTerm) return;
     Object.assign(past, inNewRole());
     if (node.role.kind !== 'leader') return;
-    this.see(server, node, { kind: 'elected' });
+    this.recordCases(server, node, { kind: 'elected' });
     past.wins += 1;
   }
 
@@ -94,11 +97,11 @@ export class CaseWatch implements Partial<Events> {
   }
 
   written(server: Server, node: NodeView, write: PendingWrite): void {
-    this.see(server, node, { kind: 'written', write });
+    this.recordCases(server, node, { kind: 'written', write });
   }
 
   snapshotTaken(server: Server, node: NodeView, { index }: Snapshot): void {
-    this.see(server, node, { kind: 'own-snapshot', index });
+    this.recordCases(server, node, { kind: 'own-snapshot', index });
   }
 
   private tick(server: Server, node: NodeView, { role, term }: Before): void {
@@ -109,7 +112,7 @@ export class CaseWatch implements Partial<Events> {
       node.currentTerm !== term ||
       this.outgoing().some(({ kind }) => kind === 'pre-vote-request');
     if (!hasActed && past.quietTicks < node.options.electionTimeoutTicksMax) return;
-    this.see(server, node, { kind: 'timeout', role });
+    this.recordCases(server, node, { kind: 'timeout', role });
     past.quietTicks = 0;
     past.heard = [];
     past.after = undefined;
@@ -120,11 +123,11 @@ export class CaseWatch implements Partial<Events> {
     return [...messages, ...messagesAfterWrite];
   }
 
-  private see(server: Server, node: NodeView, input: Input): void {
+  private recordCases(server: Server, node: NodeView, input: Input): void {
     const { world } = this;
     const past = this.pastOf(node);
     const step: Step = { input, node, server, world, past, askedIn: this.askedIn.get(input) };
-    // A blocked node takes a packet later, in a state that is not known yet.
+    // A node that is blocked on a disk write handles the packet later, in a state that is not known yet.
     const isBlocked =
       'from' in input &&
       server.disk.pending.length > 0 &&
