@@ -11,7 +11,7 @@ import { cutEvent, nodeObstacle } from './links.ts';
 import { type Clause, clause, type Reason, separately } from './reason.ts';
 import { commitOf, confirmedAt } from './seen.ts';
 
-/** The number of ended operators' requests that are listed, the last ones. */
+/** How many of the operators' most recently finished requests an explanation lists. */
 const ENDED_LISTED = 4;
 
 /** A reason for each client that waits for an answer. */
@@ -55,7 +55,7 @@ function requestObstacle(
   });
 }
 
-/** The leader's configuration, how far learners are, and the state of the operators' requests. */
+/** Explains the membership: the leader's configuration, the learners' progress, and the operators' requests. */
 export function whyMembers(world: World): readonly Reason[] {
   const leader = world.leader();
   const operators = [...world.clients.values()].filter(({ number }) => number >= OPERATORS_FIRST);
@@ -69,7 +69,7 @@ export function whyMembers(world: World): readonly Reason[] {
   ];
 }
 
-/** That a leader has given up the transfer that a request began. */
+/** Says that the leader aborted the leadership transfer which this request started. Empty if it did not. */
 function givenUp({ nodes }: World, { operation: { ask }, outcome, submittedAt }: Ended): Reason {
   if (ask.kind !== 'transfer' || outcome.status !== 'ok') return [];
   return nodes.flatMap(({ id, transferAborted: aborted }) =>
@@ -79,7 +79,9 @@ function givenUp({ nodes }: World, { operation: { ask }, outcome, submittedAt }:
   );
 }
 
-/** That nodes have a configuration entry which their library does not use yet. */
+/**
+ * Explains that a node still uses an old configuration, because it has not applied the newer entry in its log.
+ */
 export function whyOldConfiguration(world: World, ids: readonly NodeId[]): readonly Reason[] {
   if (world.raft.about.membersCountOn !== 'apply') return [];
   const facts = ids.flatMap((node) => {
@@ -89,7 +91,7 @@ export function whyOldConfiguration(world: World, ids: readonly NodeId[]): reado
     const { index, term } = entry;
     return clause('change-not-applied', [node], { index, term }, { kind: 'append', node, index });
   });
-  // The same holds for the others, and the table shows their entries.
+  // Mention only the first such node. The state table shows the entries of the others.
   return separately(facts.at(0));
 }
 
@@ -115,7 +117,7 @@ function membersAt(world: World, leader: NodeView): readonly Reason[] {
   ];
 }
 
-/** How a request ended. */
+/** The clause that says how a client request ended. */
 export function endOf(ended: Ended): Clause {
   const isTransfer = ended.operation.ask.kind === 'transfer' && ended.outcome.status === 'ok';
   return clause(isTransfer ? 'transfer-began' : 'ended', [], ended, {

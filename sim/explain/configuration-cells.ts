@@ -1,4 +1,4 @@
-// What the table of nodes says about configurations.
+// The configuration columns of the table of node states.
 
 import type { Configuration, Entry } from '../../core/index.ts';
 import { configurationText } from '../common/text/describe-requests.ts';
@@ -10,18 +10,18 @@ import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
 export interface ConfigurationCells {
-  /** The one that the node uses: `{0 1 2}`, `joint {0 1 2} to {1 2 3}`. `-` if it has none, or that is not known. */
+  /** The node's active configuration: `{0 1 2}` or `joint {0 1 2} to {1 2 3}`. `-` if it is empty or unknown. */
   readonly configuration?: string;
   /**
-   * The entry of that configuration, and later ones in the log: `2@1 committed, 4@2 committed (not applied)`; `-` for none.
-   * Absent unless the run has had a membership change.
+   * The entry of the active configuration, and later configuration entries in the log, as in `2@1 committed,
+   * 4@2 committed (not applied)`. `-` for none. Absent unless the run has had a membership change.
    */
   readonly configurationEntries?: string;
 }
 
 /** Whether a membership change was committed, or is in the log of a node. */
 export function hasMembershipChange({ checker, nodes, initialConfiguration }: World): boolean {
-  // Some libraries begin each log with an entry that names the first members.
+  // Some libraries begin each log with an entry for the initial configuration, which is not a change.
   const isChange = ({ configuration }: Pick<Entry, 'configuration'>): boolean =>
     configuration === null || !haveSameMembers(configuration, initialConfiguration);
   const inLog = ({ core, disk }: Server): readonly Pick<Entry, 'configuration'>[] => {
@@ -61,7 +61,10 @@ function inUse(node: NodeView): Known {
   return { configuration, entries: [...(index > 0 ? [own] : []), ...later] };
 }
 
-/** A node that is down knows of no commit. If entries count only once applied, its disk does not say what it will use. */
+/**
+ * Reads the configuration of a stopped node from its disk. If configurations take effect when they are applied,
+ * the result is unknown, because a stopped node does not know what is committed.
+ */
 function onDisk({ raft }: World, { disk, condition, initialConfiguration }: Server): Known {
   const { snapshot, entries } = disk.read();
   const last = changesIn(entries).at(-1);

@@ -59,7 +59,7 @@ function isWriteOf(key: string | null, entry: Entry): boolean {
   return key === null || keyOf(entry) === key;
 }
 
-/** The last committed write that a node has not applied. */
+/** The clause about the last committed write of `key` that the node has not applied, if there is one. */
 function missedWrite(
   world: World,
   { id, core, machine }: Seen,
@@ -89,7 +89,7 @@ function unwritten({ id, core }: Seen, writes: readonly Entry[], key: string | n
     : clause('other-case', [], { key, twin });
 }
 
-/** Which logs hold a command as reports print it, or why it is still with its client. */
+/** Explains which logs hold a command, or why no log does. `command` is in the form that reports print. */
 export function whereIsCommand(world: World, command: string): readonly Reason[] {
   const places = new Map<string, { readonly entry: Entry; readonly holders: NodeId[] }>();
   for (const server of world.nodes) {

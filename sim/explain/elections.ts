@@ -13,7 +13,7 @@ import { roleEvent, type Seen } from './seen.ts';
 import { whyStuck } from './unreported.ts';
 import { isReported } from '../common/declared/model.ts';
 
-/** A follower without a leader is slow to campaign after so many of its longest election timeouts. */
+/** A follower without a leader is reported as not campaigning after this many maximum election timeouts. */
 const PASSIVE_TIMEOUTS = 3;
 
 /** What keeps the cluster from electing a leader. */
@@ -26,7 +26,8 @@ export function whyNoLeader(world: World): readonly Reason[] {
   const voters = running.filter(
     ({ id, isLive, core }) => isLive && (mayVote(core.configuration, id) || mayVote(members, id)),
   );
-  // A follower that votes restarts its timer. A timer that is shown says more than its effect.
+  // Do not report overdue followers during an election, since granting a vote restarts the timer. Nor is that
+  // needed if the explanation shows the timers themselves.
   const isVoting = running.some(({ core }) => core.role.kind === 'candidate');
   const showsTimers = campaigns.length === 0 && voters.every(({ core }) => insideOf(core));
   return [
@@ -59,7 +60,7 @@ export function isCampaigning({ core: { role } }: Seen): boolean {
   return role.kind === 'candidate' || role.kind === 'pre-candidate';
 }
 
-/** That a node stepped down by itself lately; undefined when it did not. */
+/** The clause that says a leader recently stepped down by itself. Undefined if it did not. */
 export function lateStepDown(
   world: World,
   { id, core, steppedDown, options }: Seen,
@@ -76,9 +77,9 @@ export function lateStepDown(
   );
 }
 
-/** That all nodes have the same fixed election timeout. */
+/** The clause that says all nodes have the same fixed election timeout. Undefined if the timeouts vary. */
 export function sameTimeouts(world: World): Clause | undefined {
-  // Otherwise the implementation draws its timeouts itself.
+  // Without this capability, the library draws its own timeouts, whatever the options say.
   if (!world.raft.about.can.has('timeouts')) return undefined;
   const started = world.nodes.filter(({ condition }) => condition !== 'absent');
   const bounds = started.flatMap(({ options }) => [
@@ -89,7 +90,7 @@ export function sameTimeouts(world: World): Clause | undefined {
   return clause('same-timeouts', [], { ticks: bounds[0] });
 }
 
-/** The votes of a node that campaigns, and why it lacks the others. */
+/** Explains how many votes a candidate or pre-candidate has, and why each other vote is missing. */
 export function whyNotElected(world: World, server: Seen): Reason {
   const { id, core } = server;
   const pre = core.role.kind === 'pre-candidate';
@@ -132,7 +133,8 @@ function whyNoVote(world: World, exchange: Exchange, campaign: Campaign | undefi
   const ballot = campaign?.sent[to];
   const obstacle = linkObstacle(world, exchange);
   if (obstacle !== undefined && campaign?.received[to] !== 'refused') return [obstacle];
-  // Pre-votes are asked for again and again, so the answer to an earlier round counts.
+  // Pre-vote rounds repeat within one term, so a rejection from an earlier round still explains the missing
+  // vote.
   const refused = world.nodes[to].voteRefusals.get(from);
   if (ballot !== 'granted' && refused?.term === term && refused.pre === campaign?.pre) {
     return [...whyRefused(world, refused, from), ...(obstacle === undefined ? [] : [obstacle])];
@@ -146,7 +148,10 @@ function whyNoVote(world: World, exchange: Exchange, campaign: Campaign | undefi
   ];
 }
 
-/** A refusal. A node with the better log should win instead, so this also says if it cannot. */
+/**
+ * Explains a rejected vote. If the rejecting node has the better log but is not a voter, adds that it cannot
+ * win either.
+ */
 export function whyRefused(world: World, refused: VoteRefused, candidate: NodeId): Reason {
   const { refuser, tick, reason } = refused;
   const { core } = world.nodes[refuser];

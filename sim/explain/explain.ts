@@ -1,5 +1,5 @@
-// Explanations as sentences, for programs that only print them. The clauses of a reason are divided
-// by `; `.
+// The explanations as plain sentences, for programs that only print them. `; ` separates the clauses of a
+// reason.
 
 import type { Client } from '../../core/client/index.ts';
 import type { Configuration, NodeId } from '../../core/index.ts';
@@ -41,7 +41,7 @@ export function clientReasons(world: World, clients?: readonly Client[]): readon
   return whyWaiting(world, clients).map(reasonText);
 }
 
-/** The leader's configuration, how far learners are, and the state of the operators' requests. */
+/** Describes the leader's configuration, the learners' progress, and the state of the operators' requests. */
 export function memberFacts(world: World): readonly string[] {
   return whyMembers(world).map(reasonText);
 }
@@ -51,12 +51,12 @@ export function keyFacts(world: World, id: NodeId, key: string | null): readonly
   return whyValue(world, id, key).map(reasonText);
 }
 
-/** Which logs hold a command as reports print it, or why it is still with its client. */
+/** Explains which logs hold a command, or why no log does. `text` is the command as reports print it. */
 export function commandFacts(world: World, text: string): readonly string[] {
   return whereIsCommand(world, text).map(reasonText);
 }
 
-/** Why a part of a node's state is as it is, most important first. */
+/** Explains one aspect of a node's state, such as its role or its log. The most important reason comes first. */
 export function nodeFacts(world: World, id: number, topic: Topic): readonly string[] {
   return whyNode(world, id, topic).map(reasonText);
 }
@@ -68,14 +68,14 @@ export function victoryFact(world: World): string | undefined {
 }
 
 /**
- * The same reasons without the clauses about nodes that an earlier reason has.
+ * Removes repeated reasons, and each clause about a node that an earlier reason already has.
  * @deprecated `Failure.reasons` has the clauses as data.
  */
 export function sayOnce(reasons: readonly string[]): readonly string[] {
   const said = new Set<string>();
   return [...new Set(reasons)].flatMap((reason) => {
     const clauses = reason.split('; ').filter((clause) => !said.has(clause));
-    // Clauses that do not begin with a node belong to the start of their reason.
+    // A clause that does not begin with a node's name continues its own reason, so it may repeat.
     for (const clause of clauses) if (/^n\d/.test(clause)) said.add(clause);
     return clauses.length === 0 ? [] : clauses.join('; ');
   });

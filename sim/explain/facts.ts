@@ -22,7 +22,7 @@ import { isReported } from '../common/declared/model.ts';
 /** The part of a node's state that is explained. */
 export type Topic = 'role' | 'term' | 'vote' | 'leader' | 'log' | 'commit';
 
-/** Why a part of a node's state is as it is, most important first. */
+/** Explains one aspect of a node's state, such as its role or its log. The most important reason comes first. */
 export function whyNode(world: World, id: NodeId, topic: Topic): readonly Reason[] {
   const server = world.node(id);
   const facts = isRunning(server) ? factsOf(world, server, topic) : [];
@@ -80,16 +80,19 @@ function challengeOf(world: World, { id, core, roleSince }: Seen): Clause | unde
     .flatMap((other) => lastCampaignOf(world, other) ?? [])
     .sort((one, other) => other.tick - one.tick || other.term - one.term)
     .at(0);
-  // Much can happen within one tick, in either order.
+  // The order within a tick is unknown, so a campaign in the tick of the election counts too.
   if (last !== undefined && last.tick >= roleSince) return campaignClause('campaigned', last);
-  // The requests that a node sent before a crash are forgotten.
+  // A crash erases the record of a node's campaigns, so after one we cannot claim that nobody campaigned.
   const isUnknown = others.some(({ since }) => since > 0 && since >= roleSince);
   return isUnknown ? undefined : clause('unchallenged', []);
 }
 
 type Candidacy = Campaigned & { readonly id: NodeId };
 
-/** A status shows only the first of several rounds of pre-votes, and requests may wait for a write. */
+/**
+ * A node's latest campaign, from its sent requests or its status, whichever is newer. Neither is enough alone:
+ * the status shows only the first round of pre-votes, and requests may still wait for a disk write.
+ */
 function lastCampaignOf(world: World, { id, campaigned }: Server | Seen): Candidacy | undefined {
   const asked = world.evidence.campaignOf(id);
   const tick = Math.max(-1, ...(asked?.askedAt.filter((each) => each !== undefined) ?? []));
@@ -117,7 +120,7 @@ function whyRole(world: World, server: Seen): readonly Reason[] {
   ];
 }
 
-/** That a node acts as a voter again only because its host has restarted it. */
+/** The clause that says a removed leader acts as a voter again only because its host restarted it. */
 function revivalOf({ edition }: World, { id, revival, incarnation }: Seen): Clause | undefined {
   if (revival?.incarnation !== incarnation) return undefined;
   const { tick, index } = revival;
@@ -138,7 +141,7 @@ function whyNotLeading(world: World, server: Seen): readonly Reason[] {
   if (!isCampaigning(server)) return [whyNotCampaigning(world, server)];
   const { id, campaigned } = server;
   const last = inside && campaigned ? { id, ...campaigned } : lastCampaignOf(world, server);
-  // An election may also follow pre-votes or a transfer.
+  // Blame the timer only for a pre-vote. A real election can also follow won pre-votes or a transfer.
   const cause = inside !== undefined && last?.pre === true ? 'timed-out' : 'campaigned';
   return [
     ...separately(last && campaignClause(last.isOrdered ? 'ordered' : cause, last)),
@@ -146,7 +149,7 @@ function whyNotLeading(world: World, server: Seen): readonly Reason[] {
   ];
 }
 
-/** That another node leads, when this one does not follow it, and why. */
+/** Explains why a node does not follow the current leader. Empty if it does, or if there is no leader. */
 function whyNotFollowing(world: World, { id, core }: Seen): readonly Reason[] {
   const leader = world.leader();
   if (leader === undefined) return [];

@@ -1,4 +1,4 @@
-// What a leader and a member that is behind do about that, as far as their messages show it.
+// Explains why a member lags behind its leader, from the messages between the two.
 
 import type { NodeId } from '../../core/index.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
@@ -25,7 +25,7 @@ function isBeforeLog(member: NodeView, { log: { baseIndex, baseTerm } }: NodeVie
   return member.commitIndex < baseIndex && !member.log.holds(baseIndex, baseTerm);
 }
 
-/** Whether a whole election timeout has passed since a tick. A shorter pause is usual. */
+/** Whether more than a minimum election timeout has passed since `tick`. Shorter silences are normal. */
 function isLongAgo({ now }: World, { options }: Seen, tick: number): boolean {
   return now - tick > options.electionTimeoutTicksMin;
 }
@@ -40,7 +40,7 @@ function sentFor(
   const nodes = [leader.id, id];
   const sentAt = lack === 'snapshot' ? offer.snapshotAt : offer.entriesAt;
   if (sentAt >= 0 && !isLongAgo(world, leader, sentAt)) {
-    // The flow of the built-in Raft says more.
+    // For the built-in Raft, `flowTo` gives a more precise explanation.
     if (insideOf(leader.core) !== undefined) return undefined;
     return clause('last-sent', nodes, { lack, tick: sentAt });
   }
@@ -76,7 +76,10 @@ function silenceOf(world: World, leader: Seen, id: NodeId): Clause | undefined {
   return isSilent ? clause('no-response', [id, leader.id], { tick }) : undefined;
 }
 
-/** That a member has not installed a snapshot because it needs none. Empty if it is still behind, which matters more. */
+/**
+ * Explains that a member installed no snapshot because it needed none. Empty if the member is still behind,
+ * since the lag is then the better explanation.
+ */
 export function whyNoSnapshot(world: World, id: NodeId): readonly Reason[] {
   const leader = world.leader();
   const server = world.node(id);

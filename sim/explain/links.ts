@@ -10,7 +10,10 @@ import type { World } from '../world.ts';
 import { type Clause, clause, told } from './reason.ts';
 import type { Seen } from './seen.ts';
 
-/** What one node wants of another. Rules and losses of other messages are not in its way. */
+/**
+ * The RPCs that one node needs to exchange with another. Faults on other kinds of messages are irrelevant to
+ * it.
+ */
 export interface Exchange {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -38,7 +41,7 @@ export function nodeObstacle(server: Server | Seen): Clause | undefined {
     );
   }
   const { failingSince } = disk;
-  // Such a node may stop and start again in every tick.
+  // Check for a failing disk before `down`: a node with such a disk may stop and restart in every tick.
   if (failingSince >= 0 && (server.core !== null || restartAt > 0))
     return clause('disk-fails', [id], { tick: failingSince }, fault(failingSince, 'disk-fails'));
   if (server.core === null)
@@ -63,7 +66,7 @@ export function nodeObstacle(server: Server | Seen): Clause | undefined {
     : undefined;
 }
 
-/** The same in words that follow the node's name: `has been paused since tick 40`. */
+/** `nodeObstacle` as text that follows the node's name, such as `has been paused since tick 40`. */
 export function nodeProblem(server: Server): string | undefined {
   const obstacle = nodeObstacle(server);
   return obstacle && told(obstacle).text.slice(server.name.length + 1);
@@ -86,7 +89,7 @@ export function linkObstacle(world: World, exchange: Exchange): Clause | undefin
   );
 }
 
-/** The fault that cut a link in a tick. */
+/** A pointer to the trace event of the fault that cut a link in this tick. */
 export function cutEvent(tick: number): EventPointer {
   return { kind: 'fault', tick, verbs: ['cut', 'partition', 'isolate', 'heal-to'] };
 }
@@ -108,7 +111,7 @@ function clogBetween({ network: { clogs } }: World, { from, to }: Exchange): Cla
   return until < 0 ? undefined : clause('clogged', [to, from], { until });
 }
 
-/** The messages of an exchange that go one way. */
+/** One direction of an exchange: either its requests or its responses. */
 interface Way {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -136,7 +139,7 @@ function ruleAgainst({ network }: World, exchange: Exchange): Clause | undefined
       kinds: held.map(({ packet }) => packet.kind),
     });
   }
-  // A rule that has caught nothing has not been in the way.
+  // A packet rule that has not matched any message yet cannot be the cause.
   const rule = network.rules.find(
     ({ filter, caught }) => caught > 0 && ways.some((way) => mayCatch(filter, way, exchange.term)),
   );
@@ -163,7 +166,10 @@ function mayCatch({ from, to, kind, term, entries }: PacketFilter, way: Way, own
   );
 }
 
-/** What makes an exchange unreliable, or has lately; undefined if nothing does. */
+/**
+ * The clause about a lossy or slow link, or a recently lost message, in an exchange. Undefined if there is
+ * none.
+ */
 export function linkWeakness(world: World, exchange: Exchange): Clause | undefined {
   const { network, now } = world;
   const { from, to } = exchange;

@@ -1,4 +1,4 @@
-// Which members count, and whether enough of them run.
+// Finds the current configuration, and explains why no quorum of it is running.
 
 import { type Configuration, majorityOf, type NodeId } from '../../core/index.ts';
 import { isJoint, mayVote } from '../common/majority.ts';

@@ -10,10 +10,16 @@ import { WORDING } from './wording.ts';
 export type ClauseCode = keyof typeof WORDING;
 type ValuesOf<Code extends ClauseCode> = Parameters<(typeof WORDING)[Code]>[1];
 
-/** One fact. */
+/**
+ * One fact in an explanation. `nodes` and `values` must fit the function for `code` in wording.ts, so build a
+ * clause with `clause`, which checks the type of the values.
+ */
 export interface Clause {
   readonly code: ClauseCode;
-  /** Its subject first. Empty if it is about the cluster, or continues the clause before it. */
+  /**
+   * The nodes that the clause names, subject first. Empty if it is about the cluster, or continues the previous
+   * clause.
+   */
   readonly nodes: readonly NodeId[];
   readonly values: object;
   readonly event?: EventPointer | undefined;
@@ -22,7 +28,7 @@ export interface Clause {
 /** A fact, and the facts that explain it. */
 export type Reason = readonly Clause[];
 
-/** A clause in a result. It brings its text, so that a reader need not know every code. */
+/** A clause as results contain it. It includes its text, so that a consumer need not know every code. */
 export interface ToldClause {
   readonly code: string;
   readonly nodes: readonly NodeId[];
@@ -40,22 +46,27 @@ export function clause<Code extends ClauseCode>(
   return { code, nodes, values: values ?? {}, event };
 }
 
-/** A reason for each clause that there is. */
+/** Makes each clause a reason of its own, and skips the undefined ones. */
 export function separately(...clauses: readonly (Clause | undefined)[]): readonly Reason[] {
   return clauses.flatMap((each) => (each === undefined ? [] : [[each]]));
 }
 
-/** The same reasons, without those and the clauses about nodes that came earlier. */
+/** Removes repeated reasons, and each clause about a node that an earlier reason already has. */
 export function distinct(reasons: readonly Reason[]): readonly Reason[] {
   const said = new Set<string>();
-  const isNew = (fact: Reason | Clause): boolean => said.size < said.add(JSON.stringify(fact)).size;
+  const isNew = (fact: Reason | Clause): boolean => {
+    const key = JSON.stringify(fact);
+    if (said.has(key)) return false;
+    said.add(key);
+    return true;
+  };
   return reasons
     .filter(isNew)
     .map((reason) => reason.filter((each) => each.nodes.length === 0 || isNew(each)))
     .filter((reason) => reason.length > 0);
 }
 
-/** What a reason is about. */
+/** The nodes, the index and the term that a reason is about. */
 export function subjectsOf(reason: Reason): Subjects {
   const values: Subjects = reason.at(0)?.values ?? {};
   const nodes = [...new Set(reason.flatMap((each) => each.nodes))];

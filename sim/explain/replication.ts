@@ -1,4 +1,4 @@
-// Why a leader does not commit, and why other nodes do not have what it has.
+// Explains why a leader does not commit, and why other nodes lack its entries.
 
 import { majorityOf, type NodeId } from '../../core/index.ts';
 import { designOf } from '../common/declared/design.ts';
@@ -20,7 +20,7 @@ export function whyUnreplicated(world: World, leader: Seen): readonly Reason[] {
     clause(code, [server.id], { term: server.core.currentTerm }, roleEvent(server));
   const own = nodeObstacle(leader);
   const role = insideOf(core)?.role;
-  // A leader with a bug may leave a member out of its targets, and so may `membersOf`.
+  // List the members here: a planted bug may drop one from the leader's targets, or from `membersOf`.
   const targets = role?.kind === 'leader' ? role.targets : [];
   const { voters, outgoing, learners } = core.configuration;
   const members = [...voters, ...outgoing, ...learners].sort((one, other) => one - other);
@@ -37,7 +37,7 @@ export function whyUnreplicated(world: World, leader: Seen): readonly Reason[] {
   ].filter((reason) => reason !== undefined);
 }
 
-/** That other nodes have left the leader's term, or that too few are running. */
+/** Explains why a leader cannot commit at all: another node has a higher term, or no quorum is running. */
 export function whyPowerless(world: World, { id, core, generation }: Seen): Reason | undefined {
   const peers = world.nodes.filter((each) => each.generation === generation);
   const termOf = (server: Server): number => server.core?.currentTerm ?? server.disk.term;

@@ -1,4 +1,4 @@
-// Servers as explanations see them: with the view of their nodes, and nothing that may be unknown.
+// Helpers through which explanations read a server, limited to the state that every implementation exposes.
 
 import type { LogIndex, NodeId, Term } from '../../core/index.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
@@ -9,7 +9,7 @@ import type { World } from '../world.ts';
 /** A server whose node runs. */
 export type Seen = Omit<Server, 'core'> & { readonly core: NodeView };
 
-/** Up to where a leader has been told that its log is durable at a node, which may be itself. */
+/** The highest index that the leader knows to be durable at node `id`, which may be the leader itself. */
 export function confirmedAt(world: World, leader: NodeView, id: NodeId): LogIndex {
   // A library reports its progress only between writes, so messages are the better evidence.
   const role = insideOf(leader)?.role;
@@ -17,7 +17,7 @@ export function confirmedAt(world: World, leader: NodeView, id: NodeId): LogInde
   return id === leader.id ? leader.stableIndex : world.evidence.acknowledged(leader, id);
 }
 
-/** The first commit of an entry; undefined if it is not committed. */
+/** A pointer to the event in which an entry was first committed. Undefined if the entry is not committed. */
 export function commitOf(
   world: World,
   { index, term }: { readonly index: LogIndex; readonly term: Term },

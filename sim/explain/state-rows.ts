@@ -12,27 +12,29 @@ import {
   hasMembershipChange,
 } from './configuration-cells.ts';
 
-/** One node, as text. What its adapter does not report is empty. */
+/** One node's row in the state table. A cell is empty if the adapter does not report its value. */
 export interface StateRow extends ConfigurationCells {
   readonly node: string;
-  /** Role or condition; `paused` is added where it applies. */
+  /** The node's role, or a condition such as `down`. `paused` is added where it applies. */
   readonly state: string;
-  /** Set if it is a follower that knows itself to be a learner. */
+  /** Set if the node is a follower, and a learner in its own configuration. */
   readonly membership?: 'learner';
   readonly term: string;
-  /** The node it voted for in its term; `-` for none. */
+  /** Whom the node voted for in its term; `-` for nobody. */
   readonly vote: string;
-  /** The leader it follows; `-` for none. */
+  /** The leader that the node follows; `-` for none. */
   readonly leader: string;
-  /** Where its log ends, `3@2`; `-` when it is empty. */
+  /** The position of the last log entry, such as `3@2`; `-` for an empty log. */
   readonly log: string;
   readonly commit: string;
   readonly applied: string;
   /** Election timer, `ticks waited / timeout`; `-` for leaders and nodes that do not run, `?` if it is not shown. */
   readonly timer: string;
-  /** Where its disk ends, with what is not durable: `3@2`, `3@2 (1 write pending)`. */
+  /** The last entry on disk, and the number of unfinished writes: `3@2`, or `3@2 (1 write pending)`. */
   readonly disk: string;
-  /** What is unusual: why it is down, paused, full, on another clock. */
+  /**
+   * The faults on the node: why it is down, a pause, a full or failing disk, slow applies, or a skewed clock.
+   */
   readonly remark: string;
 }
 
@@ -49,7 +51,7 @@ export function stateRows(world: World): readonly StateRow[] {
   }));
 }
 
-/** The state of a row, in which a learner is not called a follower. */
+/** The row's `state`, with `learner` instead of `follower` for a learner. */
 export function roleText({ state, membership }: StateRow): string {
   return membership === 'learner' ? state.replace('follower', 'learner') : state;
 }
@@ -80,7 +82,7 @@ function stateRow(server: Server): StateRow {
   };
 }
 
-/** `applied` counts commands here. */
+/** The row of a node whose adapter does not report writes. `applied` then counts commands, not log entries. */
 function opaqueRow(server: Server, hasStatus: boolean): StateRow {
   const { core, disk, pausedSince } = server;
   const row = { ...stateRow(server), vote: '', log: '', commit: '', timer: '' };
@@ -89,7 +91,8 @@ function opaqueRow(server: Server, hasStatus: boolean): StateRow {
     disk: length === 0 ? '' : `${length} ${length === 1 ? 'write' : 'writes'} pending`,
   };
   if (hasStatus) return { ...row, ...pending, term: core === null ? '-' : row.term };
-  const state = core === null ? row.state : pausedSince >= 0 ? 'paused' : 'up';
+  const runningState = pausedSince >= 0 ? 'paused' : 'up';
+  const state = core === null ? row.state : runningState;
   return { ...row, ...pending, state, term: '', leader: '' };
 }
 

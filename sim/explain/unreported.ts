@@ -1,4 +1,4 @@
-// Why a cluster is stuck, from no more than an adapter reports that leaves something out.
+// Explains a stall when the adapter does not report all of status, messages and writes.
 
 import { isReported } from '../common/declared/model.ts';
 import { isRunning, type Server } from '../server/server.ts';
@@ -7,7 +7,7 @@ import { linkObstacle, linkWeakness, nodeObstacle } from './links.ts';
 import { newestConfiguration, whyNoQuorum } from './quorum.ts';
 import { type Clause, clause, distinct, type Reason, separately } from './reason.ts';
 
-/** What the host knows to be in the way, the roles if they are reported, and the nodes that lag. */
+/** Explains a stall by the injected faults, the nodes that lag, and the roles if the adapter reports them. */
 export function whyStuck(world: World): readonly Reason[] {
   const missing = whyNoQuorum(world, newestConfiguration(world));
   const nodes = world.nodes.filter(({ condition }) => condition !== 'absent');
@@ -24,7 +24,7 @@ export function roleOf({ raft }: World, { id, core }: Server): Clause | undefine
   return clause('role', [id], { role: core.role.kind, term: core.currentTerm });
 }
 
-/** The first link from an earlier node that does not work. */
+/** The clause about the first faulty link between this node and a running node with a lower id. */
 function linkOf(world: World, { id: to }: Server): Clause | undefined {
   for (const { id: from, core } of world.nodes.filter(isRunning)) {
     if (from >= to) break;
@@ -35,7 +35,7 @@ function linkOf(world: World, { id: to }: Server): Clause | undefined {
   return undefined;
 }
 
-/** That a node has not applied all commands that others have. */
+/** The clause that says a node has applied fewer commands than others. Undefined if it has applied all. */
 export function lagOf({ checks }: World, { id, core }: Server): Clause | undefined {
   const all = checks.commands?.all ?? [];
   if (core === null || core.lastApplied >= all.length) return undefined;

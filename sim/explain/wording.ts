@@ -1,4 +1,5 @@
-// The sentence for each code of a clause. It gets the names of the clause's nodes, and its values.
+// The text of each clause, by code. Each function takes the names of the clause's nodes, and the clause's
+// values.
 
 import type { Ask, Ended, Outstanding } from '../../core/client/index.ts';
 import type { Configuration, Entry, NodeId, RequestId } from '../../core/index.ts';
@@ -33,7 +34,7 @@ export interface Voters {
 }
 type Tally = Voters & Numbers<'count' | 'needed'>;
 
-/** Keys that a sentence lists at most. */
+/** The maximum number of keys that a sentence lists. */
 const KEYS_LISTED = 8;
 
 const NODES = {
@@ -285,7 +286,8 @@ const REQUESTS = {
     _: Names,
     { request, operation, submittedAt, attempts, target, refused }: Outstanding,
   ) => {
-    // A late refusal turns a client back to its sender, which it may not have asked last.
+    // A late rejection makes its sender the client's target again, so `target` may not be the node that was
+    // asked last.
     const last =
       refused?.by === target ? '' : `, ${attempts === 1 ? '' : 'last '}to ${endpointName(target)}`;
     return `${requestText(request, operation.ask)} has been waiting since tick ${submittedAt}, sent ${attempts === 1 ? 'once' : `${attempts} times`}${last}`;
@@ -355,7 +357,7 @@ const REQUESTS = {
 
 export const WORDING = { ...NODES, ...LINKS, ...ELECTIONS, ...REPLICATION, ...REQUESTS };
 
-/** Clauses about what is in the way, and lasts until a statement ends it. */
+/** The codes of clauses about obstacles that last until a statement removes them. */
 export const OBSTACLES: ReadonlySet<string> = new Set<keyof typeof WORDING>([
   'no-quorum',
   'wiped',
@@ -370,7 +372,7 @@ export const OBSTACLES: ReadonlySet<string> = new Set<keyof typeof WORDING>([
   'waiting',
 ]);
 
-/** Clauses about what has not happened yet. */
+/** The codes of clauses about something that has not happened yet. */
 export const PENDING: ReadonlySet<string> = new Set<keyof typeof WORDING>([
   'no-time',
   'writing',
@@ -388,7 +390,10 @@ export const PENDING: ReadonlySet<string> = new Set<keyof typeof WORDING>([
   'unwritten',
 ]);
 
-/** The entry after the commitIndex of the leader of term `own`. Another leader may have committed it. */
+/**
+ * The first entry that the leader of term `own` has not committed. `isCommitted`: another leader has committed
+ * it.
+ */
 type Open = Place & { readonly own: number; readonly isCommitted: boolean };
 
 function openText(leader: string, { index, term, isCommitted }: Open): string {
@@ -415,7 +420,7 @@ function isOrAre(count: number): string {
   return count === 1 ? 'is' : 'are';
 }
 
-/** `1 write is`, `2 writes are`. */
+/** A count with its noun and verb: `1 write is`, `2 writes are`. */
 function countIs(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'} ${isOrAre(count)}`;
 }
