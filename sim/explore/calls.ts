@@ -1,5 +1,5 @@
-// Calls of the core, each made only once. Millions of states of a cluster consist of the same few
-// thousand states of single nodes, so nearly every call has been made before.
+// Memoizes calls into the built-in Raft for the exhaustive search. Millions of cluster states are combinations
+// of the same few thousand node states, so nearly every call has been made before.
 
 import { membersAfter } from '../../core/client/index.ts';
 import {
@@ -24,16 +24,19 @@ import {
 import { Label } from './fingerprint.ts';
 import type { Effect, NodeView } from './moves.ts';
 
-/** A node with its disk. It never changes, so all states share it. */
+/**
+ * The state of one node and its disk. Many cluster states share the object, so `core` and `disk` must never
+ * change: a call works on copies. `calls` caches the result of each input in this state.
+ */
 export interface Local extends NodeView {
   readonly disk: Disk;
   readonly label: Label;
   readonly calls: Map<Input, Call>;
-  /** What the checker keeps about its log; null until the checker has seen it. */
+  /** The safety checker's data about this node's log; null until the checker has seen this state. */
   checked: Pick<Server, 'chain' | 'configurations'> | null;
 }
 
-/** A packet. Equal ones are the same object. */
+/** An interned packet: equal packets are the same object, so that they can be keys of the call cache. */
 export interface Sent {
   readonly kind: 'packet';
   readonly from: number;
@@ -42,38 +45,41 @@ export interface Sent {
   readonly label: Label;
 }
 
-/** The report that a write is durable. */
+/** The input that tells a node that its write is durable. */
 export const WRITTEN = { kind: 'written' } as const;
 export type Input = Effect | Sent | typeof WRITTEN;
 
-/** What came of a call, as far as the network and the checker need it. */
+/**
+ * The cached result of a call into a node: the next state, and the output that the network and the checker
+ * need.
+ */
 export interface Call {
   readonly next: Local;
   readonly before: Before;
   readonly peer: NodeId;
   readonly changedFrom: LogIndex;
   readonly writes: boolean;
-  /** Whether it may give a vote or win an election. */
+  /** Whether the call may have granted a vote, begun a campaign or won an election. */
   readonly votes: boolean;
   readonly install: Snapshot | null;
   readonly sent: readonly Sent[];
   readonly committed: readonly Entry[];
 }
 
-/** Bytes that a call takes, and a node without its entries, as measured. */
+/** The measured memory of one cached call and, below, of one node state without its log entries. */
 const CALL_BYTES = 450;
 const LOCAL_BYTES = 1_600;
 
-/** The calls of one search. */
+/** The cache of node states, packets and calls for one search. */
 export class Calls {
-  /** An estimate of the memory that they take. */
+  /** The estimated memory of the cached calls and node states. */
   bytes = 0;
   private readonly locals = new Map<string, Local>();
   private readonly packets = new Map<string, Sent>();
   private readonly world: World;
   private readonly bytesMax: number;
 
-  /** `world` has the options of the nodes. At `bytesMax`, all calls are forgotten. */
+  /** `world` supplies the nodes' options. The cache is cleared whenever it exceeds `bytesMax`. */
   constructor(world: World, bytesMax: number) {
     this.world = world;
     this.bytesMax = bytesMax;
@@ -98,7 +104,7 @@ export class Calls {
     });
   }
 
-  /** Makes a call that `local.calls` does not have yet. Errors: whatever the core throws. */
+  /** Makes and caches a call that `local.calls` does not have yet. Throws whatever the built-in Raft throws. */
   make(id: NodeId, local: Local, input: Input): Call {
     const { out, nodes } = this.world;
     const before = new Before();
@@ -109,12 +115,16 @@ export class Calls {
     if (core === null) core = restored(nodes[id], disk);
     else if (input.kind === 'crash') {
       core = null;
-      (disk = disk.copy()).losePending(false);
+      disk = disk.copy();
+      disk.losePending(false);
     } else {
       before.capture(core, peer);
       this.call(core, input);
       if (out.install !== null) before.skipTo(out.install);
-      if (out.write.needed) (disk = disk.copy()).syncNow(core, out.write);
+      if (out.write.needed) {
+        disk = disk.copy();
+        disk.syncNow(core, out.write);
+      }
       for (const { index } of out.committed) CORE.acknowledgeApply(core, index);
     }
     this.bytes += CALL_BYTES;

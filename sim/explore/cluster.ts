@@ -1,36 +1,40 @@
-// What a search tries its lines on, and the general way to do it: in a copy of the running test.
+// The cluster on which the exhaustive search tries its moves, and the slow mode, which runs them in a copy of
+// the test.
 
 import { Disk, isClient, LATER, type World } from '../index.ts';
 import { Label, type State } from './fingerprint.ts';
 import type { Move } from './moves.ts';
 
-/** A running test that takes further lines. */
+/** A running test that the search can copy and extend with further statements. */
 export interface Trial {
   readonly world: World;
   readonly hasFailed: boolean;
-  /** Carries out a line in which no time passes. As in a plan, a refusal is no failure. */
+  /**
+   * Runs a statement in which no time passes. As in a recorded run, a rejected operation does not fail the
+   * test.
+   */
   run(line: string): void;
   copy(): Trial;
 }
 
-/** A state that lines can change. */
+/** A cluster state to which the search applies moves. */
 export interface Cluster extends State {
   readonly hasFailed: boolean;
-  /** Carries out a line, and delivers nothing. */
+  /** Applies a move, without delivering any messages. */
   act(move: Move): void;
   /** Delivers the packets that are in flight, but not those that follow from them. */
   deliverRound(): void;
-  /** Delivers packets until none is left, or 10,000 have not been enough. */
+  /** Delivers packets until none is left. Gives up after 10,000. */
   settle(): void;
   copy(): Cluster;
 }
 
-/** A node that a change may still add. */
+/** The state of a node that does not exist yet, but that a membership change may add. */
 const ABSENT = { core: null, condition: 'absent', disk: new Disk() } as const;
 
-/** A whole world, with any implementation and every check. */
+/** The search's slow mode: the full simulator, which supports any implementation and runs every check. */
 export class WorldCluster implements Cluster {
-  /** The statements that it has carried out since it was copied. */
+  /** The statements that this cluster has run since it was copied. */
   readonly lines: string[] = [];
   private readonly trial: Trial;
   private readonly size: number;
@@ -45,8 +49,11 @@ export class WorldCluster implements Cluster {
     return this.trial.hasFailed;
   }
 
-  /** The rules that broke, but only warned or were waived by hand. */
-  get passedRules(): readonly string[] {
+  /**
+   * The violated rules that did not fail the run, because they only warn, or the user or the adapter waived
+   * them.
+   */
+  get waivedOrWarningRules(): readonly string[] {
     const { warnings, checks } = this.trial.world;
     const waived = checks.rules.waived.flatMap((name) => {
       const [rule, waiver] = name.split('/');

@@ -1,6 +1,6 @@
-// The fast way to try lines: the core and its disks, without clients, state machines or time. Calls
-// are looked up (calls.ts), and the ledger and the rules see every one of them, as far as
-// sim/checks/events.ts says.
+// The search's fast mode: only the built-in Raft's nodes and their disks, without clients, state machines or
+// time. Calls come from a cache (calls.ts). The checks still see every call; sim/checks/events.ts says which
+// events they get.
 
 import type { Node, NodeId } from '../../core/index.ts';
 import {
@@ -19,7 +19,9 @@ import { type Call, Calls, type Input, type Local, type Sent, WRITTEN } from './
 import type { Cluster } from './cluster.ts';
 import type { Effect, Move } from './moves.ts';
 
-/** What the checker remembers. States share each part until a call may change it. */
+/**
+ * The safety checker's history. It is copy-on-write: cluster states share each part until a call may change it.
+ */
 type Noted = Pick<
   SafetyChecker,
   | 'leaders'
@@ -36,7 +38,10 @@ type Noted = Pick<
 
 /** What all states of a search share. */
 interface Shared {
-  /** Never runs. Its checker looks at its servers, which stand for the state in turn. */
+  /**
+   * A world that never runs. Each cluster state is loaded into its servers in turn, so that its checks can see
+   * it.
+   */
   readonly world: World;
   readonly calls: Calls;
   readonly requests: Map<Effect, Sent>;
@@ -45,7 +50,7 @@ interface Shared {
 const DELIVERIES_MAX = 10_000;
 const START: Effect = { kind: 'restart' };
 
-/** Whether a settled world has nothing that a `CoreCluster` leaves out. */
+/** Whether the fast mode can search from this settled world, which must use nothing that the fast mode omits. */
 export function needsOnlyCore({
   raft,
   setup,
@@ -63,7 +68,7 @@ export function needsOnlyCore({
     options.memberAfterIndex === 0;
   return (
     raft === CORE &&
-    // What follows from a rule that is passed over may show only in state machines and clients.
+    // If a rule is waived or only warns, its consequences may show only in state machines and clients.
     failOn === 'convention' &&
     (setup.waive ?? []).length === 0 &&
     setup.machine === undefined &&
@@ -74,6 +79,13 @@ export function needsOnlyCore({
   );
 }
 
+/**
+ * One cluster state of the fast mode.
+ *
+ * A copy shares `history`, `evidence` and `states` with its parent. Each `owns…` flag says that a part has been
+ * copied and may be changed; changing it earlier would corrupt the parent and its other children. All states
+ * also share one checker, so a state must be loaded into that checker before it calls a node.
+ */
 export class CoreCluster implements Cluster {
   hasFailed = false;
   readonly shared: Shared;
@@ -81,11 +93,11 @@ export class CoreCluster implements Cluster {
   queue: Sent[];
   cuts: readonly number[];
   readonly history: Noted;
-  /** Which answers have arrived. */
+  /** The checks' record of which votes and acknowledgements have arrived. */
   evidence: World['evidence'];
   /** What the rules remember. */
   states: RuleStates;
-  private ownsAnswers = false;
+  private ownsEvidence = false;
   private ownsVotes = false;
   private ownsEntries = false;
   private ownsCommits = false;
@@ -118,7 +130,10 @@ export class CoreCluster implements Cluster {
     this.states = other.states;
   }
 
-  /** The state of a settled world, with a node for each of `cuts`. Its calls take up to `bytesMax`. */
+  /**
+   * Builds the first state from a settled world, with one node per item of `cuts`. `bytesMax` limits the call
+   * cache.
+   */
   static of(original: World, cuts: readonly number[], bytesMax: number): CoreCluster {
     const world = original.copy();
     world.makeRoom(cuts.length - 1);
@@ -139,7 +154,7 @@ export class CoreCluster implements Cluster {
     });
   }
 
-  /** Once it has been copied, a state must not change. */
+  /** The copy shares data with this state, so this state must not change afterwards. */
   copy(): CoreCluster {
     return new CoreCluster(this);
   }
@@ -160,23 +175,23 @@ export class CoreCluster implements Cluster {
       });
       return;
     }
-    this.show();
+    this.loadIntoChecker();
     if (effect.kind === 'request') return this.request(node, effect);
     const times =
       effect.kind === 'heartbeat' ? this.shared.world.nodes[node].options.heartbeatTicks : 1;
-    for (let time = 0; time < times; time++) this.take(node, effect);
+    for (let time = 0; time < times; time++) this.handleInput(node, effect);
   }
 
   deliverRound(): void {
     const { queue } = this;
     this.queue = [];
     for (const sent of queue) {
-      if (this.nodes[sent.to].core !== null && !this.isCut(sent)) this.take(sent.to, sent);
+      if (this.nodes[sent.to].core !== null && !this.isCut(sent)) this.handleInput(sent.to, sent);
     }
   }
 
   settle(): void {
-    if (this.queue.length > 0) this.show();
+    if (this.queue.length > 0) this.loadIntoChecker();
     for (let count = 0; this.queue.length > 0 && count < DELIVERIES_MAX;) {
       count += this.queue.length;
       this.deliverRound();
@@ -195,7 +210,7 @@ export class CoreCluster implements Cluster {
       ask.change.kind === 'add' &&
       this.nodes[ask.change.node].condition === 'absent'
     ) {
-      this.take(ask.change.node, START);
+      this.handleInput(ask.change.node, START);
     }
     const sent =
       requests.get(effect) ??
@@ -208,14 +223,14 @@ export class CoreCluster implements Cluster {
         ask,
       });
     requests.set(effect, sent);
-    this.ownAnswers();
+    this.unshareEvidence();
     this.shared.world.checks.rules.sent(sent.packet);
     this.hasFailed ||= this.shared.world.halted;
     this.queue.push(sent);
   }
 
-  /** Makes this the state that the checker sees. */
-  private show(): void {
+  /** Loads this state into the shared world, so that the checks see it. */
+  private loadIntoChecker(): void {
     const { checker, checks, nodes, violations } = this.shared.world;
     const { history } = this;
     if (violations.length > 0) violations.length = 0;
@@ -240,8 +255,8 @@ export class CoreCluster implements Cluster {
     }
   }
 
-  /** Calls a node, and does what follows. */
-  private take(id: NodeId, input: Input): void {
+  /** Gives a node one input, checks the result, queues its messages and completes its write. */
+  private handleInput(id: NodeId, input: Input): void {
     if (this.hasFailed) return;
     const { world } = this.shared;
     const local = this.nodes[id];
@@ -251,7 +266,7 @@ export class CoreCluster implements Cluster {
     const server = world.nodes[id];
     const { next, sent } = call;
     this.nodes[id] = next;
-    this.ownAnswers();
+    this.unshareEvidence();
     if (next.core === null) this.noteCrash(server);
     else if ('packet' in input && local.core !== null)
       this.noteArrival(server, local.core, input.packet);
@@ -267,15 +282,15 @@ export class CoreCluster implements Cluster {
     if (local.core !== null && next.core !== null)
       this.noteApplying(server, local.core, next.core, call);
     this.hasFailed = world.halted;
-    if (call.writes) this.take(id, WRITTEN);
+    if (call.writes) this.handleInput(id, WRITTEN);
   }
 
-  /** Copies what any call may change. */
-  private ownAnswers(): void {
-    if (this.ownsAnswers) return;
+  /** Copy-on-write for the checks' data that any call may change. */
+  private unshareEvidence(): void {
+    if (this.ownsEvidence) return;
     const { history, shared } = this;
     const { checker, checks } = shared.world;
-    this.ownsAnswers = true;
+    this.ownsEvidence = true;
     checks.evidence = this.evidence = this.evidence.copy(shared.world);
     checks.rules.states = this.states = copyOfStates(this.states);
     checker.promisedTerm = history.promisedTerm = history.promisedTerm.slice();
@@ -310,7 +325,10 @@ export class CoreCluster implements Cluster {
     checker.rules.sent(packet);
   }
 
-  /** Undefined if the core throws. The replay in a whole world will show what. */
+  /**
+   * Makes an uncached call. Undefined if the node throws; the replay in the full simulator then reports the
+   * error.
+   */
   private make(id: NodeId, input: Input): Call | undefined {
     const { world, calls } = this.shared;
     try {
@@ -325,7 +343,7 @@ export class CoreCluster implements Cluster {
     const { checker } = this.shared.world;
     const { before, changedFrom, install, peer } = call;
     this.unshare(server, core, call);
-    // No state machine is at this index, so the checker compares none.
+    // There are no state machines in this mode. An impossible index keeps the checker from comparing one.
     server.machine.lastApplied = -1;
     if (old === null) {
       checker.started(server, core);
@@ -351,7 +369,7 @@ export class CoreCluster implements Cluster {
     }
   }
 
-  /** Copies what the checker may change when it sees a call. */
+  /** Copy-on-write for the parts of the checker's history that this particular call may change. */
   private unshare(server: Server, core: Node, { changedFrom, votes }: Call): void {
     const { history } = this;
     const { checker } = this.shared.world;

@@ -1,5 +1,6 @@
-// The search: breadth first, so the first failure has the fewest lines. After a line, everything
-// settles, unless the next line strikes between two rounds of messages.
+// The exhaustive search. It is breadth first, so the first failure has the fewest statements. After each move,
+// all messages are delivered, unless the next move comes between two rounds of messages as a race or an
+// interruption.
 
 import { CORE, grouped } from '../index.ts';
 import { type Cluster, type Trial, WorldCluster } from './cluster.ts';
@@ -20,61 +21,85 @@ import { Usage, Visited } from './visited.ts';
 export interface ExploreOptions {
   /** The memory that the search may use. Default 4,000. */
   readonly megabytes?: number | undefined;
-  /** Use whole worlds even if the core would do. */
+  /** Use the full simulator, even if the fast mode would do. */
   readonly worlds?: boolean | undefined;
-  /** Whether the test has conditions of its own. They need whole worlds, and may name nodes. */
+  /**
+   * Whether the test has `always` or `never` conditions. They need the full simulator, and may depend on node
+   * ids.
+   */
   readonly hasConditions?: boolean;
 }
 
-/** A state on the way to the one that is expanded. */
+/** A state on the path from the start to the state that is being expanded. */
 interface Station {
   readonly state: number;
   readonly cluster: Cluster;
-  /** In the order of `NAMES`. */
+  /** How much of each limit the path has used so far. */
   readonly used: Usage;
 }
 
 const NAMES = Object.keys(LIMITS) as Limit[];
-const [PARTITIONS, RACES, INTERRUPTIONS] = (['partitions', 'races', 'interruptions'] as const).map(
-  (name) => NAMES.indexOf(name),
-);
-/** A choice is the number of a move, and in its last ten bits the rounds after it. This many mean all. */
+const PARTITIONS = NAMES.indexOf('partitions');
+const RACES = NAMES.indexOf('races');
+const INTERRUPTIONS = NAMES.indexOf('interruptions');
+
+/**
+ * A choice packs a move's index with, in the low ten bits, the number of message rounds delivered after the
+ * move. This value is the mask for those bits. As a number of rounds, it means "until no message is left".
+ */
 const SETTLED = 1023;
 
-/** One search. Call `advance` until it returns true. */
+/**
+ * One exhaustive search. Call `advance` until it returns true.
+ *
+ * States are numbered in the order of their discovery, so `visited` is also the breadth-first queue: states
+ * below `expanded` are done, and those from there up to `layerEnd` are at `depth`. Only the states in `path`
+ * are kept whole. Any other state is rebuilt by replaying its choices, so moves must be deterministic.
+ */
 export class Exploration {
-  /** `full`: it has reached its memory limit. */
+  /** `full`: the search has reached its memory limit. */
   status: 'running' | 'exhausted' | 'found' | 'full' = 'running';
-  /** Every sequence of up to so many lines has been tried, unless some were `abandoned`. For a finding, its length. */
+  /**
+   * All sequences of up to this many moves have been tried, except `abandoned` ones. After a failure: its
+   * length.
+   */
   depth = 0;
-  /** The statements that fail, including `settle` and `deliver`, which do not count as lines. */
+  /**
+   * The statements of the failing scenario. They include `settle` and `deliver`, which do not count towards
+   * `depth`.
+   */
   finding: readonly string[] = [];
-  /** Lines that never settled, or whose failure did not repeat. Nothing was tried after them. */
+  /**
+   * The number of sequences that were dropped because their messages never stopped, or their failure did not
+   * replay.
+   */
   abandoned = 0;
   readonly scope: string;
   readonly megabytes: number;
   readonly over: 'the core' | 'whole worlds';
-  /** Those of the abandoned lines whose failure did not repeat. */
+  /** How many of the abandoned sequences had a failure that did not replay. */
   private unrepeated = 0;
   private readonly start: WorldCluster;
   private readonly moves: readonly Move[];
-  /** By move: its place in `NAMES`; -1 if it is free. */
+  /** By move: the index of the limit that it counts towards; -1 if it is unlimited. */
   private readonly costs: readonly number[];
   private readonly limits: readonly number[];
-  /** The limits that the scope names, and that lines count towards. */
+  /** The finite limits of the scope that moves use up. `caveats` warns about those that no move used. */
   private readonly counted: readonly Limit[];
   /** Whether nodes have state that the fingerprint cannot see. */
   private readonly isOpaque: boolean;
   private readonly linesMax: number;
-  private readonly passedRules = new Set<string>();
+  private readonly waivedOrWarningRules = new Set<string>();
   private readonly visited = new Visited();
   private readonly fingerprint: Fingerprint;
-  /** By depth. States in a row have mostly the same ancestors, so few must be made again. */
+  /**
+   * The last rebuilt state at each depth. Consecutive states share most ancestors, so few need to be rebuilt.
+   */
   private readonly path: Station[];
   private expanded = 0;
   private layerEnd = 1;
 
-  /** Takes over `trial`. `refusalOf` must have accepted the scope. */
+  /** The search owns and changes `trial`. `refusalOf` must have accepted the scope. */
   constructor(trial: Trial, scope: Scope, options: ExploreOptions = {}) {
     const { megabytes = MEGABYTES, worlds = false, hasConditions = false } = options;
     const { world } = trial;
@@ -102,22 +127,26 @@ export class Exploration {
         : this.start;
     this.path = [{ state: 0, cluster, used: new Usage(NAMES.map(() => 0)) }];
     this.add(cluster, this.path[0].used, 0);
-    if (trial.hasFailed) [this.status, this.finding] = ['found', this.start.lines];
-    // From a start that never settles, only races and interruptions can follow.
-    else if (cluster.queue.length > 0) this.abandoned += 1;
+    if (trial.hasFailed) {
+      this.status = 'found';
+      this.finding = this.start.lines;
+    } else if (cluster.queue.length > 0) {
+      // From a start that never settles, only races and interruptions can follow.
+      this.abandoned += 1;
+    }
   }
 
-  /** The distinct states so far. */
+  /** The number of distinct states found so far. */
   get states(): number {
     return this.visited.distinct;
   }
 
-  /** The share of them that were expanded, from 0 to 1. */
+  /** The fraction of the discovered states that have been expanded, from 0 to 1. */
   get progress(): number {
     return this.expanded / this.visited.count;
   }
 
-  /** The memory for states and calls, of which the second is an estimate. */
+  /** The memory of the visited set, plus an estimate for the call cache. */
   get bytes(): number {
     const [{ cluster }] = this.path;
     return this.visited.bytes + (cluster instanceof CoreCluster ? cluster.shared.calls.bytes : 0);
@@ -149,14 +178,14 @@ export class Exploration {
     return this.status === 'exhausted' && this.abandoned === 0;
   }
 
-  /** Why an end without a finding says less than it seems to, in sentences. */
+  /** Sentences that limit what a search without a failure proves. */
   get caveats(): readonly string[] {
     const { all } = this.path[0].used;
     const unused = this.counted.filter((name) =>
       all.every(({ counts }) => counts[NAMES.indexOf(name)] === 0),
     );
     const idle = `No ${unused.join(' or ')} could happen. Most need a leader (\`1 campaign\`), and interruptions need \`partitions\`.`;
-    const passed = [...this.passedRules].sort().join(', ');
+    const passed = [...this.waivedOrWarningRules].sort().join(', ');
     return [
       ...this.abandonments,
       ...(passed === ''
@@ -202,17 +231,17 @@ export class Exploration {
         this.status = 'exhausted';
       else if (this.visited.count >= capacityOf(this.megabytes)) this.status = 'full';
       else {
-        this.expand(this.stationOf(this.expanded, this.depth));
+        this.expand(this.rebuildState(this.expanded, this.depth));
         this.expanded += 1;
       }
     }
     return this.status !== 'running';
   }
 
-  /** Makes a state again from its parent. */
-  private stationOf(state: number, depth: number): Station {
+  /** Rebuilds a visited state by replaying its choice on its parent, unless `path` still has the state. */
+  private rebuildState(state: number, depth: number): Station {
     if (this.path[depth]?.state === state) return this.path[depth];
-    const parent = this.stationOf(this.visited.parentOf(state), depth - 1);
+    const parent = this.rebuildState(this.visited.parentOf(state), depth - 1);
     const choice = this.visited.choiceOf(state);
     const cluster = parent.cluster.copy();
     this.play(cluster, choice);
@@ -236,13 +265,13 @@ export class Exploration {
     return cost < 0 || counts[cost] < this.limits[cost];
   }
 
-  /** Tries every line that can follow a state. */
+  /** Tries every move that can follow a state. */
   private expand(station: Station): void {
     const { moves, costs } = this;
     const { cluster, used } = station;
     const { nodes, cuts } = cluster;
     const isSettled = cluster.queue.length === 0;
-    // Of two partitions in a row with nothing in flight, the second alone does the same.
+    // Skip a partition right after another with no message in flight: the second alone gives the same state.
     const isJustSplit =
       this.depth > 0 &&
       costs[this.visited.choiceOf(station.state) >> 10] === PARTITIONS &&
@@ -259,21 +288,21 @@ export class Exploration {
       if (isSettled && this.depth + 1 < this.linesMax) this.addRounds(next, after, move);
       next.settle();
       if (next instanceof WorldCluster)
-        for (const rule of next.passedRules) this.passedRules.add(rule);
+        for (const rule of next.waivedOrWarningRules) this.waivedOrWarningRules.add(rule);
       if (next.hasFailed) this.confirm((move << 10) | SETTLED);
       else if (next.queue.length > 0) this.abandoned += 1;
       else this.add(next, after, (move << 10) | SETTLED);
     }
   }
 
-  /** Adds the states between the rounds of a line, if another line can strike there. */
+  /** Adds the states between a move's message rounds, if the scope still allows a race or an interruption. */
   private addRounds(cluster: Cluster, used: Usage, move: number): void {
     const mayRace = this.allows(used, RACES);
     if (!mayRace && !(this.allows(used, PARTITIONS) && this.allows(used, INTERRUPTIONS))) return;
     for (let round = 0; round < SETTLED && !cluster.hasFailed; round++) {
       const { length } = cluster.queue;
       if (length === 0 || length > SETTLED) return;
-      // Before the first round, a partition could as well have come before the line.
+      // A partition before the first round equals a partition before the move, so only a race needs that state.
       if (round > 0 || mayRace) this.add(cluster, used, (move << 10) | round);
       cluster.deliverRound();
     }
@@ -284,7 +313,9 @@ export class Exploration {
     this.visited.add(this.fingerprint, used, this.expanded, choice);
   }
 
-  /** Repeats a failure from the start, in a whole world with every check. */
+  /**
+   * Replays a failure from the start in the full simulator, with every check. `last` is the choice that failed.
+   */
   private confirm(last: number): void {
     const choices = [last];
     for (let state = this.expanded; state > 0; state = this.visited.parentOf(state)) {
@@ -295,13 +326,14 @@ export class Exploration {
       this.play(replay, choice);
       return replay.hasFailed;
     });
-    if (failsAt < 0) [this.abandoned, this.unrepeated] = [this.abandoned + 1, this.unrepeated + 1];
-    else
-      [this.status, this.depth, this.finding] = [
-        'found',
-        failsAt + 1,
-        [...this.start.lines, ...replay.lines],
-      ];
+    if (failsAt < 0) {
+      this.abandoned += 1;
+      this.unrepeated += 1;
+    } else {
+      this.status = 'found';
+      this.depth = failsAt + 1;
+      this.finding = [...this.start.lines, ...replay.lines];
+    }
   }
 }
 
@@ -309,7 +341,10 @@ function counted(count: number, what: string): string {
   return `${grouped(count)} ${what}${count === 1 ? '' : 's'}`;
 }
 
-/** The limit that a line also counts towards if it comes while messages are in flight. */
+/**
+ * The extra limit that a move uses up if messages are in flight: `interruptions` for a partition, otherwise
+ * `races`.
+ */
 function midwayCost(cost: number): number {
   return cost === PARTITIONS ? INTERRUPTIONS : RACES;
 }

@@ -1,5 +1,5 @@
-// A 64-bit name for a state, which stays the same when the nodes are renumbered. A state is a graph:
-// each vertex has what a node is by itself, and each edge what it knows about another node.
+// A 64-bit fingerprint of a cluster state that does not change when the nodes are renumbered. The state is
+// hashed as a graph: a vertex has a node's own state, and an edge has what one node knows about another.
 // Source: B. McKay, A. Piperno, "Practical graph isomorphism, II", 2014 (individualization).
 
 import type { CatchUp, Node } from '../../core/index.ts';
@@ -13,16 +13,21 @@ import {
 } from '../index.ts';
 import type { NodeView } from './moves.ts';
 
-/** Fields that are more than data. The walk takes any other field as it is, so it misses no new one. */
+/**
+ * The field names that the hash treats specially. Any other field is hashed as it is, so a new one is not
+ * missed.
+ */
 const FIELDS = {
-  /** One node, or a list of them. */
+  /** Fields that hold a node id, or a list of node ids. */
   nodes:
     'votedFor leaderId withheldFor target source formerSource from to node voters outgoing learners staged targets upstream members',
-  /** A list with an item for each node. */
+  /** Arrays that are indexed by node id. */
   byNode: 'ballots nextIndex matchIndex peers contacted answeredRound',
-  /** Follows from the rest, or only tells requests apart, and may depend on the numbers of nodes. */
+  /**
+   * Checksums and ids. They may depend on node ids, so they go into `Label.key` but not into the fingerprint.
+   */
   derived: 'id checksum baseChecksum lastChecksum prevLogChecksum headerChecksum request',
-  /** Matters only for timers that a search leaves alone or refuses, or cannot be read. */
+  /** Fields that are not hashed: timers that play no part in a search, and an adapter's opaque data. */
   ignored:
     'ticks progress progressTick unheardTicks awaitedReport appliedAtStart electionTimeout lastBatch remote mirror incarnation body',
 };
@@ -32,12 +37,15 @@ for (const [kind, names] of Object.entries(FIELDS)) {
   for (const name of names.split(' ')) fields.set(name, { code: foldText(0, name), kind });
 }
 
-/** Hashes of a node with its disk, or of a packet. */
+/**
+ * The hashes of a node with its disk, or of a packet. A node id never enters `low` or `high`. It only selects
+ * an item of `about`, so renumbering the nodes merely permutes that array.
+ */
 export class Label {
-  /** Of everything that is about no node in particular. */
+  /** The two halves of the hash of all data that refers to no particular node. */
   low = 0;
   high = 0;
-  /** By node: of everything that is about it. */
+  /** By node id: the hash of all data that refers to that node. */
   readonly about: number[];
   private derived = 0;
   private readonly core: Node | null;
@@ -60,12 +68,15 @@ export class Label {
     return label;
   }
 
-  /** Equal only for things that are equal without renumbering. */
+  /** A key for interning. Unlike a fingerprint, it changes when the nodes are renumbered. */
   get key(): string {
     return `${this.low} ${this.high} ${this.derived} ${this.about.join()}`;
   }
 
-  /** Adds plain data. `node` is the node that it is about: -1 for none, -2 if it is derived. */
+  /**
+   * Hashes plain data recursively. `node` is the node that the data refers to: -1 for none, -2 for a derived
+   * field.
+   */
   private walk(data: unknown, path: number, node: number): void {
     if (Array.isArray(data)) {
       for (let at = 0; at < data.length; at++) this.walk(data[at], foldNumber(path, at + 1), node);
@@ -98,10 +109,10 @@ export class Label {
     } else if (kind === 'byNode' && Array.isArray(data)) {
       data.forEach((item, id) => this.walk(item, path, id));
     } else if (name === 'transfer' && data !== null) {
-      // Heartbeats bring its deadline closer.
+      // `ticks` is usually ignored, but here it matters: each heartbeat brings the transfer's deadline closer.
       this.walk([data, (data as { ticks: number }).ticks], path, node);
     } else if (name === 'catchUp' && data !== null) {
-      // Its counters would grow with every heartbeat.
+      // Cap the ticks of a learner's catch-up round. Otherwise every heartbeat would make a new state.
       const { target, ticks, isCaughtUp } = data as CatchUp;
       this.walk(
         [1, target, Math.min(ticks, options?.electionTimeoutTicksMin ?? 0), isCaughtUp],
@@ -112,7 +123,7 @@ export class Label {
   }
 }
 
-/** What a fingerprint is made of. */
+/** The parts of a cluster's state that its fingerprint covers. */
 export interface State {
   readonly nodes: readonly (NodeView & { readonly disk: Disk; readonly label: Label })[];
   /** The packets on their way to nodes, in order. */
@@ -131,7 +142,7 @@ export class Fingerprint {
   private readonly edges: Int32Array;
   private readonly colours: Int32Array;
 
-  /** Unless `isSymmetric`, states that differ in the numbers of their nodes are different. */
+  /** With `isSymmetric`, states that differ only in their node ids get the same fingerprint. */
   constructor(size: number, isSymmetric: boolean) {
     this.size = size;
     this.isSymmetric = isSymmetric;
@@ -184,7 +195,11 @@ export class Fingerprint {
     }
   }
 
-  /** Adds all edges, with colours in place of numbers. Nodes of one colour are told apart in every way. */
+  /**
+   * Hashes the graph, and identifies each node by its colour (a hash of its state and edges) instead of its id.
+   * If several nodes have one colour, each of them in turn gets a new colour, and the results are summed. The
+   * sum does not depend on which node comes first.
+   */
   private addGraph(nodes: State['nodes'], depth: number): void {
     const { size, edges, colours } = this;
     let tied = -1;

@@ -1,6 +1,6 @@
-// Tries every short scenario. `Exploration` searches breadth first over lines of the language
-// (moves.ts) within a `Scope`, and knows each state by its fingerprint. It runs the lines on the core
-// alone where it can (core-cluster.ts), and otherwise on whole worlds (cluster.ts).
+// The exhaustive search behind `explore`. `Exploration` searches breadth first over statements (moves.ts)
+// within a `Scope`, and recognizes states by their fingerprints. It uses a fast mode with only the built-in
+// Raft's nodes where it can (core-cluster.ts), and otherwise the full simulator (cluster.ts).
 
 export type { Trial } from './cluster.ts';
 export { Exploration, type ExploreOptions } from './exploration.ts';

@@ -1,33 +1,33 @@
-// The lines that a search can choose from.
+// The moves of the exhaustive search. Each move is one statement of a scenario.
 
 import type { Ask, MemberChange } from '../../core/client/index.ts';
 import { isMember, type Node, type NodeId } from '../../core/index.ts';
 import type { Capability, Server, World } from '../index.ts';
 import { type Limit, limitOf, NODES_MAX, type Scope } from './scope.ts';
 
-/** What a line does to its node, or to the network. */
+/** What a move does to its node or to the network, as data for the fast mode. */
 export type Effect =
   | { readonly kind: 'heartbeat' | 'crash' | 'restart' | 'compact' }
   | { readonly kind: 'campaign'; readonly force: boolean }
   | { readonly kind: 'request'; readonly client: number; readonly ask: Ask }
-  /** `side`: one of two groups, with a bit for each node; 0 heals the network. */
+  /** `side` is a bit mask of the nodes on one side of the partition. 0 heals the network. */
   | { readonly kind: 'partition'; readonly side: number };
 
-/** What a line depends on, of one node. */
+/** The part of a node's state that decides whether a move applies. */
 export type NodeView = Pick<Server, 'core' | 'condition'>;
 
-/** A line of the language that may be possible in some state. */
+/** An action that the search can try. `effect` (for the fast mode) and the statement `line` must do the same. */
 export interface Move {
   readonly node: NodeId;
   readonly effect: Effect;
-  /** The limit that it counts towards. */
+  /** The limit of the scope that this move counts towards; null if it is unlimited. */
   readonly costs: Limit | null;
-  /** Whether it makes sense for its node, after `used` other lines with the same cost. */
+  /** Whether the move is possible for its node, after `used` earlier moves that count towards the same limit. */
   readonly applies: (node: NodeView, used: number) => boolean;
   readonly line: (world: World) => string;
 }
 
-/** All moves of a scope, for a search that starts in `world`. They may add one node to it. */
+/** All moves within a scope, for a search that starts in `world`. Membership changes may add one new node. */
 export function movesOf(world: World, scope: Scope): readonly Move[] {
   const ids = Array.from({ length: sizeOf(world, scope) }, (_, id) => id);
   const moves = [
@@ -42,7 +42,7 @@ export function sizeOf({ nodes }: World, scope: Scope): number {
   return nodes.length + Math.min(1, limitOf(scope, 'changes'));
 }
 
-/** Lines that can come next for the first nodes of a world, without heartbeats and changes. */
+/** Suggests statements that could come next, for up to seven nodes. Omits heartbeats and membership changes. */
 export function nextLines(world: World): readonly string[] {
   const { nodes, network } = world;
   const scope = {
@@ -77,7 +77,7 @@ const leads = ({ core }: NodeView): boolean => core?.role.kind === 'leader';
 function ownMoves({ nodes, raft }: World, scope: Scope, node: NodeId): Move[] {
   const { preVote, checkQuorum, heartbeatTicks } = (nodes.at(node) ?? nodes[0]).options;
   const lastTerm = Math.max(...nodes.map(({ disk }) => disk.term)) + limitOf(scope, 'terms');
-  // Learners and removed nodes are asked too, because they must refuse.
+  // Learners and removed nodes are told to campaign too, to test that they refuse.
   const mayCampaign = (view: NodeView): boolean =>
     view.core !== null && !leads(view) && view.core.currentTerm < lastTerm;
   const mayCompact = ({ core }: NodeView): boolean =>
@@ -120,7 +120,10 @@ function ownMoves({ nodes, raft }: World, scope: Scope, node: NodeId): Move[] {
   ];
 }
 
-/** Each kind of change, what it needs of an implementation, and which nodes it applies to. */
+/**
+ * Each kind of membership change, with the capability that it needs and a test for the nodes that it applies
+ * to.
+ */
 const CHANGES = [
   ['add', 'changes', ({ configuration }, id) => !isMember(configuration, id)],
   ['remove', 'changes', ({ configuration }, id) => isMember(configuration, id)],
@@ -128,7 +131,9 @@ const CHANGES = [
   ['promote', 'learners', ({ configuration }, id) => configuration.learners.includes(id)],
 ] as const satisfies [MemberChange['kind'], Capability, (leader: Node, id: NodeId) => boolean][];
 
-/** What a node is asked while it believes it is the leader. Each command has a new client. */
+/**
+ * The moves that send a command or a membership change to a node while it leads. Each command has a new client.
+ */
 function requests(
   { clients, raft }: World,
   scope: Scope,
@@ -162,7 +167,10 @@ function requests(
   return moves;
 }
 
-/** Every split into two groups. The side without n0 names it, and its last node must exist. */
+/**
+ * A move for each split into two groups, and one that heals. `side` is the group without n0. The move belongs
+ * to that group's highest node, so it applies only once that node exists.
+ */
 function partitions(ids: readonly NodeId[]): Move[] {
   return Array.from({ length: 1 << (ids.length - 1) }, (_, half): Move => {
     const side = half << 1;

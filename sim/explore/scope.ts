@@ -1,9 +1,10 @@
-// What a search may do, and the scopes that it refuses before it starts.
+// The scope of an exhaustive search, which limits each kind of move, and the checks that reject a scope up
+// front.
 
 import { CORE, grouped, isBeyond, type Server, type World } from '../index.ts';
 import { STATE_BYTES } from './visited.ts';
 
-/** What a scope can limit, each with its singular. */
+/** The names of a scope's limits, each with its singular form. */
 export const LIMITS = {
   terms: 'term',
   campaigns: 'campaign',
@@ -18,10 +19,10 @@ export const LIMITS = {
 } as const;
 export type Limit = keyof typeof LIMITS;
 
-/** How often something may happen, as a test says it. Infinity is any number of times. */
+/** The limits of an exhaustive search, as the test wrote them: `3 terms, 1 crash`. Infinity means unlimited. */
 export type Scope = Readonly<Partial<Record<Limit, number>>>;
 
-/** How often something may happen. Most things do not happen unless the scope names them. */
+/** A limit of the scope, with its default. Most limits are 0 unless the scope names them. */
 export function limitOf(scope: Scope, limit: Limit): number {
   if (limit === 'interruptions') return scope[limit] ?? Math.min(1, scope.partitions ?? 0);
   const isFree =
@@ -29,14 +30,17 @@ export function limitOf(scope: Scope, limit: Limit): number {
   return scope[limit] ?? (isFree ? Infinity : 0);
 }
 
-/** `3 terms, 1 crash, partitions`. */
+/** Formats a scope, such as `3 terms, 1 crash, partitions`. */
 export function scopeText(scope: Scope): string {
   const words = ([limit, most]: [string, number]): string =>
     most === Infinity ? limit : `${most} ${most === 1 ? LIMITS[limit as Limit] : limit}`;
   return Object.entries(scope).map(words).join(', ');
 }
 
-/** A scope that takes seconds. Pre-vote and check-quorum add states, and adapters are slow. */
+/**
+ * A scope that can be searched in seconds. It is smaller with pre-vote, check-quorum or an adapter, which cost
+ * more.
+ */
 export function defaultScope({ nodes, raft }: World): string {
   const isPlain = nodes.every(({ options }) => !options.preVote && !options.checkQuorum);
   const partitions = isPlain && nodes.length <= 3 && raft === CORE ? Infinity : 1;
@@ -48,12 +52,15 @@ export function defaultScope({ nodes, raft }: World): string {
   });
 }
 
-/** The memory that a search may use, unless it is given another limit. */
+/** The default memory limit of a search. */
 export const MEGABYTES = 4_000;
-/** Beyond this, there are too many partitions and ways to renumber the nodes. */
+/**
+ * The largest cluster that can be searched. Beyond it, there are too many partitions and permutations of node
+ * ids.
+ */
 export const NODES_MAX = 7;
 
-/** How many states fit into some memory. A quarter of it is for calls of the core. */
+/** How many states fit into a memory limit. A quarter of the memory is reserved for the call cache. */
 export function capacityOf(megabytes: number): number {
   return Math.trunc((megabytes * 750_000) / STATE_BYTES);
 }
@@ -94,7 +101,10 @@ export function refusalOf(world: World, scope: Scope, megabytes = MEGABYTES): Re
   };
 }
 
-/** What needs time to pass, or makes the same line end differently each time. */
+/**
+ * The features that `explore` cannot handle, because they need time or are random, each with whether it is in
+ * use.
+ */
 function obstaclesIn({
   nodes,
   network,

@@ -1,10 +1,14 @@
-// The states that a search has reached, in the order in which it did. Only the way to each is kept.
+// The visited states of a search, in the order of discovery. Each is stored as a fingerprint, a parent and a
+// choice.
 
-/** How much of each limit of a scope is used. Equal ones are the same object. */
+/**
+ * How much of each limit of a scope a path has used. Interned, so that a visited state needs to store only the
+ * `id`.
+ */
 export class Usage {
   readonly id: number;
   readonly counts: readonly number[];
-  /** By id, all those of a search. */
+  /** All usages of this search, indexed by `id`. */
   readonly all: Usage[];
   private readonly next: Usage[] = [];
 
@@ -14,7 +18,7 @@ export class Usage {
     this.id = all.push(this) - 1;
   }
 
-  /** With one more of the limit at a place. */
+  /** The usage that has one more of the limit at index `limit`. */
   plus(limit: number): Usage {
     if (this.next[limit] !== undefined) return this.next[limit];
     const counts = this.counts.with(limit, this.counts[limit] + 1);
@@ -27,30 +31,36 @@ export class Usage {
   }
 }
 
-/** Bytes that a state takes at most, which is while the table grows. Otherwise it is 24 to 48. */
+/** The peak memory per visited state, reached while the table grows. At other times it is 24 to 48 bytes. */
 export const STATE_BYTES = 72;
 
 /** Fingerprints in a hash table with open addressing, and a tree of the moves between them. */
 export class Visited {
   count = 0;
-  /** The same without the states that were added again, with more of the scope left. */
+  /** `count` without the states that were added again because they were reached with more of the scope left. */
   distinct = 0;
   private slots = 1024;
-  /** By slot: both halves of a fingerprint, and the id of a usage plus one, or 0 if it is free. */
+  /**
+   * Three integers per slot: both halves of a fingerprint, and the usage's id plus one, which is 0 in a free
+   * slot.
+   */
   private table = new Int32Array(3 * this.slots);
-  /** By state: its parent, and the choice that leads from there. Full at three in four slots. */
-  private ways = new Int32Array((2 * this.slots * 3) / 4);
+  /**
+   * Two integers per state: its parent, and the choice that led to it. Sized so that `table` grows at a load of
+   * 3/4.
+   */
+  private parentLinks = new Int32Array((2 * this.slots * 3) / 4);
 
   get bytes(): number {
-    return this.table.byteLength + this.ways.byteLength;
+    return this.table.byteLength + this.parentLinks.byteLength;
   }
 
   parentOf(state: number): number {
-    return this.ways[2 * state];
+    return this.parentLinks[2 * state];
   }
 
   choiceOf(state: number): number {
-    return this.ways[2 * state + 1];
+    return this.parentLinks[2 * state + 1];
   }
 
   /** Adds a state, unless it was reached before with at least as much of the scope left. */
@@ -69,17 +79,17 @@ export class Visited {
     }
     if (isNew) this.distinct += 1;
     this.insert(low, high, usage.id + 1);
-    this.ways[2 * this.count] = parent;
-    this.ways[2 * this.count + 1] = choice;
+    this.parentLinks[2 * this.count] = parent;
+    this.parentLinks[2 * this.count + 1] = choice;
     this.count += 1;
-    if (2 * this.count === this.ways.length) this.grow();
+    if (2 * this.count === this.parentLinks.length) this.grow();
   }
 
   private grow(): void {
-    const { table, ways } = this;
+    const { table, parentLinks } = this;
     this.slots *= 2;
-    this.ways = new Int32Array(2 * ways.length);
-    this.ways.set(ways);
+    this.parentLinks = new Int32Array(2 * parentLinks.length);
+    this.parentLinks.set(parentLinks);
     this.table = new Int32Array(2 * table.length);
     for (let at = 0; at < table.length; at += 3)
       if (table[at + 2] !== 0) this.insert(table[at], table[at + 1], table[at + 2]);
