@@ -23,10 +23,13 @@ export interface AssemblyOptions {
   readonly anyInitial: boolean;
 }
 
-/** The process that writes the initial value, before all other operations. */
+/** The name of the pseudo-process that writes each key's initial value, before all other operations. */
 export const START = 'the start';
 
-/** Pairs calls with returns, in the order of the calls. The result means nothing if `remarks` has a problem afterwards. */
+/**
+ * Pairs calls with their returns, and sorts the operations by call. Discard the result if `remarks.problem` is
+ * set.
+ */
 export function assemble(
   events: readonly Event[],
   { keyed, initial, anyInitial }: AssemblyOptions,
@@ -34,7 +37,8 @@ export function assemble(
 ): readonly HistoryOperation[] {
   const hasLists = events.some(({ f }) => f === 'append' || f === 'txn');
   unpackValues(events, keyed, hasLists, remarks);
-  // A read can return a list that was there from the start. A written list is still taken for a misplaced pair.
+  // A read may return a list that was the initial value. But if a call writes a list in a history without
+  // appends, the list is more likely a misplaced `[key value]` pair, so lists stay an error.
   const readsLists = anyInitial || initial?.kind === 'list';
   const assembly = new Assembly(hasLists || (readsLists && !events.some(sendsList)), remarks);
   for (const event of events) {
@@ -62,9 +66,9 @@ type Draft = { -readonly [Field in keyof HistoryOperation]: HistoryOperation[Fie
 
 /** A call that has not returned yet. */
 interface Open {
-  /** One for each step of a transaction, otherwise at most one. */
+  /** The call's operations: one for each step of a transaction, otherwise at most one. */
   readonly operations: readonly Draft[];
-  /** The position of the first of them among all operations. */
+  /** The index of the call's first operation in the list of all operations. */
   readonly first: number;
   readonly line: number;
   readonly f: Event['f'];
@@ -74,7 +78,10 @@ class Assembly {
   private readonly hasLists: boolean;
   private readonly remarks: Remarks;
   private readonly operations: Draft[] = [];
-  /** The offset of each operation's value: in the return of a read, otherwise in the call. */
+  /**
+   * By operation: the file offset for errors about its value. That is the return for a read, and otherwise the
+   * call.
+   */
   private readonly places: number[] = [];
   private readonly open = new Map<number | string, Open>();
 
@@ -131,7 +138,7 @@ class Assembly {
     if (open.f === 'scan' && type === 'ok') this.remarks.scans += 1;
     if (open.f === 'scan' && f === 'read') return;
     const { operations, first, line } = open;
-    // Only its steps may have shown that a call is a transaction, and a failure need not repeat them.
+    // A transaction may be recognizable only by its steps, which a failed return need not repeat.
     if (open.f !== f && (open.f !== 'txn' || type === 'ok')) {
       return this.remarks.refuse(
         at,
@@ -157,7 +164,7 @@ class Assembly {
     });
   }
 
-  /** Adds a write of a value for each key that the operations so far have. */
+  /** Adds a write of the initial value, at time 0, for each key in the history. */
   beginWith(initial: Form): void {
     const call = { kind: 'write', value: this.valueOf(initial, 'the initial value') } as const;
     if (call.value === null) return;
@@ -179,7 +186,7 @@ class Assembly {
     }
   }
 
-  /** Decides for each key with appends whether it holds a list or a text. */
+  /** Returns the operations, after deciding for each key with appends whether it holds a list or a string. */
   end(): readonly HistoryOperation[] {
     const { operations } = this;
     const appended = new Set(
@@ -207,7 +214,10 @@ class Assembly {
     return operations;
   }
 
-  /** Keys that hold texts at least as often as lists. Other values that are no lists are mistakes. */
+  /**
+   * The keys whose values are strings at least as often as not. Reports an error for a non-list value of any
+   * other key.
+   */
   private textKeysAmong(keys: ReadonlySet<HistoryValue>): ReadonlySet<HistoryValue> {
     const values = this.operations.map((each) =>
       keys.has(each.key) ? (valueFound(each) ?? valueLeft(each) ?? null) : null,
@@ -286,7 +296,7 @@ class Assembly {
       operation.versions = { ...versions, ifVersion, ifModRevision };
     }
     if (call.kind === 'read') {
-      // Nil must be written out, because a missing value can mean that the file is damaged.
+      // A read of nil must say so explicitly, because a missing value can mean that the file is damaged.
       if (value === undefined) return remarks.refuse(at, 'the value of this read is missing');
       operation.result = this.valueOf(value, 'the value of a read');
       operation.stale ||= event.stale;
@@ -335,7 +345,10 @@ class Assembly {
     return key === undefined ? null : this.scalar(key, 'a key');
   }
 
-  /** Without appends, a list is more likely a misplaced pair of a key and a value. */
+  /**
+   * Converts a parsed value. A history without lists rejects a list, which is probably a misplaced
+   * `[key value]` pair.
+   */
   private valueOf(form: Form, what: string): HistoryValue {
     if (form.kind !== 'list') return this.scalar(form, what);
     if (form.items.length === 0) return null;
@@ -370,7 +383,7 @@ class Assembly {
   }
 }
 
-/** A read or a cas that fails on a missing key has changed nothing, and has seen nil. */
+/** Turns a read or a cas that failed with "no such key" into a successful read of nil. */
 function readNil(operation: Draft): void {
   if (operation.call.kind !== 'read' && operation.call.kind !== 'cas') return;
   operation.call = { kind: 'read' };

@@ -15,7 +15,7 @@ import {
   type ViolationWindow,
 } from './window.ts';
 
-/** The default number of steps for checking a history. */
+/** The default budget of search steps for checking a history. */
 export const HISTORY_STEPS_MAX = 10_000_000;
 
 /** The result of checking a history. */
@@ -26,19 +26,21 @@ export interface HistoryCheck {
   readonly operations: number;
   /** The number of keys. A history without keys counts as one. */
   readonly keys: number;
-  /** The steps taken, without those for making the window small. */
+  /** The search steps used, not counting those for minimizing the counterexample. */
   readonly steps: number;
   /** The operations that show the violation. Undefined if there is none. */
   readonly window: ViolationWindow | undefined;
 }
 
 /**
- * Checks whether some order of the operations explains every response, with each operation taking
- * effect between its call and its return. Failed operations and stale reads are left out. Unknown
- * ones may have taken effect at any time after their call, or never. The check stops at the first
- * violated key. Keys with few operations come first. `budget` is a number of steps for all keys
- * together, and again for making the window small. Source: J. Wing and C. Gong; G. Lowe, "Testing
- * for linearizability". Differs: see search.ts.
+ * Checks whether some order of the operations explains every response, with each operation taking effect
+ * between its call and its return. Failed operations and stale reads are left out. An operation with an unknown
+ * outcome may have taken effect at any time after its call, or never.
+ *
+ * Keys with few operations are checked first, and the check stops at the first violated key. `budget` is the
+ * number of search steps for all keys together. Minimizing the counterexample gets the same number again.
+ *
+ * Source: J. Wing and C. Gong; G. Lowe, "Testing for linearizability". Differs: see search.ts.
  */
 export function checkHistory(
   operations: readonly HistoryOperation[],
@@ -47,7 +49,7 @@ export function checkHistory(
   return checkFrom('nil', operations, budget);
 }
 
-/** As `checkHistory`, for keys that begin as `first` says. */
+/** Like `checkHistory`, but `first` says whether keys start as nil or with an unknown value. */
 export function checkFrom(
   first: FirstValue,
   operations: readonly HistoryOperation[],
@@ -79,8 +81,9 @@ export function checkFrom(
 }
 
 /**
- * Lists and revisions reveal so much about the order that trying the likely ones usually finds one,
- * or ends near a violation that a few operations prove. Only if neither happens are all orders tried.
+ * Checks the operations on one key. Lists and revisions reveal much of the true order, so for those a fast
+ * search first tries only the likely orders. It usually succeeds, or gets stuck near a violation that a few
+ * operations prove. Only if neither happens does the full search run.
  */
 function checkKey(
   all: readonly HistoryOperation[],
@@ -111,10 +114,16 @@ function checkKey(
   return findWindow(all, checked[result.stuckAt], first, { left: windowSteps });
 }
 
-/** The most returns that count as near. Each costs a pass over the history. */
+/**
+ * The most returns that are tested for a simple violation after the search is stuck. Each costs a pass over the
+ * history.
+ */
 const NEAR_MAX = 64;
 
-/** The operations that return from the one at `position` on: two for each that is in progress then. */
+/**
+ * The next successful operations to return, from the one at `position` on: twice as many as are in progress
+ * then.
+ */
 function nextReturns(all: readonly HistoryOperation[], position: number): HistoryOperation[] {
   const now = all[position].returnedAt;
   const later = all.filter(({ outcome, returnedAt }) => outcome === 'ok' && returnedAt >= now);

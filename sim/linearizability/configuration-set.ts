@@ -1,24 +1,26 @@
-// The configurations that the search has visited: the operations that are already ordered, and the
-// resulting state. The search visits none twice, and skips one with fewer unknown operations left
-// than a visited one. Source: G. Lowe, "Testing for linearizability", section 4 (memoization).
-// Differs: the comparison of unknowns.
+// The visited set of the linearizability search. A configuration here is Lowe's, not Raft's: the set of
+// operations that are already ordered, and the resulting state. The search visits no configuration twice. It
+// also skips one that differs from a visited one only by having used up more unknown operations.
+// Source: G. Lowe, "Testing for linearizability", section 4 (memoization). Differs: the comparison of unknowns.
 
 /**
- * The most integers in the set, which take 128 MB. A full set drops new configurations, which costs
- * only steps.
+ * The capacity of the set in 32-bit words (128 MB). A full set stores nothing new, which only slows the search.
  */
 const WORDS_MAX = 1 << 25;
 
-/** The fields of a group: hash, state, lowest open operation, last word, first member. */
+/** The size of a group's header: hash, state, `firstOpen`, `lastWord`, and the offset of its first member. */
 const GROUP_WORDS = 5;
-/** The fields of a member: next member. */
+/** The size of a group member's header, which is only the offset of the next member. */
 const MEMBER_WORDS = 1;
 
-/** The operations that are already ordered. */
+/**
+ * The set of operations that the search has already ordered. `firstOpen`, `lastWord` and `hash` summarize
+ * `bits`, and must be updated with it: the visited set compares only the words from `firstOpen` to `lastWord`.
+ */
 export interface Linearized {
-  /** One bit for each settled operation. */
+  /** One bit for each settled operation, that is, each one whose outcome is known. */
   readonly bits: Int32Array;
-  /** One bit for each unknown operation. */
+  /** One bit for each operation whose outcome is unknown. */
   readonly unknownBits: Int32Array;
   /** The first settled operation that is not ordered yet. */
   firstOpen: number;
@@ -29,11 +31,11 @@ export interface Linearized {
 }
 
 /**
- * A hash table of groups. The configurations of a group differ only in their unknown operations.
- * Groups with equal hashes are still kept apart.
+ * The visited configurations, as a hash table of groups. The members of a group differ only in the unknown
+ * operations that they have used. Groups are compared in full, so a hash collision cannot change a verdict.
  */
 export class ConfigurationSet {
-  /** The members compared so far, which count as steps. */
+  /** How many group members have been compared so far. The search charges each comparison to its budget. */
   compared = 0;
   private slots = new Int32Array(64);
   private words = new Int32Array(512);
@@ -41,12 +43,12 @@ export class ConfigurationSet {
   private groups = 0;
 
   /**
-   * Adds a configuration. Returns false if a visited one can lead at least as far: it has the same
-   * settled operations and the same state, and left at least the same unknown operations.
+   * Adds a configuration. Returns false if a visited configuration subsumes it: that one has the same settled
+   * operations and the same state, and has at least the same unknown operations still available.
    *
-   * One of the two may come directly after an unknown operation, and then cannot continue with a
-   * blind one (rule 4 in search.ts). That does not matter, because the search tried the blind
-   * operation before the unknown one, when it had more to choose from.
+   * The visited configuration may directly follow an unknown operation, and then could not continue with a
+   * blind write (rule 4 in search.ts). No order is lost by that, because the search already tried the blind
+   * write before the unknown operation, when it had more to choose from.
    */
   add(linearized: Linearized, state: number): boolean {
     const hash = mixed(linearized.hash, state);
@@ -62,7 +64,9 @@ export class ConfigurationSet {
     return true;
   }
 
-  /** Compares only words that can differ, and skips those in which all operations are ordered. */
+  /**
+   * Whether a configuration belongs to a group. Skips the leading words of `bits`, in which every bit is set.
+   */
   private isGroup(group: number, hash: number, linearized: Linearized, state: number): boolean {
     const { words } = this;
     const { bits, firstOpen, lastWord } = linearized;
@@ -75,7 +79,7 @@ export class ConfigurationSet {
     return true;
   }
 
-  /** Whether a member used only unknown operations that this configuration used too. */
+  /** Whether some member of the group has used a subset of the unknown operations in `unknownBits`. */
   private isCovered(group: number, unknownBits: Int32Array): boolean {
     const { words } = this;
     for (let member = words[group + 4]; member !== 0; member = words[member]) {

@@ -18,13 +18,13 @@ import { mayContain, stemOf } from './prefixes.ts';
 export interface Contradiction {
   readonly culprit: HistoryOperation;
   readonly other?: HistoryOperation;
-  /** The rule that they break, as a clause that can follow "but". */
+  /** The rule that the operations break, as a clause that can follow "but". */
   readonly rule: string;
 }
 
 /**
- * Looks for a contradiction that involves `culprit`. `prefix` has the operations on its key up to
- * its return, in the order of their calls. The latest one that contradicts it explains most.
+ * Looks for a contradiction that involves `culprit`. `prefix` has the operations on its key up to its return,
+ * sorted by call. Picks the latest contradicting operation, which makes the clearest report.
  */
 export function findContradiction(
   prefix: readonly HistoryOperation[],
@@ -42,14 +42,15 @@ export function findContradiction(
     if (operation.call.kind === 'delete') deletedUntil = Math.max(deletedUntil, until);
   }
   const isAppended = prefix.some(({ call }) => call.kind === 'append');
-  // An open first value can contain any item.
+  // An unknown initial value may contain any item, so this test needs a key that starts as nil.
   const alone = start === 'nil' ? surplusItem(prefix, culprit) : undefined;
   if (alone !== undefined) return { culprit, rule: alone };
   const stem = isAppended && culprit.call.kind === 'read' ? stemOf(culprit.result) : undefined;
   const first = itemsOf(culprit.result).at(0);
   const origins =
     first === undefined ? [] : prefix.filter((each) => itemsAdded(each).includes(first));
-  // If one operation alone added its first item, the list has not been replaced since then.
+  // If only one operation can have added the first item that the culprit read, the list was not replaced after
+  // it.
   const isOnSameList = (other: HistoryOperation): boolean =>
     start === 'nil' &&
     origins.length === 1 &&
@@ -74,7 +75,7 @@ function itemsAdded(operation: HistoryOperation): readonly string[] {
   return call.kind === 'append' ? [call.value] : itemsOf(valueLeft(operation));
 }
 
-/** An item that a list contains more often than it was added. */
+/** Describes an item that the culprit read more often than it was appended. Undefined if there is none. */
 function surplusItem(
   prefix: readonly HistoryOperation[],
   culprit: HistoryOperation,
@@ -94,7 +95,10 @@ function surplusItem(
   return undefined;
 }
 
-/** For two operations between which the value cannot have been replaced. The culprit read `stem`. */
+/**
+ * The rule of append-only values that two operations break, if any. Requires that nothing can have replaced the
+ * value between them. `stem` is what the culprit read.
+ */
 function appendRule(
   other: HistoryOperation,
   culprit: HistoryOperation,
@@ -110,7 +114,7 @@ function appendRule(
   return precedes(other, culprit) ? 'nothing could have shortened it in between' : undefined;
 }
 
-/** For two operations without a delete between them. */
+/** The rule of key versions that two operations break, if any. Requires that no delete can lie between them. */
 function versionRule(other: HistoryOperation, culprit: HistoryOperation): string | undefined {
   const left = versionLeft(other);
   const found = versionFound(culprit);
@@ -124,7 +128,10 @@ function versionRule(other: HistoryOperation, culprit: HistoryOperation): string
     : undefined;
 }
 
-/** Unlike a version, a key's revision never repeats, except for the 0 of a missing key. */
+/**
+ * The rule of `mod_revision` that two operations break, if any. It holds across deletes: unlike a version, a
+ * key's revision never repeats, except for the 0 of a missing key.
+ */
 function modRevisionRule(other: HistoryOperation, culprit: HistoryOperation): string | undefined {
   const { ifModRevision, modRevision } = culprit.versions ?? {};
   const found = (isUpdate(culprit) ? ifModRevision : modRevision) ?? 0;
@@ -142,8 +149,8 @@ function modRevisionRule(other: HistoryOperation, culprit: HistoryOperation): st
 }
 
 /**
- * Checks what keys have in common: the store's revision never decreases, and each update creates a
- * new one. Gaps are allowed, because the history may not include every client or key.
+ * Checks the store's revision across all keys: it never decreases, and each update creates a new one. Gaps are
+ * allowed, because the history may not include every client or key.
  */
 export function findRevisionContradiction(
   all: readonly HistoryOperation[],
@@ -162,7 +169,7 @@ export function findRevisionContradiction(
     while (precedes(byReturn[returned], culprit)) {
       const next = byReturn[returned++];
       const lead = highest === undefined ? 1 : revisionSeen(next) - revisionSeen(highest);
-      // The update that created a revision explains more than a read that saw it.
+      // For the report, prefer the update that created a revision to a read that saw it.
       if (lead > 0 || (lead === 0 && revisionCreated(next) !== undefined)) highest = next;
     }
     const created = revisionCreated(culprit);

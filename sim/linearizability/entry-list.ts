@@ -7,8 +7,10 @@ import type { HistoryOperation } from './operation.ts';
 export const HEAD = 0;
 
 /**
- * The calls and returns of settled operations, which certainly took effect. Unknown ones are kept
- * apart.
+ * The calls and returns of the settled operations, those whose outcome is known. Entries are numbered in time
+ * order, so comparing their numbers compares their times. A removed entry keeps its own links, so operations
+ * must be put back in the reverse order of their removal. Unknown operations have no return, and are not in the
+ * list.
  */
 export class EntryList {
   /** The positions of settled operations in the given list, in the order of their calls. */
@@ -48,7 +50,7 @@ export class EntryList {
     }
   }
 
-  /** Removes an operation, which is given by its call. */
+  /** Removes an operation's call and return from the list. `call` is the entry of its call. */
   lift(call: number): void {
     this.unlink(call);
     this.unlink(this.returnOf[call]);
@@ -77,8 +79,8 @@ export class EntryList {
   }
 
   /**
-   * Numbers calls and returns by time. At the same time, calls come first, so that the operations
-   * overlap.
+   * Numbers calls and returns in time order. On a tie the call comes first, so that the operations are
+   * concurrent.
    */
   private merge(
     operations: readonly HistoryOperation[],

@@ -1,9 +1,12 @@
-// The fields of etcd's requests and responses that `read-etcd.ts` understands, so that all others are named.
+// The fields of etcd's requests and responses that `read-etcd.ts` understands. Any other field is reported to
+// the user.
 // Source: github.com/etcd-io/etcd, tests/robustness/model/types.go.
 
 import { type Form, fieldsOf, isSet } from './form.ts';
 
-/** Fields by their plain names. Null if there is nothing more to understand inside one. */
+/**
+ * The known fields of an object, by normalized name. Each maps to its own known fields, or to null for a leaf.
+ */
 type Shape = ReadonlyMap<string, Shape | null>;
 
 function shape(plain: string, nested: Readonly<Record<string, Shape>> = {}): Shape {
@@ -18,7 +21,7 @@ const STEP = shape('type', {
   put: shape('key leaseid', { value: VALUE }),
   delete: shape('key'),
 });
-/** The reader names these requests as not checked, whatever they contain. */
+/** The kinds of requests that are reported as not checked, whatever they contain. */
 const OTHERS = 'leasegrant leaserevoke compact defragment';
 
 export const RANGE = STEP.get('range') ?? shape('');

@@ -27,13 +27,13 @@ function callText(operation: HistoryOperation): string {
   return `${call.kind}${values}${conditionText(operation)}`;
 }
 
-/** ` if version 2`, or nothing. */
+/** Formats an update's condition, such as ` if version 2`. Empty if it has none. */
 function conditionText({ versions = NO_VERSIONS }: HistoryOperation): string {
   const parts = fieldTexts({ version: versions.ifVersion, mod_revision: versions.ifModRevision });
   return parts.length === 0 ? '' : ` if ${parts.join(' and ')}`;
 }
 
-/** ` (version 2, revision 7)`, or nothing. */
+/** Formats a response's metadata, such as ` (version 2, revision 7)`. Empty if it has none. */
 function responseText({ versions = NO_VERSIONS }: HistoryOperation): string {
   const { version, modRevision, revision, deleted } = versions;
   const parts = fieldTexts({ version, mod_revision: modRevision, revision });
@@ -56,7 +56,7 @@ function outcomeText(operation: HistoryOperation): string {
     : outcome;
 }
 
-/** The items of a list that are shown on each side of the place that matters. */
+/** How many items of a long list are shown on each side of the first difference. */
 const ITEMS_AROUND = 4;
 
 /** Cuts long lists that were read down to the place where they first differ, or else to their end. */
@@ -78,11 +78,11 @@ function abridged(window: ViolationWindow): ViolationWindow {
   return { ...window, operations, culprit: operations[window.operations.indexOf(window.culprit)] };
 }
 
-/** Names operations and their times, for callers that know more than their order. */
+/** Lets a caller describe operations and their times in its own terms, such as request ids and ticks. */
 export interface OperationWords {
-  /** Such as `c1.2`. Begins a line. */
+  /** The name that begins an operation's line, such as `c1.2`. */
   readonly name: (operation: HistoryOperation) => string;
-  /** Such as `sent in tick 3, answered by n1 in tick 6`. */
+  /** When the operation ran, such as `sent in tick 3, answered by n1 in tick 6`. */
   readonly time: (operation: HistoryOperation) => string;
 }
 
@@ -129,8 +129,8 @@ function registerName({ key }: HistoryOperation): string {
 }
 
 /**
- * Says why no order explains the operations. `unit` names what their times count, or is a function
- * for the words.
+ * One sentence on why no order explains the operations. `unit` is the unit of their times, or custom
+ * formatters.
  */
 export function windowSentence(
   window: ViolationWindow,
@@ -176,7 +176,7 @@ function neverWritten(
   return `no operation wrote ${value}${culprit.key === null ? '' : ' there'}`;
 }
 
-/** `c1's write of 5`, `c1's cas from 4 to 5`. */
+/** Names a call with its process: `c1's write of 5`, `c1's cas from 4 to 5`. */
 function ownCall(operation: HistoryOperation): string {
   const client = `${processName(operation)}'s`;
   const { call } = operation;

@@ -1,12 +1,13 @@
-// The common tree for JSON and EDN, as far as histories need it, with the offset of every part.
+// The syntax tree that JSON and EDN histories are parsed into. Every node has its file offset, for error
+// messages.
 
-/** A value in a file. `at` is the offset of its first character. */
+/** A parsed JSON or EDN value. `at` is the offset of its first character. */
 export type Form =
   | { readonly kind: 'nil'; readonly at: number }
   /** A number, `true`, `false` or a symbol, as written. */
   | { readonly kind: 'plain'; readonly text: string; readonly at: number }
   | { readonly kind: 'text'; readonly text: string; readonly at: number }
-  /** Without its colon. */
+  /** An EDN keyword. `text` omits the colon. */
   | { readonly kind: 'keyword'; readonly text: string; readonly at: number }
   | { readonly kind: 'list'; readonly items: readonly Form[]; readonly at: number }
   /** Keys and values alternate. */
@@ -18,24 +19,27 @@ export interface FormProblem {
   readonly message: string;
 }
 
-/** The position of a reader. It stops at the first problem. */
+/**
+ * The state of a parser: its text and its offset. `problem` keeps the first syntax error, at which parsing
+ * stops.
+ */
 export interface Cursor {
   readonly text: string;
   /** Whether the text is JSON. Otherwise, it is EDN. */
   readonly isJson: boolean;
-  /** Whether the text is only one line of a file that goes on. */
+  /** Set if the text is a single line from the middle of a file, so that its end is not the end of the file. */
   readonly isLine?: true;
   at: number;
   problem: FormProblem | undefined;
 }
 
-/** Notes a problem. */
+/** Records a syntax error, unless the cursor already has one. */
 export function refuse(cursor: Cursor, at: number, message: string): undefined {
   cursor.problem ??= { at, message };
   return undefined;
 }
 
-/** Notes that something that starts at an offset has no end. */
+/** Records the error that the string, list or map which starts at `at` is never closed. */
 export function refuseCutOff(cursor: Cursor, at: number, what: string): undefined {
   const end = cursor.isLine
     ? 'does not end on its line'
@@ -56,12 +60,16 @@ export function nil(at: number): Form {
   return { kind: 'nil', at };
 }
 
-/** A name without what differs between `mod_revision`, `ModRevision` and `:mod-revision`. */
+/**
+ * Normalizes a field name, so that `mod_revision`, `ModRevision` and `:mod-revision` all become `modrevision`.
+ */
 export function plainName(name: string): string {
   return /^[a-z]*$/.test(name) ? name : name.toLowerCase().replace(/[-_?\s]/g, '');
 }
 
-/** The value of a key in a map, by its plain name. The last one if there are several, but the exact name comes first. */
+/**
+ * Looks up a field of a map by its normalized name. An exact spelling wins, and among duplicates the last one.
+ */
 export function fieldOf(form: Form | undefined, name: string): Form | undefined {
   if (form?.kind !== 'map') return undefined;
   const { items } = form;
@@ -77,14 +85,17 @@ export function fieldOf(form: Form | undefined, name: string): Form | undefined 
 
 /** A field of a map. */
 interface Field {
-  /** Its name as written, its plain name, and the key that has the name. */
+  /**
+   * `name` is the field's name as written, `field` the normalized name, `label` the parsed key and `form` the
+   * value.
+   */
   readonly name: string;
   readonly field: string;
   readonly label: Form;
   readonly form: Form;
 }
 
-/** None for other values than maps. */
+/** The fields of a map. Empty if the value is not a map. */
 export function fieldsOf(map: Form | undefined): readonly Field[] {
   const fields: Field[] = [];
   if (map?.kind !== 'map') return fields;
@@ -96,7 +107,7 @@ export function fieldsOf(map: Form | undefined): readonly Field[] {
   return fields;
 }
 
-/** The items of a list of two. */
+/** The two items of a two-item list. Undefined for any other value. */
 export function pairOf(form: Form | undefined): readonly Form[] | undefined {
   return form?.kind === 'list' && form.items.length === 2 ? form.items : undefined;
 }

@@ -1,6 +1,5 @@
-// The behaviour of an object, without time: the model that a history is checked against. The search
-// identifies operations by their position and states by integers, so that a step is a few array
-// reads.
+// The sequential specification that a history is checked against. The search identifies operations by their
+// index and states by integers, so that a step costs only a few array reads.
 
 /** The result of `step` if an operation cannot have this outcome in this state. */
 export const REJECTED = -1;
@@ -14,15 +13,21 @@ export const ROLE = {
   observer: 0,
   /** Replaces the value without a condition. */
   blind: 1,
-  /** Anything else. */
+  /** An update that depends on the current state, such as a cas or an append. */
   conditional: 2,
 } as const;
 
-/** A model that is prepared for one list of operations. */
+/**
+ * The sequential model for one list of operations, which its methods identify by index.
+ *
+ * The full search prunes by `roles`, `effects`, `hides` and `isPast`, so these must never claim too much, or
+ * the check raises false alarms. `spoils` and `strays` are heuristics, which only the search of likely orders
+ * uses.
+ */
 export interface PreparedModel {
   /** The state before the first operation. States are numbered from 0. */
   readonly initial: number;
-  /** Whether an observer can change the state, by revealing something that was not known. */
+  /** Whether a read can change the model's state, by revealing a value or a version that was unknown. */
   readonly learns: boolean;
   /** One of `ROLE`, by operation. */
   readonly roles: Uint8Array;
@@ -33,13 +38,22 @@ export interface PreparedModel {
    * effect.
    */
   step(state: number, operation: number): number;
-  /** Whether an operation leaves no trace of the one that led to this state. */
+  /**
+   * Whether an operation overwrites this state, so that nothing shows whether the previous operation happened.
+   */
   hides(state: number, operation: number): boolean;
-  /** Whether an operation cannot follow this state until the key is deleted. */
+  /**
+   * Whether the key's version is already higher than the operation found. Only a delete can then make it fit.
+   */
   isPast(state: number, operation: number): boolean;
-  /** Whether a step from `before` to `after` probably leaves no place for a pending operation. */
+  /**
+   * Heuristic: whether a step from `before` to `after` probably makes the `pending` operation impossible to
+   * order.
+   */
   spoils(before: number, after: number, pending: number): boolean;
-  /** Whether an operation that results in a state probably belongs elsewhere. */
+  /**
+   * Heuristic: whether the resulting state `after` suggests that the operation belongs elsewhere in the order.
+   */
   strays(after: number, operation: number): boolean;
   /** Start states that together stand for whatever the object held before these operations. */
   anyStart(): readonly number[];
@@ -47,7 +61,9 @@ export interface PreparedModel {
   everyStart(): readonly number[];
 }
 
-/** What each key holds before a history: nil, or a value of its own that the history does not name. */
+/**
+ * What each key holds before a history starts: nil, or (`open`) an unknown value that may differ between keys.
+ */
 export type FirstValue = 'nil' | 'open';
 
 export function startsOf(model: PreparedModel, first: FirstValue): readonly number[] {

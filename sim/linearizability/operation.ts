@@ -6,14 +6,16 @@
  */
 export type HistoryValue = string | null;
 
-/** Adds an item to a list, or characters to a text. All values of such a text are in quotes. */
+/**
+ * Appends an item to a list, or characters to a string. All values of a key that holds a string are in quotes.
+ */
 export interface AppendCall {
   readonly kind: 'append';
   readonly value: string;
   readonly to: 'list' | 'text';
 }
 
-/** The conditions of an update, and what a response says about the moment after its operation. */
+/** etcd-style metadata: an update's preconditions, and the versions and revisions that its response reports. */
 export interface Versions {
   /** The update takes effect only if the key has this version, and this revision. */
   readonly ifVersion?: number | undefined;
@@ -28,7 +30,10 @@ export interface Versions {
   readonly deleted?: boolean | undefined;
 }
 
-/** Has every field, so that all its copies have the same shape, which V8 reads faster. */
+/**
+ * Empty metadata. It lists every field, so that all objects spread from it have one shape, which V8 reads
+ * faster.
+ */
 export const NO_VERSIONS: Versions = {
   ifVersion: undefined,
   ifModRevision: undefined,
@@ -68,7 +73,10 @@ export interface HistoryOperation {
   readonly key: string | null;
   readonly call: HistoryCall;
   readonly invokedAt: number;
-  /** Infinity if it has not returned. An unknown operation may take effect even later. */
+  /**
+   * Infinity if the operation has not returned. One with an unknown outcome may take effect even after its
+   * return.
+   */
   readonly returnedAt: number;
   readonly outcome: HistoryOutcome;
   /** The value that a successful read returned, otherwise null. */
@@ -76,16 +84,22 @@ export interface HistoryOperation {
   /** Whether a read was allowed to return old data. Such reads are shown but not checked. */
   readonly stale: boolean;
   readonly versions?: Versions | undefined;
-  /** Where the operation stands, if its times do not say that: `line 3, time 10-20`. */
+  /**
+   * The operation's place in the input file, such as `line 3, time 10-20`. Absent if its times already show
+   * that.
+   */
   readonly origin?: string;
   /**
-   * Set if only the revision of the response is checked: the request, such as `range from a to b`. Such an operation
-   * is a stale read without a key.
+   * Describes a request of which only the response's revision is checked, such as `range from a to b`. Such a
+   * request is represented as a stale read without a key.
    */
   readonly request?: string;
   /** Whether a read found its key, but did not ask for the value. */
   readonly keysOnly?: true;
-  /** Whether it is no read or update that a client sent, but follows from a request, as the expiry of a lease does. */
+  /**
+   * Set if no client sent this operation, and the reader derived it from a request, as with the expiry of a
+   * lease.
+   */
   readonly implied?: true;
 }
 
@@ -151,7 +165,7 @@ export function revisionCreated(operation: HistoryOperation): number | undefined
   return versions?.revision ?? versions?.modRevision;
 }
 
-/** The items of a list. None for other values. */
+/** The items of a list value. Empty if the value is not a list. */
 export function itemsOf(value: HistoryValue | undefined): readonly string[] {
   if (value?.startsWith('[') !== true) return [];
   return value.slice(1, -1).match(/"[^"\\]*(?:\\.[^"\\]*)*"|[^ ]+/g) ?? [];

@@ -3,9 +3,9 @@
 
 import { type AppendCall, type HistoryValue, itemsOf } from './operation.ts';
 
-/** The number of nil. */
+/** The id of the value nil. */
 export const NIL = 0;
-/** The number of all values that no operation looks for, whatever is appended to them. */
+/** The id shared by all values that no operation reads or compares with, even after further appends. */
 export const UNSEEN = 1;
 
 /** A value without its closing bracket or quote, so that an append only adds characters. */
@@ -20,7 +20,7 @@ function suffixOf({ value, to }: AppendCall): string {
   return to === 'list' ? `${value} ` : value.slice(1, -1);
 }
 
-/** False if a stem certainly lacks what an append added. */
+/** Whether a value's stem may contain what an append added. False means that it certainly does not. */
 export function mayContain(stem: string, call: AppendCall): boolean {
   return stem.includes(call.to === 'list' ? ` ${suffixOf(call)}` : suffixOf(call));
 }
@@ -32,9 +32,13 @@ interface Prefix {
   readonly length: number;
 }
 
-/** The prefixes of some values. The cost of an append does not depend on the length of the value. */
+/**
+ * Gives an integer id to each prefix of the values that operations read or compare with. If reads return only
+ * `[1 2 3]`, then nil, `[1]`, `[1 2]` and `[1 2 3]` have their own ids, while `[2]` and `[1 3]` are both
+ * `UNSEEN`. The cost of an append does not depend on the length of the value.
+ */
 export class Prefixes {
-  /** Sorted. None is a prefix of another. */
+  /** The stems of the observed values, sorted. None is a prefix of another. */
   private readonly stems: readonly string[];
   private readonly items: ReadonlySet<string>;
   private readonly prefixes: Prefix[];
@@ -50,12 +54,12 @@ export class Prefixes {
     ];
   }
 
-  /** The number of a value. */
+  /** The id of a value. */
   of(value: HistoryValue): number {
     return this.extended(NIL, stemOf(value));
   }
 
-  /** The numbers of a value and of all values that appends can turn into it, the longest first. */
+  /** The ids of a value and of all its prefixes, longest first. */
   leadingTo(value: HistoryValue): number[] {
     const isText = value?.startsWith('"') === true;
     const parts = isText ? value.slice(1, -1).match(/\\u.{4}|\\?./gs) : itemsOf(value);
@@ -67,20 +71,20 @@ export class Prefixes {
     return [this.of(value), ...numbers.reverse()];
   }
 
-  /** The number of a value after an append. */
+  /** The id of the value that results from appending to the value with the id `number`. */
   after(number: number, call: AppendCall): number {
     const suffix = suffixOf(call);
     if (number !== NIL || suffix === '') return this.extended(number, suffix);
     return this.extended(NIL, `${call.to === 'list' ? '[ ' : '"'}${suffix}`);
   }
 
-  /** False if an append always results in `UNSEEN`. */
+  /** Whether any observed value may contain what this append adds. */
   mayShow(call: AppendCall): boolean {
     if (call.to === 'list') return this.items.has(call.value);
     return this.stems.some((stem) => mayContain(stem, call));
   }
 
-  /** Whether appends can turn a value into another one that is looked for. */
+  /** Whether the value with this id is a proper prefix of an observed value. */
   canGrow(number: number): boolean {
     const { first, end, length } = this.prefixes[number];
     return first < end && this.stems[first].length > length;

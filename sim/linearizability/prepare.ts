@@ -5,7 +5,7 @@ import type { HistoryOperation } from './operation.ts';
 import { registerModel, withoutIdle } from './register.ts';
 import { StoreModel, withoutUnseenAppends } from './store.ts';
 
-/** Whether the last written value is all there is to know about a key. */
+/** Whether a key is a plain register: none of its operations appends, or has versions or revisions. */
 export function isRegister(operations: readonly HistoryOperation[]): boolean {
   return operations.every(({ call, versions }) => call.kind !== 'append' && versions === undefined);
 }

@@ -7,10 +7,13 @@ import { type Event, FUNCTIONS, readEvent, type Stamp } from './read-event.ts';
 import { hasSuccess, isUnanswered, readOutput } from './read-output.ts';
 import { type Remarks, theField } from './remarks.ts';
 
-/** The fields of a record. Porcupine only draws `Metadata`. */
+/** The known fields of a Porcupine record. `Metadata` only serves Porcupine's visualization. */
 const FIELDS = ['clientid', 'input', 'call', 'output', 'return', 'metadata'];
 
-/** Whether values are such records. The first few decide, so that a damaged one gets the right message. */
+/**
+ * Whether the values are Porcupine records. A vote of the first three decides, so one damaged record cannot
+ * mislead.
+ */
 export function areCallRecords(forms: readonly Form[]): boolean {
   const first = forms.slice(0, 3);
   return first.length > 0 && 2 * first.filter(isCallRecord).length >= first.length;
@@ -26,16 +29,17 @@ export function clientOf(record: Form): Form {
   return fieldOf(record, 'clientid') ?? { kind: 'plain', text: '0', at: record.at };
 }
 
-/** Where a record stands. */
+/** The location of a record in the input files. */
 export interface Place {
   readonly line: number;
-  /** Such as `line 3`, or `client-1/operations.json:3`. */
+  /** The location as reports print it: `line 3`, or `client-1/operations.json:3`. */
   readonly shown: string;
 }
 
 /**
- * The events of records. Each return follows its call at once, because a client's operations may overlap. Their times
- * are ranks, because nanoseconds since 1970 do not fit into a number.
+ * Converts Porcupine records into call and return events. Each return is listed right after its call, so that
+ * they pair up even if a client's operations overlap. Timestamps are replaced by their ranks, because
+ * nanoseconds since 1970 do not fit into a double.
  */
 export function readCalls(
   records: readonly Form[],
@@ -82,7 +86,9 @@ function functionOf(input: Form | undefined): Event['f'] | undefined {
   return FUNCTIONS.get(plainName(wordOf(nameOf(input)) ?? ''));
 }
 
-/** `flagged` are the functions that have `Ok: true` somewhere. */
+/**
+ * Converts one Porcupine record into events. `flagged` has the functions for which some record has `Ok: true`.
+ */
 function eventsOf(
   record: Form,
   call: Stamp,

@@ -1,5 +1,6 @@
-// Turns the requests and responses of etcd's robustness tests into operations on single keys. What has no model is
-// named, and replaced by operations that allow more, so it raises no false alarm.
+// Turns the requests and responses of etcd's robustness tests into operations on single keys. Anything that the
+// model lacks is reported as not checked, and replaced by more permissive operations, so it raises no false
+// alarm.
 // Source: github.com/etcd-io/etcd, tests/robustness/model.
 
 import { otherFields, RANGE, REQUEST, RESPONSE } from './etcd-fields.ts';
@@ -14,7 +15,7 @@ export interface Exchange {
   readonly output: Form;
   /** Whether the client got no answer. */
   readonly isUnknown: boolean;
-  /** An event with the process, and the time of the call. */
+  /** The template for this request's events, with its process and the time of its call. */
   readonly blank: Event;
   readonly end: Stamp;
 }
@@ -22,13 +23,13 @@ export interface Exchange {
 /** Requests that change no key. A revoked lease does, but `expiryOf` covers that. */
 const HARMLESS = ['leaseGrant', 'leaseRevoke', 'compact', 'defragment'];
 
-/** A request has a field that is named like its type. */
+/** Whether an `Input` is an etcd request, which has an object in the field that its `Type` names. */
 export function isEtcdRequest(input: Form): boolean {
   const type = wordOf(fieldOf(input, 'type'));
   return type !== undefined && fieldOf(input, type.toLowerCase())?.kind === 'map';
 }
 
-/** Calls, each followed by its return. */
+/** Converts an etcd request and its response into events, with each call directly followed by its return. */
 export function etcdEvents(exchange: Exchange, remarks: Remarks): readonly Event[] {
   const { input, output } = exchange;
   const type = wordOf(fieldOf(input, 'type')) ?? '';
@@ -87,7 +88,8 @@ function transaction(exchange: Exchange, remarks: Remarks): readonly Event[] {
     if (conditions.length > 0)
       remarks.skip(input.at, 'conditions, except on the one key that is updated');
     if (isUnknown) return stepsOf([...onSuccess, ...onFailure]);
-    // No single step has the revision of the response. A transaction of serializable reads may have an old one.
+    // Check the response's revision separately if no single step carries it. Skip that for a transaction with
+    // serializable reads, whose revision may be old.
     const needsHeader = taken.length !== 1 && !taken.map(bodyOf).some(isSerializable);
     return [...stepsOf(taken), ...(needsHeader ? header(exchange, 'transaction', remarks) : [])];
   }
@@ -105,12 +107,15 @@ const STEPS = new Map<string | undefined, 'range' | 'put' | 'delete'>([
   ['delete-operation', 'delete'],
 ]);
 
-/** A step has a field for each kind of step. */
+/** The body of a transaction's step: its field `range`, `put` or `delete`, as its type says. */
 function bodyOf(step: Form): Form | undefined {
   return fieldOf(step, STEPS.get(wordOf(fieldOf(step, 'type'))) ?? '');
 }
 
-/** A condition without a version compares the revision, which is 0 for a missing key. */
+/**
+ * Adds a transaction's condition to a call. Without a version, it compares the revision, which is 0 for a
+ * missing key.
+ */
 function guard(call: Event, condition: Form, remarks: Remarks): void {
   const version = fieldOf(condition, 'expectedversion');
   const revision = fieldOf(condition, 'expectedrevision') ?? zero(condition.at);
@@ -147,7 +152,7 @@ function range(exchange: Exchange, step: Step, remarks: Remarks): readonly Event
   return revisionOnly(exchange, { request: name }, isCurrent, remarks);
 }
 
-/** The revision of a response that belongs to no single read or update. */
+/** Events that check only a response's revision, for a request that is not a single read or update. */
 function header(exchange: Exchange, request: string, remarks: Remarks): readonly Event[] {
   return exchange.isUnknown
     ? []
@@ -189,7 +194,7 @@ function get(
   end.value = found === undefined ? nil(at) : valueOf(fieldOf(found, 'value'), at);
   if (found !== undefined && isSet(fieldOf(request, 'keysonly'))) {
     call.marks = { keysOnly: true };
-    // With versions, the operation gets the model that can leave a value open.
+    // Setting `versions` selects `StoreModel`, which, unlike the register model, allows a read without a value.
     end.versions ??= NO_VERSIONS;
   }
   const revision = found === undefined ? zero(at) : fieldOf(found, 'modrevision');
@@ -220,7 +225,10 @@ function update(
   return [call, end, ...expiryOf(call)];
 }
 
-/** A key with a lease can be deleted at any later time. */
+/**
+ * Models the expiry of a key's lease as a delete with an unknown outcome, which can take effect at any later
+ * time.
+ */
 function expiryOf(put: Event): readonly Event[] {
   const stamp = { ...put.stamp, origin: `the lease of ${put.stamp.origin ?? ''}` };
   const call: Event = { ...put, stamp, f: 'delete', value: undefined, marks: { implied: true } };
@@ -250,7 +258,10 @@ function pair(
   return [call, end];
 }
 
-/** The bytes from which a report has only the hash of a value. The put of a transaction has the value even so. */
+/**
+ * etcd's reports replace a value of at least this many bytes by its hash. A put in a transaction keeps the
+ * whole value, so the reader must hash it to compare the two.
+ */
 const HASHED_BYTES = 20;
 
 function valueOf(form: Form | undefined, at: number): Form {

@@ -1,4 +1,4 @@
-// Reads the fields of one event, and names those that it does not understand.
+// Reads one event of a history, and reports the fields that it does not understand.
 
 import { fieldOf, fieldsOf, type Form, isSet, plainName, wordOf } from './form.ts';
 import { isMissingKey } from './missing-key.ts';
@@ -10,11 +10,11 @@ import {
 } from './operation.ts';
 import { type Remarks, theField } from './remarks.ts';
 
-/** When an event happened, and where it stands. */
+/** An event's logical time, and its location in the input file. */
 export interface Stamp {
   readonly time: number;
   readonly line: number;
-  /** As in `HistoryOperation`. */
+  /** The location as reports print it: see `HistoryOperation.origin`. */
   readonly origin?: string;
 }
 
@@ -34,7 +34,7 @@ export interface Event {
   versions: Versions | undefined;
   /** Whether the operation failed because its key does not exist. */
   foundNoKey?: true;
-  /** What the operation of a call has besides. */
+  /** Extra fields that are copied from a call to its operation. */
   marks?: Pick<HistoryOperation, 'request' | 'keysOnly' | 'implied'>;
 }
 
@@ -48,31 +48,38 @@ const SPELLINGS: readonly (readonly [Event['f'], ...string[]])[] = [
   ['scan', 'range', 'list', 'watch'],
 ];
 
-/** The functions, by each of their names. */
+/** Maps each accepted spelling of a function, such as `get` or `r`, to its canonical name. */
 export const FUNCTIONS: ReadonlyMap<string | undefined, Event['f']> = new Map(
   SPELLINGS.flatMap((names) => names.map((name) => [name, names[0]] as const)),
 );
 
-/** What an event can be. */
+/** Jepsen's event types. */
 export const TYPES = ['invoke', 'ok', 'fail', 'info'];
 const COMMON_FIELDS = ['process', 'type', 'f', 'key', 'value'];
 
-/** Fields that repeat the order of the events. They are only named if they contradict it. */
+/**
+ * Fields that restate the order of the events. They are reported only if they contradict the order in the file.
+ */
 export const ORDER_FIELDS = ['time', 'index', 'timestamp'];
 
 /** Fields that say where or how fast an operation ran, which no verdict depends on. */
 const HARMLESS = /^(?:node|latency|duration)$/;
 
-/** Fields that say why an operation failed or has no result, which the type of its event has settled. */
+/**
+ * Matches the fields that give the reason for a failure. The event's type, not this reason, decides the
+ * outcome.
+ */
 const REASONS = /^(?:err|error|exception|reason|message)$/;
 
-/** The names of the field `key`. */
+/** The accepted spellings of the field `key`. */
 const KEY_NAMES = ['key', 'k', 'keyname', 'keyid', 'register'];
 
-/** The process of every event that does not come from a client. */
+/** The name of Jepsen's fault-injecting process, whose events are skipped. */
 const NEMESIS = 'nemesis';
 
-/** Reads an event. Undefined for other processes than clients, and after a mistake. */
+/**
+ * Reads an event. Undefined if it is not a client's event, or if it is invalid, which `remarks` then records.
+ */
 export function readEvent(form: Form, stamp: Stamp, remarks: Remarks): Event | undefined {
   const { at } = form;
   const refuse = (field: string, message: string): undefined =>
@@ -84,7 +91,8 @@ export function readEvent(form: Form, stamp: Stamp, remarks: Remarks): Event | u
   const who = fieldOf(form, 'process');
   const process = processOf(who);
   if (process === NEMESIS) return undefined;
-  // Keywords also name other helpers of a test, which have functions of their own.
+  // Other non-client processes also have keywords as names, and functions that we do not know. Skip their
+  // events.
   if (who?.kind === 'keyword' && f === undefined) {
     if (type !== 'info') remarks.ignore(at, `the events of \`:${who.text.slice(0, 40)}\``);
     return undefined;
@@ -115,12 +123,15 @@ export function readEvent(form: Form, stamp: Stamp, remarks: Remarks): Event | u
   return event;
 }
 
-/** Elle needs no `f`, because all its operations are transactions. */
+/** Whether a value is a list of lists. That marks a transaction in Elle's histories, which may omit `f`. */
 function areSteps(value: Form | undefined): boolean {
   return value?.kind === 'list' && value.items.every(({ kind }) => kind === 'list');
 }
 
-/** Some tests call a transaction `read` or `write`, as in `:f :write, :value [[:w 5 7]]`. */
+/**
+ * Whether a value is a list of `[function key value]` steps. Some tests label such a transaction `read` or
+ * `write`, as in `:f :write, :value [[:w 5 7]]`.
+ */
 function namesFunctions(value: Form | undefined): boolean {
   const isStep = (step: Form): boolean =>
     step.kind === 'list' && step.items.length === 3 && FUNCTIONS.has(wordOf(step.items[0]));
@@ -135,7 +146,7 @@ export function readFields(
   remarks: Remarks,
 ): void {
   const isAnswered = event.type === 'invoke' || event.type === 'ok';
-  // Porcupine's operations have their own times.
+  // Porcupine records are ordered by their own timestamps, so a field such as `time` is an unknown field there.
   const isOrdered = taken === COMMON_FIELDS && event.stamp.origin === undefined;
   let seen = 0;
   for (const { name, field, form } of fieldsOf(map)) {
@@ -175,7 +186,7 @@ function readField(name: string, form: Form, event: Event, remarks: Remarks): vo
   } else if (field === 'stale' || field === 'serializable') {
     event.stale ||= isGiven;
   } else if (KEY_NAMES.includes(field) && event.key === undefined) {
-    // Left out, it would merge all keys into one.
+    // Ignoring this spelling of `key` would merge all keys into one register.
     event.key = form;
   } else if (field === 'succeeded') {
     event.succeeded = isGiven;

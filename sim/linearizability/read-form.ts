@@ -45,7 +45,10 @@ function skipSpace(cursor: Cursor): void {
   }
 }
 
-/** Also the no-break spaces of text that was copied from a page, and the byte order marks of joined files. */
+/**
+ * Whether a character is white space. Includes no-break spaces from copied text, and byte order marks in joined
+ * files.
+ */
 function isSpace(code: number): boolean {
   if (code >= 0xa0) return /[\s\u200b]/.test(String.fromCharCode(code));
   return code === 32 || (code >= 9 && code <= 13);
@@ -84,7 +87,7 @@ function readSequence(
     if (isJson && items.length > 0) {
       const wanted = isValue ? 'a colon' : `a comma or ${close}`;
       if (next !== (isValue ? ':' : ',')) {
-        // What is missing at the end of a line is a mistake of that line.
+        // Report a separator that is missing at the end of a line on that line, not on the next.
         const place = text.slice(last, cursor.at).includes('\n') ? last : cursor.at;
         return refuse(cursor, place, `expected ${wanted}`);
       }
@@ -113,7 +116,7 @@ function readSequence(
 function readText(cursor: Cursor): Form | undefined {
   const { text, at, isJson } = cursor;
   let end = at + 1;
-  // In JSON, a text ends on its line, so that an incomplete line is reported where it is.
+  // A JSON string cannot span lines. Stop at the line's end, so that the error points at the incomplete line.
   while (end < text.length && text.charAt(end) !== '"' && !(isJson && text.charAt(end) === '\n')) {
     end += text.charAt(end) === '\\' ? 2 : 1;
   }
@@ -138,7 +141,10 @@ function unescaped(text: string): string {
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
 
-/** `#{…}` is a set, `#tag x` is x. `##Inf`, `##NaN` and Clojure's `#'name` stand alone. */
+/**
+ * Reads EDN that starts with `#`. The set `#{…}` becomes a list, and `#tag x` becomes x. `##Inf`, `##NaN` and
+ * Clojure's `#'name` are single tokens.
+ */
 function readTagged(cursor: Cursor, depth: number): Form | undefined {
   const { text, at } = cursor;
   if (/[#']/.test(text.charAt(at + 1))) return readEdnToken(cursor);
@@ -163,7 +169,7 @@ function skipToken(cursor: Cursor, stops: string): void {
 
 function readEdnToken(cursor: Cursor): Form {
   const { text, at } = cursor;
-  // A character: a backslash and at least one more character, whatever it is.
+  // An EDN character literal: the character after the backslash belongs to it, even if it is a delimiter.
   if (text.charAt(at) === '\\') cursor.at += 2;
   skipToken(cursor, EDN_STOPS);
   const token = text.slice(at, cursor.at);
@@ -175,7 +181,7 @@ function readEdnToken(cursor: Cursor): Form {
   return { kind: 'plain', text: plainNumber(token), at };
 }
 
-/** With the numbers that Python adds to JSON. */
+/** Matches JSON's booleans and numbers, and the `NaN` and `Infinity` that Python writes. */
 const JSON_PLAIN = /^(true|false|NaN|-?Infinity|-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?)$/;
 
 function readJsonToken(cursor: Cursor): Form | undefined {
@@ -189,10 +195,7 @@ function readJsonToken(cursor: Cursor): Form | undefined {
   return refuse(cursor, at, `${token.slice(0, 40) || text.charAt(at)} is not valid JSON`);
 }
 
-/**
- * A number in the form that is compared. Whole numbers lose a plus sign, leading zeros and the
- * suffix `N`.
- */
+/** Normalizes an integer for comparison: drops a plus sign, leading zeros and Clojure's suffix `N`. */
 function plainNumber(text: string): string {
   if (text.charAt(0) > '0' && !text.endsWith('N')) return text;
   const whole = /^([+-]?)0*(\d+)N?$/.exec(text);

@@ -1,5 +1,5 @@
-// Reads a history from the text of a file. The text shows its format: JSON or EDN, with one value
-// per event or per operation or one list of them, or the lines of Jepsen's log.
+// Reads a history file, and detects its format from the content. It may be JSON or EDN, with one value per
+// event or per operation, or with one list of such values. It may also be Jepsen's log.
 
 import { assemble, START } from './assemble.ts';
 import { type Cursor, fieldOf, type Form, type FormProblem } from './form.ts';
@@ -10,14 +10,14 @@ import { readForm } from './read-form.ts';
 import { type Occurrences, Remarks, theField } from './remarks.ts';
 import { type HistoryFile, Source } from './source.ts';
 
-/** Something in a file that its operations do not express, so that their check says nothing about it. */
+/** A feature of a history file that the check does not cover. */
 export interface Unchecked {
-  /** Such as `reads of several keys`. */
+  /** A description of the feature, such as `reads of several keys`. */
   readonly what: string;
-  /** How often it occurs, and in which line first. */
+  /** How often the feature occurs. `line` is its first occurrence. */
   readonly count: number;
   readonly line: number;
-  /** The file of that line, if there are several. */
+  /** The file that `line` is in, if the history has several files. */
   readonly file?: string;
 }
 
@@ -26,12 +26,15 @@ export type HistoryRead =
   | {
       readonly ok: true;
       readonly operations: readonly HistoryOperation[];
-      /** What the times of the operations refer to. */
+      /** Whether the operations' times are line numbers or event numbers. */
       readonly unit: 'lines' | 'events';
       readonly unchecked: readonly Unchecked[];
       /** Fields that the reader does not understand. The operations are those of the history without them. */
       readonly ignored?: readonly Unchecked[];
-      /** The answered reads whose values are not checked. Not all of them are among the operations. */
+      /**
+       * The number of successful reads whose values are not checked, including range reads that are not in
+       * `operations`.
+       */
       readonly readsLeftOut?: number;
     }
   | {
@@ -39,15 +42,13 @@ export type HistoryRead =
       readonly line: number;
       readonly column: number;
       readonly message: string;
-      /** The file of that line, if there are several. */
+      /** The file that `line` is in, if the history has several files. */
       readonly file?: string;
     };
 
 /** How a history is read. */
 export interface HistoryReadOptions {
-  /**
-   * Whether every value is a pair of a key and a value. If false, the values themselves show it.
-   */
+  /** Whether every value is a `[key value]` pair. If false, the reader detects such pairs by itself. */
   readonly keyed: boolean;
   /** The value of every key at the start, in JSON or EDN. It becomes a write by the process `the start`. */
   readonly initial?: string | undefined;
@@ -68,7 +69,10 @@ export function readHistory(
   return readHistoryFiles([{ name: '', text }], options);
 }
 
-/** Reads one history from several files. That needs times in all of them, so `clientsIn` must know their clients. */
+/**
+ * Reads one history from one or more files. Several files can be merged only if their operations have
+ * timestamps, which is the case if `clientsIn` is defined for each.
+ */
 export function readHistoryFiles(
   files: readonly HistoryFile[],
   { keyed, initial, anyInitial = false, ignoreNilReads = false }: HistoryReadOptions,
@@ -101,7 +105,7 @@ export function readHistoryFiles(
   };
 }
 
-/** Every store passes a history without a result that is checked. Undefined if there is such a result. */
+/** Why a history has no checkable result, so that any store would pass it. Undefined if it has one. */
 function whyNoEvidence(
   events: readonly Event[],
   operations: readonly HistoryOperation[],
@@ -114,7 +118,7 @@ function whyNoEvidence(
   return operations.some(isEvidence) ? undefined : 'only reads that are left out succeeded';
 }
 
-/** The clients in a text whose operations have their own times. Undefined for the other forms, and for other texts. */
+/** The client ids in a file of timestamped Porcupine records. Undefined for any other text. */
 export function clientsIn(text: string): ReadonlySet<string> | undefined {
   if (!/["':]call\b/i.test(text)) return undefined;
   const { forms } = new Source([{ name: '', text }]).read();
@@ -146,7 +150,7 @@ function eventsOf(
   return { events: events.filter((event) => event !== undefined), unit };
 }
 
-/** The order of the events in the file counts. Names a field such as `time` where it gives another order. */
+/** Reports each place where a field such as `time` decreases. The check still uses the order in the file. */
 function noteDisorder(forms: readonly Form[], name: string, remarks: Remarks): void {
   let last: string | undefined;
   for (const event of forms) {
@@ -159,7 +163,10 @@ function noteDisorder(forms: readonly Form[], name: string, remarks: Remarks): v
   }
 }
 
-/** What is not one value is a text, because a shell takes the quotes away. */
+/**
+ * Parses the initial value. Input that is not a single value is taken as a string, because a shell strips the
+ * quotes.
+ */
 function initialForm(text: string): Form {
   const cursor: Cursor = { text: text.trim(), isJson: false, at: 0, problem: undefined };
   const form = readForm(cursor);

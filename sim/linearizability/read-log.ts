@@ -9,10 +9,12 @@ import { readForm } from './read-form.ts';
 const MARK =
   /\bjepsen\.(?:util|print)(?:\s-|:)?\s+(?=\d+(?:\s|$)|:\S|\S+\s+:(?:invoke|ok|fail|info)\b)/;
 
-/** The same for any other logger. Here, only the type shows that a line is an event. */
+/**
+ * Matches the text before an operation for any other logger. Only a type such as `:invoke` then marks an event.
+ */
 const OTHER_MARK = /\S[ \t]+(?=\d+[ \t]+:(?:invoke|ok|fail|info)\b)/;
 
-/** The process, the type and the function. The value follows. */
+/** Captures the process, the type and the function of a logged event. The value follows. */
 const EVENT = /^(\S+)\s+:([^\s:]+)\s+:(\S+)(?:\s+|$)/;
 
 /** How an event of `history.txt` begins, even if it is cut off. */
@@ -23,7 +25,7 @@ export function isLog(text: string): boolean {
   return /^\s*(?:[^\s[({#;]|\[\w|#\s)/.test(text) && markOf(text) !== undefined;
 }
 
-/** Undefined for `history.txt`, whose lines begin with their events. */
+/** The pattern of the logger's prefix in this log. Undefined for `history.txt`, whose lines have no prefix. */
 function markOf(text: string): RegExp | undefined {
   if (MARK.test(text)) return MARK;
   return !/^\s*\S+\s+:/.test(text) && OTHER_MARK.test(text) ? OTHER_MARK : undefined;
@@ -60,7 +62,10 @@ function endOfMark(line: string, mark: RegExp): number | undefined {
   return found === null ? undefined : found.index + found[0].length;
 }
 
-/** Every line of `history.txt` is an event, except that the error of the `last` one can go on for several lines. */
+/**
+ * The offset of the event in a line of `history.txt`. Undefined if the line continues the error of the `last`
+ * event.
+ */
 function startOfEvent(line: string, last: string): number | undefined {
   const own = line.trimStart();
   const type = EVENT.exec(last.trimStart())?.[2];
@@ -68,7 +73,7 @@ function startOfEvent(line: string, last: string): number | undefined {
   return isEvent || (type !== 'info' && type !== 'fail') ? line.length - own.length : undefined;
 }
 
-/** Lines of a log begin alike, except for their times. */
+/** Replaces each digit by 0, so that the beginnings of log lines can be compared without their timestamps. */
 function withoutDigits(line: string): string {
   return line.replace(/\d/g, '0');
 }
@@ -110,7 +115,7 @@ function plain(text: string, at: number): Form {
   return { kind: 'plain', text, at };
 }
 
-/** The field `value`, which must end on the same line. Jepsen writes the field `error` after it. */
+/** Reads a logged event's value, which must end on its line. Any text after it becomes the field `error`. */
 function readValue(cursor: Cursor, line: string, start: number, at: number): readonly Form[] {
   const end = start + line.length;
   if (at >= end) return refuse(cursor, end, 'the value is missing; is the file cut off?') ?? [];
@@ -131,14 +136,17 @@ function readValue(cursor: Cursor, line: string, start: number, at: number): rea
   return [VALUE, moved(value, at), ...error];
 }
 
-/** The field `error` of a failure, which follows its value. A log can have any text there, so no text is a mistake. */
+/**
+ * Reads the error that follows a failed event's value. A log may have any text there, so syntax errors are
+ * ignored.
+ */
 function readError(text: string, at: number): readonly Form[] {
   const inLine: Cursor = { text, isJson: false, at: 0, problem: undefined };
   const error = readForm(inLine) && readForm(inLine);
   return error === undefined ? [] : [ERROR, moved(error, at)];
 }
 
-/** A value with offsets that count from the start of the file. */
+/** Shifts all offsets in a parsed value, so that they count from the start of the file. */
 function moved(form: Form, by: number): Form {
   const at = form.at + by;
   if (form.kind !== 'list' && form.kind !== 'map') return { ...form, at };

@@ -7,7 +7,7 @@ import { isMissingKey } from './missing-key.ts';
 import type { Event } from './read-event.ts';
 import { type Remarks, theField } from './remarks.ts';
 
-/** Fields with an error, or with a word for its absence. */
+/** Matches the names of error fields. Such a field can also hold a word for "no error", such as `OK`. */
 const ERRORS = /^(?:client)?err(?:or)?(?:s|msg|message|code)?$|^exception$/;
 const NO_ERROR = /^(?:ok|success|none|nil|<nil>|null|noerror)$/;
 /** Flags that say that the client does not know the result. */
@@ -16,7 +16,7 @@ const UNANSWERED = /^(?:unknown|timeout|timedout|persisted|partialresponse)$/;
 const SUCCESS = /^(?:ok|success|swapped)$/;
 const PRESENCE = /^(?:exists|found)$/;
 
-/** What an `Output` says. */
+/** The outcome of an operation, as read from the `Output` of its Porcupine record. */
 export interface Output {
   readonly type: 'ok' | 'info';
   readonly succeeded: boolean;
@@ -31,12 +31,17 @@ export function isUnanswered(output: Form | undefined): boolean {
   return fieldsOf(output).some(({ field, form }) => isFailure(field, form));
 }
 
-/** Whether the flag for success is true. Where it never is, it may only be the zero value of a struct. */
+/**
+ * Whether an `Output` has a success flag that is true. A flag that is never true may be just Go's zero value.
+ */
 export function hasSuccess(output: Form | undefined): boolean {
   return fieldsOf(output).some(({ field, form }) => SUCCESS.test(field) && isFlag(form, true));
 }
 
-/** `usesSuccess`: whether any operation with the function of this call `hasSuccess`. */
+/**
+ * Reads an operation's outcome. `usesSuccess`: whether any operation with the same function has a true success
+ * flag.
+ */
 export function readOutput(
   output: Form,
   call: Event,
@@ -70,7 +75,8 @@ export function readOutput(
     } else if (!usesSuccess && !isUpdate) remarks.ignore(form.at, theField(name));
     else {
       isUnknown = true;
-      // For a read, it can mean a missing key. If it is never true, it can mean nothing at all.
+      // The false flag is ambiguous: for a read it may mean a missing key, and a flag that is never true may be
+      // unused.
       if (isRead || !usesSuccess)
         remarks.skip(form.at, `the result of a ${call.f} whose \`${name}\` is false`);
     }
@@ -93,7 +99,7 @@ function plainOutput(output: Form, call: Event, remarks: Remarks): Output {
   return answered;
 }
 
-/** An update may return the previous value, which the model does not have. */
+/** Reports that the value which an update returned is ignored, unless it echoes the written value. */
 function noteReturned(form: Form, { f, value }: Event, remarks: Remarks): void {
   const isEcho =
     value !== undefined && 'text' in value && 'text' in form && value.text === form.text;

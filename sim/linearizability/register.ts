@@ -113,8 +113,8 @@ export function withoutIdle(operations: readonly HistoryOperation[]): readonly H
 }
 
 /**
- * The start states to try: those that a possible first operation requires, and one that no
- * operation names. For any other state, the first operation must be one that does not depend on it.
+ * The start states that stand for any initial value: each value that a possible first operation needs, and one
+ * value that no operation mentions. All other values behave like that last one.
  */
 function distinctStarts(
   checked: readonly HistoryOperation[],

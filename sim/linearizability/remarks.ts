@@ -1,4 +1,4 @@
-// What the readers of a history tell the user besides its operations.
+// Collects the errors and the notes that arise while a history is read.
 
 import type { FormProblem } from './form.ts';
 
@@ -7,13 +7,16 @@ export type Occurrences = Map<string, { count: number; at: number }>;
 
 /** What is wrong with a history, and what it contains that is not checked. */
 export class Remarks {
-  /** The first mistake. */
+  /** The earliest error in the input. */
   problem: FormProblem | undefined;
-  /** Parts that say something about the store. With one, a history is never called linearizable. */
+  /**
+   * Features that make claims about the store, but are not checked. With any, the history is not called
+   * linearizable.
+   */
   readonly unchecked: Occurrences = new Map();
   /** Fields whose meaning is not known. The verdict is that of the history without them. */
   readonly ignored: Occurrences = new Map();
-  /** The answered reads that became no operation. */
+  /** The number of successful scans, such as range reads, which do not become operations. */
   scans = 0;
 
   refuse(at: number, message: string): undefined {

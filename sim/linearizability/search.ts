@@ -3,6 +3,9 @@
 // tries another order. Source: J. Wing and C. Gong, "Testing and verifying concurrent objects"; G.
 // Lowe, "Testing for linearizability".
 //
+// An operation is settled if its outcome is known. An unknown operation, like Jepsen's `:info`, may take effect
+// at any time after its call, or never.
+//
 // Five rules skip choices that cannot change the result, because every order that breaks a rule can
 // be turned into one that follows it:
 //   1. An operation that only reads and keeps the state is taken at once and never put back.
@@ -18,7 +21,7 @@ import { EntryList, HEAD } from './entry-list.ts';
 import { type PreparedModel, REJECTED, ROLE } from './model.ts';
 import type { HistoryOperation } from './operation.ts';
 
-/** `unknown`: the steps ran out first. */
+/** The result of a linearizability search. `unknown`: the budget of steps ran out. */
 export type Verdict = 'linearizable' | 'violated' | 'unknown';
 
 /**
@@ -52,8 +55,8 @@ export function search(
 }
 
 /**
- * As `search`, but skips the choices that the model finds unlikely. If it is stuck at a return for
- * long, it asks `givesUp` whether that return is known to be impossible.
+ * Like `search`, but skips the choices that the model finds unlikely. When the search has been stuck at one
+ * return for a while, it calls `givesUp`, and stops if that has proved the return impossible.
  */
 export function searchLikelyOrders(
   operations: readonly HistoryOperation[],
@@ -67,16 +70,21 @@ export function searchLikelyOrders(
 
 type GivesUp = (stuckAt: number) => boolean;
 
-/** Start a new level, where operations that only read are tried first. */
+/** The cursor at the start of a new level of the search, where read-only operations are tried first. */
 const START = -1;
 
+/**
+ * The backtracking search, with an explicit stack. For each level below `depth`, `taken` and the `…Before`
+ * arrays hold what is needed to undo that level. An ordered settled operation is both removed from `list` and
+ * marked in `linearized`; an ordered unknown operation is only marked.
+ */
 class Search {
   private readonly operations: readonly HistoryOperation[];
-  /** Offsets among the unknown operations. */
+  /** The deletes with an unknown outcome, as indexes into `list.unknown`. */
   private readonly unknownDeletes: readonly number[];
   private readonly model: PreparedModel;
   private readonly budget: Budget;
-  /** Only in a search of likely orders. */
+  /** Set only in the heuristic search: see `searchLikelyOrders`. */
   private readonly givesUp: GivesUp | undefined;
   private readonly list: EntryList;
   private readonly seen = new ConfigurationSet();
@@ -85,7 +93,7 @@ class Search {
    * For each unknown operation, the offset of the one that must be taken before it. -1 for none.
    */
   private readonly twinBefore: Int32Array;
-  /** The settled operations that are not ordered yet. */
+  /** The number of settled operations that are not ordered yet. */
   private remaining: number;
   private hasSkipped = false;
   private state = 0;
@@ -93,7 +101,7 @@ class Search {
   private afterUnknown = 0;
   private firstReturn = 0;
   private furthestReturn = 0;
-  /** The remaining steps at which to ask `givesUp` about the furthest return. */
+  /** When the remaining budget falls below this value, the search asks `givesUp` about the furthest return. */
   private askAt = Number.NEGATIVE_INFINITY;
 
   /**
@@ -180,7 +188,7 @@ class Search {
       this.firstReturn = entry;
       if (entry > this.furthestReturn) {
         this.furthestReturn = entry;
-        // The question costs about one step per operation.
+        // Calling `givesUp` costs about one step per operation, so first search on for that many steps.
         this.askAt = this.budget.left - this.taken.length;
       }
       entry = unknownsFrom;
@@ -192,7 +200,10 @@ class Search {
     return false;
   }
 
-  /** Rule 1. */
+  /**
+   * Orders a read-only operation that fits the current state, without leaving a choice to come back to (rule
+   * 1).
+   */
   private takeObserver(): boolean {
     const { list, model } = this;
     for (let entry = list.next[HEAD]; list.returnOf[entry] !== 0; entry = list.next[entry]) {
@@ -214,7 +225,8 @@ class Search {
     const { list, model } = this;
     const offset = list.owner[entry];
     const position = list.settled[offset];
-    // Rules 1 and 4.
+    // Skip reads that `takeObserver` handles (rule 1), and writes that would hide an unknown operation (rule
+    // 4).
     if (model.roles[position] === ROLE.observer && !model.learns) return false;
     if (this.afterUnknown === 1 && model.hides(this.state, position)) return false;
     this.budget.left -= 1;
@@ -238,7 +250,8 @@ class Search {
     const { list, model, linearized } = this;
     this.budget.left -= 1;
     if (isSet(linearized.unknownBits, offset)) return false;
-    // Rules 3, 4 and 2.
+    // An unknown operation must follow earlier ones with the same effect (rule 3), must not hide the previous
+    // unknown one (rule 4), and must change the state (rule 2).
     const twin = this.twinBefore[offset];
     if (twin >= 0 && !isSet(linearized.unknownBits, twin)) return false;
     const position = list.unknown[offset];
@@ -269,7 +282,10 @@ class Search {
     return isUnlikely;
   }
 
-  /** Rule 5. */
+  /**
+   * Whether an unknown operation that leads to `state` raises the version too far for the pending operations
+   * (rule 5).
+   */
   private overshoots(state: number): boolean {
     const { list, model, linearized } = this;
     if (!model.isPast(state, list.settled[list.owner[this.firstReturn]])) return false;
@@ -287,7 +303,7 @@ class Search {
     );
   }
 
-  /** Whether the search has not been here yet. */
+  /** Adds the current configuration to the visited set, and returns whether it is new. */
   private isNew(state: number): boolean {
     const { seen } = this;
     const before = seen.compared;

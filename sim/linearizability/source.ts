@@ -1,4 +1,4 @@
-// The files of a history as one text, so that an offset names a file, a line and a column.
+// Joins the files of a history into one text, so that a single offset identifies a file, a line and a column.
 
 import { type Cursor, type Form, type FormProblem, refuse } from './form.ts';
 import { readForm } from './read-form.ts';
@@ -19,7 +19,7 @@ export class Source {
 
   constructor(files: readonly HistoryFile[]) {
     this.files = files;
-    // Where lines end in LF, a CR is a part of one.
+    // A lone CR ends a line only in a file that does not use LF.
     const texts = files.map(({ text }) =>
       /\n./s.test(text) ? text : text.replace(/\r(?!\n)/g, '\n'),
     );
@@ -30,7 +30,9 @@ export class Source {
     this.text = text;
   }
 
-  /** The values of all files up to the first problem. A file that is one list stands for its items. */
+  /**
+   * Parses all files, up to the first syntax error. A file that consists of one list yields that list's items.
+   */
   read(): { readonly forms: readonly Form[]; readonly problem: FormProblem | undefined } {
     let forms: readonly Form[] = [];
     for (let file = 0; file < this.files.length; file += 1) {
@@ -61,7 +63,7 @@ export class Source {
     return { line: line - before, file: this.files[file].name };
   }
 
-  /** From 1. */
+  /** The column of an offset, from 1. */
   columnOf(at: number): number {
     return at - this.lineStarts[lastUpTo(this.lineStarts, at)] + 1;
   }
@@ -82,8 +84,9 @@ function readForms(cursor: Cursor): readonly Form[] {
 }
 
 /**
- * A missing quote or bracket swallows the lines that follow. So if the failed value after `from` and the next line
- * both begin like events, the first line is read alone.
+ * Finds a better location for a syntax error. A missing quote or bracket swallows the following lines, so the
+ * error shows too late. If the file seems to have one event per line, this parses the line after `from` on its
+ * own.
  */
 function problemInLine({ text, isJson }: Cursor, from: number): FormProblem | undefined {
   const at = text.indexOf('{', from);

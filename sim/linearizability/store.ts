@@ -16,14 +16,14 @@ import {
 } from './operation.ts';
 import { Prefixes, NIL, UNSEEN } from './prefixes.ts';
 
-/** A value, version or upper bound that is not known. The first response that names it decides. */
+/** Marks a value, version or upper bound as unknown, until a response reveals it. */
 const ANY = -1;
 
 interface State {
-  /** A number from `Prefixes`. */
+  /** The id of the key's value: see `Prefixes`. */
   value: number;
   version: number;
-  /** The bounds of the key's revision. They differ until a response names it. */
+  /** The bounds of the key's `mod_revision`. They become equal when a response reveals it. */
   modMin: number;
   modMax: number;
   /** The store's revision is at least this. */
@@ -43,7 +43,10 @@ export function withoutUnseenAppends(
   );
 }
 
-/** The model for the operations on one key. */
+/**
+ * The sequential model of one key with appends, versions or revisions. States are interned, so equal states
+ * have the same number, which the search relies on. A state must therefore never change once it is in `states`.
+ */
 export class StoreModel implements PreparedModel {
   readonly initial: number;
   readonly learns = true;
@@ -57,7 +60,7 @@ export class StoreModel implements PreparedModel {
   private readonly versionsFound: number[] = [];
   /** By operation, the highest revision of the store that it can follow. */
   private readonly latestRevisions: number[] = [];
-  /** Versions stop counting here, because no operation tells higher ones apart. */
+  /** The cap on versions in the model. No operation distinguishes higher ones, so the cap saves states. */
   private versionMax = 0;
   private hasRevisions = false;
   private readonly states: State[] = [];
@@ -84,7 +87,11 @@ export class StoreModel implements PreparedModel {
     return [this.startWith(ANY)];
   }
 
-  /** The first value matters only until an operation has found or replaced it. Appends can come before that. */
+  /**
+   * The possible initial values. Only operations that start before the first successful read or overwrite
+   * returns can see the initial value. Appends may come first, so every prefix of what those operations saw is
+   * a candidate.
+   */
   everyStart(): readonly number[] {
     let settledAt = Number.POSITIVE_INFINITY;
     for (const operation of this.operations) {

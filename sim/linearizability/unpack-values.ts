@@ -5,20 +5,26 @@ import { fieldOf, type Form, pairOf } from './form.ts';
 import { type Event, readFields, readNumber } from './read-event.ts';
 import type { Remarks } from './remarks.ts';
 
-/** Changes the events in place. `keyed`: whether the user said that values are pairs of a key and a value. */
+/**
+ * Moves keys and versions out of the events' values, in place. `keyed`: the user said that values are
+ * `[key value]`.
+ */
 export function unpackValues(
   all: readonly Event[],
   keyed: boolean,
   hasLists: boolean,
   remarks: Remarks,
 ): void {
-  // The value in the return of an operation without a known effect does not matter.
+  // The values of `fail` and `info` events do not matter.
   const events = all.filter(
     ({ f, type }) => f !== 'txn' && f !== 'scan' && (type === 'invoke' || type === 'ok'),
   );
   events.forEach(nestCas);
   const isKeyed = (event: Event): boolean => isPair(event) && event.key === undefined;
-  /** Whether the events all fit. If most do, and some cannot be read otherwise, the first other one is a mistake. */
+  /**
+   * Whether all events fit a format. If most fit, and one of them unambiguously, reports the first misfit as an
+   * error.
+   */
   const follow = (fits: (event: Event) => boolean, first: string): boolean => {
     const odd = events.filter((event) => !fits(event));
     // A cas that is no pair at all is a mistake in any form.
@@ -68,7 +74,10 @@ function isPair({ f, value, versions }: Event): boolean {
   return pair !== undefined && (f !== 'cas' || pair[1].kind === 'list' || versions !== undefined);
 }
 
-/** Whether a value that is a pair cannot be a list of two items, or the from and to of a cas. */
+/**
+ * Whether a two-item value must start with a key or a version, since it cannot be a list value or a cas's
+ * `[from to]`.
+ */
 function mustBePair({ f, value }: Event, hasLists: boolean): boolean {
   if (hasLists) return f === 'append';
   return f !== 'cas' || pairOf(value)?.[1].kind === 'list';

@@ -15,10 +15,10 @@ import {
 import { isRegister, prepare } from './prepare.ts';
 import { type Budget, search } from './search.ts';
 
-/** A few operations that no order explains. */
+/** A counterexample to linearizability: a few operations that no order explains. */
 export interface ViolationWindow {
   readonly key: string | null;
-  /** In the order of their calls. */
+  /** The operations of the counterexample, in the order of their calls. */
   readonly operations: readonly HistoryOperation[];
   /**
    * The operation whose return no order can explain. For a register, it is the first such return.
@@ -30,8 +30,8 @@ export interface ViolationWindow {
    */
   readonly start: 'nil' | 'any';
   /**
-   * Values that make no difference. Their writes are left out, because there would be no order even
-   * if these values could have been written at any time.
+   * Values whose writes are omitted from the counterexample, because the violation remains even if these values
+   * could have been written at any time.
    */
   readonly free: readonly HistoryValue[];
   /** All other operations on the key that could have written the value that the culprit found. */
@@ -43,15 +43,15 @@ export interface ViolationWindow {
 }
 
 /**
- * An operation of the window. If it reaches over the edge of the window, it may have taken effect
- * outside, and `checked` says so.
+ * An operation in the counterexample. `shown` is the original. `checked` is what the search gets: if the
+ * operation crosses the window's edge, it may have taken effect outside, so its outcome is changed to unknown.
  */
 interface Piece {
   readonly shown: HistoryOperation;
   readonly checked: HistoryOperation;
 }
 
-/** The remaining operations while the window gets smaller. */
+/** A candidate counterexample during minimization. */
 interface Rest {
   readonly pieces: readonly Piece[];
   readonly start: FirstValue | 'any';
@@ -59,8 +59,8 @@ interface Rest {
 }
 
 /**
- * Finds the window of a violated key. `all` are the operations on that key, and `culprit` is the
- * one where the search was stuck.
+ * Finds a small counterexample for a violated key. `all` has the operations on that key, and `culprit` is the
+ * one at which the search was stuck.
  */
 export function findWindow(
   all: readonly HistoryOperation[],
@@ -112,7 +112,7 @@ export function findPlainWindow(
   return kept && windowOf(kept, all, culprit);
 }
 
-/** Whether the last operations up to a return have no order, whatever the key held before them. */
+/** Whether some suffix of the history up to the culprit's return is not linearizable from any start value. */
 export function isViolatedNear(
   all: readonly HistoryOperation[],
   culprit: HistoryOperation,
@@ -163,10 +163,12 @@ function windowOf(
 }
 
 /**
- * Finds the two reasons that need no search. Either no operation had been called that could write
- * the value which the culprit found. Or an operation that returned before the culprit's call had
- * seen or written another value, and every write of the found value had returned before that
- * operation was called. The last such operation explains most.
+ * Recognizes the two violations that need no search:
+ *
+ * 1. The culprit found a value before any write of that value was called.
+ * 2. The culprit found a stale value. Every write of that value returned, then another operation saw or wrote a
+ *    different value and returned, and only then was the culprit called. The report shows the last such
+ *    operation.
  */
 function plainReason(
   prefix: readonly Piece[],
@@ -214,7 +216,8 @@ function piecesUntil(culprit: HistoryOperation, all: readonly HistoryOperation[]
 }
 
 /**
- * The operation as one that may have taken effect outside the window. Undefined if it only reads.
+ * The update with its outcome changed to unknown, as it may have taken effect outside the window. Undefined for
+ * a read.
  */
 function opened(operation: HistoryOperation): HistoryOperation | undefined {
   if (operation.outcome === 'unknown') return operation;
@@ -222,7 +225,7 @@ function opened(operation: HistoryOperation): HistoryOperation | undefined {
   return { ...operation, outcome: 'unknown' };
 }
 
-/** The shortest end of the prefix that no order explains, whatever the register held before it. */
+/** The shortest suffix of `prefix` that is not linearizable from any start value, or else all of `prefix`. */
 function latestCut(
   prefix: readonly Piece[],
   first: FirstValue,
@@ -257,7 +260,7 @@ function cutBefore(prefix: readonly Piece[], offset: number): readonly Piece[] {
   return [...reaching, ...prefix.slice(offset)];
 }
 
-/** Also false if the steps ran out, because only a proven violation may be shown. */
+/** Whether the candidate is proved not to be linearizable. False if the budget runs out first. */
 function isViolated({ pieces, start, free }: Rest, budget: Budget): boolean {
   const freeWrites = free.flatMap((value) => writesOf(value, pieces));
   const { checked, model } = prepare([...freeWrites, ...pieces.map((piece) => piece.checked)]);
@@ -309,40 +312,43 @@ function withoutNeedless(
 }
 
 /**
- * The operations of a chunk that can be removed safely: those that only read, and those whose value
- * no remaining operation looks for. Any order of all operations is still valid without them, so if
- * the rest has no order, all had none.
+ * The operations of a chunk that can be removed without creating a violation: reads, and writes whose value no
+ * remaining operation observes. A valid order stays valid without them, so a violation in the rest is a real
+ * one.
  */
 function removable(chunk: ReadonlySet<Piece>, { pieces, free }: Rest): ReadonlySet<Piece> {
-  const spared = new Set(chunk);
+  const removed = new Set(chunk);
   for (;;) {
-    const staying = pieces.filter((piece) => !spared.has(piece));
+    const staying = pieces.filter((piece) => !removed.has(piece));
     const found = new Set<HistoryValue | undefined>(
       staying.map(({ checked }) => valueFound(checked)),
     );
     // A cas that found another value may have found any.
     const findsAny = staying.some(({ checked }) => checked.outcome === 'mismatch');
-    const needed = [...spared].filter(({ checked }) => {
+    const needed = [...removed].filter(({ checked }) => {
       const left = valueLeft(checked);
       return left !== undefined && !free.includes(left) && (findsAny || found.has(left));
     });
-    if (needed.length === 0) return spared;
-    needed.forEach((piece) => spared.delete(piece));
+    if (needed.length === 0) return removed;
+    needed.forEach((piece) => removed.delete(piece));
   }
 }
 
-/** As `removable`, for lists and versions, in which every update leaves a trace. */
+/**
+ * The read-only operations of a chunk. With lists or versions only these can be removed, since every update
+ * shows.
+ */
 function observers(chunk: ReadonlySet<Piece>): ReadonlySet<Piece> {
   return new Set([...chunk].filter(({ checked }) => !isUpdate(checked)));
 }
 
-/** Removes the unknown operations that the search leaves out. */
+/** Removes the unknown operations whose effect no other operation can have observed. */
 function withoutUnnoticed(rest: Rest): Rest {
   const kept = new Set(prepare(rest.pieces.map(({ checked }) => checked)).checked);
   return { ...rest, pieces: rest.pieces.filter(({ checked }) => kept.has(checked)) };
 }
 
-/** For each operation, tries to allow its value to be written at any time instead. */
+/** Drops each write for which the violation remains even if its value could have been written at any time. */
 function withFreeValues(all: Rest, culprit: HistoryOperation, budget: Budget): Rest {
   let kept = all;
   for (const piece of all.pieces) {
