@@ -1,5 +1,7 @@
-// Which failure a list accepts. When in doubt, a finding is new. One defect can break several rules
-// in a row, and such a chain stays within its entry.
+// Decides which failures a list of known bugs accepts. When in doubt, a finding counts as new.
+//
+// A list has one entry per bug. An entry has one or more cases, each a pattern for one way in which the bug
+// shows. One bug can violate several rules in a row, and such a chain is accepted only within a single entry.
 
 import { levelOf } from '../checks/catalogue.ts';
 import {
@@ -20,38 +22,46 @@ export interface TestName {
 }
 
 export interface TestPlace extends TestName {
-  /** The name of a test of the suite, as `alsoIn` has it. */
+  /** The test's name in the suite, in the form that `alsoIn` uses. Undefined for a user's own test. */
   readonly suiteName: string | undefined;
-  /** What a case needs to count in a test that the user wrote. */
+  /**
+   * When a known bug is accepted in a user's own test: only if the list names the test, or whenever the
+   * signature matches.
+   */
   readonly needs?: 'name' | 'signature';
 }
 
-/** A case of the list, ready to be matched, with the test that shows its bug. Plain data. */
+/** One case of a known bug: the pattern of its finding, and the test that reproduces it. Plain data. */
 export interface KnownPattern extends FindingPattern, TestName {
   readonly entry: number;
-  /** Further tests of the suite in which the case counts. */
+  /** Further tests of the suite in which this known bug is accepted. */
   readonly alsoIn?: readonly string[];
-  /** The user's own tests in which the case counts. */
+  /** The user's own tests in which this known bug is accepted. */
   readonly alsoAt?: readonly TestName[];
-  /** Whether the case's list has rates, which notice a look-alike where no test can. */
+  /**
+   * Whether the list records how often its bugs occur. A changed rate can reveal a new bug with the same
+   * signature.
+   */
   readonly isRated?: boolean;
 }
 
-/** A bug that shows in so many tests of the suite needs nothing that those tests set up. */
+/**
+ * A known bug that shows in at least this many tests of the suite is taken not to depend on any test's setup.
+ */
 const EVERYWHERE = 20;
-/** The topic whose tests are random runs. */
+/** The name prefix of the suite's tests that are random runs. */
 const RANDOM_TOPIC = 'random/';
 
-/** What is known about a result. */
+/** The result of matching a run against a list of known bugs. */
 export interface Match {
-  /** The places of the entries that the result shows, each once. The entry of an accepted failure comes last. */
+  /** The indexes of the known bugs that the run showed, each once. The bug of an accepted failure comes last. */
   readonly entries: readonly number[];
-  /** Whether the run failed, and in a way that is known. */
+  /** Whether the run failed, and the list accepts that failure as a known bug. */
   readonly isAccepted: boolean;
   readonly inexact?: Inexact;
 }
 
-/** The actual message of a panic, and the index of the entry that has accepted it. */
+/** A panic that a known bug accepted without an exact match: the index of the bug, and the actual message. */
 export interface Inexact {
   readonly entry: number;
   readonly message: string;
@@ -69,7 +79,7 @@ const CORRUPTING: readonly string[] = [
   'committed-never-changes',
 ] satisfies PropertyId[];
 
-/** The expectations of these properties are bounds on time. */
+/** The properties whose rules at the level `expectation` are timing bounds. */
 const TIMED: readonly PropertyId[] = [
   'commit-progress',
   'responsiveness',
@@ -77,12 +87,15 @@ const TIMED: readonly PropertyId[] = [
   'no-disruption',
 ];
 
-/** The cases that a world must know of: a line is matched by its test, and a case without a rule only afterwards. */
+/**
+ * The patterns that the simulator matches during a run. Leaves out failed statements, which the test runner
+ * matches, and patterns without a rule, which are matched after the run.
+ */
 export function rulesAmong(patterns: readonly KnownPattern[]): KnownPattern[] {
   return patterns.filter(({ property, rule }) => property !== 'statement' && rule !== '');
 }
 
-/** The patterns that count in a test. A random run has no place. */
+/** The patterns of known bugs that apply in the test `place`, which is undefined for a random run. */
 export function patternsIn(patterns: readonly KnownPattern[], place?: TestPlace): KnownPattern[] {
   const name = place?.suiteName;
   const needsName = name !== undefined || place?.needs === 'name';
@@ -91,27 +104,33 @@ export function patternsIn(patterns: readonly KnownPattern[], place?: TestPlace)
   );
 }
 
-/** Whether a test is the scenario of a case, or one of the user's own tests that the case names. */
+/** Whether a known bug names this test, as its reproducing scenario or in `alsoAt`. */
 export function namesTest(one: KnownPattern, place?: TestPlace): boolean {
   return (
     isAt(one, place) || (one.alsoAt?.some((also) => isAt(also, place)) === true && isSpecific(one))
   );
 }
 
-/** Where timing alone decides which test meets a bug, any refactoring moves the bug, so only its rate tells the bug from a look-alike. */
+/**
+ * Whether a known bug is accepted in the test with this name. A list of version 1 accepts it anywhere, and
+ * later lists only in the tests of `alsoIn`. The exceptions are a widespread bug and a random test. There,
+ * timing decides which test meets the bug, and any refactoring changes that. A list with rates accepts those
+ * too, and relies on the rate to reveal a new bug with the same signature.
+ */
 function countsIn({ version, alsoIn = [], isRated = false }: KnownPattern, name = ''): boolean {
   if (version === undefined || alsoIn.includes(name)) return true;
   return isRated && (alsoIn.length >= EVERYWHERE || name.startsWith(RANDOM_TOPIC));
 }
 
-/** The entries that a result shows. A random run has no place. */
+/** Matches a run's findings against the known bugs. `place` is the test, and is undefined for a random run. */
 export function matchOf(
   patterns: readonly KnownPattern[],
   result: RunOutcome,
   place?: TestPlace,
 ): Match {
   const acceptors = acceptorsOf(patternsIn(patterns, place), findingsOf(result));
-  // Of several entries, the one that names this test is meant, or else the one that explains most of the run.
+  // If several known bugs match, prefer one that names this test, and then the one that explains the most
+  // findings.
   const weightOf = (one: KnownPattern): number =>
     (namesTest(one, place) ? acceptors.length : 0) +
     acceptors.filter((some) => some.some(({ entry }) => entry === one.entry)).length;
@@ -135,7 +154,10 @@ function isAt({ path, test }: TestName, place?: TestPlace): boolean {
   return path === place?.path && test.normalize() === place.test.normalize();
 }
 
-/** For each finding of a run, in their order, the patterns that accept it. */
+/**
+ * For each finding of a run, in order, the patterns that accept it. A missed timing bound that no pattern
+ * matches is blamed on any earlier known bug that made the nodes disagree about their leader or their log.
+ */
 export function acceptorsOf<Pattern extends FindingPattern>(
   patterns: readonly Pattern[],
   findings: readonly Finding[],
@@ -168,7 +190,10 @@ export function isCorrupting({ version, property }: FindingPattern): boolean {
   return version !== undefined && CORRUPTING.includes(property);
 }
 
-/** The message of an accepted failure; undefined if an accepting case has the same message, apart from numbers. */
+/**
+ * The message of a panic that was accepted without an exact match. Undefined if an accepting case has the same
+ * function and, apart from numbers, the same message.
+ */
 export function inexactMessage(
   { failure }: RunOutcome,
   cases: readonly Finding[],

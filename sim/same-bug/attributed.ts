@@ -1,5 +1,5 @@
-// Whose bug a varied run shows. Unlike a listed scenario on its own seed, such a run can meet any bug,
-// and one finding can fit several entries.
+// Decides which known bug a variation of a bug's scenario shows. Unlike the listed scenario on its own seed, a
+// varied run can meet any bug, and one finding can match several entries of the list.
 
 import {
   AMBIGUOUS,
@@ -13,25 +13,28 @@ import { acceptorsOf, isCorrupting, type KnownPattern, matchOf } from './accepte
 import { bugKeyOf, type RunOutcome } from './grouped.ts';
 import { matchesFinding } from './same-finding.ts';
 
-/** What a run says about a bug. `doubt` is a clause about a failure that may or may not be that bug. */
+/**
+ * Whether a run shows a given bug, nothing, or another bug. `doubt` describes a failure that may or may not be
+ * the bug.
+ */
 export type Bearing = 'shows' | 'silent' | 'other-bug' | { readonly doubt: string };
 
 /** How a run differs from the bug's scenario: by one more fault, by edits, or by random faults. */
 export type Variation = 'faults' | 'edits' | 'related';
 
-/** A finding of a run, and the entries that fit the finding best. */
+/** A finding of a run, and the indexes of the known bugs that match it best. */
 interface Attribution {
   readonly finding: Finding;
   readonly entries: readonly number[];
 }
 
-/** A violation of these properties leaves the nodes as they would be without the violation. */
+/** The properties whose violation changes no node's state, and so cannot cause a later finding. */
 const ONLY_READS: readonly string[] = ['confirmed-reads'];
 
 /**
- * What a varied run says about an entry. A run with one more fault stays near the entry's scenario, so
- * its failure is suspect unless another entry explains that failure. Other runs also meet unlisted
- * bugs, so their failure is suspect only if it is more like this entry than like any other.
+ * Whether a varied run shows the known bug at index `entry`. A run with one more fault stays close to the bug's
+ * scenario, so any failure is suspect unless another known bug explains it. Other variations also meet unlisted
+ * bugs, so their failure is suspect only if it resembles this bug more than any other.
  */
 export function bearingOn(
   entry: number,
@@ -45,7 +48,8 @@ export function bearingOn(
   if (fitting.some(({ finding }) => finding.details?.includes(AMBIGUOUS))) return 'other-bug';
   const isOtherRead = (one: Attribution): boolean =>
     one.entries.length > 0 && !fitting.includes(one) && ONLY_READS.includes(one.finding.property);
-  // Far from the scenario, a finding may only be the effect of an earlier finding, so the first decides.
+  // In an edited or random run, a finding may be a mere consequence of an earlier one, so the first finding
+  // decides.
   const decisive = isNear
     ? (fitting.find(({ entries }) => entries.length === 1) ??
       (result.failure?.finding ? all : fitting).at(-1))
@@ -69,7 +73,10 @@ export function bearingOn(
     : 'shows';
 }
 
-/** What a run with one more fault says about a saved failure, which has a key instead of cases. */
+/**
+ * Whether a run with one more fault shows a saved failure, which is identified by its bug key instead of
+ * patterns.
+ */
 export function bearingOnSaved(
   isOwnKey: (key: string) => boolean,
   otherKeys: readonly string[],
@@ -88,8 +95,8 @@ function doubtAbout(finding: Finding, clause = 'which no other bug explains'): B
 }
 
 /**
- * Of the cases that accept a finding, each fits best unless another is narrower. Once a bug has made the nodes
- * disagree, anything can follow, so later findings are left out.
+ * Attributes each finding of a run to the known bugs with the most specific matching cases. Once a bug has made
+ * the nodes disagree, anything can follow, so later findings are left out.
  */
 export function attributionsIn(
   patterns: readonly KnownPattern[],
@@ -115,12 +122,18 @@ function circumstancesOf({ details = [], after }: KnownPattern): string[] {
   return [...details, ...after];
 }
 
-/** An added fault changes the circumstances, so the signature of a case is enough to explain a finding. */
+/**
+ * Whether any case has the finding's rule and facts. Ignores `details` and `after`, which an added fault
+ * changes.
+ */
 function hasSignatureOf(cases: readonly KnownPattern[], finding: Finding): boolean {
   return cases.some((one) => matchesFinding({ ...one, details: [], after: [] }, finding));
 }
 
-/** The facts of a stall are only symptoms, so a bug that is listed with some of those facts can cause them all. */
+/**
+ * Whether the finding is a stall that shares a fact with a listed stall. The facts of a stall are only
+ * symptoms, so that listed bug could be its cause.
+ */
 function sharesStall(cases: readonly KnownPattern[], finding: Finding): boolean {
   return (
     finding.property === 'convergence' &&
@@ -132,7 +145,7 @@ function sharesFact(one: KnownPattern, { facts }: Finding): boolean {
   return one.facts.some((fact) => facts.includes(fact));
 }
 
-/** Whether other entries have the very cases that accept a finding. No run could then count against one entry alone. */
+/** Whether other known bugs have the same matching cases as this one, so that no run can tell the bugs apart. */
 function areListedAlike(own: KnownPattern[], others: KnownPattern[], finding: Finding): boolean {
   const [ours, theirs] = [own, others].map((cases) =>
     cases.filter((one) => matchesFinding(one, finding)).map((one) => circumstancesOf(one).join()),

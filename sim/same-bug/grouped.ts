@@ -1,4 +1,4 @@
-// Which failures are grouped: those whose symptoms have the same `idOf`.
+// Groups failures by bug: two failures belong together if `idOf` gives the same id for their symptoms.
 
 import {
   type Finding,
@@ -23,12 +23,12 @@ interface Failed extends Pick<Symptom, 'level' | 'evidence' | 'finding'> {
   readonly property?: { readonly name: string } | undefined;
 }
 
-/** What is kept of a failure without its run. */
+/** The summary of a failure that is kept for grouping after its run is discarded. */
 export interface Symptom {
   readonly verdict: string;
   readonly level?: Level | undefined;
   readonly evidence?: EvidenceKind | undefined;
-  /** Absent if no rule broke: the adapter did not answer, or the run did not come back. */
+  /** Absent if no rule was violated, as when the adapter did not answer or the run never finished. */
   readonly finding?: Finding | undefined;
   readonly signature: string;
 }
@@ -41,7 +41,10 @@ export interface Group<Run> {
   readonly smallest: Run;
 }
 
-/** In a session with a list of known bugs, signatures differ as the list's cases do, so that each group is one case. */
+/**
+ * Summarizes a failed run. In a fuzz session with a list of known bugs, the signature is the finding's rule and
+ * facts, so that each group of failures corresponds to one case of such a list.
+ */
 export function symptomOf(result: RunOutcome, session: { readonly known?: string } = {}): Symptom {
   const { verdict, failure } = result;
   const { level, evidence, finding, message = verdict } = failure ?? {};
@@ -50,7 +53,7 @@ export function symptomOf(result: RunOutcome, session: { readonly known?: string
   return { verdict, level, evidence, finding, signature };
 }
 
-/** Id of the property that broke; the verdict when none did. */
+/** The id of the property that the run violated, or else the run's verdict. */
 export function brokenBy({ failure, verdict }: RunOutcome): string {
   const property = failure?.property;
   return property === undefined ? verdict : (findProperty(property.name)?.id ?? 'assertion');
@@ -61,14 +64,14 @@ export function idOf({ finding, signature }: Symptom): string {
   return finding === undefined ? signature : bugIdOf(finding);
 }
 
-/** What files and reports call a bug. The panics of one function share a key. */
+/** The name of a bug in files and reports. Unlike with `idOf`, all panics in one function share a key. */
 export function keyOf({ finding, signature }: Symptom): string {
   return finding === undefined ? signature : bugKeyOf(finding);
 }
 
 /**
- * The name of a bug that outlasts edits: the rule and its facts. The fact of a panic is its message, which can differ in
- * each run, so the panic's function replaces the message where the function is known.
+ * A name for a bug that survives edits of the library: the rule and its facts. A panic's message can differ in
+ * each run, so the name has the panic's function instead, if that is known.
  */
 export function bugKeyOf(finding: Finding): string {
   const { site } = finding;
@@ -85,7 +88,7 @@ export function bugIdOf(finding: Finding): string {
 /** A failure's message without its nodes, clients, values and numbers. Sessions before edition 0.8 are grouped by this text. */
 export function signatureOf(property: string, message: string): string {
   const words = inFormerWords(message)
-    // The check of an isolated quorum finds the same bugs as the random run before it.
+    // Drop the prefix "when … recover alone", since that check finds the same bugs as the random run before it.
     .replace(/^when [^,]*(?:, [^,]*)* recovers? alone, /, '')
     .replace(/\{[\d ]*\}(?: to \{[\d ]*\})?(?: with learners? \d+(?:(?:, | and | )\d+)*)?/g, '{N}')
     .replace(/"[^"]*"|\bv\d+x?\b|\bnil\b/g, 'VALUE')
@@ -95,8 +98,8 @@ export function signatureOf(property: string, message: string): string {
 }
 
 /**
- * Joins the groups that have one name, in the order of their first runs. The result does not depend on the order of the
- * groups, so the result is the same on one thread and on many.
+ * Merges the groups with the same name, and sorts them by their first run. The order of the input does not
+ * matter, so the result is the same with any number of threads.
  */
 export function joinedGroups<One extends Group<{ readonly index: number }>>(
   groups: readonly One[],

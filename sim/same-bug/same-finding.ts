@@ -1,4 +1,4 @@
-// Compares one finding with one case of a list. All three questions build on this comparison.
+// Compares one finding with one case of a list of known bugs.
 
 import { levelOf } from '../checks/catalogue.ts';
 import { type Finding, type FindingPattern, isPanic } from '../common/findings/finding.ts';
@@ -10,7 +10,11 @@ import {
 } from '../common/findings/panic-message.ts';
 import { PROPERTIES } from '../common/findings/properties.ts';
 
-/** Whether the rule and all facts are the same, the finding has the pattern's details, and what must come first did. */
+/**
+ * Whether a finding matches a known bug's pattern: it has the same rule and facts, at least the pattern's
+ * details, and follows the violations in the pattern's `after`. Two panics match if they come from the same
+ * assertion.
+ */
 export function matchesFinding(pattern: FindingPattern, finding: Finding): boolean {
   if (pattern.property !== finding.property || pattern.rule !== finding.rule) return false;
   const covers = ({ facts }: Finding, other: Finding): boolean =>
@@ -24,9 +28,8 @@ export function matchesFinding(pattern: FindingPattern, finding: Finding): boole
 }
 
 /**
- * Whether two panics with the same message come from different assertions. In different functions,
- * that holds only for a commonplace message, such as none, because a library's own error can
- * surface in several functions.
+ * Whether two panics with the same message come from different assertions. Different functions prove that only
+ * for a generic message, because a library's own error can surface in several functions.
  */
 function isPanicElsewhere(one: Finding, other: Finding): boolean {
   if (!isPanic(one) || one.facts[0] !== other.facts[0]) return false;

@@ -1,10 +1,17 @@
-// The coarser groups of `lab`: rules that see the same mistake in a course's Raft share a topic.
+// The coarse groups of failures that `lab` reports: rules that detect the same mistake in a student's Raft
+// share a topic.
 
 /** By topic: codes of rules, facts of a stall, or the kinds of failure that only the course's adapter sees. */
 export const TOPIC_CODES: Readonly<Record<string, readonly string[]>> = {
   'different-commands': [
-    ...['other-entry-applied', 'other-entry-committed', 'commands-differ', 'states-differ'],
-    ...['command-not-proposed', 'request-applied-twice', 'stale-read', 'unexplained-answer'],
+    'other-entry-applied',
+    'other-entry-committed',
+    'commands-differ',
+    'states-differ',
+    'command-not-proposed',
+    'request-applied-twice',
+    'stale-read',
+    'unexplained-answer',
   ],
   'committed-entry-lost': [
     'entry-removed',
@@ -29,14 +36,19 @@ export const TOPIC_CODES: Readonly<Record<string, readonly string[]>> = {
   'no-commit': ['no-write', 'unanswered-command'],
   'follower-behind': ['member-behind', 'idle-member-behind'],
   'logs-differ': [
-    ...['position-reused', 'earlier-entries-differ', 'term-falls-along-log'],
+    'position-reused',
+    'earlier-entries-differ',
+    'term-falls-along-log',
     'acknowledges-other-entries',
   ],
   'acknowledged-entry-deleted': ['acknowledged-entry-removed'],
   'leader-deletes-entries': ['leader-replaces-entries', 'leader-drops-claimed-entry'],
   'old-term-committed': ['earlier-term-counted'],
   'commit-without-majority': [
-    ...['no-quorum', 'not-acknowledged', 'match-not-acknowledged', 'no-leader-committed'],
+    'no-quorum',
+    'not-acknowledged',
+    'match-not-acknowledged',
+    'no-leader-committed',
     'uncommitted-entry-applied',
   ],
   'two-votes': ['two-votes', 'vote-cleared', 'vote-changed', 'sent-vote-erased'],
