@@ -1,11 +1,11 @@
-// The stacks of a library while it handles one input, so that a violation leads to its code. They are no
-// events, so a trace has the same numbers with and without them.
+// Keeps the stack traces that a library reports while it handles an input, so that a violation can point to its
+// code. Stacks are not trace events, so events have the same numbers with and without them.
 
 import type { NodeId } from '../../core/index.ts';
 import type { NodeStack } from '../common/findings/stack.ts';
 import type { TraceKind } from './trace.ts';
 
-/** The most stacks of a failure. */
+/** The maximum number of stacks that a failure reports. */
 const STACKS_MAX = 2;
 
 const OCCASIONS: Partial<Record<TraceKind, NodeStack['at']>> = {
@@ -15,7 +15,7 @@ const OCCASIONS: Partial<Record<TraceKind, NodeStack['at']>> = {
   apply: 'apply',
 };
 
-/** What a node has done since its last input. */
+/** The stacks that a node has reported since its last input. */
 interface Handling {
   readonly tick: number;
   readonly stacks: NodeStack[];
@@ -23,12 +23,13 @@ interface Handling {
 
 export class CallStacks {
   private byNode: (Handling | undefined)[] = [];
-  /** By the event that began a write which is not durable yet. */
+  /** The stacks that led to each unfinished disk write, keyed by the trace event that began the write. */
   private byWrite = new Map<number, readonly NodeStack[]>();
   /** The first violation. Its node may add stacks until its call ends. */
-  private breach: { node: NodeId; handling: Handling; at: NodeStack['at'] | undefined } | undefined;
+  private firstViolation:
+    { node: NodeId; handling: Handling; at: NodeStack['at'] | undefined } | undefined;
 
-  /** A node gets a message, a tick or an order. */
+  /** Discards a node's stacks, because it starts to handle a new message, tick or fault. */
   begin(node: NodeId): void {
     if (node >= 0 && node < this.byNode.length) this.byNode[node] = undefined;
   }
@@ -39,26 +40,37 @@ export class CallStacks {
 
   writing(node: NodeId, tick: number, event: number): void {
     const { stacks } = this.handlingOf(node, tick);
-    // A node can go from write to write for ever.
+    // Keep only the last few stacks: each completed write can start another, so the list could grow without
+    // end.
     if (stacks.length > 0) this.byWrite.set(event, stacks.slice(-4 * STACKS_MAX));
   }
 
-  /** The end of a write continues the call that began it. */
+  /** Restores the stacks of the call that began a write, since the write's completion continues that call. */
   written(node: NodeId, tick: number, event: number): void {
     this.byNode[node] = { tick, stacks: [...(this.byWrite.get(event) ?? [])] };
     this.byWrite.delete(event);
   }
 
-  /** `after`: the kind of the node's event just before. */
+  /**
+   * Records the first violation. `after` is the kind of the node's previous event, which is taken to be the
+   * cause.
+   */
   violated(node: NodeId, tick: number, after: TraceKind | undefined): void {
     if (node < 0) return;
-    this.breach ??= { node, handling: this.handlingOf(node, tick), at: after && OCCASIONS[after] };
+    this.firstViolation ??= {
+      node,
+      handling: this.handlingOf(node, tick),
+      at: after && OCCASIONS[after],
+    };
   }
 
-  /** The last stacks of the call in which a node broke a rule: those of the act that broke it, if there are any. */
+  /**
+   * The last stacks of the call in which a node violated a rule. Prefers those of the offending send, write or
+   * apply.
+   */
   ofViolation(node: NodeId | undefined): readonly NodeStack[] {
-    if (this.breach === undefined || this.breach.node !== node) return [];
-    const { handling, at } = this.breach;
+    if (this.firstViolation === undefined || this.firstViolation.node !== node) return [];
+    const { handling, at } = this.firstViolation;
     const ofAct = handling.stacks.filter((stack) => stack.at === at);
     const all = ofAct.length > 0 ? ofAct : handling.stacks;
     const distinct = new Map(all.map((one) => [JSON.stringify([one.at, one.frames]), one]));
@@ -70,7 +82,7 @@ export class CallStacks {
     return known?.tick === tick ? known : (this.byNode[node] = { tick, stacks: [] });
   }
 
-  /** A copy begins between two calls. */
+  /** A world is copied only between calls, so only the stacks of unfinished writes are needed. */
   copy(): CallStacks {
     return Object.assign(new CallStacks(), { byWrite: new Map(this.byWrite) });
   }

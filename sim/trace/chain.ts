@@ -1,4 +1,4 @@
-// The few events that explain a failure. They are chosen from those that happened before it in
+// Picks the few trace events that explain a failure. They are chosen from those that happened before it in
 // Lamport's sense, with a preference for those that a passing run does not have.
 
 import type { CoreEvent, RequestId } from '../../core/index.ts';
@@ -12,16 +12,16 @@ import { inputSteps, inputText } from './inputs.ts';
 import { deedOf, sentenceOf } from './sentence.ts';
 import type { TraceEvent, TraceKind } from './trace.ts';
 
-/** One step on the way to a failure. */
+/** One line in the timeline of a failure report: an event, or a series of repeated events. */
 export interface Step {
-  /** The `i` of its first event. */
+  /** The trace index of the step's first event. */
   readonly event: number;
   readonly tick: number;
-  /** A sentence that also counts its repetitions. */
+  /** The event as a sentence, with the number of its repetitions. */
   readonly text: string;
 }
 
-/** A failure, as far as its steps depend on it. */
+/** The parts of a failure from which its timeline is built. */
 export interface Ending {
   /** All events up to the failure, in order. */
   readonly events: readonly TraceEvent[];
@@ -29,27 +29,34 @@ export interface Ending {
   readonly expected: string;
   readonly observed: string;
   readonly why: readonly string[];
-  /** What the failure is about. Events about the same are preferred. */
+  /** The nodes, entry and term that the failure is about. The timeline prefers events that involve them. */
   readonly about?: Subjects;
   /** The request whose answer was wrong. The steps then end with that answer. */
   readonly request?: RequestId;
 }
 
-/** What a search for the cause has learned. */
+/** What the search for a failure's cause has found out, used to rank the events for the timeline. */
 export interface Contrast {
   /** The events of a similar run that passes. */
   readonly passing?: readonly TraceEvent[] | undefined;
-  /** The lines that are responsible. */
+  /** The numbers of the scenario lines that cause the failure. */
   readonly lines?: readonly number[] | undefined;
-  /** The `i` of the event in which the run diverges from the passing one. */
+  /** The trace index of the event at which the run diverges from the passing one. */
   readonly divergence?: number | undefined;
-  /** The `i` of the first event that can be a step. */
+  /** The trace index before which events are left out of the timeline. */
   readonly from?: number | undefined;
 }
 
 const STEPS_MAX = 5;
 
-/** The way to a failure in at most five steps, in order. */
+/**
+ * The timeline of a failure, in at most five steps.
+ *
+ * Each event is scored by its kind, by how many of the failure's subjects it involves, and by whether the
+ * passing run lacks it. Faults from the lines that cause the failure score highest. Repetitions are merged into
+ * one step. For a violation, the call that broke the rule and its inputs are always shown; the best scores fill
+ * the rest.
+ */
 export function stepsTo(ending: Ending, contrast: Contrast = {}): readonly Step[] {
   const events = ending.events.filter(({ said }) => said === undefined);
   const { passing = [], lines = [], from = 0 } = contrast;
@@ -75,7 +82,7 @@ export function stepsTo(ending: Ending, contrast: Contrast = {}): readonly Step[
     if (score === 0 || inputs.some((step) => step.event === event.i)) continue;
     const keys = seriesKeys(event);
     const known = keys.map((key) => series.get(key)).find(Boolean) ?? { events: [], score };
-    // Other events begin no step, but they count as repetitions.
+    // An event outside the failure's causal past cannot start a step, but it counts as a repetition.
     if (known.events.length === 0 && !past.has(event)) continue;
     known.events.push(event);
     known.score = Math.max(known.score, score);
@@ -84,7 +91,7 @@ export function stepsTo(ending: Ending, contrast: Contrast = {}): readonly Step[
   const ranked = [...new Set(series.values())]
     .reverse()
     .sort((one, other) => other.score - one.score);
-  // Five steps of one kind would leave the rest of the story out.
+  // Lower the score of each further step of the same kind, so that one kind does not fill the whole timeline.
   const seen = new Map<TraceKind, number>();
   for (const each of ranked) {
     const { kind } = each.events[0];
@@ -105,7 +112,7 @@ function lastEventOf({ events, request }: Ending): TraceEvent | undefined {
   if (request === undefined) {
     const at = events.findIndex(({ kind }) => kind === 'violation');
     if (at < 1) return undefined;
-    // An assertion does not know its node, which is the one that acted last.
+    // A failed assertion names no node, so blame the node that acted last.
     return events[at].node === WORLD ? { ...events[at], node: events[at - 1].node } : events[at];
   }
   return events.findLast(
@@ -117,8 +124,9 @@ function lastEventOf({ events, request }: Ending): TraceEvent | undefined {
 }
 
 /**
- * The events that happened before one. Faults, losses, elections and what clients were promised count even if its node
- * has not heard of them, because that is often the problem. Source: L. Lamport, Time, Clocks, and the Ordering of Events, 1978.
+ * The causal past of `last`. Also includes earlier faults, losses, elections and answers to clients that its
+ * node never heard of, because not hearing of them is often the problem.
+ * Source: L. Lamport, Time, Clocks, and the Ordering of Events, 1978.
  */
 function pastOf(last: TraceEvent, events: readonly TraceEvent[]): readonly TraceEvent[] {
   const nodes = new Set([last.node]);
@@ -133,7 +141,7 @@ function pastOf(last: TraceEvent, events: readonly TraceEvent[]): readonly Trace
   return past.reverse();
 }
 
-/** Faults that are followed by their effect, which tells more. */
+/** Faults that the timeline omits, because the event of their effect follows and says more. */
 const ORDERS = [
   'attach',
   'campaign',
@@ -154,7 +162,7 @@ const CORE_WEIGHTS: Partial<Record<CoreEvent['kind'], number>> = {
   'learner-caught-up': 2,
 };
 
-/** How much an event tends to explain, from 0 for one that only carries or repeats another. */
+/** How useful an event usually is for explaining a failure. 0 keeps it out of the timeline. */
 function weightOf(event: TraceEvent): number {
   const { kind, node, change, message, line } = event;
   if (message !== null) {
@@ -165,13 +173,14 @@ function weightOf(event: TraceEvent): number {
   }
   switch (change?.kind) {
     case 'role':
-      return change.to === 'leader' ? 6 : change.from === 'leader' ? 4 : 0;
+      if (change.to === 'leader') return 6;
+      return change.from === 'leader' ? 4 : 0;
     case 'truncate':
       return 7;
     case 'fault':
       return line === 0 || ORDERS.includes(faultVerb(event)) ? 0 : 5;
     case 'start':
-      // The first start of a black box only says that it is one.
+      // The first start of a black-box node is traced only to record what its adapter does not report.
       return kind === 'note' && change.unreported !== undefined ? 0 : 5;
     case 'stop':
     case 'install':
@@ -194,7 +203,7 @@ function weightOf(event: TraceEvent): number {
   }
 }
 
-/** How many of the nodes, the entry, the term and the request of a failure an event is about. */
+/** Counts how many of a failure's subjects (nodes, entry, term and request) an event involves. */
 function mentionsIn(event: TraceEvent, { about = {}, request }: Ending): number {
   const { nodes = [], index, term } = about;
   const requests = [...(about.requests ?? []), ...(request === undefined ? [] : [request])];
@@ -208,20 +217,19 @@ function mentionsIn(event: TraceEvent, { about = {}, request }: Ending): number 
   ].filter(Boolean).length;
 }
 
-/** Events that share a key make one step: the same event at several nodes, and repetitions at one node. */
+/**
+ * The keys by which events are merged into one step: the same event at several nodes, or repetitions at one
+ * node.
+ */
 function seriesKeys(event: TraceEvent): readonly string[] {
   const { kind, node, text, message, change, line, fate } = event;
   if (isOrdered(event)) return [`${line} ${text}`, `${line} ${node} ${event.tick}`];
   if (message !== null && kind !== 'send')
     return [`${message.from} ${message.kind} ${kind} ${fate ?? ''}`];
-  const attempt =
-    change?.kind === 'core'
-      ? change.event
-      : message?.kind === 'client-response'
-        ? message.answer
-        : undefined;
+  const answer = message?.kind === 'client-response' ? message.answer : undefined;
+  const attempt = change?.kind === 'core' ? change.event : answer;
   if (attempt === undefined || !('reason' in attempt)) return [text];
-  // A node that refuses the same peer for the same reason repeats itself, whatever the term or index.
+  // Rejections of the same peer for the same reason count as repetitions, whatever their term or index.
   const what = 'kind' in attempt ? [attempt.kind, 'pre' in attempt && attempt.pre] : [];
   return [text, [...partiesOf(event), ...what, attempt.reason].join()];
 }
@@ -257,35 +265,43 @@ function reactionBefore(last: TraceEvent, events: readonly TraceEvent[]): readon
     if (!isOwn || event.change?.kind === 'fault') break;
     reaction.unshift(event);
     if (event.kind === 'deliver' || event.kind === 'timer') break;
-    // The end of a write that took time is an input, too.
+    // The completion of a slow disk write also begins a call.
     if (event.kind === 'sync' && event.i === last.cause) break;
   }
   return reaction;
 }
 
-/** `n1 receives …, sent in tick 2, then votes for n2 in term 3`: the trigger and the last two things that matter. */
+/**
+ * Describes a call by its input and its last two notable effects: `n1 receives …, then votes for n2 in term 3`.
+ */
 function reactionStep(
   [first, ...rest]: readonly TraceEvent[],
   events: readonly TraceEvent[] = [],
 ): Step {
-  const deeds = rest.filter((event) => weightOf(event) > 0 || event === rest.at(-1)).slice(-2);
-  const then = deeds.length === 0 ? '' : `, then ${deeds.map(deedOf).join(' and ')}`;
+  const effects = rest.filter((event) => weightOf(event) > 0 || event === rest.at(-1)).slice(-2);
+  const then = effects.length === 0 ? '' : `, then ${effects.map(deedOf).join(' and ')}`;
   return { event: first.i, tick: first.tick, text: `${inputText(first, events)}${then}` };
 }
 
 /** Where a failing run first differs from a passing one. */
 export interface Divergence {
-  /** The `i` of the first event of the failing run that is not the same. */
+  /** The trace index of the first event in the failing run that differs. */
   readonly event: number;
   readonly tick: number;
-  /** The event of both runs to which they react differently; null if there is none. */
+  /** Describes the delivery to which the two runs react differently; null if there is none. */
   readonly after: string | null;
-  /** The first thing that happens only in the failing run, and only in the passing run, in that tick. One may be null. */
+  /**
+   * What happens at that point only in the failing run and, below, only in the passing run. One of them may be
+   * null.
+   */
   readonly failing: string | null;
   readonly passing: string | null;
 }
 
-/** The first difference in what the cluster does, apart from what the scenario does to it; null if there is none. */
+/**
+ * The first difference in the cluster's behaviour between two runs, ignoring the injected faults. Null if there
+ * is none.
+ */
 export function divergenceOf(
   failingRun: readonly TraceEvent[],
   passingRun: readonly TraceEvent[],
@@ -297,9 +313,9 @@ export function divergenceOf(
   const next = [ours.at(at) ?? [], theirs.at(at) ?? []].flat();
   const tick = Math.min(...next.map((event) => event.tick));
   const due = next.filter((event) => event.tick === tick);
-  // The node that acts differently. In the other run, the next event may be an unrelated one.
+  // Prefer the event that continues the last shared call. The other run's next event may be unrelated.
   const first = due.find((event) => isSameCall(ours[at - 1], event)) ?? due.at(0);
-  // A run that only ends earlier has not done anything else.
+  // A run that merely stops earlier, at its violation, has not diverged.
   const isHalted = at === ours.length && failingRun.at(-1)?.kind === 'violation';
   if (first === undefined || isHalted) return null;
   const isReaction = isSameCall(ours[at - 1], first);
@@ -311,16 +327,16 @@ export function divergenceOf(
   };
   const failing = callOf(ours);
   const passing = callOf(theirs);
-  const told = [onlyIn(failing, passing), onlyIn(passing, failing)];
-  const isReordered = told.every((text) => text === null);
+  const differences = [onlyIn(failing, passing), onlyIn(passing, failing)];
+  const isReordered = differences.every((text) => text === null);
   let start = at - 1;
   while (start > 0 && isSameCall(ours[start - 1], ours[start])) start -= 1;
   return {
     event: (ours.at(at) ?? failingRun.at(-1))?.i ?? 0,
     tick,
     after: isReaction && ours[start].kind === 'deliver' ? sentenceOf(ours[start]) : null,
-    failing: isReordered ? onlyIn(failing, []) : told[0],
-    passing: isReordered ? onlyIn(passing, []) : told[1],
+    failing: isReordered ? onlyIn(failing, []) : differences[0],
+    passing: isReordered ? onlyIn(passing, []) : differences[1],
   };
 }
 
@@ -329,7 +345,7 @@ function isEffect(event: TraceEvent): boolean {
   return node !== WORLD && kind !== 'violation' && said === undefined && !isOrdered(event);
 }
 
-/** Whether a statement did this directly. */
+/** Whether an event is a fault that a statement injected directly, and not the effect of another event. */
 function isOrdered({ change, cause }: TraceEvent): boolean {
   return change?.kind === 'fault' && cause < 0;
 }
@@ -338,7 +354,7 @@ function keyOf(event: TraceEvent | undefined): string {
   return event === undefined ? '' : `${event.tick} ${event.node} ${event.text}`;
 }
 
-/** Whether a node is still reacting to the same thing as in an earlier event. */
+/** Whether an event belongs to the same call into a node as an earlier event. */
 function isSameCall(
   earlier: TraceEvent | undefined,
   { node, tick, kind, message, change }: TraceEvent,
@@ -352,7 +368,7 @@ function isSameCall(
   );
 }
 
-/** What a node does in one call but not in another: the first thing, and the one that matters most. */
+/** Describes what happens in `call` but not in `other`: the first such event, and the first important one. */
 function onlyIn(call: readonly TraceEvent[], other: readonly TraceEvent[]): string | null {
   const shared = new Set(other.map(keyOf));
   const own = call.filter((event) => !shared.has(keyOf(event)));

@@ -1,5 +1,4 @@
-// Messages and core events in words. Used by traces, `show` and diagnosis; decides
-// nothing.
+// Formats packets and node events for traces, `show` and reports.
 
 import type { CoreEvent, Entry, SnapshotPiece, StepDownReason } from '../../core/index.ts';
 import { entryText } from '../common/text/describe-entry.ts';
@@ -8,42 +7,51 @@ import { answerText, askText, configurationText } from '../common/text/describe-
 import type { Packet } from '../common/packet.ts';
 import { UNREPORTED_TERM } from '../common/declared/model.ts';
 
-/** Whether a packet is a heartbeat or the answer to one: what lists fold. */
+/** Whether a packet is an AppendEntries without entries. */
 export function isHeartbeat(packet: Packet): boolean {
   return packet.kind === 'append-request' && packet.entries.length === 0;
 }
 
-/** What a packet says, with its ends: `n0 -> n1 vote-request term 3, log ends at 4@2`. */
+/** Formats a packet with its sender and receiver: `n0 -> n1 vote-request term 3, log ends at 4@2`. */
 export function packetText(packet: Packet): string {
   return `${endpointName(packet.from)} -> ${endpointName(packet.to)} ${kindText(packet)} ${packetBody(packet)}`.trimEnd();
 }
 
-/** The kind of a packet. `other` would suggest that an adapter tells kinds apart. */
+/**
+ * A packet's kind for reports. An opaque packet is a `message`, since `other` would imply that it is no Raft
+ * RPC.
+ */
 export function kindText(packet: Packet): string {
   return isOpaque(packet) ? 'message' : packet.kind;
 }
 
-/** Whether nothing is known of a packet but its ends. */
+/**
+ * Whether only the sender and the receiver of a packet are known, because its adapter does not report messages.
+ */
 export function isOpaque(packet: Packet): boolean {
   return packet.kind === 'other' && packet.isOpaque === true;
 }
 
-/** The same without its ends and its kind. */
+/** Formats a packet's term and content, without its sender, receiver and kind. */
 export function packetBody(packet: Packet): string {
   return `${'term' in packet && !isOpaque(packet) ? `term ${packet.term}, ` : ''}${packetDetails(packet)}`;
 }
 
-/** The same without its term. */
+/** Formats a packet's content, without its term. */
 export function packetDetails(packet: Packet): string {
   return (isForeign(packet) ? foreignDetails(packet) : undefined) ?? fullDetails(packet);
 }
 
-/** Whether a library made the packet. What its adapter does not describe is then 0 or empty. */
+/**
+ * Whether a packet comes from an external library. Fields that its adapter does not report are then 0 or empty.
+ */
 export function isForeign(packet: Packet): boolean {
   return 'body' in packet;
 }
 
-/** A packet without the hints, sizes and reasons that are only in its body; undefined if it has none. */
+/**
+ * Formats a library's packet without the fields that adapters do not report. Undefined if the usual text fits.
+ */
 function foreignDetails(packet: Packet): string | undefined {
   switch (packet.kind) {
     case 'append-request':
@@ -161,7 +169,10 @@ const STEP_DOWN: Readonly<Record<StepDownReason, string>> = {
   unknown: '',
 };
 
-/** A core event in words, as said of the node it happened at. Refusals: see `refusals.ts`. */
+/**
+ * Formats a node's event as a phrase that follows the node's name. `refusals.ts` adds the reasons for
+ * rejections.
+ */
 export function coreEventText(event: CoreEvent): string {
   switch (event.kind) {
     case 'checksum-mismatch':

@@ -22,17 +22,17 @@ export function eventWidths(events: readonly TraceEvent[]): EventWidths {
   };
 }
 
-/** `#12`, as wide as its column. */
+/** An event's number, such as `#12`, padded to its column. */
 export function eventNumber({ i }: TraceEvent, { number }: EventWidths): string {
   return `#${i}`.padStart(number);
 }
 
-/** `tick 17  n0`, as wide as its columns. */
+/** An event's tick and node, such as `tick 17  n0`, padded to their columns. */
 export function eventPlace(event: TraceEvent, { tick, node }: EventWidths): string {
   return `tick ${String(event.tick).padStart(tick)}  ${endpointName(event.node).padEnd(node)}`;
 }
 
-/** What happened, without the end of a message that the place names already. */
+/** An event's text. For a message, it omits the sender or receiver that the line's node column already shows. */
 export function eventText({ kind, node, message, text, said }: TraceEvent): string {
   if (said === 'own') return `own.${text}`;
   if (said !== undefined) return `${said === 'log' ? 'logs' : 'own view'}: ${text}`;
@@ -50,7 +50,10 @@ export function eventText({ kind, node, message, text, said }: TraceEvent): stri
   return text;
 }
 
-/** Events as lines. `<- #12` names the cause of one when it is listed and not the line above. */
+/**
+ * Formats events, one per line. Adds `<- #12` for an event's cause if that is in the list, but not on the line
+ * above.
+ */
 export function eventLines(events: readonly TraceEvent[]): readonly string[] {
   const widths = eventWidths(events);
   const listed = new Set(events.map(({ i }) => i));

@@ -1,6 +1,6 @@
-// What becomes of a message that does not simply arrive.
+// The texts for a message that is lost, duplicated or held back.
 
-/** By fate: the end of a sentence about the message, and only the reason in it. */
+/** For each fate of a message: `text` ends a sentence about the message, and `why` is the reason alone. */
 export const FATES = {
   twice: { text: 'is duplicated', why: '' },
   replayed: { text: 'will arrive once more, much later', why: '' },

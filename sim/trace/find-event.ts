@@ -1,20 +1,20 @@
-// Finds the event that an explanation speaks of. Most runs keep no trace, so an explanation cannot
-// know the number of an event, and describes it instead.
+// Finds the trace event that an explanation refers to. Most runs keep no trace, so an explanation cannot know
+// an event's number, and describes the event instead.
 
 import type { LogIndex, Term } from '../../core/index.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { TraceEvent, TraceKind } from './trace.ts';
 
-/** The last event that agrees with all of these fields. */
+/** Identifies a trace event by description: the last event that matches all the given fields. */
 export interface EventPointer {
   readonly kind: TraceKind;
   readonly node?: Endpoint;
   readonly tick?: number | undefined;
-  /** An entry that it concerns. */
+  /** The index of a log entry that the event concerns. */
   readonly index?: LogIndex;
-  /** The ends of its message. */
+  /** The sender and the receiver of the event's message. */
   readonly link?: readonly [from: Endpoint, to: Endpoint];
-  /** The code of its fault begins with one of these words. */
+  /** The event must be a fault whose code begins with one of these words. */
   readonly verbs?: readonly string[];
 }
 
@@ -39,7 +39,7 @@ export function faultVerb({ change }: TraceEvent): string {
   return change?.kind === 'fault' ? change.code.split(' ', 1)[0] : '';
 }
 
-/** Whether an event adds, removes, commits or applies the entry at an index, or takes members from it. */
+/** Whether an event appends, removes, commits or applies the entry at an index, or adopts its configuration. */
 export function concernsEntry({ change }: TraceEvent, index: LogIndex): boolean {
   if (change?.kind === 'commit') return change.from < index && index <= change.to;
   if (change?.kind === 'truncate') return change.from <= index && index <= change.to;

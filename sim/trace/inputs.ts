@@ -9,15 +9,16 @@ import type { TraceEvent } from './trace.ts';
 
 type Events = readonly TraceEvent[];
 
-/** An event as a sentence. That of a delivery says when its message was sent. */
+/** An event as a sentence. For a delivery, adds the tick in which the message was sent. */
 export function inputText(event: TraceEvent, events: Events): string {
   const sent = sendingOf(event, events);
   return `${sentenceOf(event)}${sent === undefined ? '' : `, sent in tick ${sent.tick}`}`;
 }
 
 /**
- * The steps without which the call that broke a rule cannot be understood. `reaction` has the events of that call, and
- * `requests` are those that the failure is about.
+ * The timeline steps that give the context of the call that violated a rule: the disk write or the client
+ * request behind it. `reaction` has the events of that call, and `requests` are those that the failure is
+ * about.
  */
 export function inputSteps(
   reaction: Events,
@@ -30,7 +31,10 @@ export function inputSteps(
   return requests.length === 1 ? aroundRequest(first, events, requests[0]) : [];
 }
 
-/** A library may act on a message only once a write has ended: the one that led to the write, or one that came during it. */
+/**
+ * The context of a violation at the end of a disk write. A library may act on a message only then, so this
+ * shows the message that caused the write, and one that arrived during the write.
+ */
 function aroundWrite(end: TraceEvent, events: Events): Step[] {
   const write = causeOf(end, events);
   if (write?.kind !== 'write') return [];
@@ -51,7 +55,11 @@ function aroundWrite(end: TraceEvent, events: Events): Step[] {
   return [...steps, stepAt(arrival, `during that write, ${inputText(arrival, events)}${then}`)];
 }
 
-/** A response counts for a read only if its request left after the read began. */
+/**
+ * The context of a violation about one client request: when the request arrived, and when the RPC was sent
+ * whose response the node is handling. That order matters, since only an RPC sent after a read began can
+ * confirm the read.
+ */
 function aroundRequest(input: TraceEvent, events: Events, request: RequestId): Step[] {
   const begun = events.find(
     ({ kind, node, message }) =>

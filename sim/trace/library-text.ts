@@ -1,14 +1,14 @@
-// What a library logs, and how it describes its state. That is foreign text of any length, so a trace
-// keeps only single, short lines of it, and no more of them than its own events pay for.
+// Sanitizes and rate-limits a library's log lines and state descriptions before they enter the trace. Each
+// becomes one short line, and the number of log lines is bounded in proportion to the run's ticks and events.
 
 import type { NodeId } from '../../core/index.ts';
 
-/** The most characters of a line. */
+/** The maximum length of a log line, and of a node's description of its state. */
 const LENGTH_MAX = { log: 300, view: 600 };
-/** The most log lines in a row. Each tick and each other event then allows two more. */
+/** The largest burst of log lines. Each tick and each other trace event refills the allowance by two lines. */
 const LINES_MAX = 200;
 
-/** Takes the place of the first log line that is one too many. */
+/** The line that the trace shows when the allowance for log lines runs out. */
 export const LINES_LEFT_OUT =
   '(lines are left out here: print less, or lower the library’s log level)';
 
@@ -16,16 +16,16 @@ export const LINES_LEFT_OUT =
 const UNSAFE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
 export class LibraryText {
-  /** The lines that it has let into the trace. */
+  /** How many of the library's lines have been added to the trace. */
   private count = 0;
   private allowance = LINES_MAX;
-  private paidUpTo = 0;
-  /** By node. */
+  private refilledAt = 0;
+  /** By node: the last description of its state, so that repetitions can be dropped. */
   private views: string[] = [];
 
   /**
-   * The text for the trace; undefined if it is left out. `progress` is the number of ticks and of
-   * events so far.
+   * The sanitized line for the trace, or undefined if it is dropped. `progress` is the sum of ticks and events
+   * so far.
    */
   admit(
     node: NodeId,
@@ -43,8 +43,8 @@ export class LibraryText {
   }
 
   private logLine(text: string, progress: number): string | undefined {
-    this.allowance = Math.min(LINES_MAX, this.allowance + 2 * (progress - this.paidUpTo));
-    this.paidUpTo = progress;
+    this.allowance = Math.min(LINES_MAX, this.allowance + 2 * (progress - this.refilledAt));
+    this.refilledAt = progress;
     if (this.allowance === 0) return undefined;
     this.allowance -= 1;
     if (this.allowance > 0) return harmless(text);
@@ -58,7 +58,7 @@ export class LibraryText {
     return line;
   }
 
-  /** A node has stopped, so its next view is news. */
+  /** Forgets a crashed node's last view, so that its next view is traced even if it is the same. */
   forget(node: NodeId): void {
     this.views[node] = '';
   }
@@ -68,9 +68,9 @@ export class LibraryText {
   }
 }
 
-/** One short line, which controls neither a terminal nor a CI system. */
+/** Cuts untrusted text down to one short line, without terminal escapes or commands for a CI system. */
 export function harmless(text: string, most = LENGTH_MAX.log): string {
-  // Joined anew, because a slice would keep the whole text in memory.
+  // Spreading and joining makes a real copy. In V8, a slice would keep the whole text in memory.
   const line = [...text.slice(0, most)]
     .join('')
     // eslint-disable-next-line no-control-regex -- colours begin with an escape

@@ -1,11 +1,12 @@
-// The path of a request as lines: when, ticks since the step before, where, what; and a summary.
+// Formats the path of a client request: a line for each step, with its tick, delay, node and text, and a
+// summary.
 
 import { endpointName, requestName } from '../common/endpoint.ts';
 import type { PathStep, RequestPath } from './request-path.ts';
 
-/** A step in its columns. */
+/** A step of a request's path, with its formatted prefix. */
 export interface PathLine {
-  /** `tick 10  +1  n0`, as wide as in the other lines. */
+  /** The tick, the ticks since the previous step, and the node, in aligned columns: `tick 10  +1  n0`. */
   readonly place: string;
   readonly step: PathStep;
 }
@@ -25,14 +26,14 @@ export function pathColumns({ steps }: RequestPath): readonly PathLine[] {
   });
 }
 
-/** The whole path as lines without marks. */
+/** A request's steps and summary as lines without colours. */
 export function pathLines(path: RequestPath): readonly string[] {
   if (path.steps.length === 0) return [`${requestName(path.request)} was never made`];
   const lines = pathColumns(path).map(({ place, step }) => `${place}  ${step.text}`);
   return [...lines, ...pathSummary(path)];
 }
 
-/** How long it took, and where its entries are now. */
+/** Summarizes a request: its outcome, how long it took, and which nodes have its entries now. */
 export function pathSummary(path: RequestPath): readonly string[] {
   const name = requestName(path.request);
   const { attempts, outcome } = path;
@@ -45,7 +46,7 @@ export function pathSummary(path: RequestPath): readonly string[] {
   return [head, ...path.places.map((place) => place.standing)];
 }
 
-/** Where the ticks went, of a request that went well at once. */
+/** Breaks a request's latency down into its phases. Empty unless the request succeeded at its first attempt. */
 function stages({ attempts, outcome, milestones, places }: RequestPath): string {
   const { asked, taken, takenBy, proposed, committed, answered, ended } = milestones;
   const isPlain = attempts === 1 && outcome === 'done' && places.length === 1;

@@ -1,11 +1,11 @@
-// Why a node refused a vote or entries, in words and with the numbers that decided.
+// Explains why a node rejected a RequestVote or an AppendEntries, with the terms and indexes that decided it.
 
 import { type AppendRequest, type CoreEvent, NOBODY } from '../../core/index.ts';
 import { endpointName, positionName } from '../common/endpoint.ts';
 import { insideOf, type NodeView } from '../common/node-view.ts';
 import type { VoteRefused } from '../server/server.ts';
 
-/** Why a vote was refused, as the end of a sentence: `: its log is longer, 3@2 over 2@2`. Empty if unknown. */
+/** Why a vote was rejected, as the end of a sentence: `: its log is longer, 3@2 over 2@2`. Empty if unknown. */
 export function voteRefusalText(refused: VoteRefused): string {
   const reason = reasonText(refused);
   return reason === undefined ? '' : `: ${reason}`;
@@ -40,8 +40,8 @@ function hearingText({ leader, leads, unheardTicks, patienceTicks }: VoteRefused
 }
 
 /**
- * Why entries were refused, as said of the refuser. `request` is what it refused; without it, only
- * the reason and the place are known.
+ * Why a node rejected an AppendEntries, as a phrase that follows the node's name. Without the rejected
+ * `request`, only the reason's code and the index are known.
  */
 export function appendRefusalText(
   core: NodeView,
@@ -74,7 +74,7 @@ export function appendRefusalText(
   }
 }
 
-/** What stands where the leader means another entry to stand. */
+/** Describes what a follower's log has at the index where the consistency check failed. */
 function misfitText({ log }: NodeView, index: number): string {
   const { lastIndex, lastTerm } = log;
   if (lastIndex === 0) return 'its log is empty';

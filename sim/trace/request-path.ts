@@ -1,5 +1,5 @@
-// The path of one client request through a trace: asked, taken, proposed, appended, durable,
-// acknowledged, committed, applied, answered, with everything that got in its way.
+// Follows one client request through a trace: sent, received, proposed, appended, durable, acknowledged,
+// committed, applied and answered, with every fault that delayed it.
 
 import type { RequestId } from '../../core/index.ts';
 import { answerText, askText } from '../common/text/describe-requests.ts';
@@ -20,17 +20,19 @@ export interface PathStep {
   readonly node: Endpoint;
   /** What happened there, without tick and node: `commits 2@1`. */
   readonly text: string;
-  /** What the colour says: progress, an obstacle, or the outcome. */
+  /** Selects the step's colour. */
   readonly tone: 'progress' | 'trouble' | 'outcome';
 }
 
-/** What is said on behalf of one request. */
+/** The packets that belong to a single client request. */
 type Exchange = Extract<
   Packet,
   { kind: 'client-request' | 'client-response' | 'read-request' | 'read-response' }
 >;
 
-/** Ticks of what every request that goes well comes by; -1 for what has not happened. */
+/**
+ * The ticks at which a request reached each phase, or -1 if it has not. `takenBy` is the node that received it.
+ */
 interface Milestones {
   asked: number;
   taken: number;
@@ -45,10 +47,10 @@ interface Milestones {
 export class RequestPath {
   readonly request: RequestId;
   readonly steps: PathStep[] = [];
-  /** Its entries, in the order in which they were proposed. */
+  /** The request's log entries, in the order in which they were proposed. Retries can create several. */
   readonly places: RequestPlace[] = [];
   attempts = 0;
-  /** `done`, or why not; empty while it is under way. */
+  /** How the request ended, such as `done`. Empty while it is in progress. */
   outcome = '';
   readonly milestones: Milestones = {
     asked: -1,
@@ -59,16 +61,16 @@ export class RequestPath {
     answered: -1,
     ended: -1,
   };
-  /** The last event that brought a node entries of this request. */
+  /** The trace index of the last delivery that carried an entry of this request. */
   private broughtBy = -1;
-  /** The receivers of the last step, so that one line names all messages that leave together. */
+  /** Set if the last step was a send: its receivers, so that a broadcast becomes a single line. */
   private sending: { readonly at: TraceEvent; readonly to: Endpoint[] } | null = null;
 
   constructor(request: RequestId) {
     this.request = request;
   }
 
-  /** Takes the next event. */
+  /** Processes the next event of the trace. */
   take(event: TraceEvent): void {
     const { message, change } = event;
     if (message !== null) this.takeMessage(event, message);
@@ -85,7 +87,7 @@ export class RequestPath {
     this.steps.push({ tick: event.tick, node: event.node, text, tone });
   }
 
-  /** Notes what happens to a copy of an entry, the first time. */
+  /** Adds a step when a node's copy of an entry reaches a stage for the first time. */
   private noteStage(event: TraceEvent, stages: Set<Stage>, stage: Stage, text: string): void {
     if (stages.has(stage)) return;
     stages.add(stage);
@@ -158,7 +160,7 @@ export class RequestPath {
     this.note(event, text);
   }
 
-  /** The places that some entries are. */
+  /** The entries of this request that an AppendEntries carries. */
   private placesIn(message: Extract<Packet, { kind: 'append-request' }>): readonly RequestPlace[] {
     const { entries } = message;
     if (entries.length === 0 || this.places.length === 0) return [];
@@ -184,13 +186,15 @@ export class RequestPath {
     }
   }
 
-  /** A node that cannot be reached is sent the same entry for ever, so only the first times are worth a line. */
+  /**
+   * Whether a send still gets a step. A leader retries an unreachable node for ever, so only the first few do.
+   */
   private isWorthTelling({ sent }: RequestPlace, to: Endpoint): boolean {
     const times = sent.get(to) ?? 0;
     return times <= 1 || (this.isUnderWay && times <= AGAIN.length);
   }
 
-  /** One line for all that leave together. */
+  /** Adds the step for sending an entry. First sends from one node in one tick are merged into one step. */
   private noteSending(event: TraceEvent, place: RequestPlace, to: Endpoint): void {
     const { sending } = this;
     const times = place.sent.get(to) ?? 0;
@@ -291,7 +295,9 @@ export class RequestPath {
     this.note(event, text, outcome === 'done' ? 'progress' : 'trouble');
   }
 
-  /** What happens to a node that has an entry of the request, or should. */
+  /**
+   * Tracks one of the request's entries at a node through writes, commits, truncations, snapshots and restarts.
+   */
   private takeProgress(event: TraceEvent, change: TraceChange, place: RequestPlace): void {
     const stages = place.holders.get(event.node);
     const { name, index } = place;
@@ -319,7 +325,7 @@ export class RequestPath {
         this.note(event, `cuts ${name} off its log`, 'trouble');
         return;
       case 'start': {
-        // What was not on the disk is not in the log, and what only memory knew must be learned again.
+        // After a restart, the node has the entry only if it was on disk, and the volatile stages start over.
         const isHeld = change.end.index >= index;
         if (isHeld) {
           place.holders.set(event.node, new Set(['writing', 'durable']));
@@ -335,7 +341,10 @@ export class RequestPath {
     }
   }
 
-  /** A crash matters to a request that is under way, and to the copies of its entries. */
+  /**
+   * Adds a step for a crash, wipe, pause or resume of a node that handles the pending request or holds its
+   * entry.
+   */
   private noteCrash(event: TraceEvent): void {
     if (!['crash', 'wipe', 'pause', 'resume'].includes(faultVerb(event))) return;
     const isHolder = this.places.some(({ holders }) => holders.has(event.node));
@@ -344,5 +353,5 @@ export class RequestPath {
   }
 }
 
-/** Words for an entry that is sent, by how often it was sent before. Further times get no line. */
+/** The suffix for the first, second and third send of an entry to one node. Later sends get no step. */
 const AGAIN: readonly string[] = ['', ' again', ' again and again'];

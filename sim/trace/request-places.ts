@@ -3,16 +3,23 @@
 import type { LogIndex, Term } from '../../core/index.ts';
 import { type Endpoint, endpointNames, positionName } from '../common/endpoint.ts';
 
-/** What happens to an entry at a node. `counted`: the leader knows that the node has it. */
+/**
+ * A stage that a log entry reaches at one node. `counted`: the leader has received that node's acknowledgement.
+ */
 export type Stage = 'writing' | 'durable' | 'acknowledged' | 'counted' | 'committed' | 'applied';
 
-/** One entry of a request; a request that is repeated may have several. */
+/**
+ * One log entry of a client request, and its progress at each node. A retried request may have several entries.
+ */
 export class RequestPlace {
   readonly index: LogIndex;
   readonly term: Term;
-  /** The nodes that hold it, in the order in which they took it, each with what happened there. */
+  /**
+   * The nodes that have the entry, in the order in which they appended it, each with the stages that it has
+   * reached.
+   */
   readonly holders = new Map<Endpoint, Set<Stage>>();
-  /** How often it was sent, by receiver. */
+  /** By receiver: how often the entry was sent. */
   readonly sent = new Map<Endpoint, number>();
   isCommitted = false;
 
@@ -21,12 +28,12 @@ export class RequestPlace {
     this.term = term;
   }
 
-  /** `2@1`. */
+  /** The entry's index and term, such as `2@1`. */
   get name(): string {
     return positionName(this.index, this.term);
   }
 
-  /** `2@1 is applied by n0, committed by n1 and durable at n2`. */
+  /** Summarizes the entry's progress: `2@1 is applied by n0, committed by n1, durable at n2`. */
   get standing(): string {
     if (this.holders.size === 0) return `${this.name} is in no log`;
     const holders = [...this.holders].sort(([one], [other]) => one - other);

@@ -10,7 +10,10 @@ import type { TraceEvent } from './trace.ts';
 /** Faults that happen to a link. */
 const OF_LINKS = ['cut', 'clog'];
 
-/** The subject of an event's text: its node (`crashes`), a part of it (`its disk is full`), or another. */
+/**
+ * The grammatical subject of an event's text: the node (`crashes`), a part of it (`its disk is full`), or
+ * another.
+ */
 export function subjectOf(event: TraceEvent): 'node' | 'part' | 'other' {
   const { node, kind, said, text } = event;
   const verb = faultVerb(event);
@@ -33,7 +36,7 @@ export function sentenceOf(event: TraceEvent, namesHeartbeats = true): string {
   return subject === 'part' ? `${name}’s ${text.slice('its '.length)}` : text;
 }
 
-/** What the node of an event does. */
+/** An event as a phrase that follows its node's name, such as `receives n1’s vote-request`. */
 export function deedOf(event: TraceEvent): string {
   const { kind, message, change, text } = event;
   if (change?.kind === 'sync')

@@ -1,25 +1,25 @@
-// What a trace event changed, as data: pictures and programs read this, people read the event's
+// The state change of a trace event as structured data, for diagrams and programs. People read the event's
 // text.
 
 import type { CoreEvent, Entry, LogIndex, NodeId, Role, Term } from '../../core/index.ts';
 import type { Report } from '../common/declared/model.ts';
 import type { PausedGoroutine } from '../common/declared/places.ts';
 
-/** A place in a log. Index 0 is the start of an empty log. */
+/** A position in a log. Index 0 is the end of an empty log. */
 export interface LogEnd {
   readonly index: LogIndex;
   readonly term: Term;
 }
 
 /**
- * What applying an entry came to. `again`: its request was done before, so that it changed nothing.
- * `mismatch`: a compare-and-set found another value. `expired`: its session is over.
+ * The result of applying an entry. `again`: the request was a duplicate, and changed nothing. `mismatch`: a
+ * compare-and-set found another value. `expired`: the client's session had expired.
  */
 export type ApplyOutcome = 'done' | 'again' | 'mismatch' | 'expired';
 
-/** What changed; `kind` says what and is not always the event's kind. */
+/** The state change of a trace event. Its `kind` can differ from the event's own kind. */
 export type TraceChange =
-  /** `keepsVote`: it votes as in its previous term, so no `vote` follows. */
+  /** `keepsVote`: the node votes for the same candidate as in its previous term, so no `vote` event follows. */
   | { readonly kind: 'term'; readonly from: Term; readonly to: Term; readonly keepsVote?: true }
   | { readonly kind: 'vote'; readonly candidate: NodeId; readonly term: Term }
   | {
@@ -34,7 +34,7 @@ export type TraceChange =
       readonly index: LogIndex;
       readonly term: Term;
       readonly proposed: boolean;
-      /** Its kind, and what it holds as reports print that. */
+      /** The entry's kind and, below, its content as reports print it. */
       readonly entry?: Entry['kind'];
       readonly content?: string;
     }
@@ -54,38 +54,47 @@ export type TraceChange =
       /** The value that a compare-and-set found instead; empty if the key is unset. */
       readonly found?: string;
     }
-  /** A write began, or is durable: this term, the vote in it, and the log up to here. */
+  /**
+   * A disk write began (`write`) or became durable (`sync`). It covers the term, the vote and the log up to
+   * `lastIndex`.
+   */
   | { readonly kind: 'write' | 'sync'; readonly term: Term; readonly lastIndex: LogIndex }
-  /** A node runs, with what its disk had. */
+  /** A node has started with this state from its disk. */
   | {
       readonly kind: 'start';
       readonly role: Role['kind'];
       readonly term: Term;
-      /** -1 for none. */
+      /** -1 if the node has not voted. */
       readonly votedFor: NodeId;
       readonly end: LogEnd;
       readonly commitIndex: LogIndex;
       /** The last index that a snapshot has replaced, and the last entry of each term after it. */
       readonly log?: { readonly base: LogIndex; readonly terms: readonly LogEnd[] };
-      /** If its adapter does not report `writes`: all that it leaves out. The fields that need these mean nothing. */
+      /**
+       * The reports that the adapter lacks; set only if it lacks `writes`. Fields that depend on them are
+       * meaningless.
+       */
       readonly unreported?: readonly Report[];
     }
-  /** A snapshot took the place of the log up to there. */
+  /** A snapshot replaced the log up to `index`. The log now ends at `end`. */
   | {
       readonly kind: 'install';
       readonly index: LogIndex;
       readonly term: Term;
       readonly end: LogEnd;
     }
-  /** A node does not run any more. */
+  /** The host has taken a node out of service. */
   | { readonly kind: 'stop'; readonly condition: string }
-  /** The scenario did something; the code is the one in the hash. `cuts`: the links that stay cut when others heal. */
+  /**
+   * An injected fault, with the `code` that the run's hash covers. `cuts`: the links that stay cut after a
+   * partial heal.
+   */
   | {
       readonly kind: 'fault';
       readonly code: string;
       readonly cuts?: readonly (readonly [from: NodeId, to: NodeId])[];
     }
-  /** A goroutine begins to wait at a place, or goes on. */
+  /** A goroutine is paused or resumed. */
   | ({ readonly kind: 'goroutine' } & PausedGoroutine)
   /** A client's request has its outcome. */
   | {
@@ -95,5 +104,5 @@ export type TraceChange =
       /** Ticks since the request joined the client's queue. */
       readonly ticks: number;
     }
-  /** Something the core said of itself. */
+  /** An event that the Raft node emitted itself, such as `stepped-down`. */
   | { readonly kind: 'core'; readonly event: CoreEvent };

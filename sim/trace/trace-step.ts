@@ -1,5 +1,4 @@
-// Tells the trace what a call of the core changed, by comparing the node before and after (never by
-// asking it).
+// Traces what a call into a node changed, by comparing the node's state before and after the call.
 
 import { type Entry, type LogIndex, NOBODY, type RequestId } from '../../core/index.ts';
 import { contentText, entryText } from '../common/text/describe-entry.ts';
@@ -54,7 +53,9 @@ export function traceStep(
   if (core.commitIndex !== before.commitIndex) traceCommit(trace, server, core, before);
 }
 
-/** Why a node follows, where the comparison shows it; empty otherwise. */
+/**
+ * Why a node became a follower, as the end of a sentence. Empty if its states before and after do not show why.
+ */
 function whyRole(before: Before, core: NodeView): string {
   const { role, currentTerm, leaderId } = core;
   if (role.kind !== 'follower') return '';
@@ -133,7 +134,10 @@ function traceLog(
   }
 }
 
-/** Tells how a node starts, unless it is new and knows nothing. */
+/**
+ * Traces a node's start. A first start with an empty disk is left out, unless the adapter does not report
+ * writes.
+ */
 export function traceStart(
   trace: TraceLog,
   server: Server,
@@ -169,13 +173,13 @@ function logShape({ log }: NodeView): { base: LogIndex; terms: LogEnd[] } {
   return { base: log.baseIndex, terms };
 }
 
-/** What applying an entry came to. */
+/** Classifies the result of applying an entry. A command that succeeded without an effect was a duplicate. */
 export function outcomeOf(entry: Entry, result: ApplyResult, hadEffect: boolean): ApplyOutcome {
   if (result.outcome !== 'done') return result.outcome;
   return entry.kind === 'command' && !hadEffect ? 'again' : 'done';
 }
 
-/** The same, as the end of a sentence; empty when it was simply done. */
+/** Why an applied entry had no effect, as the end of a sentence. Empty if it took effect. */
 export function outcomeText(request: RequestId, outcome: ApplyOutcome, value = ''): string {
   switch (outcome) {
     case 'done':

@@ -10,8 +10,8 @@ import type { MessageFate } from './fates.ts';
 import type { TraceChange } from './trace-change.ts';
 
 /**
- * What happened. `fault` is anything the scenario does to the world; `note` explains a decision; a
- * `phase` begins where something else is checked.
+ * The kind of a trace event. `fault` is anything that the scenario does to the cluster, `note` explains a
+ * decision, and `phase` marks the start of a new phase of checking.
  */
 export type TraceKind =
   | 'send'
@@ -36,13 +36,17 @@ export type TraceKind =
   | 'phase'
   | 'violation';
 
-/** One event. Positions in the list are its `i`; the list never shrinks or reorders. */
+/**
+ * One event of a trace. Events refer to each other by `i`, so they are never renumbered, and a `cause` is
+ * always an earlier event. Scenarios compare `text` in `show trace`, so its wording must not change within an
+ * edition.
+ */
 export interface TraceEvent {
   /** Position in the trace, from 0. */
   readonly i: number;
-  /** World tick in which it happened, from 0. */
+  /** The simulator's tick at the event, from 0. */
   readonly tick: number;
-  /** Endpoint it happened at; `WORLD` for none. See `endpointName`. */
+  /** The node or client at which the event happened; `WORLD` for none. */
   readonly node: number;
   readonly kind: TraceKind;
   /** `i` of the event that triggered this one; -1 when nothing did. */
@@ -53,7 +57,7 @@ export interface TraceEvent {
   readonly request: RequestId | null;
   /** The message, for `send`, `deliver`, `lose`, `duplicate` and `hold`. */
   readonly message: Packet | null;
-  /** The client requests that it carries, when it carries several entries; `request` is null then. */
+  /** The client requests of the event's entries, if there are several. `request` is then null. */
   readonly requests?: readonly RequestId[];
   /** What changed, as data; absent when nothing did. */
   readonly change?: TraceChange;
@@ -65,25 +69,28 @@ export interface TraceEvent {
   readonly text: string;
 }
 
-/** The parts of an event that depend on what is recorded. */
+/** The fields of a new trace event that the caller supplies. `TraceLog` adds the index, tick, cause and line. */
 export interface Recorded {
   readonly kind: TraceKind;
   readonly node: Endpoint;
   readonly text: string;
   readonly message?: Packet;
   readonly request?: RequestId | null;
-  /** The requests of several entries: one becomes the event's `request`. */
+  /** The requests of the event's entries. If there is exactly one, it becomes the event's `request`. */
   readonly requests?: readonly RequestId[];
   readonly change?: TraceChange | undefined;
   readonly fate?: MessageFate | undefined;
   readonly said?: 'log' | 'view' | 'own';
 }
 
-/** A growing trace. */
+/**
+ * An append-only trace. `events` always holds the newest of the `count` events without gaps, which `at` relies
+ * on.
+ */
 export class TraceLog {
-  /** The events that are kept, in order: all, unless some were forgotten; `i` goes on counting. */
+  /** The events since the last `forget`, in order. */
   events: TraceEvent[] = [];
-  /** Events so far, forgotten ones too: the `i` of the next. */
+  /** The number of events so far, including forgotten ones. This is the `i` of the next event. */
   count = 0;
   /** The scenario line that is running; 0 for none. */
   line = 0;
@@ -118,17 +125,17 @@ export class TraceLog {
     return i;
   }
 
-  /** Appends an event that is only a text and what changed. */
+  /** Appends an event that has no message and no request. */
   note(node: Endpoint, kind: TraceKind, text: string, change?: TraceChange): void {
     this.record({ node, kind, text, change });
   }
 
-  /** The event of a number, unless it was forgotten or there is none. */
+  /** The event with index `i`. Undefined if it was forgotten or does not exist. */
   at(i: number): TraceEvent | undefined {
     return this.events[i - this.count + this.events.length];
   }
 
-  /** The message that caused what happens now, if one did. */
+  /** The message that is being handled right now, if any. */
   get arrived(): Packet | undefined {
     return this.at(this.world.cause)?.message ?? undefined;
   }

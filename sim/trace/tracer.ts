@@ -1,5 +1,4 @@
-// Turns the events of a world into the events of its trace, with their causes, in words and as
-// data.
+// A listener that records what happens in a world as trace events, each with its cause, its text and its data.
 
 import type { Ended } from '../../core/client/index.ts';
 import type { CoreEvent, Entry, LogIndex, NodeId } from '../../core/index.ts';
@@ -38,7 +37,6 @@ import {
 import { type Recorded, TraceLog, type TraceKind } from './trace.ts';
 import { isReported, missingReports } from '../common/declared/model.ts';
 
-/** The trace of a world. */
 export class Tracer extends TraceLog implements Listener {
   stacks = new CallStacks();
   private library = new LibraryText();
@@ -48,7 +46,7 @@ export class Tracer extends TraceLog implements Listener {
     if (text !== undefined) this.record({ kind: 'note', node: id, text, said });
   }
 
-  /** The lines before a panic or an exception, which are kept however many came before them. */
+  /** Traces a node's last log lines before a panic. These bypass the rate limit for log lines. */
   saidLast(node: NodeId, lines: readonly string[]): void {
     for (const line of lines)
       this.record({ kind: 'note', node, text: harmless(line), said: 'log' });
@@ -88,7 +86,10 @@ export class Tracer extends TraceLog implements Listener {
     this.note(node, 'violation', `${propertyOf(property).name} is violated: ${message}`);
   }
 
-  /** A panic leaves no events. If a message or the end of a write has caused it, this marks that input. */
+  /**
+   * Adds a violation event for a panic, if a message or a completed write caused it, so that reports can show
+   * that input.
+   */
   panicked(node: NodeId): void {
     const input = this.at(this.world.cause);
     if (input?.node !== node || input.tick !== this.world.now) return;
@@ -110,7 +111,7 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   lost(packet: Packet, reason: LossReason, isRefused = false): void {
-    // If the receiver runs, the node that is down is its predecessor.
+    // If the receiver is running, the packet was addressed to the wiped node that had this id before.
     const isForFormer = reason === 'down' && this.world.nodes[packet.to].core !== null;
     const fate = isRefused ? 'closed' : reason;
     this.recordPacket(packet.to, 'lose', packet, isForFormer ? 'former' : fate);
@@ -126,7 +127,8 @@ export class Tracer extends TraceLog implements Listener {
   }
 
   timedOut({ id, core }: Server): void {
-    // A library does not show which of its timers made it a follower.
+    // A library does not say which timer fired. If the node is now a follower, it may not have been the
+    // election timer.
     if (insideOf(core) === undefined && core?.role.kind === 'follower') return;
     this.note(id, 'timer', 'its election timer runs out');
   }
@@ -183,7 +185,7 @@ export class Tracer extends TraceLog implements Listener {
         text: kind === 'write' ? 'starts a write' : 'makes a write durable',
       });
     const { lastIndex } = core.log;
-    // A library may write its term and its vote one after the other.
+    // A library may write its term and its vote separately, so mention the vote only if this write has it.
     const vote = votedFor === core.votedFor ? ', its vote' : '';
     const what = `term ${term}${vote} and the log up to ${lastIndex}`;
     const text = kind === 'write' ? `starts to write ${what}` : `makes ${what} durable`;
