@@ -41,7 +41,7 @@ export class DiagramCollector {
 
   private keep(item: DiagramItem): void {
     this.rows += 1;
-    // Messages that are still open when a window closes need rows of their own.
+    // Suggest only 90% of the limit, since messages that are in flight when the window closes need extra rows.
     if (this.rows * 10 < this.itemsMax * 9) this.fitsTo = Math.max(0, item.tick - 1);
     if (this.rows <= this.itemsMax) this.items.push(item);
     else this.items = [];

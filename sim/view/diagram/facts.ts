@@ -1,4 +1,5 @@
-// Turns an event into a fact: its text, how to draw it, and how it changes its lane.
+// Turns a trace event into a fact, which is one line of a diagram's note: its text, its style, and how it
+// changes its lane.
 
 import type { Configuration } from '../../../core/index.ts';
 import type { Endpoint, TraceEvent } from '../../index.ts';
@@ -11,7 +12,7 @@ export type LaneChange =
   | { readonly kind: 'role'; readonly role: string; readonly term: number }
   | { readonly kind: 'term'; readonly term: number }
   | { readonly kind: 'mode'; readonly mode: Mode }
-  /** The node goes by this configuration from now on. */
+  /** The node adopts this configuration. */
   | { readonly kind: 'configure'; readonly configuration: Configuration }
   /** A partition into groups. Nodes in none of them form another group. */
   | { readonly kind: 'divide'; readonly groups: readonly (readonly Endpoint[])[] }
@@ -41,7 +42,7 @@ export type FactSort =
   | 'storage'
   | 'violation';
 
-/** One thing that happened. */
+/** A trace event other than a message, as one line of a note in a diagram. */
 export interface Fact {
   readonly sort: FactSort;
   /** The text of the event, without its node. */
@@ -61,9 +62,16 @@ type Drawing = Omit<Fact, 'event'>;
 function drawingOf(event: TraceEvent): Drawing | null {
   const { kind, text, change } = event;
   if (change?.kind === 'start' && change.unreported !== undefined) return faultOf(event);
-  const told = change?.kind === 'core' ? change.event : undefined;
-  if (told?.kind === 'configuration-adopted' || told?.kind === 'configuration-rolled-back')
-    return { sort: 'note', text, change: { kind: 'configure', configuration: told.configuration } };
+  const nodeEvent = change?.kind === 'core' ? change.event : undefined;
+  if (
+    nodeEvent?.kind === 'configuration-adopted' ||
+    nodeEvent?.kind === 'configuration-rolled-back'
+  )
+    return {
+      sort: 'note',
+      text,
+      change: { kind: 'configure', configuration: nodeEvent.configuration },
+    };
   switch (kind) {
     case 'send':
     case 'deliver':
@@ -98,7 +106,8 @@ const DOWN: LaneChange = { kind: 'mode', mode: 'down' };
 const UP: LaneChange = { kind: 'mode', mode: 'up' };
 
 /**
- * What the scenario did. The first word of the event's code names it, and the rest is its object.
+ * How to draw a fault or a node's start. The first word of a fault's code is its verb, and the rest its
+ * arguments.
  */
 function faultOf({ text, change }: TraceEvent): Drawing {
   if (change?.kind === 'start') {
@@ -119,7 +128,7 @@ function faultOf({ text, change }: TraceEvent): Drawing {
     case 'resume':
       return { sort: 'up', text, change: UP };
     case 'restart':
-      // A restart may take some ticks, and the start is an event of its own.
+      // The lane stays down for now: a restart may take some ticks, and the actual start has its own event.
       return { sort: 'up', text, change: null };
     case 'start':
     case 'renew':

@@ -5,11 +5,11 @@ import { type Endpoint, isClient } from '../../index.ts';
 import type { LaneChange, Mode } from './facts.ts';
 import type { DiagramItem } from './model.ts';
 
-/** The state of one lane. */
+/** The role, term and running state of the node that a lane (a column of the diagram) shows. */
 export interface LaneState {
-  /** Empty if it is not reported. A follower without a vote is a `learner`. */
+  /** Empty if the adapter does not report roles. A non-voting follower is a `learner`. */
   readonly role: string;
-  /** -1 while unknown. */
+  /** -1 while the term is unknown. */
   readonly term: number;
   readonly mode: Mode;
 }
@@ -42,7 +42,6 @@ export class LaneStates {
     this.learners = new Set(ids.slice(voters));
   }
 
-  /** The state of a lane. */
   of(endpoint: Endpoint): LaneState {
     const state = this.states.get(endpoint) ?? UNKNOWN;
     if (state.role !== 'follower' && state.role !== 'learner') return state;
@@ -54,7 +53,7 @@ export class LaneStates {
     return this.groups;
   }
 
-  /** Applies the changes of an item. */
+  /** Updates the lanes with the role, term and network changes in a diagram item. */
   take(item: DiagramItem): void {
     if (item.kind === 'message') this.learnTerm(item.packet);
     if (item.kind !== 'note') return;
@@ -70,7 +69,7 @@ export class LaneStates {
   }): void {
     const { from, kind, term = -1 } = packet;
     if (packet.isOpaque === true) return;
-    // The term of a pre-vote is one higher than the sender's.
+    // Skip pre-votes, whose term may be one higher than the sender's.
     if (isClient(from) || kind.startsWith('pre-vote') || this.of(from).term >= 0) return;
     this.states.set(from, { ...this.of(from), term });
   }
@@ -107,7 +106,10 @@ export class LaneStates {
     }
   }
 
-  /** A node is what its own configuration says. Until it has heard that it was added, those of the others count. */
+  /**
+   * Updates which lanes are learners. A node's own configuration decides that. Until a new node has learned
+   * that it was added, the other nodes' configurations decide.
+   */
   private configure(node: Endpoint, { voters, outgoing, learners }: Configuration): void {
     const members = [...voters, ...outgoing, ...learners];
     if (members.includes(node)) this.informed.add(node);
@@ -127,7 +129,7 @@ export class LaneStates {
   }
 }
 
-/** Isolated nodes form groups of their own, with numbers from here on. */
+/** The base for the group numbers of isolated nodes. Each gets its own group, this base plus its id. */
 const ISOLATED = 10_000;
 
 function healed(groups: Division, endpoints: readonly Endpoint[] | null): Map<Endpoint, number> {

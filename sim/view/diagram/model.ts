@@ -23,17 +23,17 @@ export interface MessageItem {
   readonly id: number;
   readonly tick: number;
   readonly sentTick: number;
-  /** The line of the statement that ran when its fate became known. 0 for none. */
+  /** The scenario line that was running when the message arrived, was lost or was held. 0 for none. */
   readonly line: number;
   /**
-   * `id` of the last item before it was sent. -1 if that was before the window, or if there is
-   * none.
+   * The `id` of the last item before the message was sent. -1 if there is none, or it was sent before the
+   * window.
    */
   readonly sentAfter: number;
-  /** `id` of the item that shows that it was held back. -1 if it was not. */
+  /** The `id` of the earlier item in which this message was held back. -1 if it was never held. */
   readonly heldAt: number;
   readonly fate: Fate;
-  /** Why it was lost or held. Otherwise empty. */
+  /** Why the message was lost, is held or is still open. Empty if it arrived. */
   readonly why: string;
   /** 1, or 2 for the second copy of a duplicated message. */
   readonly copy: number;
@@ -55,7 +55,7 @@ export interface NoteItem {
 export interface FoldItem {
   readonly kind: 'fold';
   readonly id: number;
-  /** The tick of the last of them. */
+  /** The tick of the last folded message. */
   readonly tick: number;
   readonly firstTick: number;
   /** Heartbeats that arrived or were lost. 0 if only responses are folded. */
@@ -63,13 +63,13 @@ export interface FoldItem {
   /** Heartbeats and responses that were lost. */
   readonly lost: number;
   readonly responses: number;
-  /** Messages that were lost in the same way as the previous one between the same two endpoints. */
+  /** The number of messages that were lost in the same way as the previous one on their link. */
   readonly again: number;
 }
 
 export type DiagramItem = MessageItem | NoteItem | FoldItem;
 
-/** How much is outside the window. */
+/** How many rows of the diagram fall before and after the shown window of ticks. */
 export interface LeftOut {
   readonly before: number;
   readonly after: number;
@@ -77,7 +77,10 @@ export interface LeftOut {
   readonly lastTick: number;
 }
 
-/** A whole diagram. */
+/**
+ * A whole diagram. `items` are in trace order: renderers get the lanes' state at any row by applying them to a
+ * copy of `start`, so `start` itself must not change.
+ */
 export interface Diagram {
   readonly title: string;
   readonly lanes: readonly Endpoint[];

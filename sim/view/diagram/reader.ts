@@ -16,7 +16,10 @@ import type {
 } from './model.ts';
 import { RepeatedLosses } from './repeated-losses.ts';
 
-/** The most messages remembered. Some never arrive, because a fault removed them. */
+/**
+ * The most in-flight messages that are remembered. The limit is needed because a fault can remove one without
+ * an event.
+ */
 const UNDER_WAY_MAX = 50_000;
 
 /** What the diagram shows. */
@@ -24,11 +27,11 @@ export interface ReaderOptions {
   readonly window: DiagramWindow;
   /** Whether each heartbeat is drawn separately. */
   readonly heartbeats: boolean;
-  /** Whether it also shows what nodes write to disk and apply. Default: no. */
+  /** Whether the diagram also shows disk writes and applied entries. Default: false. */
   readonly storage?: boolean;
-  /** Nodes that start later than the trace. */
+  /** The nodes that first start during the trace. Their lanes begin as down. */
   readonly latecomers: readonly Endpoint[];
-  /** No event says which nodes start as learners. Default: none does. */
+  /** The initial numbers of voters and learners, which no trace event has. Default: no learners. */
   readonly first?: FirstNodes;
 }
 
@@ -36,16 +39,19 @@ export interface ReaderOptions {
 interface UnderWay {
   readonly sent: TraceEvent;
   readonly sentAfter: number;
-  /** How often it will still arrive. */
+  /** How many copies of the message are still in flight. `copy` counts those that have arrived or were lost. */
   copies: number;
   copy: number;
   heldAt: number;
 }
 
-/** The counter for a folded message. */
+/**
+ * The counter of a fold that a message adds to: heartbeats (`count`), their responses, or repeated losses
+ * (`again`).
+ */
 type Folded = 'count' | 'responses' | 'again';
 
-/** A fold that may still grow. */
+/** A run of heartbeats and repeated losses that is being collapsed into one row. */
 interface Fold {
   readonly id: number;
   readonly firstTick: number;
@@ -59,7 +65,7 @@ interface Fold {
     readonly i: number;
     readonly folded: Folded;
     readonly item: MessageItem;
-    /** The tick of the one before it. */
+    /** The tick of the previous folded message, which is restored if the last one is unfolded. */
     readonly before: number;
   };
 }
@@ -74,7 +80,7 @@ export class DiagramReader {
   private readonly sink: (item: DiagramItem) => void;
   private readonly states: LaneStates;
   private readonly underWay = new Map<number, UnderWay>();
-  /** Null if each heartbeat is drawn. */
+  /** Recognizes the heartbeats to fold. Null if each heartbeat is drawn. */
   private readonly filter: HeartbeatFilter | null;
   private readonly losses = new RepeatedLosses();
   private pending: Mutable<NoteItem> | Fold | null = null;
@@ -94,7 +100,6 @@ export class DiagramReader {
     for (const id of options.latecomers) this.states.change(id, { kind: 'mode', mode: 'down' });
   }
 
-  /** Adds the next event. */
   add(event: TraceEvent): void {
     this.lastTick = event.tick;
     const { window } = this.options;
@@ -162,7 +167,7 @@ export class DiagramReader {
     if (this.underWay.size > UNDER_WAY_MAX) dropFirst(this.underWay);
   }
 
-  /** A message arrives, is lost or is held. */
+  /** Emits or folds the item for a message that has arrived, was lost or is held. */
   private conclude(event: TraceEvent, fate: Fate): void {
     const unheard = { sent: event, sentAfter: -1, copies: 1, copy: 0, heldAt: -1 };
     const travelling = this.underWay.get(event.cause) ?? unheard;
@@ -254,7 +259,10 @@ export class DiagramReader {
     if (fact.change !== null) this.states.change(node, fact.change);
   }
 
-  /** The fact of an event, unless the message before it already shows it. */
+  /**
+   * The note for an event. Null if the arrow of the causing message already shows it, or if storage events are
+   * hidden.
+   */
   private factOf(event: TraceEvent): Fact | null {
     const { kind, cause, change } = event;
     const message = cause === this.delivered.i ? this.delivered.kind : '';

@@ -2,7 +2,6 @@
 
 import { packetText, type Packet } from '../../index.ts';
 
-/** Recognizes repeated losses while a trace is read. */
 export class RepeatedLosses {
   /** For each pair of endpoints, the last message if it was lost, with the reason. */
   private readonly last = new Map<string, string>();
@@ -20,7 +19,7 @@ export class RepeatedLosses {
     return isRepeated;
   }
 
-  /** Forgets everything, because earlier losses are not drawn. */
+  /** Forgets earlier losses, so that the first loss inside the window is drawn in full. */
   clear(): void {
     this.last.clear();
   }

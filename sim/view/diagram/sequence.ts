@@ -21,11 +21,14 @@ export interface SequenceArrow {
   readonly to: Endpoint;
   readonly fate: Fate;
   readonly isResponse: boolean;
-  /** Not escaped. */
+  /** The arrow's label, not yet escaped. */
   readonly text: string;
 }
 
-/** The syntax of a language. Texts are not escaped, and each is one line. */
+/**
+ * The syntax of a diagram language, such as Mermaid. Its functions get single lines of text, and must escape
+ * them.
+ */
 export interface SequenceSyntax {
   readonly head: (title: string, lanes: readonly Endpoint[]) => readonly string[];
   readonly arrow: (arrow: SequenceArrow) => string;
@@ -36,7 +39,7 @@ export interface SequenceSyntax {
   readonly foot: readonly string[];
 }
 
-/** The text of a diagram in a language. */
+/** Renders a diagram in the given sequence-diagram language. */
 export function sequenceText(diagram: Diagram, syntax: SequenceSyntax): string {
   return `${new Sequence(diagram, syntax).lines().join('\n')}\n`;
 }

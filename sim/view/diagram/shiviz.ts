@@ -13,7 +13,7 @@ import { messageText } from './words.ts';
 /** The most messages whose clocks are remembered. */
 const UNDER_WAY_MAX = 50_000;
 
-/** The host for events of the whole cluster, and for lost messages. */
+/** The ShiViz host to which cluster-wide events and lost or held messages are assigned. */
 const NETWORK = 'network';
 
 type Clock = ReadonlyMap<string, number>;
@@ -51,7 +51,7 @@ export class ShivizLog {
     return ['(?<host>\\S+) (?<clock>\\{[^}]*\\}) (?<tick>\\d+) (?<event>.*)', ''];
   }
 
-  /** The line of the next event, if it has one. */
+  /** Processes the next event, and returns its ShiViz line. Empty if the event is not shown. */
   lines(event: TraceEvent): string[] {
     const { tick } = event;
     // The filter also has to see heartbeats before the window, to recognize the responses in it.
@@ -89,7 +89,7 @@ export class ShivizLog {
       }
       case 'lose':
       case 'hold':
-        // The receiver does not learn anything from it.
+        // A lost or held message does not reach its receiver, so the receiver's clock stays as it is.
         if (isFolded) {
           if (kind === 'lose') this.forget(event.cause);
           return [];

@@ -48,7 +48,7 @@ export class DiagramSurvey {
   }
 }
 
-/** The order of lanes: clients with a special name, other clients, nodes. */
+/** Compares lanes from left to right: operators and probes, then other clients, then nodes. */
 export function byPlace(one: Endpoint, other: Endpoint): number {
   const rank = (endpoint: Endpoint): number => {
     if (!isClient(endpoint)) return 2;

@@ -6,7 +6,7 @@ import { isLostAtOnce, labelCentre, type Placed, SIZE, STEEP } from './svg-layou
 import { cross, dot, labels, line, px, tip, withTooltip, xmlText } from './svg-shapes.ts';
 import { fateText, messageText, ticksText } from './words.ts';
 
-/** The lanes between which an arrow goes. */
+/** The x coordinates of an arrow's two lanes, and the distance between neighbouring lanes. */
 interface Way {
   readonly fromX: number;
   readonly toX: number;
@@ -43,7 +43,7 @@ export function arrowElement(placed: Placed, item: MessageItem, way: Way): strin
   return withTooltip(full, shaft + headOf(item, family, start, end) + words);
 }
 
-/** A message that was held back continues from where it was held. */
+/** The x coordinate at which an arrow starts. A released message continues from where it was held. */
 function startOf({ heldAt }: MessageItem, { fromX, toX }: Way, side: number): number {
   return heldAt >= 0 ? toX - side * SHORT : fromX + (side * SIZE.bar) / 2;
 }

@@ -20,17 +20,18 @@ export const SIZE = {
 /** The most lines of a label or note. The tooltip has the full text. */
 const LINES_MAX = 8;
 
-/** An item with its position. Arrows end at its foot. */
+/** A diagram item with its vertical position, from `top` down to `foot`. An arrow ends at `foot`. */
 export interface Placed {
   readonly item: DiagramItem;
   /**
-   * Other messages that were sent at the same time, have the same text, and were also lost at once.
+   * Further messages that share this arrow: they have the same sender, tick and text, and were also lost at
+   * once.
    */
   readonly alike: readonly MessageItem[];
   readonly lines: readonly string[];
   readonly top: number;
   readonly foot: number;
-  /** Where the arrow of a message begins. For other items, their foot. */
+  /** The y coordinate at which a message's arrow starts. Equals `foot` for other items. */
   readonly begin: number;
 }
 
@@ -39,14 +40,14 @@ export interface SvgLayout {
   /** The distance between two lanes. */
   readonly gap: number;
   readonly width: number;
-  /** The first free line below the items. */
+  /** The y coordinate below the lowest item. */
   readonly bottom: number;
   readonly placed: readonly Placed[];
-  /** The ticks in order, and where they begin. */
+  /** The drawn ticks in order, each with the y coordinate at which it begins. */
   readonly ticks: readonly { readonly tick: number; readonly top: number }[];
 }
 
-/** The centre of a lane. */
+/** The x coordinate of the centre of the lane at index `place`. */
 export function laneX(place: number, gap: number): number {
   return SIZE.left + gap * (place + 0.5);
 }
@@ -59,7 +60,7 @@ export function layOut(diagram: Diagram, top: number): SvgLayout {
 /** The steepest slope at which text is written along an arrow. */
 export const STEEP = 0.42;
 
-/** The number of strips between two lanes. */
+/** The space between two lanes is divided into this many vertical strips, to detect overlapping labels. */
 const STRIPS = 4;
 
 /** The distance between a note and the arrows that leave below it. */
@@ -72,7 +73,7 @@ const FALL = 20;
 interface Foot {
   readonly id: number;
   readonly foot: number;
-  /** The distance below it at which arrows may begin. */
+  /** The gap below `foot` before the next arrow may leave the lane. */
   readonly leave: number;
 }
 
@@ -83,16 +84,16 @@ interface Taken {
   readonly foot: number;
 }
 
-/** A tick in which something is drawn. */
+/** The vertical extent of a tick in which something is drawn. */
 interface TickLines {
   readonly tick: number;
   readonly top: number;
   bottom: number;
 }
 
-/** The start of a statement within a tick. */
+/** The height at which a new statement starts within a tick. Its arrows must not begin above that. */
 interface Wall {
-  /** `id` of the last item above it. */
+  /** The `id` of the previous statement's last item. */
   readonly after: number;
   readonly top: number;
 }
@@ -107,7 +108,7 @@ class Layouter {
   private readonly diagram: Diagram;
   private readonly gap: number;
   private readonly lanes: readonly Endpoint[];
-  /** The first free line of each lane, because its items must stay in order. */
+  /** By lane: the y coordinate below its last item. The next item goes below that, to keep the lane in order. */
   private readonly free: number[];
   private readonly feet: Foot[][];
   private readonly ticks: TickLines[] = [];
@@ -139,7 +140,7 @@ class Layouter {
       return this.place(item, alike);
     });
     this.leaveTick();
-    // Only now are the positions of ticks known in which nothing is drawn.
+    // Recompute where arrows start: a message may be sent in an empty tick, whose position is known only now.
     const placed = laid.map((each) =>
       each.item.kind === 'message' ? { ...each, begin: this.beginOf(each.item, each.foot) } : each,
     );

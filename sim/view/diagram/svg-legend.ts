@@ -11,7 +11,7 @@ interface Entry {
   readonly draw: (x: number, y: number) => string;
 }
 
-/** Draws the legend, and returns the first free line below it. */
+/** Draws the legend, and returns its elements and the y coordinate below it. */
 export function legendElements(
   diagram: Diagram,
   width: number,

@@ -17,7 +17,6 @@ export function px(pixels: number): string {
   return String(Math.round(pixels * 10) / 10);
 }
 
-/** A rectangle. */
 export function rect(
   kind: string,
   x: number,
@@ -30,12 +29,10 @@ export function rect(
   return `<rect class="${kind}" x="${px(x)}" y="${px(y)}" width="${px(width)}" height="${px(height)}"${round}/>`;
 }
 
-/** A straight line. */
 export function line(kind: string, x1: number, y1: number, x2: number, y2: number): string {
   return `<path class="${kind}" d="M${px(x1)} ${px(y1)}L${px(x2)} ${px(y2)}"/>`;
 }
 
-/** A line of text. */
 export function label(kind: string, x: number, y: number, text: string): string {
   return `<text class="${kind}" x="${px(x)}" y="${px(y)}">${xmlText(text)}</text>`;
 }
@@ -56,12 +53,12 @@ export function tip(kind: string, x: number, y: number, dx: number, dy: number):
   return `<path class="${kind}" d="M${px(x)} ${px(y)}L${left}L${right}Z"/>`;
 }
 
-/** A dot. */
+/** The dot at the end of a message that is still in flight. */
 export function dot(family: string, x: number, y: number): string {
   return `<circle class="${family}-tip" cx="${px(x)}" cy="${px(y)}" r="2.5"/>`;
 }
 
-/** A cross. */
+/** The cross at the end of a lost message. */
 export function cross(x: number, y: number): string {
   const a = 4.5;
   const b = 4.5;

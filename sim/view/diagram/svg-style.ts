@@ -1,7 +1,7 @@
 // The colours and fonts of an SVG, for light and dark backgrounds. Without CSS variables, because
 // not every program that draws SVG supports them.
 
-/** The properties of one class, and those that differ on dark backgrounds. */
+/** A CSS rule: its selector, its properties, and their overrides for dark mode. */
 type Rule = readonly [selector: string, light: string, dark?: string];
 
 const RULES: readonly Rule[] = [

@@ -15,7 +15,6 @@ import { brokenAt, cellsOf } from '../text/printable.ts';
 
 const HEAD = 24;
 
-/** The text of an SVG. */
 export function renderSvg(diagram: Diagram): string {
   return new Picture(diagram).render();
 }
@@ -198,7 +197,7 @@ class Picture {
   }
 }
 
-/** A fold: text on a plate that hides the lines below it. */
+/** Draws a row of folded heartbeats, as text on a background that hides the lifelines. */
 function foldElement(x: number, foot: number, text: string): string {
   const width = cellsOf(text) * SIZE.character + 12;
   const plate = rect('fold', x - width / 2, foot - 16, width, 15, 7);
@@ -218,7 +217,7 @@ function badgeElement({ facts }: NoteItem, x: number, top: number): string {
   );
 }
 
-/** The facts that colour a note, in the order of precedence. */
+/** The CSS class of a note for each kind of fact. The first match wins. */
 const KINDS: readonly (readonly [FactSort, string])[] = [
   ['violation', 'is-violation'],
   ['down', 'is-bad'],

@@ -11,17 +11,17 @@ import { brokenAt, cellsOf } from '../text/printable.ts';
 import { byPlace } from './survey.ts';
 import { fateText, foldText, messageText, noteLines, standingText, ticksText } from './words.ts';
 
-/** How to draw it. */
+/** The width and the colours of a text diagram. */
 export interface TextLook {
   /** The width of a line, in cells. */
   readonly width: number;
   readonly style?: Style;
 }
 
-/** The smallest width of the ticks. */
+/** The minimum width of the column of tick numbers. */
 const TICK_CELLS = 4;
 
-/** The smallest width for words beside the lanes. */
+/** The minimum width of the event text beside the lanes. */
 const WORDS_MIN = 24;
 
 /** The possible distances between lanes, from the widest. */
@@ -31,9 +31,9 @@ const GAPS = [9, 7, 6, 5, 4] as const;
 interface Layout {
   /** The distance between two lanes. 0 if they do not fit. */
   readonly gap: number;
-  /** The width for words. */
+  /** The width that is left for the event text. */
   readonly words: number;
-  /** Whether the words are below the lanes, because there is no room beside them. */
+  /** Whether the event text goes below the lanes, because there is no room beside them. */
   readonly isBelow: boolean;
 }
 
@@ -48,8 +48,8 @@ export class TextDiagram {
   private hasHead = false;
 
   /**
-   * Endpoints that appear later get a lane if there is room. Those without one are only in the
-   * words.
+   * A node or client that appears later gets a lane if there is room. Otherwise only the event text mentions
+   * it.
    */
   constructor(lanes: readonly Endpoint[], start: LaneStates, { width, style = PLAIN }: TextLook) {
     this.lanes = lanes;
@@ -75,7 +75,9 @@ export class TextDiagram {
     return [this.style.strong(`${'tick'.padStart(TICK_CELLS)} ${names.join('')}`.trimEnd())];
   }
 
-  /** The lines of the next item, below the names of the lanes if those are new. */
+  /**
+   * The lines of the next item. They start with a header row if this is the first item, or if a lane was added.
+   */
   row(item: DiagramItem): string[] {
     if (item.kind === 'message')
       [item.packet.from, item.packet.to].forEach((end) => this.join(end));

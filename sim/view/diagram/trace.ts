@@ -19,8 +19,8 @@ export class TraceDiagram {
   private tick = 0;
 
   /**
-   * `nodes` is the number of nodes at the start. Later ones and clients get a lane when they
-   * appear. The last `learners` of them start as learners.
+   * `nodes` is the initial number of nodes, of which the last `learners` are learners. Later nodes and clients
+   * get a lane when they appear.
    */
   constructor(nodes: number, look: TextLook, learners = 0) {
     const lanes = Array.from({ length: nodes }, (_, id) => id);

@@ -24,7 +24,7 @@ export function messageText(packet: Packet): string {
   return printable(`${kindText(packet)} ${packetBody(packet)}`.trimEnd());
 }
 
-/** The same in short pieces, for pictures: `append t2`, `3@2 x = 5`, `commit 2`. */
+/** A message as short pieces for an arrow's label: `append t2`, `3@2 x = 5`, `commit 2`. */
 export function shortMessage(packet: Packet): readonly string[] {
   switch (packet.kind) {
     case 'pre-vote-request':
@@ -91,7 +91,7 @@ export function noteLines(note: NoteItem): string[] {
   return shownFacts(note).map(({ text }) => printable(text));
 }
 
-/** The same lines in short, for pictures, which show the term as a badge. */
+/** A note's lines in short form, for the SVG. */
 export function shortNoteLines(note: NoteItem): string[] {
   return shownFacts(note).map(({ event }) => printable(shortText(event)));
 }

@@ -1,19 +1,22 @@
-// What users type to start Whitewater. The name on npm is not ours, so a text must never suggest
-// `npx` unless that is known to find this program. The name is a fact of the process, and no run
-// depends on it.
+// The command name and the shell that reports use when they suggest a command. The package name on npm is not
+// ours, so a report must never suggest `npx` unless that is known to find this program. Both values are global
+// to the process, and no run depends on them.
 
 let name = 'whitewater';
 let shell: Shell = 'sh';
 
-/** `windows` is Windows PowerShell 5.1, and as far as possible also cmd.exe and PowerShell 7. */
+/**
+ * The quoting style of suggested commands. `windows` targets PowerShell 5.1 and, where possible, cmd.exe and
+ * PowerShell 7.
+ */
 export type Shell = 'sh' | 'windows';
 
-/** The first words of each command that a text suggests. */
+/** How the user starts Whitewater, such as `whitewater`. Every suggested command begins with it. */
 export function commandName(): string {
   return name;
 }
 
-/** `typed` is quoted for a shell. */
+/** Sets how suggested commands start Whitewater. `typed` must already be quoted for the shell. */
 export function nameCommand(typed: string): void {
   name = typed;
 }

@@ -1,5 +1,5 @@
-// Shows the coverage of random runs: how often each situation occurred, and which nodes received
-// which messages. It fits the width of a terminal.
+// Renders the coverage report to fit a terminal: how often each coverage point was reached, and which roles
+// received which messages.
 
 import {
   type CoverageData,
@@ -25,7 +25,7 @@ export interface CoverageLook {
 /** The smallest width for sentences. Narrower ones would have too many lines. */
 const SENTENCE_WIDTH_MIN = 32;
 
-/** The whole report: a summary, the situations by family, and the table of messages. */
+/** The whole report: a summary, the coverage points by family, and the table of messages. */
 export function renderCoverage(data: CoverageData, look: CoverageLook): string[] {
   const reached = SITUATIONS.filter(({ id }) => (data.situations[id] ?? 0) > 0).length;
   const summary = `${counted(data.runs, 'run')}: ${reached} of ${SITUATIONS.length} coverage points reached`;
@@ -58,8 +58,8 @@ function familyLines(
 }
 
 /**
- * A row with its sentence beside it if there is room. Otherwise, the sentence is below it, and only
- * if the situation never occurred.
+ * Adds a coverage point's description beside its row. Without room there, the description goes below, and only
+ * for a point that was never reached.
  */
 function withSentence(
   line: string,
@@ -78,7 +78,7 @@ function withSentence(
   return [line, ...wrapped(sentence, width - 2).map((text) => `  ${text}`)];
 }
 
-/** The same in every family, so that the tables align. */
+/** The width of the name column. It is the same for every family, so that the tables align. */
 const NAME_WIDTH = Math.max(...SITUATIONS.map(({ id }) => id.length));
 const RATE_WIDTH = '99.9 %'.length + 1;
 
@@ -101,7 +101,8 @@ function columnsOf(runs: number, width: number): readonly Column<SituationRow>[]
 }
 
 /**
- * `never`, `< 0.1 %`, `43.2 %`, `99.9 %`, `always`. Rounded down, so that only 100 % is `always`.
+ * Formats a share of runs: `never`, `< 0.1 %`, `43.2 %` or `always`. Rounds down, so that only 100 % is
+ * `always`.
  */
 export function rateText(count: number, runs: number): string {
   if (count === 0) return 'never';

@@ -68,10 +68,12 @@ function renderLine(event: TraceEvent, layout: Layout, namesCause: boolean): str
   return [`${number}  ${place}  ${mark(first)}${cause}`, ...more];
 }
 
-/** The smallest width for text beside its position. If there is less, the text goes below. */
+/**
+ * The minimum width for an event's text beside its number, tick and node. With less room, the text goes below.
+ */
 const ROOM_MIN = 24;
 
-/** For narrow terminals: the position, and the text below it. */
+/** For narrow terminals: an event's number, tick and node on one line, and its text below. */
 function narrowLines(event: TraceEvent, { width, style }: Layout, namesCause: boolean): string[] {
   const cause = namesCause ? ` <- #${event.cause}` : '';
   const place = `#${event.i} tick ${event.tick} ${endpointName(event.node)}${cause}`;

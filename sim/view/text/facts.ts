@@ -1,10 +1,10 @@
-// Facts of a report, each after its label.
+// Renders the labelled lines of a report, such as `expected` and `observed`.
 
 import { brokenAt, printable } from './printable.ts';
 import { PLAIN, type Style } from './style.ts';
 import { visible, wrapped } from './words.ts';
 
-/** A label and a text. */
+/** A labelled line of a report, such as `['expected', 'one leader']`. */
 export type Fact = readonly [label: string, text: string];
 
 /** The smallest width for a fact beside its label. If there is less, the fact goes below. */

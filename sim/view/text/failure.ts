@@ -31,15 +31,18 @@ export interface FailureLook {
   /** The width at which sentences are wrapped. */
   readonly columns: number;
   /**
-   * The largest width of a line, except for commands, which are copied. Without it, the first line and tables stay whole,
-   * because programs look for them.
+   * The hard limit on a line's width. Commands are exempt, because users copy them. If it is absent, the first
+   * line and tables are never broken, because programs search for them.
    */
   readonly width?: number;
-  /** `brief`: one line for a crash's output, and a library's last log lines. `all`: every log line. By default, the logs near the steps. */
+  /**
+   * How much of a library's output is shown. `brief`: its last log lines, and one line of a crash's output.
+   * `all`: every log line. Default: the log lines near each step of the timeline.
+   */
   readonly detail?: 'brief' | 'all' | undefined;
 }
 
-/** A failure of a test; see `Failure` in the language. Empty texts are left out. */
+/** The fields of a test's `Failure` (see dsl/) that reports show. Empty texts are not printed. */
 export interface ShownFailure extends Ending {
   readonly file: string;
   readonly span: { readonly line: number };
@@ -86,9 +89,12 @@ type Edit = Record<
   readonly { readonly file: string; readonly line: number; readonly text: string }[]
 >;
 
-/** The most reasons beside a known cause. `--json` has them all. */
+/** How many reasons a report lists if the cause is known. `--json` has them all. */
 const REASONS_MAX = 2;
-/** What became of a request. Neither a cause nor the table of nodes shows that, so these reasons always stay. */
+/**
+ * The codes of clauses about client requests. They are never cut, since no other part of a report has that
+ * information.
+ */
 const OF_REQUESTS = ['waiting', 'queued', 'ended', 'transfer-began', 'transfer-given-up'];
 
 export const LEVELS: Readonly<Record<Level, string>> = {
@@ -106,7 +112,10 @@ export function headlineOf({ file, span, message, symptom, refusal, cause }: Sho
   return file === '' ? sentence : `${printable(place.file)}:${place.line}: ${sentence}`;
 }
 
-/** What went wrong, in one sentence. The message about a condition only points at its line. */
+/**
+ * What went wrong, in one sentence. For a failed condition, it prefers what was observed to the generic
+ * `message`.
+ */
 export function symptomOf({
   message,
   symptom,
@@ -119,12 +128,12 @@ export function symptomOf({
   return unexpected === '' || unexpected.includes('\n') ? symptom : unexpected;
 }
 
-/** The way to a failure, in at most five steps. */
+/** The timeline of a failure for a report, in at most five steps. */
 export function stepsOf(failure: ShownFailure): readonly Step[] {
   const steps = failure.cause?.steps ?? stepsTo(failure);
   const { events } = failure;
   return steps.map((step) => {
-    // A test may have its own command with the text of the final check's write.
+    // Check the client and not just the text: a test may send its own command named `converged`.
     const client = events[step.event - (events.at(0)?.i ?? 0)]?.request?.client ?? 0;
     const text = isProbe(client)
       ? step.text.replace(/(@\d+) converged\b/, '$1, the final check’s write')
@@ -134,8 +143,8 @@ export function stepsOf(failure: ShownFailure): readonly Step[] {
 }
 
 /**
- * The sections below the first line, starting with `facts`, none of them empty. Outdated golden lines are only compared, because the cluster does
- * not explain them.
+ * The non-empty sections of a report below its headline: facts, timeline, stacks, node states and logs. If the
+ * output of `show` differs from the expected lines, the only section is the diff.
  */
 export function failureSections(
   failure: ShownFailure,
@@ -168,28 +177,29 @@ export function failureSections(
   const stacks = stackText.map((line): Fact => ['stack', line]);
   const { state, request, property, statement } = failure;
   const topic = property === undefined ? { statement } : { property: property.name };
-  // A wrong answer is found at the end, when the nodes have long moved on.
-  const isTelling = state.length > 0 && request === undefined;
+  // Omit the node states for a wrong answer to a client. It is found at the end of the run, when they have long
+  // changed.
+  const showsState = state.length > 0 && request === undefined;
   const libraryFacts = (): readonly Fact[] => {
     if (detail === 'all') return allLogs(failure.events);
     const until = request === undefined ? undefined : way.at(-1)?.tick;
     if (detail === 'brief') return briefLogs(failure.events, until ?? Infinity);
-    return isTelling ? lastWords(failure.events, logs.flat()) : [];
+    return showsState ? lastWords(failure.events, logs.flat()) : [];
   };
   const sections = [
     renderFacts(facts, columns, style, width),
     renderFacts(steps, columns, style, width),
     renderFacts(stacks, Infinity, style, width),
-    isTelling ? renderState(state, topic, style, width) : [],
+    showsState ? renderState(state, topic, style, width) : [],
     renderFacts(libraryFacts(), columns, style, width),
   ];
   return sections.filter((section) => section.length > 0);
 }
 
-/** The facts that a `headline` does not have yet. */
+/** The labelled lines of a failure's report, without what the `headline` already says. */
 export function factsOf(failure: ShownFailure, headline = headlineOf(failure)): readonly Fact[] {
   const { statement, span, property, expected, observed, cause } = failure;
-  // After the last statement, failures are reported at `cluster of`.
+  // A failure after the last statement is attributed to `cluster of`, whose line number would only mislead.
   const place = /^(cluster of|$)/i.test(statement) ? '' : `, at line ${span.line}`;
   const isSaid = (text: string): boolean =>
     headline.includes(text.includes(' ') ? text : `(got ${text})`);
@@ -214,14 +224,20 @@ export function factsOf(failure: ShownFailure, headline = headlineOf(failure)): 
   return facts.filter(([, text]) => text !== '');
 }
 
-/** The bounds of a run and an adapter's rules belong to the property `assertion`, but no assertion fails at them. */
+/**
+ * Names the violated property with its source. A run's limits and an adapter's own rules are filed under
+ * `assertion`, although no assertion failed, so for those it describes the rule instead.
+ */
 function violatedText({ name, source }: { name: string; source: string }, code?: string): string {
   const bound = name === 'assertion' && code !== 'crash' ? findRule(code) : undefined;
   if (bound === undefined) return `${name} (${source.split(';', 1).join()})`;
   return `${bound.source}: ${bound.says[0].toLowerCase()}${bound.says.slice(1, -1)}`;
 }
 
-/** The reasons of a report. Beside a cause, they are few, and repeat neither it nor each other. */
+/**
+ * The `why` lines of a report. If the cause is known, keeps only a few that repeat neither the cause nor each
+ * other.
+ */
 export function reasonsOf({
   why,
   reasons,

@@ -1,4 +1,5 @@
-// `show trace` prints the texts of events, and scenarios compare its output. So those keep their words, and reports translate them.
+// Scenarios compare the output of `show trace`, so the wording of trace events is frozen. Reports translate
+// that wording into the usual Raft terms.
 
 import { probeRequestOf } from '../../index.ts';
 
@@ -13,7 +14,7 @@ const TERMS: readonly (readonly [inTrace: RegExp, inReports: string])[] = [
   [/\bare whole again\b/g, 'work again'],
 ];
 
-/** The text of an event in the terms of the field. */
+/** Rewrites an event's text in the usual Raft terms, such as `truncates its log` for `cuts its log off`. */
 export function inFieldTerms(text: string): string {
   return TERMS.reduce(
     (said, [inTrace, inReports]) => said.replace(inTrace, inReports),
@@ -21,7 +22,7 @@ export function inFieldTerms(text: string): string {
   );
 }
 
-/** Names the requests of the final check by what they are, instead of `probe.1` or `operator1986.1`. */
+/** Replaces request names such as `probe.1` or `operator1986.1` by "the final check’s write" or "… read". */
 export function withFinalRequests(text: string): string {
   const named = text.replace(
     /\b(?:the read )?(probe|operator\d+)\.\d+\b/g,

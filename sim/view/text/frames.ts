@@ -5,7 +5,7 @@ import { printable } from './printable.ts';
 
 /** A stack in printable lines. */
 export interface ShownStack {
-  /** `n4 stores` */
+  /** The node and what it was doing, such as `n4 stores`. */
   readonly title: string;
   /** Undefined for a panic or an adapter's report, which ends the run. */
   readonly tick: number | undefined;

@@ -3,7 +3,7 @@
 
 import { isHeartbeat, type TraceEvent } from '../../index.ts';
 
-/** Heartbeats remembered until their response arrives. Lost ones never get a response. */
+/** The most heartbeats that are remembered for matching their responses. The oldest are dropped first. */
 const UNANSWERED_MAX = 50_000;
 
 /** Recognizes heartbeats and their responses while a trace is read. */
@@ -24,7 +24,7 @@ export class HeartbeatFilter {
   }
 }
 
-/** The same text for a request and its response: requester, responder, and the id they share. */
+/** A key that a request and its response share: the requester, the responder and the message id. */
 function exchangeOf({ message }: TraceEvent): string {
   if (message === null) return '';
   const { from, to, id, kind } = message;

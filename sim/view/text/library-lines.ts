@@ -1,16 +1,19 @@
-// What a library logged at the steps to a failure, how it last described its nodes, and their own values.
+// Selects a library's own output for a failure report: log lines, state descriptions (views), and `own` values.
 
 import { endpointName, faultVerb, type Step, type TraceEvent } from '../../index.ts';
 import type { Fact } from './facts.ts';
 import { counted } from './words.ts';
 
-/** The most log lines beside a step or at the end, and the most views. The trace has the others. */
+/** The most log lines shown beside one step, or at the end of a report. The trace has the others. */
 const LINES_MAX = 3;
 const VIEWS_MAX = 7;
 /** The most log lines in a brief report, which has none beside its steps. */
 const BRIEF_LINES_MAX = 5;
 
-/** By step: the log lines of its node in its tick that are nearest to it. A second step there gets none. */
+/**
+ * For each timeline step: the nearest log lines of the same node and tick. A second step of that node and tick
+ * gets none.
+ */
 export function logsBeside(
   steps: readonly Step[],
   events: readonly TraceEvent[],
@@ -26,7 +29,7 @@ export function logsBeside(
   });
 }
 
-/** `n0 logs: …` */
+/** Formats a library's log line as `n0 logs: …`. */
 export function logText({ node, text }: TraceEvent): string {
   return `${endpointName(node)} logs: ${text}`;
 }
@@ -58,7 +61,7 @@ function factOf(label: string): (event: TraceEvent) => Fact {
   return ({ node, tick, text }) => [label, `${endpointName(node)}, tick ${tick}: ${text}`];
 }
 
-/** The own values of each node that runs. */
+/** The latest library-specific (`own`) values of each running node. */
 function ownValues(events: readonly TraceEvent[]): readonly Fact[] {
   const nodes = new Map<number, Map<string, string>>();
   for (const event of events) {
@@ -86,7 +89,10 @@ function lastUnhandled(logs: readonly TraceEvent[]): readonly TraceEvent[] {
   return [...new Map(lines.map((line) => [line.node, line])).values()];
 }
 
-/** The last log lines and exceptions up to a tick, how many others there are, and the own values. */
+/**
+ * A library's output for a brief report: the last log lines and uncaught exceptions up to the tick `until`, the
+ * number of omitted lines, and the `own` values.
+ */
 export function briefLogs(events: readonly TraceEvent[], until: number): readonly Fact[] {
   const logs = events.filter(({ said, tick }) => said === 'log' && tick <= until);
   const chosen = new Set([...lastUnhandled(logs), ...logs.slice(-BRIEF_LINES_MAX)]);

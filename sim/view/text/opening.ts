@@ -1,4 +1,4 @@
-// How the report of one failure starts: what happened, where, and what changed tests have shown.
+// The start of a failure's report: what happened, where, and what rerunning variations of the test has shown.
 
 import { harmless } from '../../index.ts';
 import type { Fact } from './facts.ts';
@@ -28,16 +28,16 @@ export function openingOf(failure: ShownFailure, { detail }: FailureLook): Openi
       return [];
     if (label === 'violates') return [[label, text.replace(`, at line ${failure.span.line}`, '')]];
     if (label === 'expected' && finding?.rule === 'crash' && isBrief) return [];
-    // The story is about the same two requests.
+    // The story already describes the requests that these two lines would list.
     if (isBrief && story !== undefined && (label === 'observed' || label === 'why')) return [];
     if (label === 'observed' && isBrief && endsInLog(failure)) return [];
     if (label !== 'observed' || !hasOutput || !observed.includes('\n')) return [[label, text]];
     return isBrief ? [['output', stackLine(text)]] : [[label, text]];
   });
-  const partOf = (label: string): number => (isOfSearch(label, failure) ? 2 : +(label === 'why'));
-  const [known, reasons, searched] = [0, 1, 2].map((part) =>
-    facts.filter(([label]) => partOf(label) === part),
-  );
+  const searched = facts.filter(([label]) => isOfSearch(label, failure));
+  const ofThisRun = facts.filter(([label]) => !isOfSearch(label, failure));
+  const known = ofThisRun.filter(([label]) => label !== 'why');
+  const reasons = ofThisRun.filter(([label]) => label === 'why');
   return {
     title,
     ...(!title.includes(symptom) && { sentence: symptom }),
@@ -63,7 +63,7 @@ function isOfSearch(label: string, { cause }: ShownFailure): boolean {
   return cause?.facts.some(([own]) => own === label) === true;
 }
 
-/** The prompt has no file. */
+/** The `where` line of a report. In the REPL there is no file, so it has only the line number. */
 function placeOf({ file, span, statement, inFinalCheck }: ShownFailure): readonly Fact[] {
   const place = file === '' ? `line ${span.line}` : `${file}:${span.line}`;
   if (inFinalCheck !== true)

@@ -1,14 +1,14 @@
-// Words as the user's shell needs them.
+// Quotes the arguments of suggested commands for the user's shell.
 
 import { commandShell } from './command-name.ts';
 
 /**
- * Quotes a word for the shell if necessary. Double quotes are preferred, because they work in every
- * shell. Only bash and zsh take a word with control characters, which would break the line.
+ * Quotes a word for the shell if necessary. Double quotes are preferred, because they work in every shell.
+ * Control characters would break the line, so they are escaped with `$'…'`, which needs bash or zsh.
  */
 export function quoted(word: string): string {
   if (commandShell() === 'windows') return quotedForWindows(word);
-  // In zsh, `=name` is the path of a program.
+  // Quote a leading `=`, because zsh expands `=name` to the path of a program.
   if (/^(?!=)[A-Za-z0-9_./:=@%+,-]+$/.test(word)) return word;
   if (/\p{Cc}/u.test(word)) return `$'${word.replace(/[\\'\p{Cc}]/gu, escaped)}'`;
   if (!/["$`\\!]/.test(word)) return `"${word}"`;
@@ -24,16 +24,19 @@ export function quotedCommand(command: string): string {
   return quoted(isChanged ? command.replaceAll('"', "'") : command);
 }
 
-/** For Windows PowerShell 5.1. A bare word, or one in double quotes, is also right for cmd.exe and PowerShell 7. */
+/**
+ * Quotes a word for Windows PowerShell 5.1. A bare or double-quoted result also works in cmd.exe and PowerShell
+ * 7.
+ */
 function quotedForWindows(word: string): string {
   // PowerShell splits `-a.b` and `-a:b`, and drops `--`.
   if (/^(?!-.*[.:]|--$)[\w./\\:=+-]+$/.test(word)) return word;
   const visible = word.replace(/\p{Cc}/gu, escaped);
-  // PowerShell puts quotes around a word with a space, and escapes nothing in it. The program then
-  // halves the backslashes before a quote.
-  const halved = visible.replace(/(?<!\\)\\+(?="|$)/g, '$&$&');
-  if (/^[^"“”„$`]+$/.test(word)) return `"${halved}"`;
-  const passed = halved.replaceAll('"', /\s/.test(visible) ? '""' : '\\"') || '""';
+  // PowerShell wraps a word with a space in quotes, and escapes nothing in it. The program then halves the
+  // backslashes before a quote, so double them here.
+  const doubled = visible.replace(/(?<!\\)\\+(?="|$)/g, '$&$&');
+  if (/^[^"“”„$`]+$/.test(word)) return `"${doubled}"`;
+  const passed = doubled.replaceAll('"', /\s/.test(visible) ? '""' : '\\"') || '""';
   return `'${passed.replace(/['‘’‚‛]/g, '$&$&')}'`;
 }
 

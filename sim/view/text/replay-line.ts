@@ -1,4 +1,4 @@
-// The commands that repeat a test.
+// Builds the command lines that reports suggest for reproducing a test.
 
 import {
   type EditionName,
@@ -15,7 +15,10 @@ import { PLAIN } from './style.ts';
 /** The name of standard input in messages. */
 export const STANDARD_INPUT = '<stdin>';
 
-/** What is tested, if not the built-in Raft. */
+/**
+ * The options that select the Raft under test and how strictly it is judged. Without any, it is the built-in
+ * Raft.
+ */
 export interface Tested extends Strictness {
   /** The folder of a planted bug. */
   readonly bug?: string | undefined;
@@ -25,13 +28,16 @@ export interface Tested extends Strictness {
   readonly adapterTimeout?: number | undefined;
   /** The edition of tests without an `edition` line. */
   readonly edition?: EditionName | undefined;
-  /** The edition in the project file, which `edition` overrides. Every command there reads it, so none has to type it. */
+  /**
+   * The project file's edition, which `edition` overrides. Commands read it from that file, so it needs no
+   * flag.
+   */
   readonly projectEdition?: EditionName | undefined;
-  /** The file of known findings. */
+  /** The path of the list of known bugs. */
   readonly known?: string | undefined;
   /** The project file, if `adapter` is from there. */
   readonly project?: Project | undefined;
-  /** Whether a command must ask for the built-in Raft. */
+  /** Whether a command needs `--built-in`, because a project file would otherwise select an adapter. */
   readonly builtIn?: boolean | undefined;
 }
 
@@ -39,7 +45,7 @@ export interface Tested extends Strictness {
 export interface Project {
   readonly adapter: string;
   readonly known?: string | undefined;
-  /** The line of `adapter`, from 1. */
+  /** The line of `adapter` in the project file, from 1. */
   readonly line: number;
   /** The command that builds the adapter. */
   readonly build?: Written<string> | undefined;
@@ -56,25 +62,28 @@ interface Written<Value> {
   readonly line: number;
 }
 
-/** A test to repeat. */
+/** What a command needs to run one test again. */
 export interface Replay {
   readonly file: string;
-  /** Null if the file sets a seed that cannot be typed. */
+  /** The value for `--seed`. Null if the file sets a non-numeric seed, which applies without the flag. */
   readonly seed: string | null;
-  /** The line that selects it in its file. Null if it is the only test. */
+  /** The line number that selects the test in its file. Null if the file has only one test. */
   readonly line: number | null;
-  /** Its name, if the line does not identify it because `for` lines make several tests of it. */
+  /** The test's name for `--grep`. Null unless `for` lines expand the test's line into several tests. */
   readonly name: string | null;
   readonly tested?: Tested | undefined;
-  /** Whether its result is that of a strict run. */
+  /** Whether the test ran with `--strict`. */
   readonly isStrict?: boolean;
-  /** Its file within the suite, such as `commit/figure-8.raft`, if `run` would come to another result. */
+  /**
+   * The test's file in the suite, such as `commit/figure-8.raft`. Set if only `suite`, not `run`, reproduces
+   * the result.
+   */
   readonly suite?: string;
   /** The replay id of a random run, which has no file. */
   readonly ticket?: string;
-  /** The HTML file that shows it, if one was written. */
+  /** The HTML file that shows the run in the viewer, if one was written. */
   readonly page?: string;
-  /** What starts Whitewater, if this process is not the command. */
+  /** The command that starts Whitewater. Set when Whitewater runs as a library inside another program. */
   readonly program?: string | undefined;
 }
 
@@ -88,7 +97,7 @@ export function replayOf(
   const twins = all.filter(({ line }) => line === test.line);
   return {
     file,
-    // A seed in the file counts anyway, so only a number is repeated.
+    // A seed that the file sets applies without `--seed`, so the command repeats it only if it is a number.
     seed: test.seed === null || /^[0-9]+$/.test(seed) ? seed : null,
     line: all.length === 1 ? null : test.line,
     name: twins.length === 1 ? null : test.name,
@@ -97,7 +106,7 @@ export function replayOf(
 }
 
 interface TestPlace {
-  /** The seed in its file; null if there is none. */
+  /** The seed that the test's file sets; null if it sets none. */
   readonly seed: object | null;
   readonly line: number;
   readonly name: string;
@@ -112,15 +121,15 @@ export function replayLine(replay: Replay): string {
 export function reproduceLine(replay: Replay, command?: string): string {
   const { tested, ticket, program = commandName() } = replay;
   if (ticket === undefined) return runLine(replay, command);
-  // A replay id of the built-in Raft selects it by itself, and every replay id its stage.
+  // A replay id already has its stage, and one without `:on=` implies the built-in Raft, so omit those flags.
   const own = { ...tested, stage: undefined };
   const options = testedOptions(ticket.includes(':on=') ? own : { ...own, builtIn: false });
   return `${program} ${command ?? 'replay'} ${quoted(ticket)}${options}`;
 }
 
 /**
- * The command that opens the prompt where the test fails. Null for standard input, which cannot be
- * read again, and where the prompt would stop at an earlier line.
+ * The command that opens the REPL where the test fails. Null for standard input, which cannot be read again,
+ * and for a test that needs `suite`, where the REPL would stop at an earlier line.
  */
 export function stepLine(replay: Replay): string | null {
   if (replay.file === STANDARD_INPUT && replay.ticket === undefined) return null;
@@ -139,7 +148,7 @@ function runLine(replay: Replay, command = 'run'): string {
   return `${program} ${verb} ${quoted(`${path}${place}`)}${pick}${pin}${strict}${testedOptions(tested)}`;
 }
 
-/** What is tested, without other options. */
+/** Copies only the fields of `Tested` out of a larger object of options. */
 export function testedIn(tested: Tested): Tested {
   const { bug, adapter, adapterTimeout, edition, known, failOn, waive, stage, project, builtIn } =
     tested;
@@ -177,7 +186,10 @@ export function checkAdapterLine(tested: Tested): string {
   return `${commandName()} check-adapter${named}${stage === undefined ? '' : ` --stage ${stage}`}`;
 }
 
-/** What is tested, in words. Null for what ships. `about` is what an adapter says of itself. */
+/**
+ * The name of the library or planted bug under test; null for the built-in Raft. `about` describes an adapter's
+ * library.
+ */
 export function testedName({ bug }: Tested = {}, about?: Implementation): string | null {
   if (about !== undefined) return nameOf(about);
   return bug === undefined ? null : `planted bug ${bug.match(/[^\\/]+/g)?.at(-1) ?? bug}`;
@@ -189,7 +201,9 @@ export function raftName(tested: Tested, about: Implementation | undefined): str
   return withStageName(name, tested.stage);
 }
 
-/** The options that test the same again, with a space before each. Empty for what ships. */
+/**
+ * The flags that select the same Raft and strictness again, each with a leading space. Empty for the defaults.
+ */
 export function testedOptions(tested: Tested = {}): string {
   const typed = withoutImplied(tested);
   const { builtIn, bug, adapter, adapterTimeout, edition, known, failOn, waive = [] } = typed;
@@ -206,7 +220,7 @@ export function testedOptions(tested: Tested = {}): string {
   ].join('');
 }
 
-/** The command that updates the golden lines of the test's file. */
+/** The command that rewrites the expected output of `show` in the test's file. */
 export function updateLine(replay: Pick<Replay, 'file' | 'tested' | 'program'>): string {
   const { file, tested, program = commandName() } = replay;
   return `${program} run ${quoted(pathOf(file))} --update${testedOptions({ ...tested, bug: undefined })}`;

@@ -1,12 +1,12 @@
-// Which rules were on, waived or off. That a rule was on does not say that a run gave it anything to check.
-// Rules with the same reason share a paragraph.
+// Lists which rules were on, waived or off, grouped by reason. A rule that was on may still have had nothing to
+// check.
 
 import type { RuleCoverage } from '../../index.ts';
 import { printable } from './printable.ts';
 import type { Style } from './style.ts';
 import { counted, hanging, indented, wrapped } from './words.ts';
 
-/** A list of names is wrapped even where sentences are not. */
+/** The maximum width of a list of rule names, which applies even if the output has no width limit. */
 const LIST_WIDTH = 100;
 
 export function renderRuleCoverage(

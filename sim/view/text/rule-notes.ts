@@ -1,4 +1,4 @@
-// What one run went on past: rules that only warned, and rules that were waived by hand.
+// Notes on violations that did not fail a run: warnings, and rules that the user or the adapter waived.
 
 import type { RuleWaiver, RuleWarning } from '../../index.ts';
 
@@ -6,12 +6,15 @@ import type { RuleWaiver, RuleWarning } from '../../index.ts';
 export interface UsedWaiver {
   readonly rule: string;
   readonly waiver: 'by-adapter' | 'by-user';
-  /** The adapter's. */
+  /** The reason that the adapter gives for its waiver. */
   readonly reason?: string;
   readonly runs: number;
 }
 
-/** `waived` has the runs by `rule/waiver`. `declared` are the waivers of the adapter. */
+/**
+ * Lists the user's and the adapter's waivers that took effect. `waived` counts runs by `rule/waiver`, and
+ * `declared` has the adapter's waivers with their reasons.
+ */
 export function usedWaivers(
   waived: Readonly<Record<string, number>>,
   declared: readonly RuleWaiver[] = [],
@@ -30,7 +33,10 @@ export function waiverText({ rule, waiver, reason }: UsedWaiver): string {
   return `${rule}, by the adapter${reason === undefined ? '' : `: ${reason}`}`;
 }
 
-/** A sentence for each warning and each used waiver of a result. Not yet `printable`. `isBrief`: one for all waivers. */
+/**
+ * A sentence for each warning and each used waiver of a run. With `isBrief`, the waivers share one sentence.
+ * The caller must still escape the sentences with `printable`.
+ */
 export function ruleNotes(
   result: { readonly warnings?: readonly RuleWarning[]; readonly waived?: readonly string[] },
   declared?: readonly RuleWaiver[],

@@ -4,26 +4,31 @@ import { findRule } from '../../index.ts';
 import { reasonsOf, type ShownFailure, symptomOf } from './failure.ts';
 import { printable } from './printable.ts';
 
-/** All texts are printable, and have no line breaks. */
+/** The short summary of a failure. All its texts are single lines that are safe to print. */
 export interface ShortForm {
   /** What happened, as a user of the cluster would call it: `Stale read`, `Panic: removed all voters`. */
   readonly headline: string;
   /** One to three sentences with the nodes, terms and entries. */
   readonly story: readonly string[];
-  /** `the built-in Raft passes`. Absent unless the same test was run there. */
+  /**
+   * How the same test does on the built-in Raft, such as `the built-in Raft passes`. Absent if that was not
+   * tried.
+   */
   readonly comparison?: string;
-  /** Options of `cluster of`, such as `leaseReads on`. The test passes without any one of them. */
+  /**
+   * The cluster options that the failure needs, such as `leaseReads on`. Removing any one makes the test pass.
+   */
   readonly needs: readonly string[];
-  /** The likeliest causes among the lines of the failure's file. The test passes without any one of them. */
+  /** The numbers of the lines that most likely cause the failure. Removing any one makes the test pass. */
   readonly passesWithout: readonly number[];
 }
 
 /** The most characters of a sentence. A panic or a reason can have any length. */
 const SENTENCE_MAX = 240;
-/** The most characters of what was observed that a headline quotes. */
+/** The longest observation, in characters, that a headline quotes. */
 const QUOTED_MAX = 80;
 
-/** Without a search for the cause, only the headline and the story have content. */
+/** Summarizes a failure. Unless its cause was searched for, only `headline` and `story` have content. */
 export function shortFormOf(failure: ShownFailure): ShortForm {
   const { cause, file } = failure;
   const comparison = cause?.reference?.text;
@@ -45,7 +50,10 @@ export function shortFormOf(failure: ShownFailure): ShortForm {
   };
 }
 
-/** `Stale read · needs leaseReads on · the built-in Raft passes`. `more` comes right after the headline. */
+/**
+ * Joins a failure's title: `Stale read · needs leaseReads on · the built-in Raft passes`. `more` follows the
+ * headline.
+ */
 export function titleOf({ headline, needs, comparison }: ShortForm, ...more: string[]): string {
   const settings = needs.length === 0 ? [] : [`needs ${needs.join(', ')}`];
   return [headline, ...more, ...settings, comparison ?? []].flat().join(' · ');

@@ -12,7 +12,7 @@ export interface FittedDiagnostic {
   readonly rest: readonly string[];
 }
 
-/** A line of a frame: its number, and the text after the bar. */
+/** A line of a source excerpt: the gutter with its line number, and the text after the bar. */
 interface FrameLine {
   readonly gutter: string;
   readonly text: string;

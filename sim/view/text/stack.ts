@@ -1,9 +1,9 @@
-// Stacks in what a crashed implementation said or wrote last.
+// Finds and shortens the stack trace in a crashed implementation's message or last output.
 
 import { counted } from './words.ts';
 
 const FRAMES_MAX = 2;
-/** `raft.go:12`, `(Node.java:12)` or `File "node.py", line 12`. */
+/** Matches a source location: `raft.go:12`, `(Node.java:12)` or `File "node.py", line 12`. */
 const PLACE = /([\w$-]{1,100}\.(?:go|rs|java|scala|kt|py|[cm]?[jt]s|cc?|cpp|h))(?::|", line )(\d+)/;
 /** Frames of a runtime or a logger, which say how a program crashes, but not where. */
 const PLUMBING = /(?:^|[\s/])runtime\/|\/rustc\/|\bjava\.base\/|\bnode:|\/log(?:ger)?\.go:/;
@@ -18,13 +18,15 @@ export function withoutStack(message: string): string {
   return message.split(STACK, 1)[0].trimEnd();
 }
 
-/** The first lines of that stack. */
+/** The first lines of the stack trace that follows a panic's message. */
 export function quotedStack(message: string): string[] {
   const lines = message.slice(withoutStack(message).length).split('\n');
   return lines.flatMap((line) => line.trim() || []).slice(0, QUOTED_LINES_MAX);
 }
 
-/** The innermost places of a stack, or the last line of any other text. A single line stays as it is. */
+/**
+ * Summarizes a crash's output in one line: the innermost source locations of its stack, or else its last line.
+ */
 export function stackLine(output: string): string {
   const lines = output.split('\n').filter((line) => line.trim() !== '');
   if (lines.length < 2) return lines.join();

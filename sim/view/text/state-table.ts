@@ -6,13 +6,16 @@ import { PLAIN, type Style } from './style.ts';
 import { type Column, renderTable } from './table.ts';
 import { hanging } from './words.ts';
 
-/** The most rows. Of a larger cluster, the other nodes are counted. */
+/** The most nodes that the table lists. Any further nodes are only counted. */
 const ROWS_MAX = 12;
 
 /** What a failure is about: the name of the property that broke, or else the line of the test. */
 type Topic = { readonly property: string } | { readonly statement: string };
 
-/** The failures that a column bears on: these properties, and lines of a test with these words. */
+/**
+ * When an optional column is shown: if one of these properties is violated, or the failed statement matches
+ * `words`.
+ */
 interface Relevance {
   readonly properties: readonly PropertyId[];
   readonly words: RegExp;
@@ -43,7 +46,7 @@ const DISK: Relevance = {
   words: /disk|durable/i,
 };
 
-/** It is also shown for any failure after a membership change. */
+/** When to show the configuration column. It is also shown for any failure after a membership change. */
 const CONFIGURATION: Relevance = { properties: [], words: /config|voter|learner/i };
 
 const COLUMNS: readonly (Column<StateRow> & { readonly only?: Relevance })[] = [
@@ -72,8 +75,8 @@ function markState(row: StateRow, style: Style): (text: string) => string {
 }
 
 /**
- * The table, with the columns that bear on a topic. If it is wider than `width`, each node gets a
- * sentence instead.
+ * The table of node states, with the columns relevant to the failure. If too wide, it becomes a sentence per
+ * node.
  */
 export function renderState(
   rows: readonly StateRow[],
@@ -82,7 +85,7 @@ export function renderState(
   width = Infinity,
 ): string[] {
   const shown = rows.slice(0, ROWS_MAX);
-  // Without a log, the commands that were applied are all that shows progress.
+  // If logs are not reported, `applied` is the only column that shows progress, so it is always included.
   const hasLog = shown.some(({ log }) => log !== '');
   const hasChange = shown.some((row) => row.configurationEntries !== undefined);
   const isNeeded = (only: Relevance): boolean =>
@@ -101,7 +104,7 @@ export function renderState(
   return lines;
 }
 
-/** `n1 leader: term 1, vote n1, leader n1, log 3@1, …`. */
+/** A node's row as a sentence: `n1 leader: term 1, vote n1, leader n1, log 3@1, …`. */
 function sentenceOf(row: StateRow, columns: typeof COLUMNS): string {
   const facts = columns.slice(2).map(({ title, cell }) => `${title} ${cell(row)}`);
   return `${row.node} ${roleText(row)}: ${facts.join(', ')}`;

@@ -6,7 +6,7 @@ import { PLAIN, type Style } from './style.ts';
 export interface Column<Row> {
   readonly title: string;
   readonly cell: (row: Row) => string;
-  /** Numbers are aligned to the right. */
+  /** Default: `left`. */
   readonly align?: 'left' | 'right';
   /** Styles the padded cell, so that the style does not affect the width. */
   readonly mark?: (row: Row, style: Style) => (text: string) => string;

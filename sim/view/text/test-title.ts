@@ -1,13 +1,13 @@
-// What a picture of a test is called.
+// The title of a test's diagram.
 
 import type { ShownFailure } from './failure.ts';
 import { printable } from './printable.ts';
 import { shortFormOf } from './short-form.ts';
 
-/** The name that a test without a `test` line gets. Its `for` values may follow. */
+/** Matches the default name of a test without a `test` line. The values of its `for` lines may follow. */
 const UNNAMED = /^test at line \d+(?=$| \[)/;
 
-/** The name of a test. One without a name is called by the headline of its failure, or else by its file. */
+/** A test's name. An unnamed test gets the headline of its failure, or else the name of its file. */
 export function testTitle(result: {
   readonly file: string;
   readonly test: string;

@@ -11,7 +11,10 @@ import {
   type TraceEvent,
 } from '../../index.ts';
 
-/** Rises when a field changes its meaning or is removed. New fields can be added at any time. */
+/**
+ * The version of the JSON trace format. Raise it when a field is removed or changes its meaning, not when one
+ * is added.
+ */
 export const TRACE_FORMAT = 1;
 
 /** What is known about a run before it starts. */
@@ -21,7 +24,7 @@ export interface TraceStart {
   readonly test: string;
   readonly seed: string;
   readonly nodes: number;
-  /** How many of them, the last ones, start as learners. */
+  /** How many of the nodes start as learners. They have the highest ids. */
   readonly learners?: number;
 }
 
@@ -31,8 +34,8 @@ export function traceHeader({ version, file, test, seed, nodes }: TraceStart): o
 }
 
 /**
- * An event as an object. Fields that can name a client contain names, `n0` or `c1`. Lists of
- * members contain numbers.
+ * A trace event in its JSON form. Fields that can hold a client use names (`n0`, `c1`); configurations use node
+ * ids.
  */
 export function eventObject(event: TraceEvent): object {
   const { i, tick, node, kind, cause, line, request, requests, message, change, text } = event;
@@ -56,7 +59,7 @@ export function eventObject(event: TraceEvent): object {
 
 function messageObject(message: Packet): object {
   const { from, to } = message;
-  // What the checks note on a library's answer is no part of it.
+  // Drop `newestRequest`: the checks attach it to a library's response, and it is not part of the message.
   const { newestRequest: _noted, ...own } = message as Packet & { newestRequest?: number };
   const named = { ...own, from: endpointName(from), to: endpointName(to) };
   switch (message.kind) {

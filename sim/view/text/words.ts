@@ -1,16 +1,16 @@
-// Texts for numbers, and line breaks, for all reports.
+// Number formatting and line wrapping for all reports.
 
 import { grouped } from '../../index.ts';
 import { brokenAt, cellsOf } from './printable.ts';
 
 export { grouped };
 
-/** `1 tick`, `2 ticks`, `1,000 ticks`. */
+/** A count with its noun: `1 tick`, `2 ticks`, `1,000 ticks`. */
 export function counted(count: number, noun: string): string {
   return `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-/** `987`, `1.2k`, `98k`, `1.2M`: at most four characters up to a billion. */
+/** Abbreviates a count below a billion to at most four characters: `987`, `1.2k`, `98k`, `1.2M`. */
 export function shortCount(count: number): string {
   if (count < 1000) return String(count);
   const [unit, suffix] = count < 1_000_000 ? [1000, 'k'] : [1_000_000, 'M'];
