@@ -1,19 +1,26 @@
-// The rules that an adapter adds. It only reports their violations, so all else follows from a rule's name.
+// Rules that an adapter defines and checks itself. The adapter reports only a violation and the rule's name,
+// so the rest of the rule's declaration is derived from that name.
 
 import type { Rule } from './rule.ts';
 
-/** No code in `rules/` begins like this. */
+/** The code of every adapter-defined rule has this prefix, and no code in `rules/` has it. */
 const PREFIX = 'adapter-';
 
-/** The code of such a rule. It is one word in a scenario, and safe in a command, a replay id and a file name. */
+/**
+ * Matches the code of an adapter-defined rule. Such a code is one word in a scenario, and needs no quoting in
+ * a command, a replay id or a file name.
+ */
 export const ADAPTER_RULE = new RegExp(`^${PREFIX}[a-z0-9](?:[a-z0-9-]{0,58}[a-z0-9])?$`);
 
-/** Undefined if a rule cannot have this name. */
+/** The code for the rule that an adapter calls `name`, or undefined if the name is invalid. */
 export function adapterRuleCode(name: string): string | undefined {
   return ADAPTER_RULE.test(PREFIX + name) ? PREFIX + name : undefined;
 }
 
-/** Undefined if this is not the code of such a rule. As an `act`, it fails by default, and can be waived. */
+/**
+ * Builds the declaration of an adapter-defined rule, or returns undefined for any other code. The evidence is
+ * `act`, so a violation fails a run by default, and a user can waive the rule.
+ */
 export function adapterRule(code: string): Rule | undefined {
   if (!ADAPTER_RULE.test(code)) return undefined;
   return {

@@ -1,4 +1,4 @@
-// All rules, and what follows from their declarations.
+// The list of all rules and their exemptions, with lookups by code.
 
 import type { Level } from '../common/findings/finding.ts';
 import type { Implementation } from '../common/declared/implementation.ts';
@@ -19,15 +19,15 @@ type IdsOf<One> = One extends Rule ? `${One['code']}/${keyof One['exemptions'] &
 
 export type RuleCode = Declared['code'];
 
-/** An exemption of a rule, as `rule/waiver`. */
+/** Names an exemption as `rule/exemption`, such as `no-quorum/wiped-disk`. */
 export type ExemptionId = IdsOf<Declared>;
 
-/** In the order of their list. */
+/** All rules, in the order of `rules/index.ts`. */
 export const RULES: readonly Rule<RuleCode>[] = Object.values<Rule<RuleCode>>(declared).sort(
   (one, other) => one.place - other.place,
 );
 
-/** By `rule/waiver`, in the order of the rules. */
+/** All exemptions, by `ExemptionId`, in the order of their rules. */
 export const EXEMPTIONS: ReadonlyMap<string, Exemption> = new Map(
   RULES.flatMap(({ code, exemptions }) =>
     Object.entries<Exemption>(exemptions).map(([name, one]) => [`${code}/${name}`, one] as const),
@@ -36,12 +36,15 @@ export const EXEMPTIONS: ReadonlyMap<string, Exemption> = new Map(
 
 const BY_CODE = new Map<string, Rule>(RULES.map((rule) => [rule.code, rule]));
 
-/** One of `RULES`, or a rule of an adapter. */
+/** The rule with this code, which may be adapter-defined. Undefined if there is none. */
 export function findRule(code = ''): Rule | undefined {
   return BY_CODE.get(code) ?? adapterRule(code);
 }
 
-/** A violation of no declared rule, such as one that a program reports, always fails. */
+/**
+ * A violation's kind of evidence. Without a declared rule, as when a user's program reports the violation, it
+ * is `outcome`, which always fails a run.
+ */
 export function evidenceOf(violation: Pick<Violation, 'rule' | 'evidence'>): EvidenceKind {
   return violation.evidence ?? findRule(violation.rule)?.evidence ?? 'outcome';
 }
@@ -59,13 +62,13 @@ export function waiverProblem(code: string): string | undefined {
   return `\`${code}\` is an outcome, which users of the cluster see, so it cannot be waived`;
 }
 
-/** Why a value cannot be the weakest evidence that fails; undefined if it can, or if none is given. */
+/** The error message for an invalid `failOn` option. Undefined if the value is valid or absent. */
 export function failOnProblem(value: unknown): string | undefined {
   if (value === undefined || EVIDENCE_KINDS.includes(value as EvidenceKind)) return undefined;
   return `failOn must be outcome, act or convention (got ${JSON.stringify(value)})`;
 }
 
-/** How much it matters that a rule of a property is broken. */
+/** The severity of a violation: its rule's level, or by default that of the property. */
 export function levelOf(id: PropertyId, code = ''): Level {
   return findRule(code)?.level ?? propertyOf(id).level;
 }
@@ -80,7 +83,7 @@ export function whyOff(rule: Rule, about: Implementation): string | undefined {
   return later?.reason ?? lackOfNeeds([...reportsOf(rule), ...needsOf(rule)], about);
 }
 
-/** What an adapter must report for a rule. */
+/** The reports that an adapter must provide for a rule to be checked. By default, all of them. */
 export function reportsOf({ reports = REPORTS }: Rule): readonly Report[] {
   return reports;
 }

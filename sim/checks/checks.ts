@@ -1,6 +1,4 @@
-// The one listener through which a world reaches its checks. It tells the keepers of shared facts of each
-// event, in an order that decides what is reported first, and it tells the rules. Both the general and
-// the fast path call these methods, so they cannot differ.
+// The single entry point from a simulated cluster into its checks.
 
 import type { Ended } from '../../core/client/index.ts';
 import type {
@@ -47,10 +45,18 @@ import { StaleReads } from './facts/clients/stale-reads.ts';
 import type { RuleBook } from './rule-book.ts';
 import { recordError, recordHoldUps, recordPause } from './hold-ups.ts';
 
+/**
+ * Forwards each event of a world to the trackers in `facts/`, and then to the rules. Both the general and the
+ * fast path of the simulator call these methods, so they check the same things.
+ *
+ * The order of the calls in each method matters: trackers read each other's state, and the first violation is
+ * the one that is reported. Each tracker belongs to exactly one world, so the constructor must copy all of
+ * them, or a trial in a copy would change the original run.
+ */
 export class Checks implements Partial<Events> {
   readonly checker: SafetyChecker;
   readonly rules: RuleBook;
-  /** A search replaces the evidence with that of the state which it looks at. */
+  /** Not readonly, because `explore` swaps in the evidence of each state that it visits. */
   evidence: Evidence;
   readonly contacts: Contacts;
   readonly leases: Leases;
@@ -65,11 +71,14 @@ export class Checks implements Partial<Events> {
   readonly reads: Reads;
   readonly offers: Offers;
   readonly confirmations: Confirmations;
-  /** The order of applied commands. Null if the log is reported. */
+  /**
+   * The order in which commands were applied, as a substitute for the log. Null if the adapter reports its
+   * log.
+   */
   readonly commands: AppliedCommands | null;
   private readonly world: World;
 
-  /** The checks of a new world, or with `other` those of a copy. */
+  /** Creates the checks of a new world. For a copied world, pass the original's checks as `other`. */
   constructor(world: World, other?: Checks) {
     this.world = world;
     this.checker = other?.checker.copy(world) ?? new SafetyChecker(world, world.setup.off ?? []);
@@ -91,6 +100,11 @@ export class Checks implements Partial<Events> {
     this.commands = isReported(world.raft.about, 'writes')
       ? null
       : (other?.commands?.copy(world, rules) ?? new AppliedCommands(world, rules));
+  }
+
+  /** Whether the nodes' logs are known. If not, `commands` stands in for them. */
+  get reportsLog(): boolean {
+    return this.commands === null;
   }
 
   nodeAdded(id: NodeId): void {
@@ -122,12 +136,12 @@ export class Checks implements Partial<Events> {
 
   recovered(source: Server, voters: readonly NodeId[]): void {
     this.contacts.recovered();
-    // A recovery may lose committed writes.
+    // The statement `recover` may lose committed writes, so earlier confirmations no longer bind the cluster.
     this.confirmations.open = [];
     this.checker.recovered(source, voters);
   }
 
-  /** The event `faulted`, as data. */
+  /** A fault was injected. Unlike the listeners' event `faulted`, this gets the fault as structured data. */
   faultNoted(endpoint: Endpoint, fault: Fault): void {
     const { nodes, raft } = this.world;
     if (fault.kind === 'storage-error' && raft.library && nodes[endpoint].isLive)
@@ -147,7 +161,7 @@ export class Checks implements Partial<Events> {
     recordError(server);
   }
 
-  /** A node has been called to campaign by force, and is in `term` now. */
+  /** The test has forced a node to campaign, and the node is now in `term`. */
   campaignForced({ id }: Server, term: Term): void {
     this.checker.orders.noteForced(id, term);
   }
@@ -185,7 +199,7 @@ export class Checks implements Partial<Events> {
     this.rules.sent(packet);
   }
 
-  /** `sent`, for the two most frequent kinds. */
+  /** The fast form of `sent` for an AppendEntries. With its response, that is the most frequent message. */
   sentRequest(sender: Server, request: AppendRequest): void {
     if (this.contacts.hasRpcs) this.contacts.sent(request);
     this.offers.sentEntries(request, this.world.now);
@@ -268,7 +282,7 @@ export class Checks implements Partial<Events> {
   }
 
   advanced(server: Server, node: NodeView, before: Before): void {
-    // Most often, a follower has only committed.
+    // Skip the common case: a follower that stays in its term has only advanced its commit index.
     if (
       before.role === 'follower' &&
       node.role.kind === 'follower' &&
@@ -287,7 +301,10 @@ export class Checks implements Partial<Events> {
     this.rules.changed(server, node, before, from);
   }
 
-  /** `changed`, for a call that took the answer of `peer` and changed nothing that `before` has. */
+  /**
+   * The fast form of `changed`, for a call that handled a response of `peer` and changed at most that peer's
+   * progress.
+   */
   progressed(server: Server, node: NodeView, before: Before, peer: NodeId): void {
     this.checker.progressed(server, node, before, peer);
     this.rules.changed(server, node, before, 0);
@@ -314,7 +331,7 @@ export class Checks implements Partial<Events> {
     this.snapshots.snapshotTaken(server, node, snapshot, state);
   }
 
-  /** A library stores a snapshot that its host has offered it. */
+  /** A library stores a snapshot that the simulated host has taken for it. */
   snapshotStored(server: Server, node: NodeView, snapshot: Snapshot): void {
     this.checker.snapshotTaken(server, node, snapshot);
     this.snapshots.restoring(server, snapshot);

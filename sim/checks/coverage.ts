@@ -1,4 +1,5 @@
-// For each rule, whether some runs checked it, waived it, or had it off, and why.
+// Rule coverage: for each rule, whether a set of runs checked it fully, used an exemption or waiver, or had
+// it off.
 
 import type { Implementation } from '../common/declared/implementation.ts';
 import type { PropertyId } from '../common/findings/properties.ts';
@@ -11,29 +12,32 @@ export interface RuleCoverage {
   readonly rule: string;
   readonly property: PropertyId;
   readonly evidence: Rule['evidence'];
-  /** `checked`: on in every run, and never waived. `waived`: on, but some runs let something pass. */
+  /** `checked`: the rule applied in full in every run. `waived`: some run used an exemption or a waiver. */
   readonly status: 'checked' | 'waived' | 'off';
-  /** Why it is off. */
+  /** Why the rule is off. */
   readonly reason?: string;
-  /** The most frequent first. */
+  /** The exemptions and waivers that runs have used, most frequent first. */
   readonly waivers?: readonly {
     readonly waiver: string;
     readonly reason: string;
-    /** For an exemption that the rule declares: what it checked instead. */
+    /** For an exemption: the weaker condition that the rule checked instead. */
     readonly stillChecked?: string;
     readonly runs: number;
   }[];
 }
 
-/** What some runs on one implementation came to. */
+/** The totals of a set of runs on one implementation, from which rule coverage is computed. */
 export interface RuleCounts {
   /** Runs that were not skipped. */
   readonly runs: number;
   /** By rule: why it is off on the implementation. */
   readonly off: Readonly<Record<string, string>>;
-  /** By `rule/waiver`: the runs that used it. */
+  /** By `rule/name` of an exemption or waiver: how many runs used it. */
   readonly waived: Readonly<Record<string, number>>;
-  /** The gaps of the runs. One about a property, or a part of one, waives its rules. */
+  /**
+   * What runs reported as "not checked", with the number of runs. Each counts for all rules of its property
+   * or part.
+   */
   readonly gaps: readonly { readonly code: string; readonly runs: number }[];
 }
 
@@ -46,7 +50,10 @@ export function rulesOff(about: Implementation): RuleCounts['off'] {
   );
 }
 
-/** In the order of the rules. Those of an adapter are known only once they are broken, so only waived ones follow. */
+/**
+ * The coverage of every rule, in the order of `RULES`. Adapter-defined rules are unknown until they are
+ * broken, so only those that were waived are appended.
+ */
 export function ruleCoverage(counts: RuleCounts): readonly RuleCoverage[] {
   const waivedCodes = new Set(Object.keys(counts.waived).map((name) => name.split('/')[0]));
   const ofAdapter = [...waivedCodes].sort().flatMap((code) => adapterRule(code) ?? []);
@@ -65,7 +72,7 @@ export function ruleCoverage(counts: RuleCounts): readonly RuleCoverage[] {
 }
 
 function waiversOf(rule: Rule, { waived, gaps }: RuleCounts): NonNullable<RuleCoverage['waivers']> {
-  // What keeps a cluster from recovering at the end says nothing about the rules that watched it until then.
+  // A skipped final check does not affect the rules of `convergence` that apply during the run.
   const isAbout = rule.property !== 'convergence' || 'stalled' in rule.on;
   const subjects = [...(isAbout ? [rule.property] : []), ...(rule.parts ?? [])];
   const ownGaps = gaps.filter(({ code }) => subjects.some((subject) => code.startsWith(subject)));
@@ -77,7 +84,7 @@ function waiversOf(rule: Rule, { waived, gaps }: RuleCounts): NonNullable<RuleCo
     const inGaps = ownGaps.filter(({ code }) =>
       subjects.some((subject) => code === `${subject}/${waiver}`),
     );
-    // One run may be in several of these counts.
+    // Take the maximum and not the sum, because one run may be in several of these counts.
     const runs = Math.max(waived[`${rule.code}/${waiver}`] ?? 0, ...inGaps.map((gap) => gap.runs));
     const declared = EXEMPTIONS.get(`${rule.code}/${waiver}`);
     return { waiver, reason, ...(declared && { stillChecked: declared.still }), runs };

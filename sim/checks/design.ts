@@ -13,7 +13,10 @@ import type { Server } from '../server/server.ts';
 import { provenCommit } from './facts/replication/disks.ts';
 import type { CheckedWorld } from './facts/ledger.ts';
 
-/** Designs that some rules are about, and why such a rule is off on any other. */
+/**
+ * Traits of an implementation that a rule can require. `otherwise` tells users why the rule is off without
+ * the trait.
+ */
 export const DESIGNS = {
   adapter: {
     has: ({ can }: Implementation) => !can.has('core'),
@@ -67,7 +70,10 @@ function isDesign(need: Need): need is keyof typeof DESIGNS {
   return need in DESIGNS;
 }
 
-/** Whether a node does nothing else while it writes. It may have acted before, and show that only afterwards. */
+/**
+ * Whether a node handles nothing else while it writes. Its status may then lag behind its actions until the
+ * write ends.
+ */
 export function blocksOnWrites({ raft }: WorldView): boolean {
   return !raft.about.can.has('concurrent-writes');
 }
@@ -77,15 +83,18 @@ export function isInBlockedCall(world: WorldView, { disk }: Server): boolean {
   return blocksOnWrites(world) && (disk.pending.length > 0 || world.out.write.needed);
 }
 
-/** Whether a removed leader may step down later, or show only later that it has. */
+/**
+ * Whether a removed leader may still appear as leader for a while: by design, or because a blocking write
+ * hides its step-down.
+ */
 export function mayLinger(world: WorldView): boolean {
   return designOf(world.raft.about).removedLeader === 'steps-down-later' || blocksOnWrites(world);
 }
 
 /**
- * Where storage blocks, a leader can commit a configuration and begin the write that follows from that
- * before its status shows the commit. Then the disks and the acknowledgements decide (5.4.2). Returns an
- * index from that of the configuration to `upTo` that they prove to be committed, or 0.
+ * Finds a commit that a blocking write hides. A leader can commit a configuration and begin its next write
+ * before its status shows the commit. Returns an index, from the configuration's own to `upTo`, that the
+ * disks and the acknowledgements prove to be committed (paper 5.4.2), or 0 if there is none.
  */
 export function blockedCommit(
   world: CheckedWorld,
@@ -97,7 +106,10 @@ export function blockedCommit(
   return index > 0 && mayBeAcknowledged(world, leader, from, index) ? index : 0;
 }
 
-/** Whether an index may be committed. False if messages show that no quorum has acknowledged an index to a leader in its term. */
+/**
+ * Whether a quorum has acknowledged `index` to a leader in its current term. True if messages are not
+ * reported.
+ */
 export function mayBeAcknowledged(
   { raft, evidence }: CheckedWorld,
   { id, currentTerm }: NodeView,
@@ -111,14 +123,17 @@ export function mayBeAcknowledged(
   );
 }
 
-/** How long one lost message may keep a node from sending that peer the next, in ticks. */
+/**
+ * A library's RPC timeout in ticks: how long a lost message may delay the next one to the same peer. 0
+ * without RPCs.
+ */
 export function rpcTicksOf({ raft }: WorldView, options: Options): number {
   return designOf(raft.about).rpcTimeout * options.electionTimeoutTicksMin;
 }
 
 /**
- * Whether a node has yet to apply a membership change, in an implementation where it counts only
- * then. Until then, neither the node nor we know which majority it will need.
+ * Whether a node's log has an unapplied membership change, in a library whose changes take effect on apply.
+ * Until the node applies the change, it is unknown which quorum the node will need.
  */
 export function hasUnknownChange({ raft }: WorldView, { core, disk }: Server): boolean {
   if (raft.about.membersCountOn === 'append') return false;

@@ -1,5 +1,8 @@
-// What a rule can listen to. The first events come straight from the world. The others are raised by the
-// keepers of shared facts (facts/), at the moment when a fact changes.
+// The events that a rule can listen to. The first group comes straight from the simulator. The trackers in
+// facts/ raise most of the others, at the moment when their state changes.
+//
+// An event named `…InDoubt` is raised only if a cheap test for the normal case fails. That keeps expensive
+// rules off the hot path.
 
 import type {
   AppendResponse,
@@ -49,7 +52,7 @@ import type { SentVote, TermMessage, Vote } from './facts/elections/votes.ts';
 import type { Breach } from './rule.ts';
 import type { Client, Ended, MemberChange } from '../../core/client/index.ts';
 
-/** A crash or a failed assertion. `said`: the implementation's own words for it. */
+/** A panic or a failed assertion in the implementation. `said` is its own error message. */
 export interface Crash extends Pick<Breach, 'message' | 'expected' | 'observed' | 'about'> {
   readonly said: string;
 }
@@ -63,36 +66,39 @@ export interface Progress {
 }
 
 export interface RuleEvents {
-  /** A node runs, with what its disk held. */
+  /** A node has started or restarted from its disk. */
   started(server: Server, node: NodeView): void;
   /** A node is about to crash. */
   crashing(server: Server): void;
-  /** The scenario, an operator or a disk did something. */
+  /** A fault was injected, or an operator intervened. */
   faulted(endpoint: Endpoint, fault: Fault): void;
   optionsChanged(server: Server): void;
   /** A packet leaves its sender. */
   sent(packet: Packet): void;
-  /** A packet arrives, and its receiver is about to take it. */
+  /** A packet has arrived, and its receiver is about to handle it. */
   delivered(packet: Packet): void;
   /** A leader sends a TimeoutNow. */
   handedOver(order: TimeoutNow): void;
-  /** A node is about to take a client's request, or a read that another node forwards. */
+  /** A node is about to handle a client's request, or a read that another node has forwarded. */
   requested(server: Server, node: NodeView, request: Request): void;
   /** A call may have changed a node. `changedFrom`: the first index of its log that is new; 0 for none. */
   changed(server: Server, node: NodeView, before: Before, changedFrom: LogIndex): void;
-  /** A node says what happened inside it. */
+  /** A node reports an internal event, such as a step-down or the start of a transfer. */
   coreEvent(server: Server, event: CoreEvent): void;
   /** A write that took time became durable. */
   written(server: Server): void;
   tickEnded(): void;
 
-  // From the ledger. These leave out the nodes of a cluster that a recovery has replaced.
+  // Events from the ledger. They are not raised for the nodes of an old cluster that `recover` has replaced.
 
-  /** The term or the vote changed. `now` is the node's status, or its disk. */
+  /**
+   * A node's term or vote has changed. `now` is `server.disk` if the change is on disk, and otherwise from
+   * its status.
+   */
   termOrVoteChanged(server: Server, before: Vote, now: Vote): void;
-  /** A disk has lost this vote in its term, and what else the library stores is still as it was with that vote. */
+  /** A node has erased its vote from disk within the same term, and has stored nothing in its place. */
   voteErased(server: Server, before: Vote): void;
-  /** The view of a server, or of its twin, shows a fault. */
+  /** The inspected state of a whole server, or of a second instance started from its files, violates a rule. */
   viewFaulted(server: Server, fault: ViewFault): void;
   /** A node has started, and its disk had this term and vote. */
   restarted(server: Server, node: NodeView, durable: Vote): void;
@@ -100,7 +106,7 @@ export interface RuleEvents {
   voted(voter: NodeId, term: Term, candidate: NodeId, first: NodeId): void;
   /** Instead of `voted`: a node sends its first vote of a term in which its status shows it as a candidate. */
   votedAsCandidate(voter: NodeId, term: Term, candidate: NodeId): void;
-  /** A node sends a vote or an acknowledgement in a lower term than that of its `last` vote. */
+  /** A node sends a vote or an acknowledgement in a term below that of its latest vote, `last`. */
   answersBelowVote(server: Server, answer: VoteResponse | AppendResponse, last: SentVote): void;
   /** A message leaves that depends on its sender's vote for `candidate`. */
   reliesOnVote(server: Server, term: Term, candidate: NodeId): void;
@@ -110,32 +116,43 @@ export interface RuleEvents {
   campaigning(server: Server, node: NodeView, before: Before): void;
   /** A status or a message shows a node as the leader of a term. `first`: the term's first leader. */
   elected(server: Server, term: Term, first: NodeId): void;
-  /** Follows `elected`, with the votes that the leader was sent. */
+  /** Raised after `elected`, with the votes that were sent to the new leader. */
   votesCounted(server: Server, node: NodeView, election: Election): void;
   /** A node's status has changed to that of a leader, or it acts as one for the first time. */
   becameLeader(server: Server, term: Term): void;
-  /** A leader's commitIndex has changed. Where a removed leader may linger, any call that may have changed a leader. */
+  /**
+   * A leader's commitIndex has changed. If `mayLinger` is true, this is raised after every call that may
+   * change a leader.
+   */
   leaderCommitted(server: Server, node: NodeView): void;
-  /** A node has become leader, or its log has changed while it leads. `from`: as in `changed`. */
+  /** A node has become leader, or a leader's log has changed. `from` is the first new index, or 0 for none. */
   leaderAppended(server: Server, node: NodeView, before: Before, from: LogIndex): void;
-  /** A follower has another term or leader, or commits under a leader for which it has not voted. */
+  /** A follower's term or leader has changed, or it commits under a leader for which it did not vote. */
   followerChanged(server: Server, node: NodeView, before: Before): void;
   /** A message leaves whose term is above that on its sender's disk. */
   sendsUnwrittenTerm(server: Server, message: TermMessage): void;
-  /** A node acknowledges a snapshot, or entries of which it is not plain that its disk and its leader have them. */
+  /**
+   * A node acknowledges a snapshot, or entries that may be missing from its disk or differ from its leader's.
+   */
   acknowledgementInDoubt(server: Server, response: AppendResponse | SnapshotResponse): void;
-  /** A leader has taken a response of a peer to which it still replicates. Left out if that only repeats what is committed. */
+  /**
+   * A leader has handled a peer's response. Not raised if matchIndex is unchanged, committed and below
+   * nextIndex.
+   */
   progressed(server: Server, peer: NodeId, progress: Progress): void;
-  /** A call has written over a log from `from` on. `entryRemoved` comes between these two. */
+  /**
+   * A call has overwritten or truncated a log from index `from`. Next come `entryRemoved`, if any, and
+   * `overwritten`.
+   */
   overwriting(server: Server, node: NodeView, before: Before, from: LogIndex): void;
   overwritten(server: Server, node: NodeView, before: Before, from: LogIndex): void;
-  /** The first entry that a log has lost in a call. */
+  /** A call has removed entries from a log. `removal` describes the first of them. */
   entryRemoved(server: Server, node: NodeView, removal: Removal): void;
-  /** A log has an index and term that another had, but differs from that log. */
+  /** Two logs have an entry with the same index and term, but differ at or before that entry. */
   logsDiverge(server: Server, node: NodeView, divergence: Divergence): void;
   /** A leader appends a membership change. */
   changeAppended(server: Server, node: NodeView, change: AppendedChange): void;
-  /** A configuration follows a committed one. */
+  /** A node moves from the committed configuration `before` to the configuration `next`. */
   configurationFollows(
     server: Server,
     node: NodeView,
@@ -143,9 +160,12 @@ export interface RuleEvents {
     next: ConfigurationAt,
   ): void;
   commitIndexChanged(server: Server, node: NodeView, before: Before): void;
-  /** A node commits `entry`, and no node has before. `asLeader`: it leads, or was elected in the entry's term. */
+  /** A node is the first to commit `entry`. `asLeader`: the node leads, or was elected in the entry's term. */
   committing(server: Server, node: NodeView, entry: Entry, asLeader: boolean): void;
-  /** Follows `committing`, unless a plain majority has stored and acknowledged the entry in its own term. */
+  /**
+   * A commit needs a closer look. Not raised in the normal case, where a simple majority has stored and
+   * acknowledged an entry of the leader's term.
+   */
   commitInDoubt(server: Server, node: NodeView, commit: DoubtfulCommit): void;
   /** The ledger has noted that the log is committed up to `index`, by a node in `term`. */
   committed(index: LogIndex, term: Term): void;
@@ -157,9 +177,15 @@ export interface RuleEvents {
   restoring(server: Server, snapshot: Snapshot): void;
   /** A node is about to apply an entry. */
   applying(server: Server, node: NodeView, entry: Entry): void;
-  /** Follows `applying`, unless that is the next entry, and the node knows that it is the committed one. */
+  /**
+   * Raised after `applying` if the entry is out of order, above the node's commitIndex, or not the committed
+   * entry.
+   */
   applyInDoubt(server: Server, node: NodeView, entry: Entry): void;
-  /** A state machine is at `index`. `first`: the digest of the first that was. */
+  /**
+   * A state machine has reached `index`. `first` is the digest of the first state machine that reached that
+   * index.
+   */
   stateReached(server: Server, index: LogIndex, first: number): void;
   /** A client's request takes effect with `entry`. `first`: the index at which it first did. */
   tookEffect(server: Server, entry: Entry, first: LogIndex): void;
@@ -169,22 +195,30 @@ export interface RuleEvents {
   rejectedLate(server: Server, request: RequestId, why: string): void;
   /** A node of a library has applied an entry, even if a session kept it from taking effect. */
   libraryApplied(entry: Entry): void;
-  /** A write that was first proposed after a confirmation is applied before the confirmed write. */
+  /**
+   * A write was confirmed to its client and is not applied yet, but `later`, first proposed after that, is
+   * applied.
+   */
   confirmationOvertaken(confirmation: Confirmation, later: Entry): void;
 
-  // From the other keepers of facts.
+  // Events from the other trackers in facts/.
 
-  /** Without a reported log: a node applies a command that was not proposed, or another than was applied there. */
+  /**
+   * Only if the log is not reported: a node applies a command that nobody proposed, or that differs from the
+   * command first applied at that position.
+   */
   commandInDoubt(server: Server, application: Application): void;
-  /** Without a reported log: a state machine is about to be replaced by a library's snapshot of so many commands. */
+  /** Only if the log is not reported: a node is about to load a snapshot that covers `count` commands. */
   restoringCommands(server: Server, count: number): void;
   /** A node adopts a term from a candidate, although it leads or is in contact with the leader. */
   heedsCandidate(server: Server, node: NodeView, heeding: Heeding, contacts: Contacts): void;
-  /** A node enters a term by its own campaign, or before any campaign for it. */
+  /** A node enters a new term as a candidate, or enters a term for which no node has campaigned. */
   termRaised(server: Server, node: NodeView, newTerm: NewTerm, contacts: Contacts): void;
   /** A leader steps down in its own term. */
   steppedDown(server: Server, node: NodeView, contacts: Contacts): void;
-  /** `steppedDown`, once the ledger knows what else the call did. */
+  /**
+   * Like `steppedDown`, but raised after the ledger has recorded the call's other changes, such as a commit.
+   */
   leadershipEnded(server: Server, node: NodeView, leaderships: Leaderships): void;
   /** A leader with check-quorum has heard from no quorum for an election timeout. */
   quorumSilent(server: Server, leadership: Leadership, leaderships: Leaderships): void;
@@ -194,7 +228,7 @@ export interface RuleEvents {
   readOldRequest(server: Server, node: NodeView, term: Term): void;
   /** A candidate has accepted an AppendEntries of its term. */
   candidateAccepted(server: Server, node: NodeView): void;
-  followerTimedOut(server: Server, node: NodeView, patience: Patience): void;
+  followerTimedOut(server: Server, node: NodeView, timer: Patience): void;
   /** A pre-candidate becomes a candidate. */
   preVoteEnded(server: Server, node: NodeView): void;
   /** A node may answer a read, once it has applied the read's index. */
@@ -203,26 +237,34 @@ export interface RuleEvents {
   usesSnapshot(server: Server, snapshot: Snapshot, use: SnapshotUse): void;
   /** A log has been longer than `limit` for a whole interval of the snapshot policy. */
   logStaysLong(server: Server, node: NodeView, limit: number): void;
-  /** Every few ticks, for each open request for which a node needs nothing more. */
+  /** Raised every few ticks for each open request that its node could answer without waiting for a peer. */
   requestOwed(server: Server, node: NodeView, open: Open, wait: EndedWait): void;
-  /** Every few ticks, for each open request for which a node may need something that cannot be seen. */
+  /**
+   * Raised every few ticks for each open request whose node may be waiting for something that it does not
+   * report.
+   */
   requestUnseen(server: Server, open: Open): void;
-  /** Every few ticks, for each leader that has committed nothing since the last time. */
+  /**
+   * Raised every few ticks for each leader that has uncommitted entries of its term, and has committed none
+   * meanwhile.
+   */
   commitStalls(server: Server, node: NodeView, stall: CommitStall): void;
 
-  // From the host, and from the end of a test.
+  // Events from the simulated host, and from the final check.
 
   /** A node starts, although an entry that it had made durable is damaged or missing. */
   startsDamaged(server: Server, index: LogIndex): void;
-  /** A library changes its log in a way that its data cannot show afterwards. */
+  /**
+   * A library makes a write or an apply that must be checked now, because its resulting log will not show it.
+   */
   libraryWrote(server: Server, write: LogWrite | StoredMembers | CoveredApply): void;
-  /** The host refuses a read that a library has begun under `name`, because the leader changed. */
+  /** The host rejects a pending read because the leader has changed. The library knows that read as `name`. */
   readDropped(server: Server, name: string, request: RequestId): void;
   /** A library confirms a read for which its host no longer waits. */
   readConfirmedLate(server: Server, name: string, index: LogIndex): void;
   /** A leader has appended an entry at `index` because it was asked to leave a joint configuration. */
   leaveAppended(server: Server, node: NodeView, index: LogIndex): void;
-  /** A read-only peer has taken a response of its source. */
+  /** A read-only peer has handled a response of the node from which it fetches entries. */
   fetched(
     server: Server,
     node: NodeView,
@@ -231,44 +273,61 @@ export interface RuleEvents {
   ): void;
   /** A client reports a membership change as done. */
   changeReported(ended: Ended, change: MemberChange): void;
-  /** After a recovery, a node answers a client. */
+  /** A node answers a client, in a run that has used `recover`. */
   served(response: ClientResponse): void;
   crashed(crash: Crash): void;
-  /** A call, a tick, a `settle` or the traffic has reached its bound. */
+  /**
+   * A limit against livelocks is exceeded: on the work of one call, tick or `settle`, or on the messages in
+   * flight.
+   */
   overran(overrun: Overrun): void;
-  /** Every few ticks, and in every busy one. */
+  /** It is time to check the length of the logs. Raised every few ticks, and in every busy tick. */
   logsDue(): void;
-  /** In the final check, a leader has kept a committed joint configuration for so many idle ticks. A write would end it. */
+  /**
+   * In the final check, a leader has stayed in a committed joint configuration for `ticks`. A new write would
+   * make it leave.
+   */
   idledInJoint(server: Server, node: NodeView, ticks: number): void;
-  /** A shutdown is overdue after so many ticks: nothing holds it up, or it `takesEntries` still. If it has returned, `open` requests still wait. */
+  /**
+   * A clean shutdown is overdue after `ticks`. If it has returned, `open` is the number of requests that it
+   * left unanswered. Otherwise `open` is undefined, and `takesEntries` is set if the node still accepts
+   * entries.
+   */
   shutdownOverdue(
     server: Server,
     ticks: number,
     open: number | undefined,
     takesEntries?: true,
   ): void;
-  /** The cluster recovered so many ticks ago, and one of its members has not ended this operation. */
+  /** An adapter-defined operation on a member has not returned, `ticks` after the cluster recovered. */
   operationOverdue(server: Server, operation: OpenOperation, ticks: number): void;
-  /** The cluster has recovered, but has idled for a part of the ticks in which these clients repeated their requests. In a livelock, it had elections or no-ops then. */
+  /**
+   * The cluster has recovered, but these clients have retried for `ticks` without a result. For `idleTicks`
+   * of that time the cluster did nothing, or with `isLivelock` it only held elections and committed no-ops.
+   */
   leftWaiting(
     clients: readonly Client[],
     ticks: number,
     idleTicks: number,
     isLivelock: boolean,
   ): void;
-  /** Slow messages or writes excuse what is `missing` after so many ticks. `trial`: what another cluster has shown. */
+  /**
+   * A stall is exempt because messages or writes are slow. `missing` says what the cluster has not achieved
+   * in `ticks`, and `trial` how a comparison cluster did.
+   */
   stalledByDelays(missing: string, ticks: number, trial: string): void;
-  /** The cluster has not recovered in time. The first rule that fails names the stall. */
+  /** The cluster has not recovered in time. The stall is reported under the first rule that fails. */
   stalled(stall: Stall): void;
-  /** No order of the clients' requests explains all answers. */
+  /** The clients' history is not linearizable. */
   answeredWrongly(answer: WrongAnswer): void;
 }
 
 export type RuleEvent = keyof RuleEvents;
 
 /**
- * Every event, and whether a search over nodes and disks alone raises it whenever it happens. There, rules
- * that listen to any other event are off. In whole worlds, every path raises all events.
+ * For each event: whether `explore` raises it when it searches only nodes and disks, without clocks, state
+ * machines or responses to clients. In that search, a rule is off if it listens to an event marked false. A
+ * full simulation raises all events.
  */
 export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   started: true,

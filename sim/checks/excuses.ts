@@ -1,5 +1,5 @@
-// Exemptions for the reasons why a cluster cannot be expected to recover (`sim/common/findings/gaps.ts`).
-// Each rule declares those that apply to it.
+// The exemptions of the final checks: one for each reason why a correct cluster may fail them.
+// `sim/common/findings/gaps.ts` words the reasons, and each rule declares those that apply to it.
 
 import { type Excuse, GAP_REASONS } from '../common/findings/gaps.ts';
 import type { ExemptionId } from './catalogue.ts';
@@ -10,9 +10,12 @@ const WITHOUT_IT = 'the other nodes recover without that node, in a copy of the 
 type Excused = Excuse['code'] | 'leader-changed' | 'unknown-leader' | 'still-busy' | 'long-command';
 
 interface ExcuseTerms extends Pick<Exemption, 'still'> {
-  /** Set if the excuse is itself proof that this rule cannot be met, in whichever phase the time is over. */
+  /**
+   * The exemption to count if the rule of the stalled phase has none for this reason. The reason alone proves
+   * that this exemption's rule cannot be met.
+   */
   readonly proves?: ExemptionId;
-  /** The excuse holds only if a copy of the cluster recovers with a better timing. */
+  /** Whether the exemption applies only if a copy of the cluster recovers with better timing. */
   readonly blamesTiming?: true;
 }
 
@@ -61,6 +64,7 @@ export const EXCUSE_TERMS: Readonly<Record<Excused, ExcuseTerms>> = {
   },
 };
 
+/** Declares a rule's exemptions for these reasons. */
 export function excuses<const Code extends Excused>(...codes: Code[]): Record<Code, Exemption> {
   const all = codes.map((one) => [one, { when: GAP_REASONS[one], still: EXCUSE_TERMS[one].still }]);
   return Object.fromEntries(all) as Record<Code, Exemption>;

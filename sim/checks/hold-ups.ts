@@ -1,5 +1,6 @@
-// When a node is held up, and by what. `reasonsOf` defines each reason, and `Server.holdUps` records when
-// each began and ended. A rule names the reasons that it accepts, and `holdUpOf` decides.
+// A hold-up is anything that may legally delay a node, such as a pending write or a paused goroutine.
+// `reasonsOf` defines the reasons, and `Server.holdUps` records when each began and ended. A rule lists the
+// reasons that exempt a node, and asks `holdUpOf` whether one applies.
 
 import type { HoldUpPeriod, Server } from '../server/server.ts';
 import type { Exemption } from './waivers.ts';
@@ -8,7 +9,10 @@ import type { WorldView } from '../listener.ts';
 import { blocksOnWrites } from './design.ts';
 import { isReported } from '../common/declared/model.ts';
 
-/** A set of reasons is the sum of their bits, so that a tick without news costs no allocation. */
+/**
+ * One bit for each reason why a node may be delayed. Sets of reasons are bit masks, so that a tick allocates
+ * nothing.
+ */
 const BIT = {
   /** From the start of a write until it is durable. */
   write: 1 << 0,
@@ -22,7 +26,7 @@ const BIT = {
   'failing-disk': 1 << 4,
   /** From an injected error until the library has received it, and has finished the work that it had begun. */
   'storage-error': 1 << 5,
-  /** From an injected error until the node leaves the last term whose vote the error can have lost. */
+  /** From an injected storage error until the node leaves the last term whose vote that error may have lost. */
   'error-in-term': 1 << 6,
   /** The test slows the state machine. A snapshot may wait for that, even if no entry does. */
   'slow-applier': 1 << 7,
@@ -30,7 +34,7 @@ const BIT = {
   'withheld-entries': 1 << 8,
   /** A goroutine is paused. */
   pause: 1 << 9,
-  /** The whole node is paused, or its clock has another rate. */
+  /** The whole node is paused, or its clock runs fast or slow. */
   clock: 1 << 10,
   /** From the call of a clean shutdown until the node stops. */
   shutdown: 1 << 11,
@@ -40,7 +44,7 @@ const BIT = {
 
 type Reason = keyof typeof BIT;
 
-/** The name and the `when` of the exemption under which a rule waives for a reason. */
+/** For each hold-up that can exempt a node: the exemption's name and its `when` text. */
 const WAIVED_AS = {
   write: ['during-write', 'a write of the node is pending'],
   'blocking-write': ['during-write', 'the node is blocked by a write'],
@@ -55,15 +59,15 @@ type Waivable = keyof typeof WAIVED_AS;
 type WaiverOf<Accepted extends Waivable> = (typeof WAIVED_AS)[Accepted][0];
 export type WaitWaiver = WaiverOf<(typeof WAITING)[number]>;
 
-/** The node is known to wait, so its deadlines do not run. */
+/** The hold-ups during which a node is known to be waiting, so that its deadlines are suspended. */
 export const WAITING = ['pause', 'write', 'withheld-entries'] as const;
-/** Work that the node has begun may be unfinished, in any design. */
+/** The hold-ups during which a node of any design may have unfinished work. */
 export const UNFINISHED = ['pause', 'write', 'slow-applier'] as const;
-/** A library that blocks does nothing else meanwhile. */
+/** The hold-ups during which a library that blocks on writes handles no input. */
 export const BLOCKING = ['write', 'slow-applier'] as const;
 const FAULTS = ['bad-disk', 'failing-disk', 'pause', 'clock', 'shutdown'] as const;
 
-/** The reasons that hold up a node now. */
+/** The bit mask of the reasons that hold up a node now. */
 function reasonsOf(world: WorldView, server: Server): number {
   const { disk, errorTerms, core } = server;
   let reasons = server.holdUps.reasons & BIT['slow-messages'];
@@ -86,7 +90,7 @@ function reasonsOf(world: WorldView, server: Server): number {
   return server.shutdown === null ? reasons : reasons | BIT.shutdown;
 }
 
-/** Declares the exemptions of a rule that accepts some reasons. */
+/** Declares a rule's exemptions for these hold-ups. `still` says what the rule checks instead. */
 export function heldUp<Accepted extends Waivable>(accepted: readonly Accepted[], still: string) {
   const all = accepted.map((one) => [WAIVED_AS[one][0], { when: WAIVED_AS[one][1], still }]);
   return Object.fromEntries(all) as Record<WaiverOf<Accepted>, Exemption>;
@@ -106,17 +110,20 @@ export function isHeldUp(world: WorldView, server: Server, accepted: readonly Re
   return firstAmong(reasonsOf(world, server), accepted) !== undefined;
 }
 
-/** The reason `blocking-write` alone, for code that runs for every message. */
+/** A fast form of `isHeldUp` for the reason `blocking-write`, for code that runs on every message. */
 export function isBlockedByWrite(world: WorldView, { disk }: Server): boolean {
   return disk.pending.length > 0 && blocksOnWrites(world);
 }
 
-/** Whether a node reads no message and no tick, so that its status may be out of date. */
+/** Whether a node is blocked and handles no messages or ticks, so that its status may be out of date. */
 export function isBlocked(world: WorldView, server: Server): boolean {
   return blocksOnWrites(world) && isHeldUp(world, server, BLOCKING);
 }
 
-/** Whether the record has a reason since an own tick. By default, a node gets an election timeout to act on what it met. */
+/**
+ * Whether one of these reasons has held up a node since the tick `since` of its own clock. The default looks
+ * back one election timeout, which gives the node time to react after the hold-up.
+ */
 export function wasHeldUp(
   server: Server,
   accepted: readonly Reason[],
@@ -129,7 +136,11 @@ export function wasHeldUp(
   return false;
 }
 
-/** The own tick since which a node has had so many whole ticks without these reasons. */
+/**
+ * Counts `ticks` back on a node's own clock, skipping the ticks in which one of these reasons held it up, and
+ * returns the tick reached. At tick 100, after a write that took ticks 91 to 95, 10 free ticks ago is tick
+ * 85.
+ */
 export function freeTicksAgo(server: Server, accepted: readonly Reason[], ticks: number): number {
   let start = server.ownTicks - ticks;
   let end = server.ownTicks;
@@ -142,7 +153,7 @@ export function freeTicksAgo(server: Server, accepted: readonly Reason[], ticks:
   return start;
 }
 
-/** The last own tick at whose end a node's disk was idle. */
+/** The last tick, by a node's own clock, at whose end the node had no pending write. */
 export function diskIdleAt({ holdUps, holdUpsUntil }: Server): number {
   let end = holdUpsUntil;
   for (let one = holdUps; one.earlier && one.reasons & BIT.write; one = one.earlier)
@@ -150,7 +161,9 @@ export function diskIdleAt({ holdUps, holdUpsUntil }: Server): number {
   return end;
 }
 
-/** The own ticks that each burst of writes took, among those that ended after an own tick. */
+/**
+ * The lengths in ticks of a node's periods of continuous writing that ended after `since`, by its own clock.
+ */
 export function writeBursts({ holdUps, holdUpsUntil }: Server, since: number): number[] {
   const bursts = [0];
   for (let one = holdUps, end = holdUpsUntil; one.earlier && end > since; one = one.earlier) {
@@ -161,19 +174,25 @@ export function writeBursts({ holdUps, holdUpsUntil }: Server, since: number): n
   return bursts.filter((ticks) => ticks > 0);
 }
 
-/** Whether a node has run since a tick of the world and no fault holds it up, or it was never started. */
+/**
+ * Whether a node has been running since the world's tick `since`, and no fault affects it now. Also true for
+ * a node that was never started.
+ */
 export function isFaultless(world: World, server: Server, since: number): boolean {
   const isImpaired = server.applier.isSlow || suffersFromError(world, server);
   return !(isImpaired && server.core !== null) && hasRunSince(world, server, since);
 }
 
-/** Whether a storage error may still disturb a node. In older editions, it may until the restart. */
+/**
+ * Whether an injected storage error may still affect a node. In older editions, that lasts until the node
+ * restarts.
+ */
 export function suffersFromError({ edition }: World, server: Server): boolean {
   if (!server.hasStorageError) return false;
   return edition.narrowsExcuses !== true || wasHeldUp(server, ['storage-error']);
 }
 
-/** `isFaultless`, apart from storage errors and the state machine. */
+/** Like `isFaultless`, but ignores storage errors and a slow state machine. */
 export function hasRunSince(world: WorldView, server: Server, since: number): boolean {
   if (server.core === null) return server.condition === 'absent';
   if (server.since > since || server.clock.stoppedUntil > since || server.disk.isSpoilt)
@@ -181,7 +200,10 @@ export function hasRunSince(world: WorldView, server: Server, since: number): bo
   return !isHeldUp(world, server, FAULTS);
 }
 
-/** Whether a state machine lags too little to explain a missed deadline. In a library that blocks, lags add up. */
+/**
+ * Whether a slowed state machine lags too little to explain a missed deadline. Never true for a library that
+ * blocks, whose lags add up.
+ */
 export function lagsBriefly(world: World, { applier, clock, options }: Server): boolean {
   const { lag, pausedSince, dueAt } = applier;
   if (world.edition.narrowsExcuses !== true || lag === null || pausedSince >= 0) return false;
@@ -192,7 +214,7 @@ export function lagsBriefly(world: World, { applier, clock, options }: Server): 
   );
 }
 
-/** Brings the record of each node up to the end of a tick. */
+/** Records each node's current hold-ups. Called at the end of every tick. */
 export function recordHoldUps(world: World): void {
   const trip = 2 * world.network.latencyMax;
   for (let at = 0; at < world.nodes.length; at++) {
@@ -204,12 +226,12 @@ export function recordHoldUps(world: World): void {
   }
 }
 
-/** A goroutine pauses or resumes, perhaps both within one tick. */
+/** Records a goroutine's pause at once, because it may be over before the end of the tick. */
 export function recordPause(server: Server): void {
   record(server, server.holdUps.reasons | BIT.pause);
 }
 
-/** A storage error is injected into a running library, or reaches it. */
+/** Records that a storage error was injected into a running library, or has been returned to it. */
 export function recordError(server: Server): void {
   const { term, lastIndex } = server.disk.pending.at(-1) ?? server.disk;
   server.errorTerms = { from: term, to: Infinity, lastIndex };
@@ -229,18 +251,25 @@ function firstAmong<Accepted extends Reason>(reasons: number, accepted: readonly
 function maybeEndError(world: WorldView, server: Server): void {
   const { core, disk, errorTerms: error } = server;
   if (core === null || error?.to !== Infinity || isHeldUp(world, server, UNFINISHED)) return;
-  // Not every adapter reports `raised`. A newer term or entry on the disk shows that the next write is over.
+  // Not every adapter reports when it raises the error. A newer term or entry on disk shows that the failing
+  // write is over.
   const hasWritten = disk.term > error.from || disk.lastIndex > error.lastIndex;
   if (hasWritten || !disk.errors.told.includes('write'))
     server.errorTerms = { ...error, to: Math.max(core.currentTerm, disk.term) };
 }
 
-/** Whether an adapter still holds an error. Without `start-errors`, only `maybeEndError` knows that of a write. */
+/**
+ * Whether an adapter has yet to raise an injected storage error. Write errors count only with the capability
+ * `start-errors`; without it, `maybeEndError` infers when they end.
+ */
 function awaitsError({ raft }: WorldView, { disk }: Server): boolean {
   return disk.errors.told.some((one) => one !== 'write' || raft.about.can.has('start-errors'));
 }
 
-/** A library that blocks or shuts down may wait for its state machine before it shows that the entry is committed. */
+/**
+ * Whether entries are waiting for a state machine that the test slows. A library that blocks or is shutting
+ * down may wait before its status shows the commit, so its whole log counts.
+ */
 function hasWithheldEntries(world: WorldView, { core, applier, shutdown }: Server): boolean {
   if (core === null || !applier.isSlow) return false;
   if (!isReported(world.raft.about, 'writes')) return true;

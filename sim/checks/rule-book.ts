@@ -1,5 +1,5 @@
-// The rules of one world. The book has a method for each event, which calls the rules that listen to
-// it, in the order of their list. No path reaches a rule in any other way.
+// Dispatches events to the rules of one world. A `RuleBook` has a method for each event, which calls the
+// rules that listen to that event, in the order of `RULES`.
 
 import type { NodeId } from '../../core/index.ts';
 import type { Implementation } from '../common/declared/implementation.ts';
@@ -12,7 +12,7 @@ import type { Breach, Check, Rule } from './rule.ts';
 
 export type RuleBook = Book & RuleEvents;
 
-/** What the rules remember, in the order of `RULES`. */
+/** The private state of each enabled rule that has one, in the order of `RULES`. */
 export type RuleStates = readonly object[];
 
 type Failure = Omit<Violation, 'tick'> & { readonly rule: string };
@@ -63,12 +63,17 @@ const NONE_OPEN: readonly undefined[] = Array.from(RULES, () => undefined);
 const PLACES = new Map<string, number>(RULES.map(({ code }, at) => [code, at]));
 const STATEFUL = [...RULES.keys()].filter((at) => RULES[at].state !== undefined);
 
+/**
+ * The rule instances of one world. `opened` and `isOn` are indexed like `RULES`. `isOn` and `waived` are
+ * shared with other worlds, so they are replaced and never changed in place. `collected` is null outside
+ * `firstFailure`, or else violations would not reach the world.
+ */
 class Book {
-  /** In the order of `RULES`. A rule is opened at its first event, because most copies of a world meet few events. */
+  /** The rule instances. Each is created at its first event, because most copies of a world see few events. */
   readonly opened: (RuleInWorld | undefined)[] = NONE_OPEN.slice();
-  /** Each waiver that was used, as `rule/waiver`. Replaced, never changed. */
+  /** The exemptions and waivers that this run has used, each as `rule/name`. */
   waived: readonly string[] = [];
-  /** Takes the failures instead of the world, during `firstFailure`. */
+  /** During `firstFailure`, collects the violations that would otherwise be reported to the world. */
   collected: Failure[] | null = null;
   isOn: readonly boolean[];
   private readonly world: World;
@@ -80,7 +85,7 @@ class Book {
     this.ledger = ledger;
   }
 
-  /** The rule at a place of `RULES`. Undefined if it is off. */
+  /** The instance of the rule `RULES[at]`, created on first use. Undefined if the rule is off. */
   open(at: number): RuleInWorld | undefined {
     return this.isOn[at] ? (this.opened[at] ?? this.begin(at)) : undefined;
   }
@@ -89,13 +94,16 @@ class Book {
     return (this.opened[at] = new RuleInWorld(RULES[at], this.world, this.ledger));
   }
 
-  /** Undefined if the rule is off. */
+  /** The instance of the rule with this code. Undefined if the rule is off or unknown. */
   named(code: string): RuleInWorld | undefined {
     const at = PLACES.get(code);
     return at === undefined ? undefined : this.open(at);
   }
 
-  /** `Check.waive`, for the facts, the mirror and the final check. Does nothing if the rule is off. */
+  /**
+   * Records the use of an exemption, for code outside the rule's own handlers. Does nothing if the rule is
+   * off.
+   */
   waive(id: ExemptionId): void {
     const [code, waiver] = id.split('/');
     this.named(code)?.waive(waiver);
@@ -106,7 +114,7 @@ class Book {
     if (!this.waived.includes(name)) this.waived = [...this.waived, name];
   }
 
-  /** Raises an event, and returns what the first rule would report. The world learns nothing of it. */
+  /** Raises an event as a dry run: returns the first violation that a rule finds, without reporting it. */
   firstFailure<Event extends RuleEvent>(
     event: Event,
     ...details: Parameters<RuleEvents[Event]>
@@ -119,7 +127,10 @@ class Book {
     return first;
   }
 
-  /** Turns off the rules that listen to an event which a search over nodes and disks leaves out. */
+  /**
+   * Turns off the rules that need an event which `explore` does not raise when it searches only nodes and
+   * disks.
+   */
   limitToCoreSearch(): void {
     this.isOn = RULES.map((rule, at) => this.isOn[at] && isInCoreSearch(rule));
     this.opened.forEach((_, at) => (this.opened[at] = this.open(at)));
@@ -152,7 +163,7 @@ export function openRuleBook(world: World, ledger: SafetyChecker): RuleBook {
 }
 
 export function isInCoreSearch({ on }: Rule): boolean {
-  // The core is no library, so a rule misses nothing there if it also hears a library's writes.
+  // That search runs only the built-in Raft, which never raises `libraryWrote`, so no rule misses that event.
   const events = (Object.keys(on) as RuleEvent[]).filter((event) => event !== 'libraryWrote');
   return events.length > 0 && events.every((event) => IS_IN_CORE_SEARCH[event]);
 }
@@ -176,7 +187,7 @@ function copyOf(value: unknown): unknown {
   return copy;
 }
 
-/** Worlds are copied by the thousand, so this is worked out once for each implementation. */
+/** Caches which rules are on for each implementation, because worlds are copied by the thousand. */
 const ON = new WeakMap<Implementation, readonly boolean[]>();
 
 function rulesOn(about: Implementation): readonly boolean[] {
@@ -195,7 +206,11 @@ function routeOf(event: RuleEvent): Route {
   );
 }
 
-/** V8 inlines a call to a constant of a closure, but none through a list, and no function into itself. */
+/**
+ * Builds the function that calls these rules' handlers for an event. It uses closures of two handlers each,
+ * and no loop: V8 inlines a call to a closure's constant, but no call through an array, and no function into
+ * itself.
+ */
 function routeTo(places: readonly number[], event: RuleEvent): Route {
   if (places.length === 0) return () => undefined;
   if (places.length > 2) {

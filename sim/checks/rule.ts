@@ -1,5 +1,5 @@
-// A rule is one declared object. Its code, its row in the manual, the events that reach it and its line
-// in the coverage of rules all follow from that.
+// How a rule is declared. A rule is one object, from which its row in the manual, the events that it gets and
+// its line in the coverage report are all derived.
 
 import type { NodeId } from '../../core/index.ts';
 import { WORLD } from '../common/endpoint.ts';
@@ -15,22 +15,30 @@ import type { Ledger } from './facts/ledger.ts';
 import type { Exemption } from './waivers.ts';
 import type { Report } from '../common/declared/model.ts';
 
-/** What a rule says when it is broken. */
+/** A rule's description of a violation. `Check.fail` adds the property, the rule and the node. */
 export type Breach = Omit<Violation, 'property' | 'rule' | 'tick' | 'node'>;
 
-/** A rule in one world. */
+/**
+ * What a rule's handlers get: the world to inspect, the rule's own state there, and two ways to give a
+ * verdict.
+ */
 export interface Check<State = unknown, Waiver extends string = never> {
   readonly world: World;
   /** The leaders, votes and committed entries of the run so far. */
   readonly ledger: Ledger;
   readonly state: State;
-  /** The rule is broken at a node, or at `WORLD`. */
+  /** Reports a violation of the rule by a node, or by the whole cluster if `node` is `WORLD`. */
   fail(node: NodeId, breach: Breach): void;
-  /** The rule would fail here, but one of its exemptions applies. Reports count the run. */
+  /**
+   * Records that an exemption applies where the rule would otherwise fail. Coverage reports count such runs.
+   */
   waive(waiver: Waiver): void;
 }
 
-/** A handler that just returns says that the rule holds, or does not apply. */
+/**
+ * A rule's event handlers. A handler that calls neither `fail` nor `waive` means that the rule is met, or
+ * does not apply.
+ */
 export type Handlers<State, Waiver extends string> = {
   readonly [Event in keyof RuleEvents]?: (
     check: Check<State, Waiver>,
@@ -40,31 +48,43 @@ export type Handlers<State, Waiver extends string> = {
 
 interface Declaration<Code extends string, State, Waiver extends string> {
   readonly property: PropertyId;
-  /** Known findings match the code, so it never changes. */
+  /** The rule's id. It must never change, because lists of known bugs refer to it. */
   readonly code: Code;
-  /** What happened, in a few words that a user of the cluster knows. A breach may have a more exact one. */
+  /** The title of a failure report, in words that a user of the cluster knows. A `Breach` may override it. */
   readonly headline: string;
-  /** A breach may name weaker evidence, such as `convention` if only a status shows it. */
+  /**
+   * What kind of evidence shows a violation. A `Breach` may override it, as with `convention` if only a
+   * status shows it.
+   */
   readonly evidence: EvidenceKind;
-  /** For a convention: whether Raft's safety argument rests on it, or that of leases. Every `act` does. */
+  /**
+   * For a convention: whether Raft's safety depends on it, always or only with lease reads. Implied for every
+   * `act`.
+   */
   readonly guardsSafety?: boolean | 'with-leases';
-  /** Conventions that see the same defect first. If one has ended the run, or is known, this adds nothing. */
+  /**
+   * The codes of conventions that detect the same bug earlier. This rule stays silent if the run has already
+   * ended, or if one of them was accepted as a known bug.
+   */
   readonly actFormOf?: readonly string[];
   /** One sentence that is true of every correct implementation. */
   readonly says: string;
   readonly source: string;
   /** Default: the level of the property. */
   readonly level?: Level;
-  /** Without all of these needs, and those of its property, the rule is off, and reports say why. */
+  /** What the implementation must support, besides the needs of the property. Otherwise the rule is off. */
   readonly needs?: readonly Need[];
-  /** What an adapter must report for the rule, or else that is off. Default: everything. */
+  /** What an adapter must report, or else the rule is off. Default: everything. */
   readonly reports?: readonly Report[];
   /** The exemptions, by the name that is passed to `waive`. Each needs its two cases in `test/checks/exemptions/`. */
   readonly exemptions?: Readonly<Record<Waiver, Exemption>>;
-  /** The parts of a run in which the rule is checked, if these can be left out as a whole. */
+  /**
+   * The optional parts of the checks that the rule belongs to, such as `final-reads`. Coverage counts runs
+   * that skip them.
+   */
   readonly parts?: readonly GapPart[];
   /**
-   * What only this rule remembers. Its lists, maps and sets are copied with the world. Other objects in
+   * Creates the rule's private state. Its arrays, maps and sets are copied with the world. Other objects in
    * it are shared between copies, so replace them instead of changing them.
    */
   readonly state?: () => State;
@@ -77,7 +97,10 @@ export interface Rule<Code extends string = string, Waiver extends string = neve
 > {
   readonly exemptions: Readonly<Record<Waiver, Exemption>>;
   readonly on: { readonly [Event in keyof RuleEvents]?: (...details: never[]) => void };
-  /** The rule's place in `rules/index.ts`. A module sorts its exports by name, so they cannot tell that. */
+  /**
+   * The rule's position in `rules/index.ts`. It is stored because a module lists its exports by name, not in
+   * that order.
+   */
   readonly place: number;
 }
 
@@ -93,7 +116,7 @@ export function rule<
   return { ...declaration, exemptions, place: declared++ };
 }
 
-/** What a rule shares with an earlier one about the same subject: its property, evidence, source and conditions. */
+/** The fields that a related rule inherits from this one, for use as `...like(firstRule)`. */
 export function like({ property, evidence, source, needs, reports, parts }: Rule) {
   return {
     property,
@@ -105,7 +128,7 @@ export function like({ property, evidence, source, needs, reports, parts }: Rule
   };
 }
 
-/** For the event `stalled`: says what the cluster has not achieved. The report adds the rest. */
+/** Fails a rule on the event `stalled`. `missing` says what the cluster has not achieved. */
 export function reportMissing(check: Check, missing: string): void {
   check.fail(WORLD, { message: missing, expected: 'the cluster recovers', observed: missing });
 }

@@ -1,10 +1,14 @@
-// Which rules are about something that a stage leaves out. They are off there, and reported as not checked.
+// An unfinished Raft can declare a stage, such as elections only. This file maps each rule to the topic that
+// it needs. A rule whose topic the stage lacks is off, and is reported as not checked.
 
 import type { PropertyId } from '../common/findings/properties.ts';
 import type { StageTopic } from '../common/declared/stage.ts';
 import type { RuleCode } from './catalogue.ts';
 
-/** The topic of each property; null for what every stage has. All other properties are about the log, and begin with writes. */
+/**
+ * The topic that each property needs; null if it applies at every stage. Properties that are not listed need
+ * `clients`.
+ */
 const OF_PROPERTY: Partial<Record<PropertyId, StageTopic | null>> = {
   'election-safety': null,
   'vote-uniqueness': null,
@@ -24,7 +28,7 @@ const OF_PROPERTY: Partial<Record<PropertyId, StageTopic | null>> = {
   'no-split-brain': 'changes',
 };
 
-/** The rules that differ from their property. */
+/** The rules that need a different topic than their property does. */
 const OF_RULE: Partial<Record<RuleCode, StageTopic | null>> = {
   'sent-vote-erased': 'durability',
   'own-write-counted-early': 'durability',
@@ -41,7 +45,10 @@ const OF_RULE: Partial<Record<RuleCode, StageTopic | null>> = {
   'operation-hangs': null,
 };
 
-/** The topic that a stage needs for a rule. Undefined for a rule that every stage has. */
+/**
+ * The topic that an implementation's stage must include for a rule to be on. Undefined if the rule is on at
+ * every stage.
+ */
 export function topicOfRule(rule: {
   readonly code: string;
   readonly property: PropertyId;

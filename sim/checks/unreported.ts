@@ -1,4 +1,5 @@
-// The rules that are off although a library could break them, and the report that would help most.
+// Finds the rules that a library could break but that cannot be checked through its adapter, and suggests
+// what the adapter should report next.
 
 import { type Gap, uncheckedOn, wordedFor } from '../common/findings/gaps.ts';
 import type { Implementation } from '../common/declared/implementation.ts';
@@ -17,7 +18,7 @@ import { stageLack } from '../common/declared/stage.ts';
 import { topicOfRule } from './stages.ts';
 import type { Rule } from './rule.ts';
 
-/** What an adapter would gain by one more report. */
+/** How many more rules and tests would run if an adapter added one report. */
 export interface NextStep {
   readonly report: Report;
   readonly rules: number;
@@ -25,7 +26,10 @@ export interface NextStep {
   readonly tests?: number;
 }
 
-/** A library without one of these cannot break the rules that need it. Any other lack leaves a rule unchecked. */
+/**
+ * Optional features and design traits. A library that lacks one cannot break the rules about it, so those
+ * rules are not listed as "not checked". Any other unmet need is listed.
+ */
 const SUBJECTS: ReadonlySet<Need> = new Set<Need>([
   ...(Object.keys(DESIGNS) as (keyof typeof DESIGNS)[]),
   'pre-vote',
@@ -39,12 +43,15 @@ const SUBJECTS: ReadonlySet<Need> = new Set<Need>([
   'shutdown',
 ]);
 
-/** Each rule that needs more than its subject, with that need. */
+/** Each pair of a rule and a need without which the rule is listed as "not checked". */
 const CONDITIONAL = RULES.flatMap((rule) =>
   (rule.needs ?? []).flatMap((need) => (SUBJECTS.has(need) ? [] : { rule, need })),
 );
 
-/** The rules that are not checked on an implementation, apart from whole properties. */
+/**
+ * The "not checked" notes for single rules on an implementation. `uncheckedProperties` covers whole
+ * properties.
+ */
 export function uncheckedRules(about: Implementation): readonly Gap[] {
   const single = CONDITIONAL.flatMap(({ rule, need }): Gap[] => {
     const reason = isInStage(rule, about) ? lackOfNeeds([need], about) : undefined;
@@ -60,7 +67,10 @@ function isInStage(rule: Rule, about: Implementation): boolean {
   return stageLack(about, topicOfRule(rule)) === undefined;
 }
 
-/** Undefined if everything is reported. */
+/**
+ * One "not checked" note that counts the rules which need a missing report. Undefined if the adapter reports
+ * everything.
+ */
 function unreportedRules(about: Implementation): Gap | undefined {
   if (!reportsLess(about)) return undefined;
   const { length } = RULES.filter(
@@ -79,7 +89,9 @@ function unreportedRules(about: Implementation): Gap | undefined {
   };
 }
 
-/** `uncheckedOn`, with the properties of which the missing reports or the stage leave no rule. */
+/**
+ * The properties that are not checked at all, because of a missing capability, missing reports or the stage.
+ */
 export function uncheckedProperties(about: Implementation): readonly Property[] {
   const lacking = uncheckedOn(about);
   const isSeen = ({ id }: Property): boolean =>
@@ -96,7 +108,10 @@ export function uncheckedProperties(about: Implementation): readonly Property[] 
   );
 }
 
-/** The step that adds the most rules and tests. `tests`: by report, how many need only that to run. */
+/**
+ * The report whose addition would enable the most rules and tests. `tests` counts, by report, the skipped
+ * tests that lack only that report.
+ */
 export function nextStepOf(
   about: Implementation,
   tests?: Readonly<Partial<Record<Report, number>>>,

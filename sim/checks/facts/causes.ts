@@ -1,5 +1,6 @@
-// What may have caused a violation, as its details. A known case names the details that its defect needs, so it does not
-// accept the same symptom in a run that lacks one of them.
+// Tracks circumstances that may have caused a violation, such as an earlier restart or snapshot. They become
+// the violation's `details`. A known bug lists the details that it needs, so it does not accept the same
+// symptom from a run without them.
 
 import type { Configuration, LogIndex, NodeId, Term } from '../../../core/index.ts';
 import { hasMajority, isSoleVoter } from '../../common/majority.ts';
@@ -11,16 +12,19 @@ import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import type { Ledger } from './ledger.ts';
 
-/** The facts of a wrong read already say what it relied on. */
+/**
+ * Violations of these properties get no details about the whole run, because their facts already name the
+ * cause.
+ */
 const OF_READS: readonly PropertyId[] = ['linearizability', 'confirmed-reads'];
 
-/** The granted votes that have reached a candidate in its last term, with repeats. */
+/** The granted votes that have reached a candidate in its latest term, including duplicates. */
 interface Granted {
   readonly term: Term;
   readonly voters: readonly NodeId[];
 }
 
-/** The earliest end of a term's AppendEntries whose commit index was beyond their last entry. */
+/** Among a term's AppendEntries whose leaderCommit was beyond their last entry: the lowest such last index. */
 interface ShortRequest {
   readonly term: Term;
   readonly end: LogIndex;
@@ -31,7 +35,10 @@ interface Truncated {
   readonly index: LogIndex;
 }
 
-/** Its lists are replaced, never changed. */
+/**
+ * The circumstances of a run so far. `copy` is shallow, so every array here must be replaced, never changed
+ * in place.
+ */
 export class Causes {
   /** Whether a snapshot has reached a node whose log went further, or ended there with another entry. */
   hasSnapshotOverEntries = false;
@@ -53,9 +60,12 @@ export class Causes {
   private truncated: readonly (Truncated | undefined)[] = [];
   private granted: readonly (Granted | undefined)[] = [];
   private shortRequests: readonly (ShortRequest | undefined)[] = [];
-  /** By node: the last term in which it stayed, although a response had a later one. */
+  /** By node: the last term in which it received a response with a later term, and did not adopt that term. */
   private outdatedIn: readonly (Term | undefined)[] = [];
-  /** By leader and peer: whether the last response that found nextIndex in order has rejected it, before the end of the log. */
+  /**
+   * By leader and peer: whether the peer's last response rejected the probe at nextIndex - 1, below the end
+   * of the leader's log. Updated only while nextIndex is above matchIndex.
+   */
   private rejectedProbes: readonly (readonly boolean[] | undefined)[] = [];
 
   requested(request: Request): void {
@@ -150,8 +160,8 @@ export class Causes {
   }
 
   /**
-   * The circumstances of a finding: the parts of Raft that the run has used so far, and what
-   * storage errors have left behind.
+   * The details that describe the whole run: which Raft features it has used so far, and what storage errors
+   * have left behind.
    */
   ofRun(property: PropertyId, nodes: readonly Server[]): string[] {
     if (OF_READS.includes(property)) return [];
@@ -172,7 +182,7 @@ export class Causes {
     ];
   }
 
-  /** For a node that damages its own log. */
+  /** The details for a violation in which a node damages its own log. */
   ofLog({ id, incarnation }: Server): string[] {
     return [
       ...(this.snapshotIn.at(id) === incarnation ? ['node-got-a-snapshot'] : []),
@@ -180,39 +190,43 @@ export class Causes {
     ];
   }
 
-  /** For a panic, of which the node is not always known. */
+  /** The details for a panic. They cover all nodes, because it is not always known which node panicked. */
   ofPanic(): string[] {
     return this.gotCoveredEntries.includes(true) ? ['request-began-in-its-snapshot'] : [];
   }
 
-  /** For a follower that commits a wrong entry. */
+  /** The details for a violation in which a follower commits a wrong entry. */
   ofCommit(id: NodeId, index: LogIndex): string[] {
     return (this.shortRequests.at(id)?.end ?? index) < index ? ['request-ended-before-it'] : [];
   }
 
-  /** For a follower with a wrong entry, which its leader may have kept from before a snapshot that it installed. */
+  /**
+   * The details about the leader of a follower with a wrong entry. The leader may have kept that entry from
+   * before it installed a snapshot.
+   */
   ofSender({ id, core }: Server, index: LogIndex): string[] {
     const isCovered = this.snapshotIn.at(id) !== undefined && index <= (core?.snapshot?.index ?? 0);
     return isCovered ? ['leader-got-a-later-snapshot'] : [];
   }
 
-  /** For a candidate that wins too easily. */
+  /** The details for a violation in which a candidate wins with too few votes. */
   ofCount(id: NodeId, term: Term): string[] {
-    const { voters = [] } = this.granted.at(id)?.term === term ? (this.granted[id] ?? {}) : {};
+    const granted = this.granted.at(id);
+    const voters = granted?.term === term ? granted.voters : [];
     return new Set(voters).size < voters.length ? ['vote-arrived-twice'] : [];
   }
 
-  /** For the second leader of a term. */
+  /** The details for a violation in which a node becomes the second leader of a term. */
   ofVictory(id: NodeId, term: Term): string[] {
     return (this.granted.at(id)?.term ?? term) < term ? ['only-earlier-votes'] : [];
   }
 
-  /** For a leader that does not step down. */
+  /** The details for a violation in which a leader does not step down. */
   ofLeader(id: NodeId, term: Term): string[] {
     return this.outdatedIn.at(id) === term ? ['response-had-later-term'] : [];
   }
 
-  /** For a leader whose nextIndex falls too far. */
+  /** The details for a violation in which a leader's nextIndex falls to its matchIndex or below. */
   ofProgress(id: NodeId, peer: NodeId): string[] {
     return this.rejectedProbes.at(id)?.at(peer) === true ? ['probe-rejected'] : [];
   }
@@ -222,7 +236,7 @@ export class Causes {
   }
 }
 
-/** For a panic, whose message may fit many assertions. It is not always known which node's it is. */
+/** Details that tell panics with the same message apart: whether any node is writing, or is a sole voter. */
 export function unusualStates(nodes: readonly Server[]): string[] {
   const isAlone = ({ id, core }: Server): boolean =>
     core !== null && isSoleVoter(core.configuration, id);
@@ -232,7 +246,10 @@ export function unusualStates(nodes: readonly Server[]): string[] {
   ];
 }
 
-/** For a node that takes its supporters for a quorum, although they are none of the configuration that counts. */
+/**
+ * The detail for a node that acted without a quorum, if its supporters are a quorum of some other
+ * configuration.
+ */
 export function otherQuorum(
   ledger: Ledger,
   server: Server,

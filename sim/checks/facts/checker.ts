@@ -1,5 +1,5 @@
-// Keeps the ledger up to date after every event, looking only at what the event changed, and tells the
-// rules what it has noted.
+// Updates the ledger after every event, and raises the resulting events for the rules. It looks only at what
+// an event changed, so its cost does not grow with the log.
 
 import type {
   AppendRequest,
@@ -40,7 +40,12 @@ import {
 import { noteRestart, noteSentVote, noteStored } from './elections/votes.ts';
 import { isHeldUp } from '../hold-ups.ts';
 
-/** The ledger of a run, as a listener. */
+/**
+ * The listener that keeps a run's `Ledger` up to date. It also keeps each server's `chain` and
+ * `configurations` in step with that server's log, so that two logs can be compared by one hash. It checks
+ * only nodes of the newest generation, because a cluster that `recover` has replaced may reuse terms and
+ * indexes.
+ */
 export class SafetyChecker extends Ledger implements Listener {
   /** @internal */
   readonly rules: RuleBook;
@@ -48,7 +53,10 @@ export class SafetyChecker extends Ledger implements Listener {
   /** Properties that are not checked, because a test or a fault excluded them. */
   private readonly off: Set<PropertyId>;
   private readonly mayLinger: boolean;
-  /** Only within one call: acknowledgements that were noted before the call's write. */
+  /**
+   * The acknowledgements that `noteEarlyAcknowledgements` has recorded in this call, which `sentResponse`
+   * must skip.
+   */
   private sentBeforeWrite: readonly Packet[] = [];
 
   constructor(world: CheckedWorld, off: Iterable<PropertyId>) {
@@ -56,16 +64,16 @@ export class SafetyChecker extends Ledger implements Listener {
     this.off = new Set(off);
     this.mayLinger = mayLinger(world);
     this.isOfLibrary = 'library' in world.raft && world.raft.library !== undefined;
-    // A program may pass less than a world. The rules that this class can raise alone read no more.
+    // A user's program may pass only a `CheckedWorld`. The rules that this class triggers read no more than
+    // that.
     this.rules = openRuleBook(world as World, this);
   }
 
-  /** Whether a property is checked. */
   checks(property: PropertyId): boolean {
     return !this.off.has(property);
   }
 
-  /** Stops checking a property. */
+  /** Stops checking a property for the rest of the run. */
   suspend(property: PropertyId): void {
     this.off.add(property);
   }
@@ -81,12 +89,15 @@ export class SafetyChecker extends Ledger implements Listener {
     if (fault.kind === 'storage-error') this.causes.hasStorageError = true;
   }
 
-  /** An index from that of a configuration on whose commit a leader's blocking write hides, or 0. */
+  /**
+   * An index at or after the configuration `from` whose commit is hidden by the leader's blocking write; 0 if
+   * none.
+   */
   blockedCommit(leader: NodeView, from: ConfigurationAt): LogIndex {
     return blockedCommit(this.world, leader, from, leader.log.lastIndex);
   }
 
-  /** The disk is empty, but the node must still not vote twice. */
+  /** A wiped node rejoins under its old identity. Its disk is empty, but its earlier votes still bind it. */
   rejoinedUnsafely({ id }: Server): void {
     this.durable[id] = NO_VOTE;
     this.lastVote[id] = NO_SENT_VOTE;
@@ -95,7 +106,8 @@ export class SafetyChecker extends Ledger implements Listener {
   started(server: Server, node: NodeView): void {
     if (!this.isChecked(server)) return;
     const { snapshot, log } = node;
-    // A promise outlasts a restart, unless a fault has taken the entries from the disk.
+    // An acknowledgement still binds the node after a restart, unless a fault has removed the entries from
+    // its disk.
     this.promisedIndex[server.id] = Math.min(this.promisedIndex[server.id], log.lastIndex);
     server.chain = this.chainsUpTo(log.baseIndex);
     startConfigurations(this, server, node);
@@ -164,7 +176,8 @@ export class SafetyChecker extends Ledger implements Listener {
 
   private noteApplyAsAct(server: Server, node: NodeView, entry: Entry): void {
     const { index, term } = entry;
-    // A sole voter may never send anything.
+    // Applying an entry of its own term counts as acting as leader, because a sole voter may never send
+    // anything.
     const leads = node.role.kind === 'leader' && term === node.currentTerm;
     const isSure =
       isSoleVoter(node.configuration, server.id) || !isInBlockedCall(this.world, server);
@@ -197,7 +210,8 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   /**
-   * Notes what a library may act on later, or without showing it.
+   * Records a delivered message, because a library may act on it only later, or without showing that in its
+   * status.
    * @internal
    */
   delivered(packet: Packet): void {
@@ -247,7 +261,7 @@ export class SafetyChecker extends Ledger implements Listener {
     }
   }
 
-  /** `sent`, for the two most frequent kinds. */
+  /** The fast form of `sent` for an AppendEntries or its response, which are the most frequent messages. */
   sentAppend(sender: Server, message: AppendRequest | AppendResponse): void {
     if (message.kind === 'append-request') this.sentRequest(sender, message);
     else this.sentResponse(sender, message);
@@ -259,7 +273,7 @@ export class SafetyChecker extends Ledger implements Listener {
     const { id, core, disk } = sender;
     const { term } = message;
     if (term > disk.term) this.rules.sendsUnwrittenTerm(sender, message);
-    // Nearly all requests show nothing that the status and the disk of their leader do not.
+    // Skip the common case, in which the request reveals no election or commit that the ledger lacks.
     const isShown =
       core?.currentTerm === term &&
       core.leaderId === id &&
@@ -296,8 +310,9 @@ export class SafetyChecker extends Ledger implements Listener {
   }
 
   /**
-   * A library removes entries from `from` on. An acknowledgement in the same answer that does not wait for that
-   * write, and is true of the disk before it, came first.
+   * Records the acknowledgements that a library made before it truncated its log from `from`, in the same
+   * call. An acknowledgement came first if it does not wait for the call's write, and is true of the disk
+   * before that write.
    */
   private noteEarlyAcknowledgements({ disk, chain }: Server, from: LogIndex): void {
     const { out, nodes } = this.world;
@@ -313,7 +328,10 @@ export class SafetyChecker extends Ledger implements Listener {
     this.sentBeforeWrite = early;
   }
 
-  /** What only leaders send shows an election and a commit, even if no status has shown them. */
+  /**
+   * A node sends a message that only leaders send. That reveals its election and commit index, even if no
+   * status has.
+   */
   private sentAsLeader(sender: Server, term: Term, commitIndex: LogIndex): void {
     const { id, core } = sender;
     if (core === null) return;
@@ -376,7 +394,10 @@ export class SafetyChecker extends Ledger implements Listener {
       rules.leaderAppended(server, node, before, changedFrom);
   }
 
-  /** `changed`, for a call that took the answer of `peer` and changed nothing that `before` has. */
+  /**
+   * The fast form of `changed`, for a call that handled a response of `peer` and changed at most that peer's
+   * progress.
+   */
   progressed(server: Server, node: NodeView, before: Before, peer: NodeId): void {
     if (before.role !== 'leader' || !this.isChecked(server)) return;
     if (this.mayLinger) this.rules.leaderCommitted(server, node);
@@ -393,7 +414,7 @@ export class SafetyChecker extends Ledger implements Listener {
     const { matchIndex: earlier } = before;
     const match = role.matchIndex[peer];
     const next = role.nextIndex[peer] ?? 1;
-    // The leader no longer replicates to a node that was removed.
+    // Skip a removed peer, which has no matchIndex, and a response that only repeats a committed index.
     if (match === undefined || (match === earlier && match < next && match <= this.committedIndex))
       return;
     this.rules.progressed(server, peer, { term, earlier, match, next });
@@ -406,7 +427,7 @@ export class SafetyChecker extends Ledger implements Listener {
       this.rules.campaigning(server, node, before);
   }
 
-  /** Whether a node belongs to the newest generation. */
+  /** Whether a node belongs to the current cluster, and not to one that `recover` has replaced. */
   private isChecked(server: Server): boolean {
     return server.generation === this.generation;
   }

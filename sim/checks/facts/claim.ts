@@ -1,6 +1,9 @@
-// A status that says "I lead" or "this is committed" is only a claim. The rules judge it at once, but what
-// they find is a convention. Unless conventions fail the run, the ledger takes only a claim that breaks no
-// rule. Any other is judged again when the node acts on it: when it sends as a leader, or applies the entry.
+// A status that says "I lead" or "this is committed" is only a claim, which harms nobody until the node acts
+// on it. So the rules check a claim at once, but a violation has only the evidence `convention`.
+//
+// If conventions fail the run, the ledger records every claim. Otherwise it records only claims that break no
+// rule. The others are checked again when the node acts on them, by sending as a leader or applying the
+// entry.
 
 import type { LogIndex, Message, Output } from '../../../core/index.ts';
 import { isReported } from '../../common/declared/model.ts';
@@ -9,19 +12,33 @@ import { isInBlockedCall } from '../design.ts';
 import type { Exemption } from '../waivers.ts';
 import type { CheckedWorld } from './ledger.ts';
 
-/** For the rules about elections that call `Claim.putOff`. */
+/**
+ * The exemption of the election rules that call `Claim.putOff`. A deposed leader can seem to lead the next
+ * term:
+ *
+ * 1. n0 leads term 1 and is cut off. n1 wins term 2.
+ * 2. A response tells n0 of term 2. n0 sets its term, and blocks on the write.
+ * 3. During that write, n0's status says "leader of term 2".
+ * 4. The write ends, and n0 becomes a follower. It has sent nothing as the leader of term 2.
+ */
 export const DEPOSED_DURING_WRITE: Exemption = {
   when: 'a leader’s status shows a newer term during a blocking write, before it steps down',
   still: 'the rule applies once the node acts as the leader of that term',
 };
 
-/** The claim that the rules are judging. It lasts only within one call, so copies need nothing of it. */
+/**
+ * The claim to lead or to have committed that the rules are checking now. `server` is set only between
+ * `begin` and `end`, within one call of a node, so a copy of the world needs none of this state.
+ */
 export class Claim {
-  /** Whether the ledger takes every claim, because a rule that it breaks ends the run. */
+  /**
+   * Whether the ledger records every claim. True if conventions fail the run, because a false claim then ends
+   * it.
+   */
   readonly isTrusted: boolean;
   private readonly world: CheckedWorld;
   private server: Server | null = null;
-  /** The highest index that is said to be committed; 0 if the claim is to lead. */
+  /** The commit index that the node claims; 0 if it claims to lead. */
   private index: LogIndex = 0;
   private mayBeUnfinished = false;
   private isBroken = false;
@@ -31,7 +48,10 @@ export class Claim {
     this.isTrusted = (world.failOn ?? 'convention') === 'convention';
   }
 
-  /** `mayBeUnfinished`: in the middle of a blocked call, a rule may put off its judgement. */
+  /**
+   * Starts checking a claim. With `mayBeUnfinished`, rules may call `putOff` if the node is in a blocked
+   * call.
+   */
   begin(server: Server, index: LogIndex, mayBeUnfinished = !this.isTrusted): void {
     this.server = server;
     this.index = index;
@@ -39,7 +59,7 @@ export class Claim {
     this.isBroken = false;
   }
 
-  /** Returns whether no rule broke. */
+  /** Ends the check. Returns true if no rule failed or put the claim off. */
   end(): boolean {
     this.server = null;
     return !this.isBroken;
@@ -52,23 +72,26 @@ export class Claim {
   putOff(): boolean {
     const { server, world } = this;
     if (server === null || !this.mayBeUnfinished || !isInBlockedCall(world, server)) return false;
-    // Only a node that led before can have that role left over.
+    // A stale leader role is possible only on a node that led before this call.
     if (this.index === 0 && world.before.role !== 'leader') return false;
     this.isBroken = true;
     return true;
   }
 
-  /** A rule breaks. Returns what shows that. */
+  /**
+   * Records that a rule has failed. Returns whether the node's actions show the violation, or only its
+   * status.
+   */
   noteBreach(): 'act' | 'status' {
     const { server } = this;
     if (server === null) return 'act';
     this.isBroken = true;
-    // No message will ever show that the node acts as a leader.
+    // If messages are not reported, no act of a leader will ever be seen, so its status must count as one.
     if (this.index === 0 && !isReported(this.world.raft.about, 'messages')) return 'act';
     return this.isTrusted && this.isActedOn(server) ? 'act' : 'status';
   }
 
-  /** Whether the output of the same call acts on it. */
+  /** Whether the node acts on its claim in the same call, by sending an AppendEntries or applying the entry. */
   private isActedOn({ core, disk }: Server): boolean {
     const { out } = this.world;
     const shows = (message: Message): boolean =>

@@ -1,5 +1,5 @@
-// What messages show about nodes: the ballots of campaigns, and what peers have acknowledged. That is
-// known for every implementation, and better evidence than what a node says about itself.
+// Infers from messages who has voted for whom, and what each peer has acknowledged. That works the same for
+// every implementation, and is more reliable than what a node reports about itself.
 
 import type {
   Ballot,
@@ -24,18 +24,21 @@ export interface Campaign {
   readonly pre: boolean;
   /** By voter: the tick of the last request to it. Asking again for a pre-vote clears its ballots. */
   readonly askedAt: (number | undefined)[];
-  /** By voter: what it sent, and what has reached the candidate. Neither has the candidate's own. */
+  /**
+   * By voter: the ballot that it has sent. `received` has those that have arrived. Neither includes the
+   * candidate's own.
+   */
   readonly sent: (Ballot | undefined)[];
   readonly received: (Ballot | undefined)[];
   /** By voter: whether a grant has reached the candidate in any round, even one that it did not ask for. */
   readonly everGranted: boolean[];
 }
 
-/** A vote that has reached a candidate, and those before it. */
+/** A vote that has reached a candidate, as the head of a linked list of all its earlier votes. */
 interface ArrivedVote {
   readonly term: Term;
   readonly voter: NodeId;
-  /** The newest one in the candidate's log when the vote arrived. */
+  /** The newest configuration in the candidate's log when the vote arrived. */
   readonly configuration: Configuration | undefined;
   /** The highest term of this vote and the earlier ones. */
   readonly highestTerm: Term;
@@ -46,46 +49,69 @@ interface ArrivedVote {
 interface PreVotes {
   readonly term: Term;
   readonly voters: readonly NodeId[];
-  /** The pre-votes that arrived earlier, during the write for which its requests waited. */
+  /** The pre-votes that arrived before the node's requests left, while those requests waited for a write. */
   readonly early?: readonly NodeId[] | undefined;
-  /** The pre-votes that arrived during the node's latest writes, and the tick in which these ended, or else Infinity. */
+  /**
+   * The pre-votes that arrived during the node's latest writes. `end` is the tick when the writes ended, or
+   * Infinity until then.
+   */
   readonly duringWrite?: { readonly voters: readonly NodeId[]; readonly end: number } | undefined;
 }
 
-/** What has reached the leader of `term`. */
+/** The responses that have reached the leader of `term`. */
 interface Acknowledgements {
   readonly term: Term;
-  /** By peer: the highest index that it has acknowledged, and the number of its last answer. */
+  /**
+   * By peer: the highest index that it has acknowledged. `lastAnswers` has `Evidence.answers` at its last
+   * response.
+   */
   readonly indexes: LogIndex[];
   readonly lastAnswers: number[];
-  /** By peer: the newest request that it had got when it answered. */
+  /** By peer: the id of the newest request that the peer had received when it responded. */
   readonly requests: MessageId[];
 }
 
-/** A library's message says which request had last reached its sender. Its id may be a guess. */
+/**
+ * Identifies the request that a response follows. For a library, `id` may be a guess, so `newestRequest`, the
+ * last request that had reached the sender, takes precedence.
+ */
 interface Dated {
   readonly id: MessageId;
   readonly newestRequest?: MessageId;
 }
 
-/** A write may hide a commit or a read until its leader has crashed, or leads again. */
+/**
+ * How many earlier sets of acknowledgements are kept for each leader. A write may hide a commit or a read
+ * until the leader has crashed, or leads another term.
+ */
 const FORMER_KEPT = 3;
 
 type Answer = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
 
+/**
+ * What the messages of a run prove. Acknowledgements are kept by term and never merged, because a leader may
+ * count only those of its own term. `answers` only grows, so it can serve as a clock. Copies of a world share
+ * the items of `votes`, `preVotes` and `former`, which are therefore never changed in place.
+ */
 export class Evidence implements Listener {
-  /** How many answers all leaders have got. It orders them within a tick, too. */
+  /**
+   * How many responses all leaders have received. It serves as a clock that also orders responses within one
+   * tick.
+   */
   answers = 0;
   private readonly world: WorldView;
   /** By candidate: its last campaign. */
   private campaigns: (Campaign | undefined)[] = [];
-  /** By candidate: its votes, which outlast its campaigns and its crashes. */
+  /** By candidate: all votes that have reached it, even before a crash. */
   private votes: (ArrivedVote | undefined)[] = [];
-  /** By candidate: its pre-votes. Never changed. */
+  /** By candidate: the pre-votes that have reached it. */
   private preVotes: (PreVotes | undefined)[] = [];
-  /** By leader: its acknowledgements. */
+  /** By leader: the acknowledgements that have reached it in its latest term. */
   private acknowledgements: (Acknowledgements | undefined)[] = [];
-  /** By leader: the acknowledgements of its last terms and lives, and of peers that were wiped since. Never changed. */
+  /**
+   * By leader: its acknowledgements from before its last changes of term, its crashes, and wipes of its
+   * peers.
+   */
   private former: (readonly Acknowledgements[] | undefined)[] = [];
 
   constructor(world: WorldView) {
@@ -124,7 +150,7 @@ export class Evidence implements Listener {
    */
   preVotersOf(candidate: NodeId, term: Term): readonly NodeId[] {
     const known = this.preVotes[candidate];
-    // A request may carry the term that its sender was in.
+    // A pre-vote request may carry its sender's current term, and not the term that it wants to enter.
     const isCurrent = known?.term === term || this.campaigns[candidate]?.pre === true;
     return isCurrent ? (known?.voters ?? []) : [];
   }
@@ -144,7 +170,10 @@ export class Evidence implements Listener {
     return known?.term === currentTerm ? (known.indexes.at(peer) ?? 0) : 0;
   }
 
-  /** `acknowledged` in any term, even if the leader has crashed since, or the peer was wiped. */
+  /**
+   * The highest index that `peer` acknowledged to `leader` in `term`, even if the leader has since crashed or
+   * the peer was wiped.
+   */
   acknowledgedIn(leader: NodeId, term: Term, peer: NodeId): LogIndex {
     const known = this.acknowledgements[leader];
     let most = known?.term === term ? (known.indexes.at(peer) ?? 0) : 0;
@@ -154,12 +183,15 @@ export class Evidence implements Listener {
     return most;
   }
 
-  /** The last terms in which a node has got answers. */
+  /** The recent terms in which a node has received responses as a leader. */
   termsOf(leader: NodeId): Term[] {
     return this.allOf(leader).map(({ term }) => term);
   }
 
-  /** The newest request after which `peer` has answered `leader` in the leader's term; 0 for none. */
+  /**
+   * The id of the newest request of `leader` after which `peer` has responded in the leader's term; 0 for
+   * none.
+   */
   confirmed(leader: NodeId, peer: NodeId): MessageId {
     return Math.max(0, ...this.allOf(leader).map(({ requests }) => requests.at(peer) ?? 0));
   }
@@ -169,7 +201,7 @@ export class Evidence implements Listener {
     return [...(known === undefined ? [] : [known]), ...(this.former[leader] ?? [])];
   }
 
-  /** Whether `peer` has answered a leader since `answers` was at `count`. */
+  /** Whether `peer` has responded to a leader since the counter `answers` had the value `count`. */
   hasAnswered({ id }: NodeView, peer: NodeId, count: number): boolean {
     return (this.acknowledgements[id]?.lastAnswers[peer] ?? 0) > count;
   }
@@ -212,7 +244,7 @@ export class Evidence implements Listener {
       this.noteBallot(packet, 'received');
       if (packet.granted) this.noteVote(packet);
     } else if (packet.kind === 'other') {
-      // A library may confirm its leadership by messages of its own.
+      // A library may confirm its leadership with message types that are not part of Raft.
       const { to, from, term } = packet;
       if (this.world.nodes[to].core?.currentTerm !== term) return;
       noteRequest(this.recordOf(to, term, from), from, packet);
@@ -246,7 +278,7 @@ export class Evidence implements Listener {
   private noteBallot({ kind, from, to, term, granted }: Answer, stage: 'sent' | 'received'): void {
     const campaign = this.campaigns[to];
     if (campaign?.pre !== (kind === 'pre-vote-response')) return;
-    // The answer to a pre-vote may carry the term of the voter.
+    // Match only real votes by term, because a pre-vote response may carry the voter's term.
     if (!campaign.pre && (granted ? term !== campaign.term : term < campaign.term)) return;
     if (granted && stage === 'received') campaign.everGranted[from] = true;
     if (campaign.askedAt[from] === undefined) return;
@@ -255,7 +287,8 @@ export class Evidence implements Listener {
   }
 
   answered({ id }: Server, node: NodeView, by: NodeId, term: Term, response: PeerResponse): void {
-    // A goroutine that goes on in the same call may start the next term.
+    // In a library, another goroutine may start the next term in the same call, so the term before the call
+    // counts too.
     if (term !== node.currentTerm && !(node.isMirror && term === this.world.before.term)) return;
     const known = this.recordOf(id, term, by);
     known.lastAnswers[by] = ++this.answers;
@@ -268,14 +301,17 @@ export class Evidence implements Listener {
     return known?.term === term && peer < known.indexes.length ? known : this.makeRoom(id, term);
   }
 
-  /** Keeps what a leader has got so far. */
+  /** Archives a copy of a leader's current acknowledgements in `former`. */
   private retire(id: NodeId): void {
     const known = this.acknowledgements[id];
     if (known === undefined) return;
     this.former[id] = [copyOf(known), ...(this.former[id] ?? []).slice(0, FORMER_KEPT - 1)];
   }
 
-  /** Gives a leader a number for each node, because lists with holes make every answer slower. */
+  /**
+   * Returns a leader's record for `term`, padded with a 0 for each node, because sparse arrays slow down
+   * every response.
+   */
   private makeRoom(id: NodeId, term: Term): Acknowledgements {
     const earlier = this.acknowledgements[id];
     if (earlier?.term !== term) this.retire(id);

@@ -1,4 +1,5 @@
-// What is left of a cluster that a recovery has replaced.
+// Each `recover` begins a new generation of the cluster. These functions tell which nodes of a generation
+// still run.
 
 import { hasMajority } from '../../common/majority.ts';
 import { isRunning, type RunningServer } from '../../server/server.ts';

@@ -1,4 +1,4 @@
-// Words that several rules share: for a lost write, a stale read, and a quorum that is not complete.
+// Report texts that several rules share: for a lost write, a stale read, and an incomplete quorum.
 
 import type { LogIndex, NodeId, RequestId } from '../../../core/index.ts';
 import { endpointName, endpointNames } from '../../common/endpoint.ts';
@@ -10,29 +10,38 @@ import type { Ledger } from './ledger.ts';
 
 type Words = Pick<Breach, 'headline' | 'story'>;
 
-/** A request as an operation to check, with what a report says about it. */
+/**
+ * A client's request as an operation of the linearizability check, with the ids and ticks that a report
+ * needs.
+ */
 export interface Asked {
   readonly operation: HistoryOperation;
   readonly request: RequestId;
   readonly sentAt: number;
-  /** Which node ended it and when; null while it is open. */
+  /** The node that answered the request, and the tick; null while the request is open. */
   readonly answer: { readonly by: NodeId; readonly tick: number } | null;
 }
 
-/** What a node has got of its peers. */
+/** The report's sentence on which peers have given a node their votes or acknowledgements. */
 export function supportText(what: string, peers: readonly NodeId[]): string {
   if (peers.length === 0) return `it has no ${what} from other nodes`;
   return `of the other nodes, it has ${what} only from ${endpointNames(peers)}`;
 }
 
-/** Empty unless the committed entry at an index is a command, as opposed to a no-op or a configuration. */
+/**
+ * The headline "Lost write" if the committed entry at `index` is a command. Empty for a no-op or a
+ * configuration.
+ */
 export function lostWrite({ committed, seen }: Ledger, index: LogIndex): Words {
   const chain = committed.at(index)?.chain;
   const entry = chain === undefined ? undefined : seen.withChain(index, chain)?.entry;
   return entry?.kind === 'command' ? { headline: 'Lost write' } : {};
 }
 
-/** Empty unless the operations that no order explains are a write and a later read of a value that the key had before. */
+/**
+ * The headline and summary "Stale read" if a non-linearizable window ends with a write, followed by a read of
+ * an older value. Otherwise empty.
+ */
 export function staleRead(world: World, window: readonly Asked[]): Words {
   const [write, read] = window.slice(-2);
   if (window.length < 2 || write.answer === null || read.answer === null) return {};
@@ -48,7 +57,8 @@ export function staleRead(world: World, window: readonly Asked[]): Words {
     earlier.some(({ call: old }) => old.kind === 'write' && old.value === result);
   if (!isUpdate || !isLater || !wasThere || earlier.some((old) => old.returnedAt > invokedAt))
     return {};
-  const [first, second] = [write, read].map((each) => leaderTermAt(world, each));
+  const first = leaderTermAt(world, write);
+  const second = leaderTermAt(world, read);
   const still = first !== undefined && second !== undefined && second < first ? 'still ' : '';
   const writer = `${endpointName(write.answer.by)}${first === undefined ? '' : `, leader of term ${first},`}`;
   const reader = `${endpointName(read.answer.by)}${second === undefined ? '' : `, ${still}leader of term ${second},`}`;

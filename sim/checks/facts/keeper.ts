@@ -1,7 +1,9 @@
 import type { RuleBook } from '../rule-book.ts';
 import type { World } from '../../world.ts';
 
-/** A keeper of facts in one world, which raises events of its own for the rules. */
+/**
+ * The base of the trackers that keep state for several rules in one world, and raise events for those rules.
+ */
 export abstract class Keeper {
   protected readonly world: World;
   protected readonly rules: RuleBook;

@@ -40,14 +40,20 @@ export interface Committed {
   readonly tick: number;
 }
 
-/** A commit up to `index`, by one of these configurations, in a log that ended at `lastIndex`. */
+/**
+ * A commit up to `index` that a status claimed, and that the ledger has not accepted. The node's log then
+ * ended at `lastIndex`, and it may have used any configuration in `by`.
+ */
 interface DoubtedCommit {
   readonly index: LogIndex;
   readonly lastIndex: LogIndex;
   readonly by: readonly Configuration[];
 }
 
-/** A term that a disk has left, with the end of its log then, and the term that it left before. */
+/**
+ * A term that a disk had before it stored a later one, with the end of its log then. `before` links to the
+ * previous such term.
+ */
 interface LeftTerm {
   readonly term: Term;
   readonly lastIndex: LogIndex;
@@ -55,8 +61,8 @@ interface LeftTerm {
 }
 
 /**
- * The committed entries by index, from 0, where nothing is. They are columns of numbers, because the
- * garbage collector would have to visit an object for each entry again and again.
+ * The committed entries by index; index 0 is a placeholder. The five arrays always have the same length. They
+ * replace one object for each entry, which the garbage collector would have to visit again and again.
  */
 class CommittedLog {
   term = [0];
@@ -107,24 +113,47 @@ const NOT_CONFIGURED: ConfigurationAt = { index: 0, configuration: NO_CONFIGURAT
 export const NO_VOTE = { term: 0, votedFor: NOBODY };
 export const NO_SENT_VOTE: SentVote = { term: 0, lastIndex: 0, lastTerm: 0, hasRestarted: false };
 
-/** What the rules read of a world. One that a program has made itself may keep no evidence. */
+/**
+ * The part of a world that the safety rules read. A world that a user's program has built may lack the
+ * optional fields.
+ */
 export type CheckedWorld = WorldView & {
   readonly edition?: Edition;
   readonly evidence?: Evidence;
   readonly failOn?: EvidenceKind;
 };
 
-/** The facts that the safety rules share. Plain data; copied with the world. */
+/**
+ * The global history against which the safety rules compare each node: leaders, votes and committed entries.
+ *
+ * - The first observation wins. `leaders`, `votes`, `digests` and `effects` keep their first value for a key,
+ *   so a node that later disagrees is the one reported.
+ * - `committed` has no gaps, and only grows. A log agrees with it up to an index if their chained hashes are
+ *   equal there.
+ * - A crash erases none of this, because a node's votes and commits still bind it. Only `recovered` rewinds
+ *   the history, and `forgetVotes` frees an id for a new member.
+ * - `takeOver` must copy every field that changes. Copies share the arrays that are typed `readonly`, so
+ *   those are replaced, never changed in place.
+ */
 export class Ledger {
   readonly world: CheckedWorld;
-  /** The end of the log that all first members begin with. It needs no leader to be committed. */
+  /**
+   * The last index of the bootstrap log that all initial members start with. It counts as committed without a
+   * leader.
+   */
   readonly givenIndex: LogIndex;
-  /** Only nodes of this generation are checked, because a recovery leaves out the others. */
+  /**
+   * The generation of the cluster that is checked. Each `recover` begins a new one, and older nodes are then
+   * ignored.
+   */
   generation = 0;
   leaders = new Map<Term, NodeId>();
-  /** @internal The last two nodes that were elected, in any generation, newest first. Replaced, never changed. */
+  /**
+   * The last two nodes that were elected, in any generation, newest first.
+   * @internal
+   */
   lastElected: readonly NodeId[] = [];
-  /** Further leaders of a term, in a run that has gone on after that. Replaced, never changed. */
+  /** The second and later leaders of a term, in a run that has continued after that violation. */
   rivals: readonly { readonly id: NodeId; readonly term: Term }[] = [];
   /** @internal */
   readonly claim: Claim;
@@ -139,7 +168,8 @@ export class Ledger {
    */
   actedInTerm: Term[] = [];
   /**
-   * By node: a term that it has won with its own vote, which binds it once it acts.
+   * By node: a term that its status claims to have won with its own vote. The vote binds the node once it
+   * acts as leader.
    * @internal
    */
   unusedOwnVote: Term[] = [];
@@ -155,24 +185,25 @@ export class Ledger {
    * @internal
    */
   newestLeaderTerm: Term[] = [];
-  /** By term: the last entry that its leader has sent while it was writing. */
+  /** By term: the highest index that its leader has sent while one of its own writes was pending. */
   sentEarly = new Map<Term, LogIndex>();
-  /** By candidate: its last request that named a shorter log than its writes show. */
+  /** By candidate: its last RequestVote that advertised a shorter log than its reported writes show. */
   shortClaims = new Map<NodeId, VoteRequest>();
   /**
-   * By node and term: the last entry that reached its library during a write. Its maps are never changed.
+   * By node of a library, and by term: the highest index that reached the node during a write. Copies share
+   * the maps.
    * @internal
    */
   gotWhileWriting: (ReadonlyMap<Term, LogIndex> | undefined)[] = [];
   /** @internal */
   backlog = new Backlog();
   /**
-   * Replaced, never changed.
+   * The violations that wait for the end of a node's writes, which may show that they are legal.
    * @internal
    */
   deferred: readonly DeferredBreach[] = [];
   /**
-   * Replaced, never changed.
+   * The conflicting entries that nodes have kept after installing a snapshot, and must still drop.
    * @internal
    */
   keptEntries: readonly KeptEntries[] = [];
@@ -180,28 +211,30 @@ export class Ledger {
   orders = new Orders();
   /** @internal */
   causes = new Causes();
-  /** By node and term: the candidate that it sent its vote, or itself if that vote has counted. */
+  /**
+   * By node and term: the candidate to which the node sent its vote, or the node itself if it won with its
+   * own vote.
+   */
   votes: Map<Term, NodeId>[] = [];
   /** By node: the newest term and vote that its disk had. */
   durable: {
     readonly term: Term;
     readonly votedFor: NodeId;
     readonly left?: LeftTerm | undefined;
-    /** What a library stored with them. */
+    /** The opaque state that a library stored together with this term and vote. */
     readonly state?: string | undefined;
-    /** The last term in which it had the node's own vote. */
+    /** The last term in which the disk had the node's vote for itself. */
     readonly ownVoteTerm?: Term | undefined;
   }[] = [];
   /** By node: the last term in which it has acknowledged entries, and up to where. */
   promisedTerm: Term[] = [];
   promisedIndex: LogIndex[] = [];
-  /** The voters that the last requests for a change have asked for. Replaced, never changed. */
+  /** The sets of voters that recent membership requests have asked for. */
   askedVoters: readonly (readonly NodeId[])[] = [];
-  /** By index. */
   committed = new CommittedLog();
   /** The configurations that were committed, oldest first, from the start of the cluster. */
   configurations: ConfigurationAt[] = [];
-  /** The configuration that the last recovery began with; null before. */
+  /** The configuration with which the last `recover` restarted the cluster; null if there was none. */
   survivor: ConfigurationAt | null = null;
   /** @internal By node: the end of the log on its disk, as of its last write or start. */
   storedIndex: (LogIndex | undefined)[] = [];
@@ -220,7 +253,7 @@ export class Ledger {
     for (const { id } of world.nodes) this.forgetVotes(id);
   }
 
-  /** Votes of an earlier node with this id no longer count. */
+  /** Clears the votes and acknowledgements of an id, because a new node takes it. */
   forgetVotes(id: NodeId): void {
     this.votes[id] = new Map();
     this.durable[id] = NO_VOTE;
@@ -258,7 +291,7 @@ export class Ledger {
     return index < 1 ? undefined : this.committed.at(index);
   }
 
-  /** `3@2`, or `at index 3` when nothing is committed there. */
+  /** The committed entry at an index, for reports: `3@2`, or `at index 3` if nothing is committed there. */
   committedText(index: LogIndex): string {
     const known = this.committed.at(index);
     return known === undefined ? `at index ${index}` : positionName(index, known.term);
@@ -303,7 +336,10 @@ export class Ledger {
     return index;
   }
 
-  /** After a recovery, only the committed entries on the recovered disk count. */
+  /**
+   * Rewinds the ledger after `recover`: only the committed entries on the surviving disk still count as
+   * committed.
+   */
   recovered(server: Server, voters: readonly NodeId[]): void {
     const { id, disk } = server;
     const { base, snapshot, term: inTerm } = disk;
@@ -351,7 +387,7 @@ export class Ledger {
     for (const node of this.world.nodes) this.forgetVotes(node.id);
   }
 
-  /** Takes over the state of another ledger. */
+  /** Copies the state of another ledger into this one. */
   takeOver(other: Ledger): void {
     this.generation = other.generation;
     this.leaders = new Map(other.leaders);

@@ -13,7 +13,7 @@ export const claimsBetterLog = rule({
     // A legal run:
     //
     // 1. n0 campaigns with a log that ends at 2@3. Its RequestVote waits for the write of the new term.
-    // 2. n1 wins a later term, and replaces n0's entry with 2@2.
+    // 2. n1 wins that term or a later one, and replaces n0's entry with 2@2.
     // 3. n0's write ends, and the RequestVote leaves. It still advertises 2@3.
     'log-replaced': {
       when: 'the request has waited for a write, and a leader may have replaced entries since',

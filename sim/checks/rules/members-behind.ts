@@ -46,7 +46,7 @@ export const memberBehind = rule({
           `all members have applied the new write, but \`leader\` in the status of ${endpointNames(unaware)} does not name ${leader.name}`,
         );
       }
-      const hasLogs = check.world.checks.commands === null;
+      const hasLogs = check.world.checks.reportsLog;
       reportMissing(
         check,
         hasLogs

@@ -1,4 +1,4 @@
-// What clients asked for and what they were answered, as a history that can be checked.
+// Records the clients' requests and responses, and checks that this history is linearizable.
 
 import type { Ask, Ended } from '../../../../core/client/index.ts';
 import { type Entry, type LogIndex, NOBODY, type RequestId } from '../../../../core/index.ts';
@@ -21,18 +21,18 @@ import type { Breach } from '../../rule.ts';
 import { type Asked, staleRead } from '../harm.ts';
 import { withServerSemantics } from './server-history.ts';
 
-/** Steps that checking one test may take. If it needs more, the report says so. */
+/** The budget of the linearizability search for one test. Beyond it, the history is reported as not checked. */
 const STEPS_MAX = 2_000_000;
 
-/** An answer that no order explains. It has `facts` if a read was seen to be allowed at too low an index. */
+/** A violation of linearizability. It has `facts` if a node was seen to allow a read at too low an index. */
 export type WrongAnswer = Breach;
 
 /** When a request was first sent. */
 interface FirstSending {
   readonly tick: number;
-  /** Its place in the order of all sendings and endings of requests. */
+  /** The position of this invocation among all invocations and completions of requests. */
   readonly order: number;
-  /** How much was committed then, and how many answers leaders had got. */
+  /** The committed index at that time. `answers` is how many responses all leaders had received by then. */
   readonly committedIndex?: LogIndex;
   readonly answers?: number;
 }
@@ -41,13 +41,17 @@ interface FirstSending {
 interface HistoryRecord {
   readonly ended: Ended;
   readonly sending: FirstSending;
-  /** The place of its end in the same order. */
+  /** The position of the completion, on the same scale as `FirstSending.order`. */
   readonly endedOrder: number;
-  /** Whether it read by lease while leases could not be relied upon. */
+  /** Whether this is a lease read that may be stale, because the test broke the assumptions of leases. */
   readonly isDoubtful: boolean;
 }
 
-/** Everything that clients asked for, in the order of events. */
+/**
+ * The history of all client requests. Every invocation and completion takes the next value of `count`, so the
+ * real-time order is exact even within one tick. A client has at most one open request, so `sendings` needs
+ * only one entry for each client.
+ */
 export class ClientHistory implements Listener {
   /** The requests that have ended. */
   records: HistoryRecord[] = [];
@@ -55,7 +59,7 @@ export class ClientHistory implements Listener {
   sendings = new Map<number, FirstSending>();
   /** By the name of a write: how often a server's handler has taken it, and where it was applied. */
   attempts = new Map<string, { readonly taken: number; readonly indexes: readonly LogIndex[] }>();
-  /** Sendings and endings so far. */
+  /** How many invocations and completions there have been. */
   private count = 0;
   private readonly world: World;
 
@@ -112,7 +116,9 @@ export class ClientHistory implements Listener {
   }
 }
 
-/** All requests for keys, in the order in which they ended. Requests without an outcome come last. */
+/**
+ * The history's key-value operations, in the order in which they ended. Writes that are still open come last.
+ */
 export function askedOf(world: World): readonly Asked[] {
   const all = new Map<string, Asked>();
   for (const record of world.history.records) {
@@ -212,12 +218,18 @@ function callOf(ask: Ask): { readonly key: string; readonly call: HistoryCall } 
   }
 }
 
-/** A key that was never written holds the empty text. */
+/**
+ * Converts a value for the history. The empty string stands for a key that was never written, and becomes
+ * null.
+ */
 function valueOf(text: string): HistoryValue {
   return text === '' ? null : text;
 }
 
-/** A key that is appended to but also given a value that is not a list of words, which the check does not model. */
+/**
+ * The first key that is used both for appends and for values that are not lists. The linearizability check
+ * cannot model it.
+ */
 function mixedKey(operations: readonly HistoryOperation[]): string | null | undefined {
   const lists = new Set(
     operations.filter(({ call }) => call.kind === 'append').map(({ key }) => key),
@@ -309,7 +321,9 @@ function timesOf(asked: Asked | undefined): string {
   return `${sent}, ${answered} by ${endpointName(answer.by)} in tick ${answer.tick}`;
 }
 
-/** The order of the events, because several can happen in one tick. */
+/**
+ * Lists the invocations and completions in order, for a report. Ticks do not show the order within one tick.
+ */
 function orderSentence({ operations }: ViolationWindow, { name }: OperationWords): string {
   const events = operations.flatMap((operation) => [
     { at: operation.invokedAt, what: `${name(operation)} sent` },

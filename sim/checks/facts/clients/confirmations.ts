@@ -22,9 +22,15 @@ export interface Confirmation {
 const APPLIED = 0;
 
 export class Confirmations extends Keeper {
-  /** Replaced, never changed. */
+  /**
+   * The confirmed writes that no node has applied yet. Copies share the array, so it is never changed in
+   * place.
+   */
   open: readonly Confirmation[] = [];
-  /** For each write: its place in the order of first proposals, from 1, or `APPLIED`. */
+  /**
+   * By write: its position in the order of first proposals, counted from 1, or `APPLIED` once a node has
+   * applied it.
+   */
   private ordinals = new Map<string, number>();
 
   requested(packet: Request): void {

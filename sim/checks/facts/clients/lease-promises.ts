@@ -1,4 +1,5 @@
-// Why voters elected another node while a leader's lease ran, as details of a stale read.
+// Explains why voters elected another node during a leader's lease. The reasons become details of a stale
+// read.
 
 import { NOBODY, type NodeId, type Term } from '../../../../core/index.ts';
 import { hasMajority } from '../../../common/majority.ts';
@@ -14,7 +15,10 @@ type Release =
 export class LeasePromises {
   /** By leader and follower: the follower's own clock when it last heard from that leader. */
   private heardAt: (number | undefined)[][] = [];
-  /** By voter and term: the first release since the voter last heard from that term's leader. */
+  /**
+   * By voter and term: the first event that may have made the voter forget that term's leader since it last
+   * heard from it.
+   */
   private releases: (Map<Term, Release> | undefined)[] = [];
 
   heardLeader({ id, ownTicks }: Server, { currentTerm, leaderId }: NodeView, term: Term): void {
@@ -43,7 +47,10 @@ export class LeasePromises {
     if (!byTerm.has(term)) byTerm.set(term, release);
   }
 
-  /** Empty if a quorum should still withhold its votes, so that a voter has broken its promise. */
+  /**
+   * The reasons why a leader's lease is no longer backed by a quorum. Empty if a quorum should still withhold
+   * its votes, in which case a voter has broken its promise.
+   */
   detailsOf({ id, configuration, currentTerm }: NodeView, nodes: readonly Server[]): string[] {
     const hasPromised = (voter: NodeId): boolean => {
       const { ownTicks, options } = nodes[voter];

@@ -24,7 +24,10 @@ import { isReported } from '../../../common/declared/model.ts';
 export class Leases {
   /** The last tick in which a lease read may be stale because the test broke its lease; -1 at first. */
   doubtUntil = -1;
-  /** `doubtUntil` without stopped clocks, which break only the leases of `stoppedTerms`. */
+  /**
+   * The last tick in which all leases count as broken. A stopped clock breaks only the leases of
+   * `stoppedTerms`.
+   */
   private allUntil = -1;
   private stoppedTerms: readonly Term[] = [];
   private readonly world: World;
@@ -37,12 +40,12 @@ export class Leases {
     if (endpoint < 0) return;
     const server = this.world.nodes[endpoint];
     const { kind } = fault;
-    if (kind === 'campaign' || kind === 'forget-leader') this.urged(server);
+    if (kind === 'campaign' || kind === 'forget-leader') this.toldToLeaveLeader(server);
     if (kind === 'campaign' && (fault.force || fault.breaksLease)) this.hurried(server);
     else if (kind === 'pause' || kind === 'clock-stop') this.stopped(server);
-    else if (kind === 'clock-rate') this.checkPaces();
+    else if (kind === 'clock-rate') this.checkClockRates();
     else if (kind === 'election-timeout' && insideOf(server.core) === undefined) {
-      // When that timer runs out cannot be seen.
+      // A library does not show when its timer expires, so assume the whole timeout that the test has set.
       const { timeoutGiven, options } = server;
       if (timeoutGiven < options.electionTimeoutTicksMin) this.hurried(server, timeoutGiven + 1);
     }
@@ -78,7 +81,7 @@ export class Leases {
         `${name} got a shorter election timeout while it was in contact with a leader`,
       );
     }
-    this.checkPaces();
+    this.checkClockRates();
   }
 
   /**
@@ -107,8 +110,11 @@ export class Leases {
     this.world.noteGap(checkGap('lease-reads', 'broken-lease', why));
   }
 
-  /** A node that knows of leases must wait for them, whatever it is told without force. */
-  private urged(server: Server): void {
+  /**
+   * The test tells a node to give up its leader, without force. A node with `leaseReads` must still honour
+   * the lease, so only other nodes break it.
+   */
+  private toldToLeaveLeader(server: Server): void {
     if (!server.options.leaseReads) this.hurried(server);
   }
 
@@ -117,7 +123,7 @@ export class Leases {
     const { core } = server;
     if (core === null || core.electionTimeout < 0 || core.role.kind === 'leader') return;
     const isEarly = core.electionTimeout < core.options.electionTimeoutTicksMin;
-    if (isEarly && core.electionElapsed + 1 >= core.electionTimeout) this.urged(server);
+    if (isEarly && core.electionElapsed + 1 >= core.electionTimeout) this.toldToLeaveLeader(server);
   }
 
   /** Voters accept a forced campaign even while they are in contact with their leader. */
@@ -125,8 +131,8 @@ export class Leases {
     if (request.force && this.world.checker.orders.wasForced(request)) this.hurried(server);
   }
 
-  /** Checks that no clock runs too slowly for its leases. */
-  private checkPaces(): void {
+  /** Marks leases as broken if clock rates differ by more than `leaseDriftPercent`. */
+  private checkClockRates(): void {
     const { nodes } = this.world;
     for (const { name, options, clock } of nodes) {
       if (!options.leaseReads) continue;
@@ -139,7 +145,7 @@ export class Leases {
     }
   }
 
-  /** Every node must wait for a silent leader at least as long as the leader's lease assumes. */
+  /** Marks leases as broken if any node has a shorter election timeout than the leader's lease assumes. */
   leaseUsed(server: Server): void {
     const { leaseReads, electionTimeoutTicksMin: least } = server.options;
     const hasty = this.world.nodes.find(({ options }) => options.electionTimeoutTicksMin < least);
@@ -167,7 +173,10 @@ export class Leases {
   }
 }
 
-/** Whether a node may still be bound to wait for its leader, also one from before a restart. */
+/**
+ * Whether a node may still have to withhold its vote for a leader's lease, even a lease from before its
+ * restart.
+ */
 function mayBeWaiting(server: Server, { raft }: World): boolean {
   const { core: node, options } = server;
   if (node === null || node.role.kind === 'leader') return false;
@@ -185,7 +194,7 @@ function leaseTicks({ options, clock }: Server): number {
   return Math.ceil((options.electionTimeoutTicksMin * 100) / clock.ratePercent);
 }
 
-/** Whether a node may serve reads by a lease. Any running node of a black box may. */
+/** Whether a node may serve lease reads. If roles are not reported, any running node with `leaseReads` may. */
 function leadsByLease({ core, options }: Server, { raft }: World): boolean {
   if (!options.leaseReads || core === null) return false;
   return core.role.kind === 'leader' || !isReported(raft.about, 'status');

@@ -1,5 +1,6 @@
-// Which mistake made a leader take a read for confirmed. Often the answers that it has fit several mistakes, and then a
-// fixed bug would get the blame for another. A leader acts as soon as its count is complete, so the last answer decides.
+// Diagnoses which counting mistake made a leader treat a read as confirmed by a quorum. The responses often
+// fit several mistakes, and a wrong guess would blame one bug for another. A leader allows a read as soon as
+// its count is complete, so the last response decides between them.
 
 import type { NodeId } from '../../../../core/index.ts';
 import { mayVote, quorumOf } from '../../../common/majority.ts';
@@ -9,7 +10,10 @@ import type { ReadStart } from './reads.ts';
 
 export type Miscount = 'earlier-requests-answered' | 'non-voter-answered' | 'leader-is-no-voter';
 
-/** The only mistake that makes a quorum of the answers, or that needs the one which has just arrived. Otherwise undefined. */
+/**
+ * The one counting mistake that turns the responses into a quorum. If several do, the one that needed the
+ * latest response. Undefined if no single mistake remains.
+ */
 export function decisiveMiscount(
   { checks, evidence, nodes, raft, now }: World,
   leader: NodeView,

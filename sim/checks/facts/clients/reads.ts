@@ -16,45 +16,59 @@ import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { Keeper } from '../keeper.ts';
 
-/** Members that counted for a node until a tick. */
+/** A configuration that was in effect on a node until the tick `until`. */
 interface Former {
   readonly configuration: Configuration;
   readonly until: number;
-  /** The index of the configuration that replaced them. */
+  /** The index of the configuration that replaced this one. */
   readonly nextIndex: LogIndex;
 }
 
-/** A quorum of former members has confirmed the reads that began before a message. */
+/** A former configuration whose quorum has confirmed all reads that began before the message `confirmed`. */
 interface FormerQuorum extends Former {
   readonly confirmed: MessageId;
 }
 
 const FORMER_QUORUMS_KEPT = 8;
 
-/** When a read was first sent. */
+/** The state of the run when a client first sent a read. */
 export interface ReadStart {
   readonly sequence: number;
   readonly tick: number;
   readonly messageId: MessageId;
   readonly answers: number;
   readonly committedIndex: LogIndex;
-  /** The newest entry whose result a client had then. */
+  /** The highest index whose result had been sent to any client by then. */
   readonly answeredIndex: LogIndex;
 }
 
+/**
+ * Tracks which reads a quorum has confirmed. Message ids rise over the whole run, so they serve as its clock:
+ * a read is confirmed once a quorum has answered messages with ids above `ReadStart.messageId`. Copies of a
+ * world share the inner arrays, which are therefore never changed in place.
+ */
 export class Reads extends Keeper {
-  /** By node: its former members, which may have confirmed a read just before they changed. Never changed. */
+  /** By node: its former configurations, which may have confirmed a read just before they were replaced. */
   private former: (readonly Former[] | undefined)[] = [];
-  /** By leader: the most that former members confirmed while they still counted. That does not expire. */
+  /**
+   * By leader: the latest confirmation that a former configuration gave while it was in effect. It never
+   * expires.
+   */
   private settled: (FormerQuorum | undefined)[] = [];
-  /** By node that forwards reads: a leader has confirmed those that began before this message. */
+  /** By node that forwards reads: its leader has confirmed all reads that began before this message id. */
   private vouched: (MessageId | undefined)[] = [];
-  /** By node that forwards reads: what former members of its leader have confirmed. Never changed. */
+  /** Like `vouched`, for confirmations by the leader's former configurations. */
   private vouchedFormerly: (readonly FormerQuorum[] | undefined)[] = [];
 
-  /** By client: its newest read. One that repeats a read may get the answer to its first attempt. */
+  /**
+   * By client: the start of its newest read. A retry keeps that start, because it may get the first attempt's
+   * answer.
+   */
   private starts = new Map<number, ReadStart>();
-  /** The newest entry whose result a node has sent to a client. Only reads of libraries can be dropped. */
+  /**
+   * The highest index whose result was sent to a client. Tracked only for libraries, for
+   * `read-outlives-leader`.
+   */
   private answeredIndex: LogIndex = 0;
 
   requestSent(client: number): void {
@@ -76,7 +90,7 @@ export class Reads extends Keeper {
 
   reconfigured({ id }: Server, node: NodeView, { configuration, role }: Before): void {
     const former = { configuration, until: this.world.now, nextIndex: node.configurationIndex };
-    // A read that is older than the recent changes may still be open.
+    // Keep some older configurations too, because a read from before the recent changes may still be open.
     const kept = Math.max(this.recent(id).length, FORMER_QUORUMS_KEPT);
     this.former[id] = [...(this.former[id] ?? []).slice(-kept), former];
     if (role !== 'leader') return;
@@ -91,7 +105,8 @@ export class Reads extends Keeper {
         this.answeredIndex = Math.max(this.answeredIndex, answer.index);
     }
     if (packet.kind !== 'read-response' || !packet.ok) return;
-    // A response need not say which read it is for.
+    // A ReadIndex response need not name its read, so it counts for every read that its sender could confirm
+    // now.
     const { nodes, lastMessageId } = this.world;
     const { core, options } = nodes[packet.from];
     if (core === null) return;
@@ -125,14 +140,19 @@ export class Reads extends Keeper {
     return Math.max(this.confirmedBy(node), this.vouched[node.id] ?? 0) > messageId;
   }
 
-  /** `isConfirmed`, by members that have been replaced, but still counted when the read began. */
+  /**
+   * Like `isConfirmed`, but by the quorum of a former configuration that was still valid when the read began.
+   */
   wasConfirmed(node: NodeView, start: ReadStart): boolean {
     return this.formerQuorumsOf(node, start.tick).some(
       (one) => one.confirmed > start.messageId && countsFor(one, start),
     );
   }
 
-  /** The configuration of a node, and those that it has just had. With `start`, only those that count for that read. */
+  /**
+   * A node's current configuration, followed by its recent ones. With `start`, only those that are valid for
+   * that read.
+   */
   configurationsOf({ id, configuration }: NodeView, start?: ReadStart): readonly Configuration[] {
     const former = this.recent(id).filter((one) => start === undefined || countsFor(one, start));
     return [configuration, ...former.map((one) => one.configuration)];
@@ -148,7 +168,7 @@ export class Reads extends Keeper {
     return { ...former, confirmed };
   }
 
-  /** The newest message of a node that a quorum has answered. */
+  /** The highest message id such that a quorum has answered that message of this node, or a later one. */
   private confirmedBy(node: NodeView, { configuration }: Former | NodeView = node): MessageId {
     const { id } = node;
     const { evidence, nodes, raft } = this.world;
@@ -161,7 +181,7 @@ export class Reads extends Keeper {
     );
   }
 
-  /** A node's configurations that ended at most an election timeout before a tick, or later. */
+  /** A node's former configurations that were still in effect one election timeout before `tick`, or later. */
   private recent(id: NodeId, tick = this.world.now): readonly Former[] {
     const since = tick - this.world.nodes[id].options.electionTimeoutTicksMin;
     return this.former[id]?.filter(({ until }) => until >= since) ?? [];

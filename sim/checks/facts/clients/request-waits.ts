@@ -1,5 +1,5 @@
-// What a node may wait for before it answers a request, and how that is known of a node that does not
-// promise `prompt-answers`.
+// What a node may legally wait for before it answers a request. A library without `prompt-answers` may queue
+// requests unseen, so its waits are inferred from its log and from the network.
 
 import type { MemberChange } from '../../../../core/client/index.ts';
 import type { Configuration, LogIndex, Term } from '../../../../core/index.ts';
@@ -14,16 +14,19 @@ import type { WaitWaiver } from '../../hold-ups.ts';
 
 /** What a node may wait for before it answers. */
 export type Wait =
-  /** An entry is committed, or one of a later term, after which it cannot be. */
+  /** Waits until `index` is committed, or until an entry of a later term is, which rules that commit out. */
   | { readonly for: 'commit'; readonly index: LogIndex; readonly term: Term }
-  /** A quorum answers messages with ids above `after`, or the node stops leading. */
+  /** Waits until a quorum answers messages with ids above `after`, or until the node stops leading. */
   | {
       readonly for: 'quorum';
       readonly term: Term;
       readonly configuration: Configuration;
       readonly after: number;
     }
-  /** Instead of `quorum`, if it is unknown which answers count: links to a quorum are clear, from `since` on. */
+  /**
+   * Replaces `quorum` if it is unknown which responses count: waits until links to a quorum have been healthy
+   * for long enough.
+   */
   | {
       readonly for: 'clear-links';
       readonly term: Term;
@@ -31,13 +34,16 @@ export type Wait =
       readonly since: number;
       readonly sent: number;
     }
-  /** Something that cannot be seen. A library may drop such a request, and its client repeats it. */
+  /**
+   * Waits for something that the adapter does not report. A library may drop such a request, and the client
+   * retries.
+   */
   | { readonly for: 'unknown' }
-  /** Nothing, for longer than a rule allows, in a run that goes on. */
+  /** The answer is overdue, a rule has reported that, and the run has continued. */
   | { readonly for: 'overdue'; readonly ended: EndedWait }
-  /** The leader responds to a forwarded read. */
+  /** Waits for the leader's response to a forwarded read. */
   | { readonly for: 'leader' }
-  /** The requested members are committed, at `index` or later. */
+  /** Waits until the requested configuration is committed, at `index` or later. */
   | { readonly for: 'members'; readonly index: LogIndex; readonly change: MemberChange }
   | EndedWait;
 
@@ -45,28 +51,34 @@ export interface EndedWait {
   readonly for: 'nothing';
   /** The node's own clock when the wait ended. */
   readonly since: number;
-  /** Of a read in the log, whose `since` moves on until its commit: the first `since`. */
+  /**
+   * For a read that goes through the log: the original `since`, which keeps advancing until the read's entry
+   * is committed.
+   */
   readonly confirmedAt?: number;
   /** What the node had waited for. */
   readonly after: string;
   readonly because: string;
-  /** Whether the cluster has recovered since, and the node has had its time again. */
+  /** Whether the answer is still missing after the final check has given the node more time. */
   readonly isFinal?: boolean;
-  /** What has last held the node up since then, and its own clock at that time. */
+  /** The latest hold-up of the node since the wait ended, and the node's own clock when it last applied. */
   readonly held?: { readonly by: WaitWaiver; readonly until: number };
 }
 
-/** A request without an answer. */
+/** A request that a node has received, and has not answered yet. */
 export interface Open {
   readonly packet: Request;
   readonly arrivedAt: number;
-  /** The term that the node led then, or 0, and the end of its log. */
+  /**
+   * The term that the node led when the request arrived, or 0 if it did not lead. `lastIndex` is from that
+   * time too.
+   */
   readonly ledTerm: Term;
   readonly lastIndex: LogIndex;
   wait: Wait;
 }
 
-/** A server's proposals by their request. Retries at a slow leader can add up to thousands. */
+/** A server's proposals, indexed by request, because retries at a slow leader can add up to thousands. */
 export type Placed = ReadonlyMap<Request, Server['proposals'][number]>;
 
 export const UNKNOWN: Wait = { for: 'unknown' };
@@ -81,7 +93,10 @@ function isQuorumAlone({ id, configuration }: NodeView): boolean {
   return hasMajority(configuration, (voter) => voter === id);
 }
 
-/** A sole voter may take a read only after a change that adds a voter. Then the read waits for that voter. */
+/**
+ * Makes a read wait again if its leader is no longer the sole voter. The library may handle the read only
+ * after that change.
+ */
 export function resumeForNewVoter(world: World, node: NodeView, open: Open): void {
   const { wait, ledTerm: term } = open;
   if (wait.for !== 'nothing' || wait.because !== ALONE) return;
@@ -121,13 +136,14 @@ export function endOfClearLinks(
 }
 
 /**
- * A library may append a command later than it takes it, or after other entries. Until its host knows
- * the index, all that it owes is to append the command while it leads.
+ * Updates what a command waits for. A library may append a command some time after accepting it, or after
+ * other entries. Until the command's index is known, the library only has to append it while it leads.
  */
 export function locate(server: Server, node: NodeView, open: Open, placed: Placed): void {
   const { packet, wait, ledTerm, lastIndex } = open;
   if (wait.for === 'unknown' || wait.for === 'overdue') return;
-  // A late refusal names no attempt, so the host may have dropped this one in place of another.
+  // A late rejection does not name its attempt, so the host may have dropped this proposal instead of
+  // another.
   const proposal = placed.get(packet);
   if (proposal !== undefined) {
     if (wait.for !== 'nothing' || wait.after !== 'commit')

@@ -1,5 +1,5 @@
-// The requests that each node has not answered, and what it may be waiting for. A node may wait for other
-// nodes for as long as faults last, so its time starts when it needs nothing more from them.
+// Tracks the requests that each node has not answered, and what each waits for. A node may wait for its peers
+// as long as faults last, so its deadline starts only when it needs nothing more from them.
 
 import { type Ask, isDone } from '../../../../core/client/index.ts';
 import { NO_REQUEST, type RequestId } from '../../../../core/index.ts';
@@ -43,10 +43,14 @@ const DROPPED: Partial<Record<Ask['kind'], ExemptionId>> = {
   read: 'unanswered-read/unseen-wait',
 };
 
+/**
+ * A request stays in `open` from its arrival until its node gives a final answer or crashes. `mayHaveOpen`
+ * must be true for every node with an open request, because the other nodes are skipped.
+ */
 export class Requests extends Keeper {
   /** By node and sender: the open requests. */
   private open: (Map<Endpoint, Open[]> | undefined)[] = [];
-  /** By node: false if it had no open request at the last look, and has got none since. */
+  /** By node: false if it had no open request at the last periodic check, and has received none since. */
   private mayHaveOpen: (boolean | undefined)[] = this.world.nodes.map(() => false);
   /** By leader and peer: the id of the newest message that the peer has answered. */
   private newestAnswered: number[][] = [];
@@ -76,7 +80,10 @@ export class Requests extends Keeper {
     else requests.push(open);
   }
 
-  /** A leader has nothing to change, and confirms that as it does a read. */
+  /**
+   * A requested membership change is already in effect. Before the leader says so, it confirms its leadership
+   * as for a read.
+   */
   confirming({ id, currentTerm: term, configuration }: NodeView, packet: Request): void {
     const open = this.readsOf(id, packet.request).at(-1);
     if (open === undefined) return;
@@ -141,7 +148,7 @@ export class Requests extends Keeper {
           : new Map(server.proposals.map((one) => [one.packet, one]));
       for (const requests of bySender.values()) {
         this.mayHaveOpen[id] ||= requests.length > 0;
-        for (const open of requests) this.look(server, core, open, placed);
+        for (const open of requests) this.checkWait(server, core, open, placed);
       }
     }
   }
@@ -151,7 +158,10 @@ export class Requests extends Keeper {
     return this.overdue().some(({ dropped }) => dropped === undefined);
   }
 
-  /** The cluster has recovered, and time has passed: what is overdue now will never be answered. */
+  /**
+   * Ends the final check's wait: reports each request that is still overdue as never answered, unless it is
+   * exempt.
+   */
   closeOverdue(): void {
     for (const { server, core, open, ended, dropped } of this.overdue()) {
       if (dropped !== undefined) this.rules.waive(dropped);
@@ -197,7 +207,7 @@ export class Requests extends Keeper {
     return requests.filter(({ packet }) => isSameRequest(packet.request, request));
   }
 
-  private look(server: Server, core: NodeView, open: Open, placed: Placed | undefined): void {
+  private checkWait(server: Server, core: NodeView, open: Open, placed: Placed | undefined): void {
     if (!this.isPrompt && placed && kindOf(open.packet) === 'command')
       locate(server, core, open, placed);
     resumeForNewVoter(this.world, core, open);
@@ -222,7 +232,8 @@ export class Requests extends Keeper {
       open.wait = { ...wait, since: ownTicks, confirmedAt };
       return;
     }
-    // Any library may apply an entry only after its write. The record of hold-ups does not say whether an entry waited.
+    // Any library may delay an apply until its write ends, so any write counts while committed entries are
+    // unapplied. This is sampled now, because `Server.holdUps` does not record whether entries waited.
     const write = core.lastApplied < core.commitIndex ? 'write' : 'blocking-write';
     const by = holdUpOf(this.world, server, ['pause', write, 'withheld-entries']);
     const isBrief = by === 'slow-apply' && lagsBriefly(this.world, server);
@@ -231,7 +242,7 @@ export class Requests extends Keeper {
     this.rules.requestOwed(server, core, open, owed);
   }
 
-  /** Why a node has nothing to wait for any more; undefined while it has. */
+  /** Why a request's wait is over, as a clause for the report. Undefined while the node may still wait. */
   private endOf(server: Server, core: NodeView, open: Open): string | undefined {
     const { wait } = open;
     const { commitIndex, configuration } = core;
@@ -277,7 +288,7 @@ export class Requests extends Keeper {
   }
 }
 
-/** Whether a forwarded read does not say which one it is. */
+/** Whether a forwarded read lacks the id of the client's request. */
 function isUnnamed({ request }: { readonly request: RequestId }): boolean {
   return isSameRequest(request, NO_REQUEST);
 }
@@ -287,8 +298,8 @@ export function kindOf(packet: Request): Ask['kind'] {
 }
 
 /**
- * Each attempt of a command has its own entry and needs its own answer. For other requests, a node
- * cannot tell which attempt an outcome belongs to.
+ * Whether a response answers this request. Each attempt at a command has its own entry, and needs its own
+ * response. For other requests, one response answers all attempts, because a node cannot tell them apart.
  */
 function answers(response: Response, packet: Request): boolean {
   if (response.id === packet.id) return true;

@@ -1,4 +1,4 @@
-// What the history of a whole server means, given what its adapter declares.
+// Adjusts the client history of a whole server to the guarantees that its adapter declares.
 
 import { requestName } from '../../../common/endpoint.ts';
 import type { World } from '../../../world.ts';
@@ -21,7 +21,7 @@ export function withServerSemantics(world: World, all: readonly Asked[]): readon
         ? { ...asked, operation: { ...operation, stale: true } }
         : asked;
     const { taken = 0, indexes = [] } = world.history.attempts.get(requestName(request)) ?? {};
-    // The entry of a delete does not show its request.
+    // A delete's entry does not name its request, so every attempt may have taken effect.
     const logged = operation.call.kind === 'delete' ? Infinity : indexes.length;
     const effects = Math.min(taken, logged, server.sessions ? 1 : Infinity);
     const others = Math.max(0, operation.outcome === 'fail' ? effects : effects - 1);

@@ -1,5 +1,5 @@
-// How a read came to be allowed at too low an index. These facts tell the causes of stale reads apart.
-// Each question is asked only if those before it explain nothing, so that one cause has few sets of facts.
+// Diagnoses why a node allowed a read at too low an index. The resulting facts tell different bugs apart. The
+// diagnosis stops at the first explanation that fits, so that one bug yields few different sets of facts.
 
 import {
   type LogIndex,
@@ -37,29 +37,38 @@ interface Judgement extends Circumstances {
   readonly fitsBrokenLease: boolean;
 }
 
-/** Notes the circumstances of each read that is allowed before all that it must see. */
+/** Diagnoses each read that a node allows at an index below what was committed when the read began. */
 export class StaleReads {
   private readonly world: World;
-  /** By the name of the read. */
+  /** The diagnosis of each stale read, by the read's name, such as `c1.2`. */
   private facts = new Map<string, Judgement>();
-  /** By `answerKey`: the facts at a leader as it answered a follower, which hears of that later. */
+  /**
+   * By `answerKey`: the diagnosis at the time when a leader answered a forwarded read. The follower allows
+   * the read later.
+   */
   private forwarded = new Map<string, Judgement>();
-  /** By node. */
+  /** By node: the last read that reached it. */
   private arrivals: (Arrival | undefined)[] = [];
-  /** By node: the last term in which it told another to campaign. */
+  /** By node: the last term in which it sent a TimeoutNow. */
   private orderedIn: Term[] = [];
 
   constructor(world: World) {
     this.world = world;
   }
 
-  /** Those of a read such as `c1.2`; undefined if its index was high enough. */
+  /**
+   * The facts and details of a stale read, by a name such as `c1.2`. Undefined if the read's index was high
+   * enough.
+   */
   circumstancesOf(name: string): Circumstances | undefined {
     const judged = this.facts.get(name);
     return judged && { facts: judged.facts, details: judged.details };
   }
 
-  /** Whether a lease read that ends while leases are in doubt is left out of the history. Counts that. */
+  /**
+   * Whether a lease read may be stale because the test broke the lease. Records the exemption if the read may
+   * need it.
+   */
   waivesLeaseRead(request: RequestId): boolean {
     const { raft, checks } = this.world;
     const judged = this.facts.get(requestName(request));
@@ -86,9 +95,9 @@ export class StaleReads {
     if (packet.kind !== 'read-response' || !packet.ok) return;
     const { from, to, readIndex } = packet;
     const { nodes } = this.world;
-    // The response may not say which read it is for.
+    // The response may not name its read, so consider every read that waits at the follower.
     for (const read of nodes.at(to)?.reads ?? []) {
-      const facts = this.judge(nodes[from], read, readIndex);
+      const facts = this.diagnose(nodes[from], read, readIndex);
       if (facts === undefined) continue;
       const key = answerKey(read, readIndex);
       if (!this.forwarded.has(key)) this.forwarded.set(key, facts);
@@ -96,14 +105,17 @@ export class StaleReads {
   }
 
   readAllowed(server: Server, read: PendingRead): void {
-    const facts = this.judge(server, read, read.readIndex);
+    const facts = this.diagnose(server, read, read.readIndex);
     if (facts === undefined) return;
     const atLeader = this.forwarded.get(answerKey(read, read.readIndex));
     this.facts.set(requestName(read.packet.request), atLeader ?? facts);
   }
 
-  /** The facts if `server` now vouches for an index that is too low for a read. */
-  private judge(server: Server, read: PendingRead, index: LogIndex): Judgement | undefined {
+  /**
+   * Diagnoses a read for which `server` now gives `index` as the ReadIndex. Undefined if that index is high
+   * enough.
+   */
+  private diagnose(server: Server, read: PendingRead, index: LogIndex): Judgement | undefined {
     const { history, clients, checks, nodes } = this.world;
     const { client, sequence } = read.packet.request;
     const sending = history.sendings.get(client);
@@ -130,7 +142,10 @@ export class StaleReads {
     return newest > core.currentTerm && checks.leases.isBroken(core.currentTerm, sentAt);
   }
 
-  /** `since`: `Evidence.answers` as the read began. */
+  /**
+   * The facts that name the cause of a stale read. `since` is the value of `Evidence.answers` when the read
+   * began.
+   */
   private causeOf(
     server: Server,
     read: PendingRead,
@@ -143,7 +158,7 @@ export class StaleReads {
     if (core === null) return ['no-leader'];
     if (core.role.kind !== 'leader')
       return [core.leaderId === NOBODY ? 'no-leader' : 'allowed-by-follower'];
-    // A lease that has ended leaves the read to the usual way.
+    // A lease read that had to wait has fallen back to ReadIndex, so the lease is not its cause.
     const lease = isByLease && this.isAtOnce(server) ? ['by-lease'] : [];
     const next = checker.commitOf(index + 1);
     if ((next?.inTerm ?? 0) > core.currentTerm) {
@@ -166,7 +181,7 @@ export class StaleReads {
   }
 
   /**
-   * Whether a node has waited for nothing since a read reached it.
+   * Whether the last read reached a node in this tick, and no leader has received a response since.
    * @internal
    */
   isAtOnce({ id }: Server): boolean {
@@ -174,7 +189,10 @@ export class StaleReads {
     return arrival?.tick === this.world.now && arrival.answers === this.world.evidence.answers;
   }
 
-  /** Whose answers have reached a leader since the read began. They may belong to earlier requests. */
+  /**
+   * The fact that says which peers have answered a deposed leader since the read began, perhaps to earlier
+   * requests.
+   */
   private confirmation(server: Server, leader: NodeView, read: PendingRead, since: number): string {
     const { evidence, nodes, out, checks } = this.world;
     const { id, configuration } = leader;
@@ -208,7 +226,8 @@ export class StaleReads {
       return hasRestarted ? 'voter-restarted' : 'quorum-answered';
     }
     const hasNonVoter = recent.some((peer) => !mayVote(configuration, peer.id));
-    // A leader that checks its quorum once per timeout may need no such answer to last for two.
+    // Check-quorum alone can keep a leader in place for two timeouts. So blame a non-voter's response only if
+    // no quorum has answered within that time.
     const earlier = from - options.electionTimeoutTicksMin;
     const isFormer = (peer: NodeId): boolean =>
       peer === id || (answeredAt[peer] ?? earlier) > earlier;

@@ -2,17 +2,20 @@
 
 export const LONG_AGO = -Infinity;
 
-/** A node's election timer. Times are by the node's own clock. */
+/** What is known of a node's election timer. All times are by the node's own clock. */
 export type Patience = typeof FRESH_PATIENCE;
 
 const FRESH_PATIENCE = {
   /** The term of the last request of a leader. */
   term: 0,
-  /** When the last request arrived that `hearingOf` gave each of its results. */
+  /**
+   * When the node last handled a leader's request. The next two fields are for the other results of
+   * `hearingOf`.
+   */
   heardAt: LONG_AGO,
   rejectedAt: LONG_AGO,
   unreadAt: LONG_AGO,
-  /** When the node got the last request for a vote that it granted. */
+  /** When the RequestVote arrived that the node last granted. */
   votedAt: LONG_AGO,
   /** When the test last told the node to forget its leader, or that the leader is unreachable. */
   suspectedAt: LONG_AGO,

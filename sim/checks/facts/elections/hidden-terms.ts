@@ -1,5 +1,5 @@
-// While a write blocks, a status may be from before the call. The node may already follow a newer leader
-// then, and replace entries for it. Whether it does shows only when the call has ended.
+// Defers violations that a stale status may explain. During a blocking write, a node's status may be from
+// before the call, although the node already follows a newer leader.
 
 import type { NodeId, Term } from '../../../../core/index.ts';
 import type { Server } from '../../../server/server.ts';
@@ -8,12 +8,21 @@ import type { Breach, Check } from '../../rule.ts';
 import type { Exemption } from '../../waivers.ts';
 import type { SafetyChecker } from '../checker.ts';
 
+/**
+ * A node can seem to replace entries in its old term:
+ *
+ * 1. n0 leads term 1 in a minority, and n1 has acknowledged its entry 2@1.
+ * 2. n2 wins term 2. Its AppendEntries with 2@2 is the first that n0 or n1 hears of that term.
+ * 3. The receiver writes term 2 and replaces the entry. While the write blocks, its status still shows term
+ *    1.
+ * 4. The write ends, and the status shows term 2. If it did not, the deferred violation would be reported.
+ */
 export const STORES_NEWER_TERM: Exemption = {
   when: 'a newer leader’s request has reached the node, which stores a newer term than its status shows',
   still: 'its status shows a newer term once its writes have ended',
 };
 
-/** What a node has broken, unless it has left `term` by the end of its writes. */
+/** A violation that is reported only if the node is still in `term` when its writes have ended. */
 export interface DeferredBreach {
   readonly id: NodeId;
   readonly term: Term;
@@ -21,7 +30,7 @@ export interface DeferredBreach {
   readonly breach: Breach;
 }
 
-/** Defers a breach if a request of a newer leader has reached the node. Returns whether one has. */
+/** Defers a violation if a newer leader's request has reached the node. Returns whether it was deferred. */
 export function deferForNewerLeader({ ledger }: Check, deferred: DeferredBreach): boolean {
   if (ledger.newestLeaderTerm[deferred.id] <= deferred.term) return false;
   ledger.deferred = [...ledger.deferred, deferred];
@@ -33,7 +42,10 @@ export function writtenTerm({ world }: Check, { core, disk }: Server): Term {
   return (core && world.raft.library?.stored(core).currentTerm) ?? disk.term;
 }
 
-/** Judges the nodes whose writes have ended, before the next message can bring them a newer term. */
+/**
+ * Reports or drops the deferred violations of nodes whose writes have ended. It runs before each delivery,
+ * which could bring a node a newer term.
+ */
 export function judgeDeferred(checker: SafetyChecker): void {
   const { world, rules, deferred } = checker;
   const waits = (one: Server): boolean => isHeldUp(world, one, ['write']) || isBlocked(world, one);

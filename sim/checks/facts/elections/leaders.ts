@@ -1,4 +1,5 @@
-// Notes in the ledger who leads a term: by a status that is believed, or by what only leaders do.
+// Records the leader of each term in the ledger, from a node's status or from actions that only a leader
+// takes.
 
 import type { Configuration, ConfigurationAt, NodeId, Term } from '../../../../core/index.ts';
 import { isReported } from '../../../common/declared/model.ts';
@@ -11,7 +12,14 @@ import type { SafetyChecker } from '../checker.ts';
 import { isPretending } from './pretence.ts';
 import { noteVote } from './votes.ts';
 
-/** For the rules that accept any of `Election.configurations`. */
+/**
+ * The exemption of the rules that accept a quorum of any of `Election.configurations`:
+ *
+ * 1. n1 wins with n2's vote, but neither sends nor shows its role until its first entry is durable.
+ * 2. During that slow write, n2 wins a later term and adds voters, and n1 follows it.
+ * 3. The write ends, and n1's old AppendEntries leaves. Only now is n1 seen to have led, and its two votes
+ *    are not a quorum of its current configuration.
+ */
 export const LATE_LEADER = {
   when: 'a leader shows itself only after its term, so the configuration of its election is unknown',
   still: 'its votes are a quorum of a configuration that it may have had then',
@@ -19,19 +27,19 @@ export const LATE_LEADER = {
 
 export interface Election {
   readonly term: Term;
-  /** By any of which the leader may have been elected. */
+  /** The configurations under which the leader may have been elected, oldest first. */
   readonly configurations: readonly Configuration[];
-  /** The newest of them. */
+  /** The newest of `configurations`. */
   readonly configuration: Configuration;
-  /** Whether a node has sent it its vote. */
+  /** Whether a node has voted for the leader in this term. */
   readonly voted: (id: NodeId) => boolean;
-  /** Whether it counts on its own vote. A sole voter needs none. */
+  /** Whether the leader needed its own vote, or has stored it. A sole voter does not need it. */
   readonly hasOwnVote: boolean;
-  /** Whether those nodes and the leader are a quorum. */
+  /** Whether the leader and its voters are a quorum of one of `configurations`. */
   readonly hasQuorum: boolean;
 }
 
-/** A status has changed to that of the leader of its term. */
+/** Checks and records an election when a node's status first shows it as the leader of a term. */
 export function noteLeaderStatus(
   checker: SafetyChecker,
   server: Server,
@@ -41,9 +49,10 @@ export function noteLeaderStatus(
   const { claim, rules } = checker;
   const { id } = server;
   const { currentTerm: term } = node;
-  // `leader-adopts-term` judges such a status, once the update has ended.
+  // If messages are not reported, `leader-adopts-term` checks a leader whose term rises, once its write has
+  // ended.
   if (!isReported(checker.world.raft.about, 'messages') && hasKeptRole(node, before)) return;
-  // An old leader may store a new term one line before it steps down.
+  // A deposed leader may block on the write of the new term just before it changes its role.
   const isSuspect = before.role === 'leader' && isInBlockedCall(checker.world, server);
   if (claim.isTrusted && !isSuspect) {
     claim.begin(server, 0);
@@ -64,7 +73,10 @@ export function noteLeaderStatus(
   if (election?.hasOwnVote === true) checker.unusedOwnVote[id] = term;
 }
 
-/** Whether a leader has entered a higher term as a leader, which only a sole voter can do in one call. */
+/**
+ * Whether a leader has entered a higher term and still leads. False for a sole voter, which can win within
+ * one call.
+ */
 export function hasKeptRole(
   { id, role, currentTerm, configuration }: NodeView,
   before: Before,
@@ -73,7 +85,10 @@ export function hasKeptRole(
   return leads && currentTerm > before.term && !isSoleVoter(configuration, id);
 }
 
-/** A node sends an AppendEntries or a snapshot, or applies an entry of its own, and has not done so in this term. */
+/**
+ * Records a node's first action as the leader of a term: it sends an AppendEntries or a snapshot, or applies
+ * its own entry.
+ */
 export function noteFirstAct(
   checker: SafetyChecker,
   server: Server,
@@ -98,14 +113,17 @@ export function noteFirstAct(
     rules.becameLeader(server, term);
 }
 
-/** A leader that resumes its term after a restart was elected before, perhaps by other members. */
+/**
+ * Records an election and checks its votes, once. A leader that resumes its term after a restart is not
+ * checked again, because its configuration may have changed.
+ */
 function noteVictory(checker: SafetyChecker, server: Server, node: NodeView, term: Term): void {
   if (checker.wasElected(server.id, term)) return;
   checker.rules.elected(server, term, addLeader(checker, server.id, term));
   countVotes(checker, server, node, term);
 }
 
-/** Returns the first leader of the term. */
+/** Records a node as a leader of a term, and returns that term's first leader. */
 function addLeader(checker: SafetyChecker, id: NodeId, term: Term): NodeId {
   const first = checker.leaders.get(term) ?? id;
   if (!checker.leaders.has(term)) checker.noteLastElected(id);
@@ -117,7 +135,7 @@ function addLeader(checker: SafetyChecker, id: NodeId, term: Term): NodeId {
 function countVotes(checker: SafetyChecker, server: Server, node: NodeView, term: Term): void {
   const election = electionOf(checker, server, node, term);
   if (election === undefined) return;
-  // Such a node breaks the rule about quorums, and has not voted for itself.
+  // A node that only sends like a leader breaks `too-few-votes`. Do not also record a vote for itself.
   const isUnelected = !election.hasQuorum && isPretending(checker.world, server, term);
   if (election.hasOwnVote && !isUnelected) noteVote(checker, server.id, term, server.id);
   checker.rules.votesCounted(server, node, election);
@@ -144,7 +162,10 @@ function electionOf(
   return { term, configurations, configuration, voted, hasOwnVote, hasQuorum };
 }
 
-/** A leader whose term shows only in a late message may have got other members since it was elected. */
+/**
+ * The configurations under which a node may have won `term`. There can be several if only a late message
+ * reveals the victory, because the node's configuration may have changed since.
+ */
 function electorates(
   { raft }: SafetyChecker['world'],
   { configurations }: Server,

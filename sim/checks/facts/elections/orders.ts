@@ -1,4 +1,5 @@
-// Which nodes were told to campaign, by the test or by a TimeoutNow.
+// Tracks which nodes were told to campaign, by the test or by a TimeoutNow. Both are called orders here. An
+// ordered campaign is exempt from the rules against early and disruptive elections.
 
 import type { NodeId, Term, VoteRequest } from '../../../../core/index.ts';
 import type { WorldView } from '../../../listener.ts';
@@ -11,7 +12,7 @@ type Ordered = Readonly<typeof NEVER_ORDERED>;
 const NEVER_ORDERED = {
   /** The node's term when the test last told it to campaign; -1 if it never did. */
   orderedInTerm: -1,
-  /** The node's term when it last got a TimeoutNow from the leader of an earlier one; -1 if it never did. */
+  /** The node's term when it last received a TimeoutNow of an earlier term; -1 if it never did. */
   oldOrderInTerm: -1,
   /** Terms for which the test made the node campaign by force. */
   forcedTerms: [] as readonly Term[],
@@ -22,14 +23,20 @@ const NEVER_ORDERED = {
   mayForceLate: false,
 };
 
-/** An order that explains one campaign. It ends with that campaign, a crash, or after an election timeout in which its node was not blocked. */
+/**
+ * A TimeoutNow or a `campaign` statement, which exempts one campaign of its node. It expires with that
+ * campaign, with a restart, or after an election timeout in which the node was not blocked.
+ */
 export interface OpenOrder {
   readonly to: NodeId;
   readonly by: 'campaign' | 'forced-campaign' | 'timeout-now';
   readonly skipsPreVote: boolean;
-  /** The term of the TimeoutNow, or else that of the node. */
+  /** The term of the TimeoutNow. For a `campaign` statement, the node's term at that time. */
   readonly term: Term;
-  /** Whether the order arrived while the node was blocked. The next campaign to show may then be an earlier one. */
+  /**
+   * Whether the order arrived while the node was blocked. The next campaign that the node shows may then
+   * predate the order.
+   */
   readonly isQueued: boolean;
   readonly hasCampaigned: boolean;
   /** The node's own clock when the order arrived. */
@@ -43,7 +50,7 @@ export const HURRIED = {
 
 export class Orders {
   private byNode: (Ordered | undefined)[] = [];
-  /** The orders that may still explain a campaign. Replaced, never changed. */
+  /** The orders that may still exempt a campaign. Copies share the array, so it is never changed in place. */
   private open: readonly OpenOrder[] = [];
 
   toldToCampaign(world: WorldView, to: NodeId, fault: Extract<Fault, { kind: 'campaign' }>): void {
@@ -63,17 +70,18 @@ export class Orders {
     this.open = [...this.open, { ...order, isQueued, hasCampaigned: false, at: server.ownTicks }];
   }
 
-  /** A node's open orders. A TimeoutNow counts only if it is of `term` or a later one. */
+  /** The unexpired orders for a node to campaign, without TimeoutNows of terms before `term`. */
   openTo(id: NodeId, term: Term = 0): readonly OpenOrder[] {
     return this.open.filter(
       (one) => one.to === id && (one.by !== 'timeout-now' || one.term >= term),
     );
   }
 
-  /** A node requests pre-votes for a term, or enters it as a candidate. */
+  /** Uses up a node's orders when it requests pre-votes for a term, or enters that term as a candidate. */
   campaigned(id: NodeId, term: Term, isPre: boolean): void {
     if (!this.open.some(({ to }) => to === id)) return;
-    // A library that stores its term first shows it only after the call.
+    // Record the forced term now: a library that stores its term first had not shown it when the test forced
+    // the campaign.
     const isForced = this.openTo(id).some(
       ({ by, isQueued }) => by === 'forced-campaign' && !isQueued,
     );

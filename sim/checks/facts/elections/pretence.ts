@@ -1,4 +1,5 @@
-// A node that sends a leader's requests although it does not lead, as a late goroutine of a deposed leader may.
+// Detects a node that sends a leader's requests although it does not lead, as a deposed leader's leftover
+// goroutine may.
 
 import type { Term } from '../../../../core/index.ts';
 import { isOutside } from '../../../common/declared/model.ts';
@@ -8,16 +9,22 @@ import { isInBlockedCall } from '../../design.ts';
 import type { Breach } from '../../rule.ts';
 import type { CheckedWorld } from '../ledger.ts';
 
-/** Whether a node that acts as the leader of a term is known not to take itself for that. */
+/**
+ * Whether a node that acts as the leader of `term` is known, by its own status, to have another role in that
+ * term.
+ */
 export function isPretending(world: CheckedWorld, server: Server, term: Term): boolean {
   const { core } = server;
   if (world.edition?.namesFalseLeaders !== true || core?.currentTerm !== term) return false;
-  // A write that is always instant cannot hide a role.
+  // A blocking write may hide the leader role, unless this implementation's writes never take time.
   const isHidden = isInBlockedCall(world, server) && !isOutside(world.raft.about, 'disk-faults');
   return core.role.kind !== 'leader' && !isHidden;
 }
 
-/** Undefined if the node may take itself for the leader of the term. `why` is a clause that says why it is not. */
+/**
+ * The violation for a node that sends as a leader although it has another role; otherwise undefined. `why` is
+ * a clause that says why the node cannot be the leader.
+ */
 export function pretenceOf(
   world: World,
   server: Server,

@@ -1,4 +1,5 @@
-// What has reached each voter and follower: requests for its vote, and the last request of its leader.
+// Tracks the vote requests and the leader's requests that each node has received, for the rules about
+// granting votes and about election timers.
 
 import type { LogIndex, NodeId, Term } from '../../../../core/index.ts';
 import type { Endpoint } from '../../../common/endpoint.ts';
@@ -17,13 +18,16 @@ import { Keeper } from '../keeper.ts';
 type Request = Extract<Packet, { kind: 'vote-request' | 'pre-vote-request' }>;
 type Response = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
 
-/** The best request of a candidate that has reached a voter, and what stood against it then. */
+/**
+ * A vote or pre-vote request that has reached a voter, with the voter's reason to reject it on arrival. Of
+ * repeated requests, one without such a reason is kept.
+ */
 interface Asked {
   readonly request: Request;
   readonly objection: 'old-term' | 'shorter-log' | 'none';
   /** Whether the voter's disk already had a vote for that candidate in that term. */
   readonly wasStored: boolean;
-  /** Whether the log on that disk was more up to date than the candidate's. */
+  /** Whether the log on the voter's disk was more up to date than the candidate's. */
   readonly wasBehindDisk: boolean;
   /** The voter's own clock when the request arrived. */
   readonly at: number;
@@ -33,43 +37,49 @@ export interface Grant {
   readonly candidate: NodeId;
   readonly term: Term;
   readonly isPre: boolean;
-  /** The requests that the grant may answer, oldest first, up to one against which nothing stood. */
+  /**
+   * The requests that this grant may answer, oldest first. The list ends at the first that the voter could
+   * legally grant.
+   */
   readonly requests: readonly Asked[];
 }
 
-/** A voter answers at once, or after the writes that are under way. Until then, all are kept. */
+/**
+ * How many vote requests are remembered for each voter. There is no limit while it writes, because its
+ * responses may wait.
+ */
 const REQUESTS_KEPT = 32;
 
 export class Receivers extends Keeper {
   /** By voter and `campaignKey`: the requests, oldest first. A voter whose disk is never idle has thousands. */
   private asked: (Map<string, Asked> | undefined)[] = [];
   /** By node: its election timer. */
-  private patience: Patience[] = this.world.nodes.map(() => freshPatience(0));
+  private timers: Patience[] = this.world.nodes.map(() => freshPatience(0));
 
   nodeAdded(id: NodeId): void {
-    this.patience[id] = freshPatience(0);
+    this.timers[id] = freshPatience(0);
   }
 
   started({ id, options }: Server): void {
-    this.patience[id] = freshPatience(options.electionTimeoutTicksMin);
+    this.timers[id] = freshPatience(options.electionTimeoutTicksMin);
     this.world.checker.orders.started(id);
   }
 
   faultNoted(endpoint: Endpoint, fault: Fault): void {
-    if (endpoint < 0 || endpoint >= this.patience.length) return;
+    if (endpoint < 0 || endpoint >= this.timers.length) return;
     const { world } = this;
-    const patience = this.patience[endpoint];
+    const timer = this.timers[endpoint];
     const { core, ownTicks, timeoutGiven } = world.nodes[endpoint];
     const { kind } = fault;
-    if (kind === 'election-timeout') patience.timeout = Math.min(patience.timeout, timeoutGiven);
+    if (kind === 'election-timeout') timer.timeout = Math.min(timer.timeout, timeoutGiven);
     else if (kind === 'forget-leader' || (kind === 'unreachable' && fault.peer === core?.leaderId))
-      patience.suspectedAt = ownTicks;
+      timer.suspectedAt = ownTicks;
     else if (kind === 'campaign') world.checker.orders.toldToCampaign(world, endpoint, fault);
   }
 
   optionsChanged({ id, options }: Server): void {
-    const patience = this.patience[id];
-    patience.timeout = Math.min(patience.timeout, options.electionTimeoutTicksMin);
+    const timer = this.timers[id];
+    timer.timeout = Math.min(timer.timeout, options.electionTimeoutTicksMin);
   }
 
   delivered(packet: Packet): void {
@@ -102,7 +112,10 @@ export class Receivers extends Keeper {
     asked.set(key, { request: packet, objection, wasStored, wasBehindDisk, at: voter.ownTicks });
   }
 
-  /** A pre-vote does not name its request, so one from long ago must not justify it. */
+  /**
+   * Forgets a candidate's pre-vote requests that are an election timeout old. A pre-vote does not name its
+   * request, so an old valid request could otherwise justify a wrong grant.
+   */
   private forgetAnswered(asked: Map<string, Asked>, voter: Server, candidate: NodeId): void {
     const { ownTicks, options } = voter;
     if (isHeldUp(this.world, voter, UNFINISHED)) return;
@@ -126,12 +139,12 @@ export class Receivers extends Keeper {
   private noteGrant({ kind, from, to: candidate, term }: Response): void {
     const server = this.world.nodes[from];
     const isPre = kind === 'pre-vote-response';
-    // The answer to a pre-vote may carry the term of the voter.
+    // A pre-vote response may carry the voter's term, so it cannot be matched to a request by term.
     const requests = isPre
       ? this.preVoteRequests(from, candidate)
       : this.voteRequests(from, candidate, term);
     const granted = requests.find(({ objection }) => objection === 'none');
-    if (!isPre) this.patience[from].votedAt = granted?.at ?? LONG_AGO;
+    if (!isPre) this.timers[from].votedAt = granted?.at ?? LONG_AGO;
     if (this.isChecked(server)) this.rules.granted(server, { candidate, term, isPre, requests });
   }
 
@@ -154,23 +167,23 @@ export class Receivers extends Keeper {
     const { before } = this.world;
     if (term < before.term && this.isChecked(server)) this.rules.readOldRequest(server, node, term);
     if (term !== node.currentTerm) return;
-    const patience = this.patience[server.id];
+    const timer = this.timers[server.id];
     const hearing = node.isMirror === true ? hearingOf(this.world, server, node) : 'heard';
-    patience.term = term;
-    if (hearing === 'heard') patience.heardAt = server.ownTicks;
-    else if (hearing === 'rejected') patience.rejectedAt = server.ownTicks;
-    else patience.unreadAt = server.ownTicks;
+    timer.term = term;
+    if (hearing === 'heard') timer.heardAt = server.ownTicks;
+    else if (hearing === 'rejected') timer.rejectedAt = server.ownTicks;
+    else timer.unreadAt = server.ownTicks;
     if (node.role.kind === 'candidate' && acknowledges(this.world) && this.isChecked(server))
       this.rules.candidateAccepted(server, node);
   }
 
   timedOut(server: Server): void {
     const { id, core, options } = server;
-    const patience = this.patience[id];
+    const timer = this.timers[id];
     const hasFollowed = core !== null && this.world.before.role === 'follower';
-    const timeout = hasFollowed ? options.electionTimeoutTicksMin : patience.timeout;
-    this.patience[id] = freshPatience(timeout);
-    if (hasFollowed && this.isChecked(server)) this.rules.followerTimedOut(server, core, patience);
+    const timeout = hasFollowed ? options.electionTimeoutTicksMin : timer.timeout;
+    this.timers[id] = freshPatience(timeout);
+    if (hasFollowed && this.isChecked(server)) this.rules.followerTimedOut(server, core, timer);
   }
 
   advanced(server: Server, node: NodeView, before: Before): void {
@@ -192,7 +205,7 @@ export class Receivers extends Keeper {
   copy(world: World, rules: RuleBook): Receivers {
     const copy = new Receivers(world, rules);
     copy.asked = this.asked.map((asked) => asked && new Map(asked));
-    copy.patience = this.patience.map((one) => ({ ...one }));
+    copy.timers = this.timers.map((one) => ({ ...one }));
     return copy;
   }
 }

@@ -12,7 +12,10 @@ export interface Rival {
   readonly voters: readonly NodeId[];
 }
 
-/** The nodes that could win without an entry. With `amongAll`, nodes that have the entry may vote too, as they do for a log that ends in a later term. */
+/**
+ * The nodes that lack an entry and could still win an election. By default, only nodes without the entry
+ * vote. With `amongAll`, nodes that have it may vote too, as they do for a log that ends in a later term.
+ */
 export function rivalsWithout(
   nodes: readonly Server[],
   isStored: (id: NodeId) => boolean,
@@ -39,7 +42,10 @@ function wouldVote({ disk }: Server, { disk: other }: Server): boolean {
   return !isNewer(disk.lastIndex, disk.readableTerm, other.lastIndex, other.readableTerm);
 }
 
-/** Whether the members of an entry mean an earlier server with this number, which was wiped. */
+/**
+ * Whether the configuration at `index` refers to an earlier server with this id, which was since wiped and
+ * added again.
+ */
 export function isReplaced({ options: { memberAfterIndex } }: Server, index: LogIndex): boolean {
   return memberAfterIndex > 0 && index <= memberAfterIndex;
 }

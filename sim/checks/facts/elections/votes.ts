@@ -23,7 +23,7 @@ export type Vote = Pick<Before, 'term' | 'votedFor'>;
 
 export type TermMessage = Extract<Message, { term: Term }>;
 
-/** The vote of the highest term that a node has sent, and the end of its log then. */
+/** A node's sent vote with the highest term, and the end of its log when it sent that vote. */
 export interface SentVote {
   readonly term: Term;
   readonly lastIndex: LogIndex;
@@ -42,17 +42,18 @@ export function noteVote(
   checker.rules.voted(voter, term, candidate, first);
 }
 
-/** A node sends its vote. */
+/** Records and checks a granted vote as it leaves the voter. */
 export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteResponse): void {
   const { from, to, term } = vote;
   const { core } = sender;
-  // As long as a voter stands for election, it counts on its own vote. But only its status says so.
+  // A candidate has implicitly voted for itself, although only its status shows that.
   const stands =
     core?.currentTerm === term &&
     core.role.kind === 'candidate' &&
     mayVote(core.configuration, from) &&
     !checker.votes[from].has(term);
-  // After an error, an own vote on the disk proves nothing: it may be a failed write, or half of this vote.
+  // After a storage error, the candidate may have no vote of its own, whatever its disk says: that may be a
+  // failed write, or half of this vote's write.
   if (stands && isHeldUp(checker.world, sender, ['error-in-term'])) {
     if (!checker.wasElected(to, term)) checker.rules.waive('two-votes/own-vote-not-stored');
     noteVote(checker, from, term, to);
@@ -70,7 +71,7 @@ export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteR
   }
 }
 
-/** A write became durable. */
+/** Records and checks the term and vote on a node's disk after a write has become durable. */
 export function noteStored(checker: SafetyChecker, server: Server): void {
   const { id, disk } = server;
   const { term, votedFor, state } = disk;
@@ -83,7 +84,8 @@ export function noteStored(checker: SafetyChecker, server: Server): void {
   const ownVoteTerm = votedFor === id ? term : known.ownVoteTerm;
   checker.durable[id] = { term, votedFor, state, left, ownVoteTerm };
   checker.rules.termOrVoteChanged(server, known, disk);
-  // A server's `state` is all of its files, so a change of that stores nothing in the vote's place.
+  // For a whole server, `state` covers all of its files, so a change does not show that something replaced
+  // the vote.
   const hasNoSubstitute = state === known.state || checker.world.raft.about.server !== undefined;
   if (term === known.term && votedFor === NOBODY && hasNoSubstitute)
     checker.rules.voteErased(server, known);
@@ -94,7 +96,7 @@ export function noteRestart(checker: SafetyChecker, server: Server, node: NodeVi
   const known = checker.durable[server.id];
   checker.rules.restarted(server, node, known);
   checker.lastVote[server.id] = { ...checker.lastVote[server.id], hasRestarted: true };
-  // A run that goes on reports the loss only once.
+  // Adopt the node's term and vote, so that a run that continues reports the loss only once.
   if (node.currentTerm < known.term || hasLostVote(node, known))
     checker.durable[server.id] = { term: node.currentTerm, votedFor: node.votedFor };
 }
@@ -105,7 +107,10 @@ export function hasLostVote({ currentTerm, votedFor }: NodeView, durable: Vote):
   );
 }
 
-/** Whether a stored vote is that for `given`, or the winner's name, which keeps out all others as well. */
+/**
+ * Whether a node's vote still names `given`, or names the term's winner, which prevents a second vote just as
+ * well.
+ */
 export function standsFor(ledger: Ledger, given: NodeId, { term, votedFor }: Vote): boolean {
   return votedFor === given || ledger.wasElected(votedFor, term);
 }

@@ -3,10 +3,10 @@
 import type { Term } from '../../../../core/index.ts';
 import { NEVER } from '../../../common/latency.ts';
 
-/** Why a node that has got a request of its leader may listen to candidates all the same. */
+/** Why a follower may vote for a candidate although a request of its leader has recently reached it. */
 export type Lapse = 'rejected-request' | 'unread-request' | 'hurried';
 
-/** What the test did, after which a leader may step down although it has had answers. */
+/** An action of the test after which a leader may step down although a quorum has recently responded. */
 export type Interference = 'ordered-campaign' | 'new-options';
 
 /** When a node began to request pre-votes, and for which term. */
@@ -19,7 +19,7 @@ interface Asked {
 export type Contact = typeof NO_CONTACT;
 
 export const NO_CONTACT = {
-  /** The first tick of the present contact; `NEVER` without contact. */
+  /** The tick since which the node has been in unbroken contact with the leader; `NEVER` without contact. */
   since: NEVER,
   /** The node's own clock when it last heard from the leader; -1 for never. */
   heardAt: -1,
@@ -34,9 +34,12 @@ export const NO_CONTACT = {
   transferTerm: -1,
   /** The leader's own clock when the node last answered it; -1 for never. */
   answeredAt: -1,
-  /** An interference resets `answeredAt`. This is its value before that. */
+  /** The value of `answeredAt` before an `Interference` reset it, and which interference that was. */
   voidedAnswer: null as { readonly at: number; readonly by: Interference } | null,
-  /** The leader's unanswered requests to the node, and its own clock then. Only where they time out. */
+  /**
+   * The leader's unanswered requests to the node, with its own clock at each. Tracked only for libraries with
+   * `rpcTimeout`.
+   */
   requests: [] as readonly { readonly id: number; readonly at: number }[],
   asked: null as Asked | null,
   /** An earlier request whose pre-votes may still count, such as one from before a restart. */
@@ -55,7 +58,7 @@ export function voidAnswer(contact: Contact, by: Interference): void {
   contact.answeredAt = -1;
 }
 
-/** The test or a TimeoutNow makes a node give up its leader. */
+/** Ends a node's contact because the test or a TimeoutNow has made it give up its leader. */
 export function interrupt(contact: Contact): void {
   const at = Math.max(contact.heardAt, contact.rejectedAt, contact.interruptedAt);
   loseContact(contact);

@@ -31,18 +31,22 @@ import { Keeper } from '../keeper.ts';
 /** How a node came to a new term. */
 export interface NewTerm {
   readonly by: 'no-campaign' | 'no-pre-votes' | 'pre-votes';
-  /** The tick in which the node requested the pre-votes, or else the present one. */
+  /** The tick in which the node requested pre-votes, or the current tick if it requested none. */
   readonly since: number;
 }
 
-/** A node that hears the leader adopts the term of a candidate. */
+/** Describes a node's adoption of a candidate's term despite recent contact with the leader. */
 export interface Heeding {
   readonly candidate: NodeId;
   readonly term: Term;
   readonly hearing: Lapse | 'heard';
 }
 
-/** Remembers which nodes are in contact with the leader. Plain data; copied with the world. */
+/**
+ * Tracks which nodes are in contact with the newest leader. Every contact refers to `leader` and `term`, and
+ * is reset when a newer leader appears. A node's `since` may be set only while the node must reject every
+ * candidate, because the rules conclude from a quorum of such nodes that no pre-vote could succeed.
+ */
 export class Contacts extends Keeper {
   /** By node: its contact with the leader. */
   private contacts: Contact[] = this.world.nodes.map(() => ({ ...NO_CONTACT }));
@@ -60,7 +64,7 @@ export class Contacts extends Keeper {
   configuredAt = 0;
   /** Whether the leader has sent a TimeoutNow. */
   hasHandedOver = false;
-  /** How the node that is reading an unforced vote request hears the leader, if it does. */
+  /** While a node handles an unforced vote request: the state of its contact with the leader just before. */
   private hearing: Lapse | 'heard' | undefined = undefined;
   /** Whether a leader ignores responses to requests that have timed out. */
   readonly hasRpcs = designOf(this.world.raft.about).rpcTimeout > 0;
@@ -76,7 +80,10 @@ export class Contacts extends Keeper {
       isFollowing && !hasLeft && !this.isForced(request) ? this.stateOf(server) : undefined;
   }
 
-  /** Voters accept a forced campaign even while they are in contact with their leader. */
+  /**
+   * Whether a RequestVote follows a TimeoutNow or a forced campaign. Voters may grant it despite contact with
+   * a leader.
+   */
   private isForced(request: VoteRequest): boolean {
     const { from, term, force } = request;
     const { orders } = this.world.checker;
@@ -129,7 +136,8 @@ export class Contacts extends Keeper {
   private noteResponse(server: Server, contact: Contact, response?: PeerResponse): void {
     const { requests } = contact;
     contact.requests = requests.filter(({ id }) => id !== response?.id);
-    // A later request may have replaced this one, and a response may wait behind an earlier one.
+    // Count a response only if it answers the only open request. Otherwise the library may have abandoned
+    // that request, or the response may wait behind an earlier one.
     if (
       requests.length === 1 &&
       contact.requests.length === 0 &&
@@ -164,7 +172,10 @@ export class Contacts extends Keeper {
     }
   }
 
-  /** The contact may end with this tick, and the node may vote in the same tick. */
+  /**
+   * Ends an expired contact without waiting for the end of the tick, because the node may vote within this
+   * tick.
+   */
   timerDue(server: Server): void {
     const contact = this.contacts[server.id];
     if (contact.since !== NEVER && !this.refusesAll(server)) contact.since = NEVER;
@@ -188,7 +199,7 @@ export class Contacts extends Keeper {
     if (id === this.leader) this.forget();
   }
 
-  /** Some statements of a scenario interfere with leadership. */
+  /** Ends the contacts that a statement of the test, such as `campaign` or a step-down, makes void. */
   faultNoted(endpoint: Endpoint, fault: Fault): void {
     const { kind } = fault;
     if (kind === 'step-down') this.forgetLeader();
@@ -212,7 +223,7 @@ export class Contacts extends Keeper {
     if (id === this.leader) for (const one of this.contacts) voidAnswer(one, 'new-options');
   }
 
-  /** The new generation may repeat terms of the old one, which is no longer checked. */
+  /** Forgets the leader after `recover`, because the new cluster may reuse the terms of the old one. */
   recovered(): void {
     this.forgetLeader();
     this.term = 0;
@@ -226,7 +237,7 @@ export class Contacts extends Keeper {
     this.forgetLeader();
   }
 
-  /** Checks nothing until a quorum has been in contact with a leader again. */
+  /** Resets all contacts, so that no disruption is reported until a quorum has heard a leader again. */
   private forget(): void {
     for (const contact of this.contacts) {
       loseContact(contact);
@@ -289,7 +300,10 @@ export class Contacts extends Keeper {
     return this.world.checker.orders.openTo(id, this.term).some(({ skipsPreVote }) => skipsPreVote);
   }
 
-  /** Where late pre-votes count, the first request for a term may be the one that was granted. */
+  /**
+   * Records the start of a pre-vote round. If a library may count the grants of an earlier round, the first
+   * round of the term is kept too.
+   */
   private noteAsking(id: NodeId, term: Term): void {
     const contact = this.contacts[id];
     contact.asked = { at: this.world.now, term };
@@ -307,7 +321,10 @@ export class Contacts extends Keeper {
     );
   }
 
-  /** A node with a short timer or an order may have given up its leader before others would. */
+  /**
+   * Updates a node's contact as it begins to campaign. A shortened timer or an order to campaign may end the
+   * contact early.
+   */
   private noteTimeout(id: NodeId): void {
     const contact = this.contacts[id];
     const isOrdered = this.world.checker.orders.openTo(id, this.term).length > 0;
@@ -330,7 +347,10 @@ export class Contacts extends Keeper {
     this.rules.termRaised(server, node, { by, since: askedAt }, this);
   }
 
-  /** A TimeoutNow that reached a node after its sender was replaced may explain a disruption. */
+  /**
+   * The fact `old-order` if one of these nodes received a deposed leader's TimeoutNow, which may explain a
+   * disruption.
+   */
   factsOf(...servers: readonly Server[]): string[] {
     const { orders } = this.world.checker;
     return servers.some(({ id }) => orders.of(id).oldOrderInTerm === this.term)
@@ -338,7 +358,10 @@ export class Contacts extends Keeper {
       : [];
   }
 
-  /** `is in contact with n0, leader of term 1`. A contact outlasts a leader that steps down unnoticed. */
+  /**
+   * A phrase for reports, such as "is in contact with n0, leader of term 1". The leader may have stepped down
+   * unnoticed.
+   */
   text(): string {
     const { leader, term } = this;
     const core = this.world.nodes.at(leader)?.core;
@@ -357,7 +380,7 @@ export class Contacts extends Keeper {
     }
   }
 
-  /** Whether a node would refuse its vote and pre-vote to every candidate now. */
+  /** Whether a node must reject every candidate's vote and pre-vote requests now. */
   private refusesAll(server: Server): boolean {
     const { core, pausedSince } = server;
     return (
@@ -369,7 +392,10 @@ export class Contacts extends Keeper {
     );
   }
 
-  /** `heard` if a node must ignore candidates. Undefined if it has got no recent request of the leader. */
+  /**
+   * The state of a node's contact with the leader: `heard` if the node must ignore candidates, a `Lapse` if
+   * it is exempt from that, and undefined without recent contact.
+   */
   stateOf({ id, core, ownTicks, generation }: Server): Lapse | 'heard' | undefined {
     if (core === null || generation !== this.world.generation) return undefined;
     const { currentTerm, options, role } = core;
@@ -403,7 +429,10 @@ export class Contacts extends Keeper {
   }
 }
 
-/** Why a leader that steps down in this call lets another be elected; undefined if it has no reason. */
+/**
+ * The legal reason, other than a lost quorum, for which a leader steps down in this call. Undefined if it has
+ * none.
+ */
 export function reasonToMakeWay(
   world: World,
   server: Server,

@@ -12,7 +12,7 @@ import type { RuleBook } from '../../rule-book.ts';
 import { diskIdleAt, isFaultless, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
 import { Keeper } from '../keeper.ts';
 
-/** What keeps the leader of a library that blocks from reading its peers' answers. */
+/** The hold-ups during which the leader of a blocking library cannot read its peers' responses. */
 export const READS_NO_ANSWERS = ['write', 'withheld-entries'] as const;
 
 /** A period in which one leader checks its quorum with an unchanged election timeout. */
@@ -23,35 +23,53 @@ export interface Leadership {
   /** The leader's own clock at its last new configuration, and at the last transfer that may have reset its check. */
   readonly configuredAt: number;
   readonly transferAt: number;
-  /** The leader's own clock when it may first have been without a quorum for too long. */
+  /** The earliest tick, by the leader's own clock, at which it can have been without a quorum for too long. */
   readonly dueAt: number;
 }
 
+/**
+ * Tracks when each peer last responded to each leader. All times are by the leader's own clock, because a
+ * leader with a slow or stopped clock cannot know the real time. `answeredAt` counts every response of the
+ * leader's term, and `confirmedAt` and `takenAt` leave out those that a library may have ignored. So a rule
+ * can tell when a leader must step down from when it may.
+ */
 export class Leaderships extends Keeper {
   private leaderships: (Leadership | undefined)[] = [];
   /** By leader and node: the leader's own clock when that node last answered it. */
   private answeredAt: number[][] = [];
-  /** `answeredAt`, only for requests of the present leadership. Only for libraries. */
+  /**
+   * Like `answeredAt`, but only for responses to requests sent since the leader's election. Tracked only for
+   * libraries.
+   */
   private confirmedAt: number[][] = [];
-  /** By leader: the last request of any node before it took office. */
+  /** By leader: the newest message id in the run at the time of its election. */
   private lastEarlier: (MessageId | undefined)[] = [];
-  /** By node: its last request that arrived with an earlier term than it had by then. Only for libraries. */
+  /**
+   * By sender: the id of its last request that was delivered after the sender had left that term. Tracked
+   * only for libraries.
+   */
   private lastStale: (MessageId | undefined)[] = [];
   /** By leader: its own clock when it last got an answer to a request of an earlier term. */
   private answeredLateAt: number[] = [];
-  /** `confirmedAt`, without the answers that arrived while it was blocked. Only where writes block. */
+  /**
+   * Like `confirmedAt`, but without responses that arrived while the leader was blocked. Tracked only if
+   * writes block.
+   */
   private takenAt: number[][] = [];
-  /** By leader: its own clock when it last got a response of a later term, or waited to read that. */
+  /**
+   * By leader: its own clock when it last received a response of a later term. The time advances while the
+   * leader writes.
+   */
   private outdatedAt: number[] = [];
   private readonly blocks = blocksOnWrites(this.world);
   private readonly isLibrary = this.world.raft.library !== undefined;
 
-  /** A node's present period. Undefined unless the node leads with check-quorum. */
+  /** A node's current check-quorum period. Undefined unless the node leads with check-quorum. */
   of(id: NodeId): Leadership | undefined {
     return this.leaderships[id];
   }
 
-  /** Gives a leader its full time again. */
+  /** Restarts a leader's deadline for hearing from a quorum. */
   restart(id: NodeId): void {
     this.leaderships[id] = undefined;
   }
@@ -62,14 +80,17 @@ export class Leaderships extends Keeper {
     return (id) => id === leader || answeredAt[id] > after;
   }
 
-  /** `heardBy`, without the answers to requests from before a library's node took office. */
+  /** Like `heardBy`, but for a library it ignores responses to requests from before the leader's election. */
   confirmedBy(leader: NodeId, after: number): (id: NodeId) => boolean {
     if (!this.isLibrary) return this.heardBy(leader, after);
     const confirmedAt = this.confirmedAt.at(leader) ?? [];
     return (id) => id === leader || confirmedAt[id] > after;
   }
 
-  /** `confirmedBy`, without the answers that a leader which was blocked until now may not have read. */
+  /**
+   * Like `confirmedBy`, but if the leader was blocked until now, it ignores responses that the leader may not
+   * have read.
+   */
   readBy(leader: NodeId, after: number): (id: NodeId) => boolean {
     if (!this.blocks || !wasHeldUp(this.world.nodes[leader], READS_NO_ANSWERS, Infinity))
       return this.confirmedBy(leader, after);
@@ -116,7 +137,10 @@ export class Leaderships extends Keeper {
       (this.takenAt[id] ??= [])[by] = ownTicks;
   }
 
-  /** The quorum check may share its timer with a transfer. */
+  /**
+   * Records the start of a transfer, which restarts the quorum check in a library that uses one timer for
+   * both.
+   */
   coreEvent({ id, core }: Server, { kind }: CoreEvent): void {
     if (kind !== 'transfer-started' || this.world.raft.about.can.has('steady-quorum-checks'))
       return;
@@ -145,12 +169,15 @@ export class Leaderships extends Keeper {
       const leads = core?.role.kind === 'leader';
       if (leads && this.isOutdated(server) && isHeldUp(this.world, server, ['write']))
         this.outdatedAt[id] = server.ownTicks;
-      if (leads && core.options.checkQuorum && server.isLive) this.look(server, core);
+      if (leads && core.options.checkQuorum && server.isLive) this.checkQuorumContact(server, core);
       else this.leaderships[id] = undefined;
     }
   }
 
-  private look(server: Server, { configuration, currentTerm: term, options }: NodeView): void {
+  private checkQuorumContact(
+    server: Server,
+    { configuration, currentTerm: term, options }: NodeView,
+  ): void {
     const { id, ownTicks: now } = server;
     const timeout = options.electionTimeoutTicksMin;
     const known = this.leaderships[id];
@@ -169,7 +196,7 @@ export class Leaderships extends Keeper {
       this.leaderships[id] = { ...known, configuration, configuredAt };
     } else if (now < known.dueAt) return;
     else if (quorumOf(this.world.raft.about)(configuration, this.heardBy(id, now - timeout))) {
-      // A quorum that answered within one timeout is good for another.
+      // A quorum has responded within the last timeout, so the leader may lead for at least one more.
       this.leaderships[id] = renewed(known, now);
     } else this.rules.quorumSilent(server, known, this);
   }
@@ -188,7 +215,10 @@ export class Leaderships extends Keeper {
   }
 }
 
-/** Names each field, because in V8 a spread of a spread gets a new shape, which slows every reader down. */
+/**
+ * Moves `dueAt` to one timeout from now. It lists each field, because in V8 repeated spreads create new
+ * object shapes, which slows down every reader.
+ */
 function renewed(known: Leadership, now: number): Leadership {
   const { term, configuration, timeout, configuredAt, transferAt } = known;
   const dueAt = now + timeout;

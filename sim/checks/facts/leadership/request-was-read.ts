@@ -1,4 +1,4 @@
-// Whether a library has taken note of a request of its leader, by what it does in the same call.
+// Infers whether a library has handled its leader's request, from what it does in the call that delivers it.
 
 import { designOf } from '../../../common/declared/design.ts';
 import type { NodeView } from '../../../common/node-view.ts';
@@ -7,9 +7,12 @@ import type { World } from '../../../world.ts';
 import { isBlockedByWrite, wasHeldUp } from '../../hold-ups.ts';
 
 /**
- * `unread`: the request may wait behind a write, or on its connection behind one that was lost.
- * `rejected`: a library with RPCs may reset its timer only for a request that it accepts, as hashicorp/raft does.
- * That would be unsafe with leases, which a rejection extends too.
+ * Whether the leader's request that was just delivered must have reset a follower's election timer.
+ *
+ * - `heard`: the follower has handled the request, so it must reset its timer.
+ * - `unread`: the request may wait behind a write, or on its connection behind a lost request.
+ * - `rejected`: a library with RPCs may reset its timer only for a request that it accepts, as hashicorp/raft
+ *   does. That would be unsafe with leases, which a rejection extends too.
  */
 export function hearingOf(
   world: World,

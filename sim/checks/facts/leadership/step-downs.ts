@@ -6,8 +6,13 @@ import type { Server } from '../../../server/server.ts';
 import { heldUp, wasHeldUp } from '../../hold-ups.ts';
 
 /**
- * A follower's rejection of a request from an earlier term carries the follower's own term. So it
- * looks like any other response to the leader, although the library may ignore it.
+ * A follower's rejection of a request from an earlier term carries the follower's own term. So it looks like
+ * contact with the leader, although the library may ignore it:
+ *
+ * 1. n0 leads term 1, and its AppendEntries to n1 are delayed. n2 is cut off.
+ * 2. n0 steps down, and wins term 2 with n1's vote.
+ * 3. One request of term 1 arrives, and n1 rejects it with term 2.
+ * 4. n0 ignores that response, and steps down because no quorum has answered its requests of term 2.
  */
 export const EARLIER_REQUEST = {
   when: 'a library may have ignored answers to requests that its leader sent before it took office',
@@ -31,7 +36,7 @@ export function noteError(errors: Errors, endpoint: Endpoint, { kind }: Fault): 
   if (kind === 'storage-error') errors[endpoint] = (errors[endpoint] ?? 0) + 1;
 }
 
-/** Returns whether an error was left that explains a step-down. */
+/** Uses up one of a node's recent storage errors to explain a step-down. Returns false if none is left. */
 export function useError(errors: Errors, server: Server): boolean {
   const left = wasHeldUp(server, ['storage-error']) ? (errors[server.id] ?? 0) : 0;
   errors[server.id] = Math.max(0, left - 1);

@@ -1,4 +1,4 @@
-// What stands in the way of a leadership transfer as it begins, although nothing fails.
+// Finds the conditions under which a leadership transfer may fail even without a fault.
 
 import type { NodeId } from '../../../../core/index.ts';
 import { isJoint, isMember, mayVote } from '../../../common/majority.ts';
@@ -10,7 +10,10 @@ import { isHeldUp } from '../../hold-ups.ts';
 
 export type Obstacles = Readonly<ReturnType<typeof obstaclesOf>>;
 
-/** `isOrdered`: the TimeoutNow is on its way, so only the election remains. */
+/**
+ * What may keep a transfer that begins now from succeeding. With `isOrdered`, the TimeoutNow is already sent,
+ * so only the election remains.
+ */
 export function obstaclesOf(world: World, leader: NodeView, isOrdered: boolean) {
   const { id, configuration, configurationIndex, currentTerm, options } = leader;
   const { latencyMax } = world.network;
@@ -28,7 +31,7 @@ export function obstaclesOf(world: World, leader: NodeView, isOrdered: boolean) 
   const ticksOf = (server: Server): number => needed + backlogOf(world, server);
   return {
     configuration,
-    /** A membership change is in progress, or has taken the leader's vote. */
+    /** Whether a membership change is in progress, or has removed or demoted the leader. */
     hasOpenChange:
       isJoint(configuration) ||
       configurationIndex > leader.commitIndex ||
@@ -36,17 +39,20 @@ export function obstaclesOf(world: World, leader: NodeView, isOrdered: boolean) 
       running.some(
         (server) => isMember(configuration, server.id) && hasUnknownChange(world, server),
       ),
-    /** The election may outlast a timeout. It needs more trips and writes than the heartbeat of the hold-up `slow-messages`. */
+    /**
+     * Whether messages and writes are so slow that the transfer may outlast an election timeout. This counts
+     * more round trips and writes than the hold-up `slow-messages` does.
+     */
     isSlow:
       running.some((server) => needed >= server.options.electionTimeoutTicksMin) ||
       (!isOrdered && 5 * latencyMax + 3 * writeTicks >= options.electionTimeoutTicksMin),
-    /** The running nodes that are no members, or do not follow the leader. */
+    /** The running nodes that are not members, or do not follow the leader. */
     strays: running.filter((server) => server.id !== id && !follows(server)).map((one) => one.id),
-    /** The nodes with a write that leaves no time for the election. */
+    /** The nodes whose pending writes leave too little time for the election. */
     writers: running
       .filter((server) => ticksOf(server) >= server.options.electionTimeoutTicksMin)
       .map((one) => one.id),
-    /** How long the election may take with these writes, in ticks. */
+    /** How many ticks the election may take, including pending writes. */
     ticks: Math.max(...running.map(ticksOf)),
   };
 }

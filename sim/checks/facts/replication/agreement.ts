@@ -4,14 +4,20 @@ import type { LogIndex } from '../../../../core/index.ts';
 import type { Server } from '../../../server/server.ts';
 import type { Ledger } from '../ledger.ts';
 
-/** The last committed entry of a log, up to `upTo`. A replaced leader can have other entries at committed indexes. */
+/**
+ * The last index, at most `upTo`, up to which a node's log equals the committed log. A deposed leader can
+ * have other entries at committed indexes.
+ */
 export function committedIn(ledger: Ledger, server: Server, upTo: LogIndex): LogIndex {
   const last = Math.min(ledger.committedIndex, upTo);
   if (server.chain[last] === ledger.committed.chain[last]) return last;
   return firstDifference(ledger, server, last) - 1;
 }
 
-/** Where a log first differs from the committed one. All hashes differ from there on. */
+/**
+ * The first index at which a node's log differs from the committed log. Binary search works, because all
+ * later hashes differ too.
+ */
 export function firstDifference({ committed }: Ledger, server: Server, upTo: LogIndex): LogIndex {
   let low = 1;
   let high = upTo;

@@ -1,4 +1,4 @@
-// Where an adapter does not report its log, the order in which nodes apply commands stands for it.
+// If an adapter does not report its log, the order in which nodes apply commands serves as the committed log.
 
 import type { Entry, NodeId, RequestId } from '../../../../core/index.ts';
 import { readCommand } from '../../../common/command.ts';
@@ -21,7 +21,7 @@ export interface Application {
   readonly entry: Entry;
   readonly isRestored: boolean;
   readonly wasProposed: boolean;
-  /** What was applied at the command's place before, if anything. */
+  /** The command that was first applied at this position, if any. */
   readonly first: AppliedCommand | undefined;
 }
 

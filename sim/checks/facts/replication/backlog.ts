@@ -1,4 +1,5 @@
-// A library may take a request late, or send its response late. This keeps what can explain either.
+// A library may handle a request late, or send a response late. To tell that from a bug, this file remembers
+// the requests that may still be queued at a node, and the entries that its log once had.
 
 import type { AppendRequest, LogIndex, NodeId, SnapshotRequest } from '../../../../core/index.ts';
 import type { Server } from '../../../server/server.ts';
@@ -7,7 +8,7 @@ import { isHeldUp } from '../../hold-ups.ts';
 
 export type LeaderRequest = AppendRequest | SnapshotRequest;
 
-/** Newest first. Never changed, so copies of a world share it. */
+/** An immutable linked list, newest item first, which copies of a world can share. */
 interface List<Item> {
   readonly item: Item;
   readonly rest: List<Item> | undefined;
@@ -20,9 +21,12 @@ interface LogEnd {
 }
 
 export class Backlog {
-  /** By node: what has reached it since its disk was last idle, and was not of an earlier term then. */
+  /**
+   * By node: the leaders' requests that have reached it since its disk was last idle, except those with a
+   * stale term.
+   */
   private requests: (List<LeaderRequest> | undefined)[] = [];
-  /** By node: what its log has lost since it started. */
+  /** By node: the log suffixes that it has removed since it started. */
   private ends: (List<LogEnd> | undefined)[] = [];
 
   delivered(world: WorldView, server: Server, item: LeaderRequest): void {
@@ -40,7 +44,7 @@ export class Backlog {
     this.requests[id] = this.ends[id] = undefined;
   }
 
-  /** Whether such a request may still have waited for a node's writes. */
+  /** Whether a request that satisfies `fits` may still be queued behind a node's writes. */
   hasRequest(id: NodeId, fits: (request: LeaderRequest) => boolean): boolean {
     return some(this.requests[id], fits);
   }

@@ -1,5 +1,6 @@
-// An answer shows that one message got through. If a leader does not show which messages it waits
-// for, it can be blamed only for a time in which all of them did.
+// Decides whether the link between a leader and a peer is clear: both nodes work, and no message is lost or
+// late. A response proves only that one message got through. So a leader that does not report which messages
+// it waits for can be blamed only for a period in which all of them did.
 
 import type { NodeId } from '../../../../core/index.ts';
 import type { Server } from '../../../server/server.ts';
@@ -7,10 +8,15 @@ import type { World } from '../../../world.ts';
 import { rpcTicksOf } from '../../design.ts';
 import { hasRunSince, isHeldUp, lagsBriefly, suffersFromError } from '../../hold-ups.ts';
 
-/** Ticks between two looks of a watch. Most requests and entries are done before the first. */
+/**
+ * Ticks between two checks for unanswered requests and stalled commits. Most requests end before their first
+ * check.
+ */
 export const INTERVAL = 4;
 
-/** Round trips on a clear link in which a leader finishes what it does, and does what is asked. */
+/**
+ * How many round trips a leader gets on a healthy link, to finish its current work and then serve a request.
+ */
 const TRIPS = 3;
 
 /**
@@ -45,7 +51,9 @@ export function isClear(
   );
 }
 
-/** How long links must be clear before a leader is blamed, in ticks. */
+/**
+ * For how many ticks the links to a quorum must be healthy before a leader is blamed for making no progress.
+ */
 export function clearTicks(world: World, { options }: Server): number {
   return options.electionTimeoutTicksMin + rpcTicksOf(world, options) + TRIPS * 2 * INTERVAL;
 }

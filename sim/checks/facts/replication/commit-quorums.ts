@@ -15,17 +15,32 @@ export const OTHER_QUORUMS = {
     when: 'the library declares `commitQuorum: half`',
     still: 'half of the voters count, rounded up',
   },
+  // A legal run:
+  //
+  // 1. n0 leads {0 1 2}, and appends the addition of n3, without joint consensus.
+  // 2. Only n1 stores and acknowledges that entry.
+  // 3. n0 commits it. {0 1} is a majority only of the old voters, but overlaps every majority of {0 1 2 3}.
+  //
+  // Any later entry needs three of the four voters.
   'previous-configuration': {
     when: 'the entry precedes the newest membership change, or is a change of one voter',
     still: 'a quorum of the previous configuration counts',
   },
+  // A legal run, in a library whose changes take effect on apply:
+  //
+  // 1. n0 leads {0 1}. It appends the removal of n1 as entry 2, and a command as entry 3.
+  // 2. n1's acknowledgement of entry 2 arrives.
+  // 3. In one call, n0 commits and applies entry 2, becomes the sole voter, and commits entry 3 alone.
   'next-configuration': {
     when: 'another configuration takes effect in the same call',
     still: 'its quorum counts, but not for a change that takes effect only when applied',
   },
 } as const;
 
-/** Records the exemptions that are needed for the nodes that `counts` accepts to be a quorum. */
+/**
+ * Records the exemptions that a commit needs if its supporters, given by `counts`, are not a majority of the
+ * leader's configuration.
+ */
 export function waiveOtherQuorum(
   check: Check<unknown, keyof typeof OTHER_QUORUMS>,
   server: Server,
@@ -42,7 +57,10 @@ export function waiveOtherQuorum(
   check.waive(isPrevious ? 'previous-configuration' : 'next-configuration');
 }
 
-/** The configurations by which a node whose log ended at `lastIndex` may have counted `index`. */
+/**
+ * The configurations whose quorum may commit `index`, on a node whose log ended at `lastIndex`. The most
+ * likely is first.
+ */
 export function configurationsFor(
   ledger: Ledger,
   server: Server,
@@ -91,7 +109,7 @@ function bypassedConfiguration(
   return quorumOf(raft.about)(old.configuration, has) ? undefined : old.configuration;
 }
 
-/** The configurations next to the one at `offset` by which the leader may have counted `index`. */
+/** The configurations just before and after `configurations[offset]` whose quorum may also commit `index`. */
 function neighbours(
   ledger: Ledger,
   { configurations }: Server,
@@ -99,12 +117,13 @@ function neighbours(
   offset: number,
   index: LogIndex,
 ): Configuration[] {
-  // Applied in the same call, the next one may already have counted.
+  // A configuration that the node applied in this call may already have been used for the commit.
   if (ledger.world.raft.about.membersCountOn === 'apply') return [node.configuration];
   if (offset < 0) return [];
   const own = configurations[offset];
   const previous = configurations[offset - 1] as ConfigurationAt | undefined;
-  // The same call may have appended others. What follows a joint one counts once a quorum has that.
+  // This call may have appended more configurations. The successor of a joint configuration counts only once
+  // a quorum has stored the joint one.
   const found: Configuration[] = [];
   for (let at = offset; at + 1 < configurations.length; at++) {
     if (isOpenJoint(ledger, node, configurations[at])) break;

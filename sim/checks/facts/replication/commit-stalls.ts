@@ -1,5 +1,5 @@
-// Which leaders do not commit, and what their peers answer meanwhile. It counts round trips that did
-// happen, so it needs no assumptions about latency or loss.
+// Tracks leaders that commit nothing, and their peers' responses meanwhile. It counts the round trips that
+// actually happened, so it needs no assumptions about latency or loss.
 
 import type { LogIndex, NodeId, Term } from '../../../../core/index.ts';
 import type { NodeView } from '../../../common/node-view.ts';
@@ -19,20 +19,26 @@ function newStall({ now, lastMessageId }: World, leader: NodeView, isPaused: boo
     term: leader.currentTerm,
     commitIndex: leader.commitIndex,
     configuration: leader.configuration,
-    /** Whether a goroutine of the leader waits. What it has heard meanwhile may be out of date afterwards. */
+    /**
+     * Whether a goroutine of the leader is paused. The stall restarts after the pause, because earlier
+     * responses may be stale.
+     */
     isPaused,
     /** The end of the leader's log, and the world's clock, when the stall began. */
     lastIndex: leader.log.lastIndex,
     since: now,
-    /** By peer: its idle round trips. */
+    /** By peer: its consecutive round trips without progress. */
     trips: [] as (Trips | undefined)[],
-    /** By peer: the last tick in which it refused entries, or took some that are not enough. */
+    /**
+     * By peer: the last tick in which it was still catching up, by rejecting entries or accepting only some
+     * of them.
+     */
     busyAt: [] as (number | undefined)[],
     /** The leader's own clock when a quorum was first seen to be ready; null while none is. */
     readySince: null as number | null,
     /** The world's clock when the links to a quorum were first seen to be clear; null while they are not. */
     clearSince: null as number | null,
-    /** The id of the last message that was sent before the last look. */
+    /** The newest message id at the previous periodic check. */
     sent: lastMessageId,
     /** The leader's own clock when entries began to wait for room on its disk; null while none do. */
     blockedSince: null as number | null,
@@ -47,7 +53,10 @@ interface Trips {
   readonly after: number;
 }
 
-/** After so many such round trips, a peer has the entries, or the leader does not send them. */
+/**
+ * After this many round trips without progress, either the peer has the entries or the leader is not sending
+ * them.
+ */
 export const IDLE_TRIPS = 3;
 
 export class CommitStalls extends Keeper {
@@ -74,11 +83,15 @@ export class CommitStalls extends Keeper {
     const { nodes, lastMessageId: after } = this.world;
     const isIdle =
       known?.matchIndex === matchIndex && !isHeldUp(this.world, nodes[from], ['write']);
-    const count = matchIndex >= stall.lastIndex ? IDLE_TRIPS : isIdle ? known.count + 1 : 0;
+    const idleCount = isIdle ? known.count + 1 : 0;
+    const count = matchIndex >= stall.lastIndex ? IDLE_TRIPS : idleCount;
     stall.trips[from] = { count, matchIndex, after };
   }
 
-  /** A peer that crashes may lose what it was writing, so it only seems to have been idle. */
+  /**
+   * Forgets a crashing peer's round trips. It may lose what it was writing, and would then only seem to have
+   * been idle.
+   */
   crashing({ id }: Server): void {
     for (const stall of this.stalls) if (stall !== undefined) stall.trips[id] = undefined;
   }
@@ -87,7 +100,7 @@ export class CommitStalls extends Keeper {
     this.restart(id);
   }
 
-  /** Gives a leader its full time again. */
+  /** Restarts a leader's deadline for committing. */
   restart(id: NodeId): void {
     this.stalls[id] = undefined;
   }
@@ -128,7 +141,10 @@ export class CommitStalls extends Keeper {
   }
 }
 
-/** Entries of earlier terms do not count, because a leader may not commit them alone (5.4.2). */
+/**
+ * Whether a node leads and has uncommitted entries of its own term. It may not commit older entries alone
+ * (paper 5.4.2).
+ */
 function hasUncommitted({ role, log, commitIndex, currentTerm }: NodeView): boolean {
   return role.kind === 'leader' && commitIndex < log.lastIndex && log.lastTerm === currentTerm;
 }

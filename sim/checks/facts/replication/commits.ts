@@ -1,4 +1,4 @@
-// Notes in the ledger what is committed.
+// Records commits in the ledger, and raises the events by which the rules check each new commit.
 
 import type { Configuration, Entry, LogIndex, NodeId } from '../../../../core/index.ts';
 import { isJoint, isMember, quorumOf } from '../../../common/majority.ts';
@@ -13,7 +13,7 @@ import type { Ledger } from '../ledger.ts';
 
 export interface DoubtfulCommit {
   readonly entry: Entry;
-  /** The configurations by any of which the leader may have counted. The first is the most likely one. */
+  /** The configurations whose quorum the leader may have used. The most likely is first. */
   readonly configurations: readonly Configuration[];
   readonly isStored: (id: NodeId) => boolean;
   /** Whether a quorum of one of those configurations has the entry on disk. */
@@ -22,7 +22,7 @@ export interface DoubtfulCommit {
   readonly byLeader: boolean;
 }
 
-/** A status shows another commitIndex. */
+/** Checks and records a change of the commitIndex in a node's status. */
 export function noteCommit(
   checker: SafetyChecker,
   server: Server,
@@ -52,7 +52,7 @@ export function noteCommit(
   checker.doubtedCommit[server.id] = { index: to, lastIndex: before.lastIndex, by };
 }
 
-/** A leader tells a peer of a commit that the ledger does not have. */
+/** Checks and records a commit that the ledger first learns of from the leaderCommit of an AppendEntries. */
 export function noteAnnounced(
   checker: SafetyChecker,
   server: Server,
@@ -69,7 +69,7 @@ export function noteAnnounced(
   record(checker, server, node, index);
 }
 
-/** A node applies an entry that the ledger does not have as committed. */
+/** Checks and records a commit that the ledger first learns of because a node applies the entry. */
 export function noteApplied(
   checker: SafetyChecker,
   server: Server,
@@ -83,12 +83,18 @@ export function noteApplied(
   if (node.log.termAt(index) === term) record(checker, server, node, index);
 }
 
-/** A log that differs from the committed one is reported when its node commits or applies the difference. */
+/**
+ * Whether a node's log contains the whole committed log. Other rules report a node that commits or applies a
+ * different entry.
+ */
 function followsCommitted({ committedIndex, committed }: Ledger, { chain }: Server): boolean {
   return chain[committedIndex] === committed.chain[committedIndex];
 }
 
-/** Whether all first members begin with an entry. A library may bootstrap with one configuration for each. */
+/**
+ * Whether an entry is part of the bootstrap log, which needs no leader. A library may write one such
+ * configuration for each initial member.
+ */
 function isGiven(ledger: Ledger, { isMirror, role, log }: NodeView, entry: Entry): boolean {
   const { index, kind } = entry;
   if (index <= ledger.givenIndex) return true;
@@ -135,7 +141,10 @@ function record(
   checker.rules.committed(to, currentTerm);
 }
 
-/** `lastIndex`: the end of the leader's log before the call. */
+/**
+ * Raises `commitInDoubt`, unless a simple majority has stored and acknowledged the entry in the leader's
+ * term. `lastIndex` is the end of the leader's log before the call.
+ */
 function weigh(
   checker: SafetyChecker,
   server: Server,
@@ -151,7 +160,10 @@ function weigh(
   checker.rules.commitInDoubt(server, node, doubtfulCommit(checker, entry, configurations, true));
 }
 
-/** The node may have counted some time ago, by the configurations that it had then. */
+/**
+ * Raises `commitInDoubt` when a node announces or applies an entry. The node may have committed it earlier,
+ * so its configurations of that time count too.
+ */
 function weighAct(
   checker: SafetyChecker,
   server: Server,
@@ -167,7 +179,8 @@ function weighAct(
     ...(isDoubted ? doubted.by : []),
     ...configurationsFor(checker, server, node, index, lastIndex),
   ];
-  // Without a status, it is unknown when that was. The entry itself may be what changes the members.
+  // No leader's status shows when the commit happened. The entry may itself be a membership change, so the
+  // configuration before it counts too.
   if (!byLeader || index > node.commitIndex)
     configurations.push(...configurationsFor(checker, server, node, index, index - 1));
   checker.rules.commitInDoubt(
@@ -177,7 +190,10 @@ function weighAct(
   );
 }
 
-/** The usual case, in a plain loop, because it runs for every commit. */
+/**
+ * Whether a majority has stored and acknowledged an entry of the leader's term. A plain loop, because it runs
+ * for every commit.
+ */
 function isConfirmedByMost(
   { nodes, evidence }: Ledger['world'],
   leader: NodeView,
@@ -205,7 +221,10 @@ function doubtfulCommit(
   return { entry, configurations, isStored, isDurable, byLeader };
 }
 
-/** What may have misled a leader for which these nodes were enough. */
+/**
+ * Facts on why a leader may have mistaken `ids` for a quorum: its configuration is joint, or it counted
+ * non-voters.
+ */
 export function quorumFacts(configuration: Configuration, ids: readonly NodeId[]): string[] {
   if (isJoint(configuration)) return ['joint'];
   return 2 * ids.length > configuration.voters.length ? ['enough-with-non-voters'] : [];

@@ -23,11 +23,17 @@ export interface AppendedChange {
   /** Where configurations take effect when they are applied, the entry does not name the members. */
   readonly entry: Entry;
   readonly before: ConfigurationAt;
-  /** The index of the change before this one; 0 if that is applied. */
+  /**
+   * The index of the previous membership change. If changes take effect on apply, 0 once that change is
+   * applied.
+   */
   readonly earlierIndex: LogIndex;
   /** How much of the leader's log is known to be committed. */
   readonly commitIndex: LogIndex;
-  /** `commitIndex` with what the leader may have committed, but shows only after its write. */
+  /**
+   * Like `commitIndex`, but includes a commit that the leader's status will show only after its pending
+   * write.
+   */
   readonly hiddenCommit: LogIndex;
   /** Whether the entry has the same members as the configuration before it. */
   readonly isRepeat: boolean;
@@ -35,10 +41,11 @@ export interface AppendedChange {
 
 const REQUESTS_KEPT = 16;
 
-/** An operator asks a node for a change. */
+/** Records the voters that an operator's membership request asks for. */
 export function noteRequest(ledger: Ledger, node: NodeView, change: MemberChange): void {
   const { voters } = membersAfter(node.configuration, change);
-  // Operators ask again and again, which must not push out a request that still waits in the library.
+  // Drop duplicates and fulfilled requests, so that retries cannot evict a request that still waits in the
+  // library.
   const ended = isSettledLeader(ledger, node) ? [voters, node.configuration.voters] : [voters];
   const others = ledger.askedVoters.filter((asked) =>
     ended.every((one) => countChanged(asked, one) > 0),
@@ -46,7 +53,7 @@ export function noteRequest(ledger: Ledger, node: NodeView, change: MemberChange
   ledger.askedVoters = [...others.slice(1 - REQUESTS_KEPT), voters];
 }
 
-/** Whether a leader has finished all changes, so that the requests for its voters are fulfilled. */
+/** Whether a node leads, and has no membership change or write in progress. */
 export function isSettledLeader(ledger: Ledger, node: NodeView): boolean {
   const { id, role, configuration, configurationIndex, lastApplied } = node;
   return (
@@ -59,7 +66,10 @@ export function isSettledLeader(ledger: Ledger, node: NodeView): boolean {
   );
 }
 
-/** Begins the list with the configuration of the snapshot or of the cluster's start. */
+/**
+ * Resets `server.configurations` after a start or an InstallSnapshot, to the snapshot's or the initial
+ * configuration.
+ */
 export function startConfigurations(
   ledger: Ledger,
   server: Server,
@@ -68,7 +78,7 @@ export function startConfigurations(
   const { about } = ledger.world.raft;
   if (about.membersCountOn === 'apply') {
     server.configurations = configurations.slice(-1);
-    // A node may apply changes as it starts, even before any other has.
+    // A node may apply membership changes during its startup, even before any other node has applied them.
     const newest = Math.max(snapshot?.index ?? 0, ledger.configurations.at(-1)?.index ?? 0);
     ledger.configurations.push(...configurations.filter(({ index }) => index > newest));
   } else if (snapshot !== null) {
@@ -79,7 +89,9 @@ export function startConfigurations(
   else server.configurations = [{ index: 0, configuration: server.initialConfiguration }];
 }
 
-/** Takes over the configurations that a node has applied, where they take effect only then. */
+/**
+ * Records the configurations that a node has newly applied, in a library whose changes take effect on apply.
+ */
 export function adoptApplied(checker: SafetyChecker, server: Server, node: NodeView): void {
   if (checker.world.raft.about.membersCountOn !== 'apply') return;
   for (const known of node.configurations) {
@@ -88,7 +100,7 @@ export function adoptApplied(checker: SafetyChecker, server: Server, node: NodeV
       checker.configurations.push(known);
     if (known.index <= (before?.index ?? 0)) continue;
     server.configurations.push(known);
-    // A node that joined without members knows only a part of them until it has caught up.
+    // A node that joined with an empty configuration knows only some members until it has caught up.
     const previous = checker.configurationAt(known.index - 1)?.configuration;
     if (before === undefined || previous === undefined || repeats(before, known)) continue;
     if (haveSameMembers(before.configuration, previous))
@@ -96,7 +108,10 @@ export function adoptApplied(checker: SafetyChecker, server: Server, node: NodeV
   }
 }
 
-/** A log has a configuration entry. `isNew`: no other log has had it. */
+/**
+ * Records a configuration entry in a node's log, and checks it if a leader has just created it. `isNew`: no
+ * log had it before.
+ */
 export function noteConfiguration(
   checker: SafetyChecker,
   server: Server,
@@ -160,12 +175,18 @@ function waitingCommitOf(
   return counting.some((one) => mayBeAcknowledged(world, node, one, index)) ? index : 0;
 }
 
-/** Some new leaders append the configuration again, in place of a no-op. That changes no quorum. */
+/**
+ * Whether a configuration has the same members as its predecessor. Some new leaders append such an entry in
+ * place of a no-op.
+ */
 function repeats(before: ConfigurationAt, next: ConfigurationAt): boolean {
   return haveSameMembers(before.configuration, next.configuration);
 }
 
-/** The entries after an applied configuration that change it, or may, because they do not name their members. */
+/**
+ * The indexes of the unapplied membership changes up to `last`. An entry that does not name its members
+ * counts as a change.
+ */
 function changesUpTo({ log }: NodeView, applied: ConfigurationAt, last: LogIndex): LogIndex[] {
   const changes: LogIndex[] = [];
   let members: Configuration | undefined = applied.configuration;

@@ -5,7 +5,10 @@ import { hasMajority } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Server } from '../../../server/server.ts';
 
-/** Whether a disk has an entry and its term, or had them when it was wiped after its acknowledgement. */
+/**
+ * Whether a node has stored an entry and a term at least as high. A wiped disk counts if it had the entry,
+ * because its acknowledgement may still arrive.
+ */
 export function stores(server: Server | undefined, entry: Entry): boolean {
   if (server === undefined) return false;
   const { disk } = server;
@@ -14,13 +17,19 @@ export function stores(server: Server | undefined, entry: Entry): boolean {
   return stored !== undefined && isSameEntry(stored, entry);
 }
 
-/** Whether a disk has an entry, but an earlier term, so that it does not count. */
+/**
+ * Whether a disk has an entry, but its stored term is below the entry's. Such a copy does not count toward a
+ * quorum.
+ */
 export function storesWithoutTerm({ disk }: Server, entry: Entry): boolean {
   const written = disk.term < entry.term ? disk.writtenAt(entry.index) : undefined;
   return written !== undefined && isSameEntry(written, entry);
 }
 
-/** The first entry of a leader's term from a configuration to `upTo`, if a majority of that has it on disk (5.4.2). Otherwise 0. */
+/**
+ * An index that the disks prove to be committed, or 0. It is that of the first entry of the leader's term
+ * between a configuration and `upTo`, if a majority of that configuration has stored the entry (paper 5.4.2).
+ */
 export function provenCommit(
   nodes: readonly Server[],
   { log, currentTerm }: NodeView,

@@ -1,5 +1,6 @@
-// A library may store a snapshot in one write, and drop the log that conflicts with it in the next, or at its next start.
-// Until then its log has entries that do not follow the snapshot. What they would break waits until they are found to stay.
+// A library may store a snapshot in one write, and drop its conflicting log in the next write, or at its next
+// start. In between, its log has entries that do not follow the snapshot. The violations that these entries
+// cause are deferred, and reported only if the node keeps the entries.
 
 import type { NodeId } from '../../../../core/index.ts';
 import type { LogWrite } from '../../../common/library.ts';
@@ -7,12 +8,12 @@ import type { Server } from '../../../server/server.ts';
 import type { Ledger } from '../ledger.ts';
 import type { Divergence } from './logs.ts';
 
-/** The entries from `next` on, which a node has kept behind a snapshot. */
+/** The conflicting entries, from `next` on, that a node still has after installing a snapshot. */
 export interface KeptEntries extends Extract<LogWrite, { kind: 'rest-kept' }> {
   readonly id: NodeId;
-  /** The life of the node in which it stored the snapshot. */
+  /** The node's incarnation when it stored the snapshot. Each restart begins a new one. */
   readonly incarnation: number;
-  /** How its log differs from the others because of them. */
+  /** The deferred violation of Log Matching that these entries cause. */
   readonly divergence?: Divergence;
 }
 
@@ -25,7 +26,10 @@ export function isOnDisk({ snapshot, next }: KeptEntries, { disk }: Server): boo
   return disk.base.index >= snapshot.index && disk.writtenAt(next.index)?.term === next.term;
 }
 
-/** Holds a divergence back if kept entries cause it. Returns whether they do. */
+/**
+ * Defers a violation of Log Matching if entries kept after a snapshot cause it. Returns whether it was
+ * deferred.
+ */
 export function deferDivergence(ledger: Ledger, server: Server, divergence: Divergence): boolean {
   const { index } = divergence.entry;
   const kept = ledger.keptEntries.find(

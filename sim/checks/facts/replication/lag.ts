@@ -6,7 +6,10 @@ import type { NodeView } from '../../../common/node-view.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 
-/** The facts of a leader that does not commit `index`, sorted. */
+/**
+ * Sorted facts on why a leader has not committed `index`: either a quorum has the entry, or how the voters
+ * lag.
+ */
 export function commitFacts(
   { nodes }: World,
   { core: leader }: Server,
@@ -22,7 +25,7 @@ export function commitFacts(
   return [...new Set(lacking.flatMap((voter) => lagOf(voter, leader, index) || []))].sort();
 }
 
-/** The first thing that a member lacks. */
+/** The fact that says why a member has not caught up with its leader up to `target`; false if it has. */
 export function lagOf(member: NodeView, leader: NodeView, target: LogIndex): string | false {
   const { log, currentTerm, commitIndex } = member;
   if (currentTerm > leader.currentTerm) return 'member-in-later-term';

@@ -1,4 +1,4 @@
-// Notes in the ledger how logs change: their chained hashes, and what they lose.
+// Follows every change of a log: updates its chained hashes, and detects removed entries and diverging logs.
 
 import type { Entry, LogIndex, Snapshot, Term } from '../../../../core/index.ts';
 import { entryText } from '../../../common/text/describe-entry.ts';
@@ -14,27 +14,30 @@ import { chainAfter, type Seen } from './seen-entries.ts';
 
 export interface Removal {
   readonly index: LogIndex;
-  /** What the log has there now. */
+  /** The entry that replaces the removed one; undefined if the log was only truncated. */
   readonly entry: Entry | undefined;
   /** Whether the entry is committed, and no leader that the node may follow can lack it. */
   readonly isCommitted: boolean;
-  /** Whether it is committed, but the node may follow an earlier leader that had another entry there. */
+  /**
+   * Whether the entry is committed, but in a term that the node has not reached, and an earlier leader had
+   * another entry there.
+   */
   readonly isCommittedLater: boolean;
-  /** Whether the node has acknowledged it to the leader of its present term. */
+  /** Whether the node has acknowledged the entry to the leader of its current term. */
   readonly isAcknowledged: boolean;
   readonly how: 'commit-known' | 'commit-unknown' | 'by-snapshot';
 }
 
 export interface Divergence {
-  /** The entry whose index and term the `first` log with that position had. */
+  /** The entry whose index and term another log had before. `first` describes that log's entry. */
   readonly entry: Entry;
   readonly first: Seen;
-  /** The entries of the two logs where they part. */
+  /** This log's entry at the first index where the two logs differ. `other` is the other log's. */
   readonly own: Entry;
   readonly other: Entry;
 }
 
-/** A log changed from `from` on. */
+/** Checks and records a change of a node's log from index `from` on. */
 export function noteLogChange(
   checker: SafetyChecker,
   server: Server,
@@ -50,7 +53,10 @@ export function noteLogChange(
   noteEntries(checker, server, node, from);
 }
 
-/** Entries that were replaced by equal ones are not removed. */
+/**
+ * Raises `entryRemoved` for the first entry that a call has removed. An entry that was rewritten unchanged
+ * does not count.
+ */
 function findRemoval(
   checker: SafetyChecker,
   server: Server,
@@ -72,7 +78,10 @@ function findRemoval(
   }
 }
 
-/** A snapshot has replaced a log that went on from `from` to `to`. */
+/**
+ * Raises `entryRemoved` if installing a snapshot has dropped any of the entries `from` to `to`, which it does
+ * not cover.
+ */
 export function noteInstalled(
   checker: SafetyChecker,
   server: Server,
@@ -164,22 +173,23 @@ function noteDivergence(
   const { seen, rules } = checker;
   const first = seen.at(entry.index, entry.term);
   if (first === undefined) return;
-  // Go back to where the two logs part.
+  // Walk back to the first index at which the two logs differ.
   let own = entry;
   let other = first;
   while (other.previous !== server.chain[own.index - 1]) {
     const ownBefore = node.log.entryAt(own.index - 1);
     const otherBefore = seen.withChain(own.index - 1, other.previous);
     if (ownBefore === undefined || otherBefore === undefined) break;
-    [own, other] = [ownBefore, otherBefore];
+    own = ownBefore;
+    other = otherBefore;
   }
   const divergence = { entry, first, own, other: other.entry };
   if (!deferDivergence(checker, server, divergence)) rules.logsDiverge(server, node, divergence);
 }
 
 /**
- * A node crashes. Its own entries that were not durable, sent or committed leave no trace, so it may
- * use their positions again if it leads the same term once more.
+ * Forgets the entries that a crashing node has created, but not stored, sent or committed. They leave no
+ * trace, so the node may reuse their index and term if it resumes leading the same term.
  */
 export function forgetUnsent(
   { seen, sentEarly, committed, world }: Ledger,
@@ -194,7 +204,7 @@ export function forgetUnsent(
   }
 }
 
-/** What a log has at an index, where it should have another entry, of the term `expected`. */
+/** Describes, for a report, what a log has at an index where an entry of the term `expected` should be. */
 export function logText({ core }: Server, index: LogIndex, expected?: Term): string {
   const entry = core?.log.entryAt(index);
   if (entry === undefined) return `its log ends at index ${core?.log.lastIndex ?? 0}`;
@@ -206,7 +216,7 @@ export function isCommittedSnapshot({ committed }: Ledger, { index, term }: Snap
   return committed.at(index)?.term === term;
 }
 
-/** Where a node's state comes from, as a fact. */
+/** The fact that says whether a node has a snapshot. */
 export function originOf({ core }: Server): string {
   return (core?.snapshot ?? null) === null ? 'without-snapshot' : 'with-snapshot';
 }

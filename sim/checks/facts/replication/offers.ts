@@ -1,4 +1,5 @@
-// What each leader has last sent to each peer. It tells a leader that is idle from a peer that is deaf.
+// Tracks what each leader has last sent to each peer, to tell a leader that sends nothing from a peer that
+// ignores it.
 
 import type { AppendRequest, LogIndex, NodeId, Term } from '../../../../core/index.ts';
 import type { NodeView } from '../../../common/node-view.ts';
@@ -7,11 +8,14 @@ import type { Packet } from '../../../common/packet.ts';
 /** What a leader has sent to one peer. Ticks are -1 for never. */
 export interface Offer {
   term: Term;
-  /** The last AppendEntries, and the last that had entries. */
+  /** The tick of the last AppendEntries. `entriesAt` is the tick of the last one that had entries. */
   appendAt: number;
   entriesAt: number;
   snapshotAt: number;
-  /** The last commit index in an AppendEntries, and its tick. Some heartbeats and adapters leave it out, as 0. */
+  /**
+   * The last leaderCommit that was sent, at tick `commitAt`. A 0 is skipped, because some heartbeats and
+   * adapters omit it.
+   */
   commitIndex: LogIndex;
   commitAt: number;
 }
@@ -19,7 +23,7 @@ export interface Offer {
 type Request = Extract<Packet, { kind: 'append-request' | 'snapshot-request' }>;
 
 export class Offers {
-  /** By leader and peer: the last offer. */
+  /** Indexed by leader, and then by peer. */
   private offers: ((Offer | undefined)[] | undefined)[] = [];
 
   /** What a leader has sent to a peer in its term. */

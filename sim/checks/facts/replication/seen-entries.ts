@@ -1,40 +1,59 @@
-// Every entry that a log has had, by index and term, with the chained hashes before and up to it.
+// Remembers every entry that any log has had, for the check of Log Matching.
 
 import type { Entry, LogIndex, NodeId, Term } from '../../../../core/index.ts';
 import { positionName } from '../../../common/endpoint.ts';
 import { foldNumber, foldText } from '../../../common/determinism/hash.ts';
 
-/** An entry in the first log that had its position. */
+/**
+ * An entry as it was in the first log that had its index and term, with the chained hashes before and after
+ * it.
+ */
 export interface Seen {
   readonly entry: Entry;
   readonly previous: number;
   readonly chain: number;
-  /** Whose log that was. */
+  /** The node whose log had the entry first. */
   readonly by: NodeId;
 }
 
+/**
+ * The first entry seen at each index and term. A record is never overwritten, because every later log with
+ * that index and term must have the same chained hash. Each record is either in the four parallel arrays, or
+ * in `others`.
+ */
 export class SeenEntries {
-  /** By index, for the first term there. They are columns, to spare the garbage collector. */
+  /**
+   * By index: the first entry seen there. Parallel arrays cost the garbage collector less than objects would.
+   */
   private entry: (Entry | undefined)[] = [];
   private previous: number[] = [];
   private chain: number[] = [];
   private by: NodeId[] = [];
-  /** By position: entries at an index that had one of another term before. */
+  /** By `index@term`: the entries at an index where another entry was seen first. */
   private others = new Map<string, Seen>();
 
-  /** The chained hash of a log that ends with `entry`. Nodes share entries and hashes. */
+  /**
+   * The chained hash of a log that ends with `entry`. Nodes share entry objects, so the hash is usually
+   * cached.
+   */
   chainOf(previous: number, entry: Entry): number {
     return this.sharedChain(previous, entry) ?? chainAfter(previous, entry);
   }
 
-  /** The same, if the first log with an entry at this index had this very entry and the same start. */
+  /**
+   * The cached chained hash, if the first log with this index had the same entry object and prefix. Otherwise
+   * undefined.
+   */
   sharedChain(previous: number, entry: Entry): number | undefined {
     const { index } = entry;
     const isShared = this.entry[index] === entry && this.previous[index] === previous;
     return isShared ? this.chain[index] : undefined;
   }
 
-  /** The hash of the first log that had an entry at this position; undefined when this is it. */
+  /**
+   * Returns the chained hash of the first log that had this index and term. If there was none, records this
+   * one, and returns undefined.
+   */
   chainFirstSeen(
     previous: number,
     entry: Entry,
@@ -71,13 +90,13 @@ export class SeenEntries {
     );
   }
 
-  /** Whether a log has had an entry at `index` whose term fits. Slow. */
+  /** Whether any log has had an entry at `index` whose term satisfies `fits`. Slow. */
   hasTermAt(index: LogIndex, fits: (term: Term) => boolean): boolean {
     const others = [...this.others.values()].map(({ entry }) => entry);
     return [this.entry[index], ...others].some((one) => one?.index === index && fits(one.term));
   }
 
-  /** Frees a position for another entry. */
+  /** Forgets the entry with this index and term, so that another entry may reuse them. */
   forget(index: LogIndex, term: Term): void {
     if (this.entry[index]?.term === term) this.entry[index] = undefined;
     else this.others.delete(positionName(index, term));
@@ -94,7 +113,10 @@ export class SeenEntries {
   }
 }
 
-/** The chained hash of a log that ends with `entry`; the core's own checksums are under test. */
+/**
+ * Extends a log's chained hash by one entry. The built-in Raft's checksums are under test, so they are not
+ * used.
+ */
 export function chainAfter(previous: number, entry: Entry): number {
   let sum = foldNumber(previous, entry.term);
   sum = foldNumber(sum, entry.kind === 'command' ? 1 : entry.kind === 'no-op' ? 2 : 3);

@@ -8,7 +8,10 @@ import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { Keeper } from '../keeper.ts';
 
-/** The state that a node took a snapshot of. The hash is ours, because checksums are under test. */
+/**
+ * A fingerprint of the state of which a node took a snapshot. It has its own hash, because the snapshot's
+ * checksum is under test.
+ */
 interface Taken {
   readonly by: Server['id'];
   readonly length: number;
@@ -17,12 +20,12 @@ interface Taken {
 
 export interface SnapshotUse {
   readonly verb: 'loads' | 'stores';
-  /** What nodes took at its index. */
+  /** The fingerprints of the snapshots that nodes have taken at the same index. */
   readonly taken: readonly Taken[];
 }
 
 export class Snapshots extends Keeper {
-  /** By last index. After a recovery, there may be several states for one index. */
+  /** The fingerprints of all snapshots, by last index. After `recover`, one index may have several states. */
   private taken = new Map<LogIndex, readonly Taken[]>();
   /** By node whose log is too long: its lastApplied when that began, and the limit then. */
   private excess: ({ readonly from: LogIndex; readonly limit: number } | undefined)[] = [];
@@ -45,7 +48,8 @@ export class Snapshots extends Keeper {
   }
 
   private compare(server: Server, snapshot: Snapshot, verb: SnapshotUse['verb']): void {
-    // Whitewater derives the snapshots of a server. `store-differs` checks the real ones.
+    // For a whole server, these snapshots are Whitewater's own stand-ins. `store-differs` checks the real
+    // state.
     if (this.world.raft.about.server !== undefined) return;
     this.rules.usesSnapshot(server, snapshot, {
       verb,
@@ -66,7 +70,10 @@ export class Snapshots extends Keeper {
     }
   }
 
-  /** A log may be too long after a restart or a new policy, but only until the next snapshot is due. */
+  /**
+   * Checks a log's length. A log may be too long after a restart or a new policy, but only until the next
+   * snapshot is due.
+   */
   private measure(server: Server, node: NodeView): void {
     const { id, disk } = server;
     const { lastApplied, log } = node;
@@ -96,7 +103,10 @@ export class Snapshots extends Keeper {
   }
 }
 
-/** A snapshot names the members. A node that joined later does not know the initial ones. */
+/**
+ * Whether a node knows a configuration at or before `upTo`, which a snapshot needs. A node that joined later
+ * lacks the initial one.
+ */
 function knowsMembers({ configurations }: Server, upTo: LogIndex): boolean {
   return configurations.some(
     ({ index, configuration }) => index <= upTo && configuration.voters.length > 0,
