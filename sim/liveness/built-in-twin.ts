@@ -1,10 +1,13 @@
-// The timing requirement excuses a stall even under delays that many Rafts can bear. A new cluster of the
-// built-in Raft with the same timing shows whether another Raft could have recovered.
+// A stall is exempt if delays break the timing requirement, although many Rafts cope with such delays. A new
+// cluster of the built-in Raft with the same timing shows whether recovery was possible.
 
 import { setupProblems } from '../setup.ts';
 import { World } from '../world.ts';
 
-/** A cluster with the voters, timeouts and delays of a world. Undefined if the voters differ in their timing, or one is gone. */
+/**
+ * A new cluster of the built-in Raft with a world's number of voters, timeouts and delays. Undefined if the
+ * voters' timing options differ or are invalid for it, or if a voter is not running.
+ */
 export function builtInTwin(world: World): World | undefined {
   const ids = world.checker.committedConfiguration.configuration.voters;
   const voters = ids.map((id) => world.node(id));

@@ -16,21 +16,27 @@ import { takeOutcome } from './trials.ts';
 import { unrecoverable } from './unrecoverable.ts';
 import { isHeldUp } from '../checks/hold-ups.ts';
 
-/** The members that have not applied the log up to `owed`, or the reason why such members do not count. */
+/**
+ * The members that have not applied the log up to `owed`. If they are exempt, `behind` is empty, and `gap`
+ * says why.
+ */
 interface Lag {
   readonly behind: readonly NodeId[];
   readonly owed: LogIndex;
   readonly gap?: Gap;
 }
 
-/** Lets an idle world catch up. Returns undefined if no member lags. */
+/**
+ * Waits for all members to catch up without a new write. Returns those that lag at the deadline, or undefined
+ * if none does.
+ */
 export function* catchingUp(
   world: World,
   deadline: Deadline,
   isRetimed = false,
   isWorthWaiting?: () => boolean,
 ) {
-  // Clients may still add to the log, and members never reach a moving end.
+  // Fix the target now: clients may still add to the log, and members would never reach a moving target.
   const end = endOf(world);
   while (!world.halted && !hasCaughtUp(world, end)) {
     if (deadline.hasPassed()) {
@@ -65,7 +71,10 @@ function endOf(world: World): LogIndex {
   return world.checks.commands?.all.length ?? Math.max(world.checker.committedIndex, lastIndex);
 }
 
-/** Records the exemptions for what members still lack up to `end`, once all have what they owe. */
+/**
+ * Records the exemptions for committed entries up to `end` that members have not applied, although all have
+ * reached `owed`.
+ */
 function waiveRest(world: World, owed: LogIndex, end: LogIndex): void {
   const { checks, checker, raft } = world;
   const all = Math.min(end, checks.commands?.all.length ?? checker.committedIndex);
@@ -82,7 +91,7 @@ function lagOf(world: World, end: LogIndex, isRetimed: boolean): Lag | undefined
   const owed = Math.min(end, committed(world, members));
   let behind: readonly NodeId[] = members.filter((one) => !has(one, owed)).map(({ id }) => id);
   if (behind.length === 0) {
-    // Without a leader, the next phase fails or has an excuse.
+    // Without a leader, the next phase reports the stall or exempts it.
     if (world.currentLeader() !== undefined) waiveRest(world, owed, end);
     return undefined;
   }
@@ -90,24 +99,26 @@ function lagOf(world: World, end: LogIndex, isRetimed: boolean): Lag | undefined
     world.checks.rules.waive('idle-member-behind/unknown-leader');
     return { behind: [], owed, gap: checkGap('catch-up', 'unknown-leader') };
   }
-  const excuse = unrecoverable(world);
-  if (!excuse || !exemptionFor(world, excuse.code, 'idle-member-behind')) return { behind, owed };
-  if (excuse.code === 'damaged-leader' && hasSteadyLeader(world, liveServers(world)))
+  const exemption = unrecoverable(world);
+  if (!exemption || !exemptionFor(world, exemption.code, 'idle-member-behind'))
+    return { behind, owed };
+  if (exemption.code === 'damaged-leader' && hasSteadyLeader(world, liveServers(world)))
     behind = behindDespiteDamage(world, behind);
   else {
-    const copy = isRetimed ? undefined : retimedCopy(world, excuse);
+    const copy = isRetimed ? undefined : retimedCopy(world, exemption);
     const again = copy && catchUpInCopy(copy, true);
     if (copy !== undefined) takeOutcome(world, copy, 'a better timing');
     behind = behind.filter((id) => again?.behind.includes(id));
   }
   if (behind.length > 0) return { behind, owed };
-  countExcuse(world, excuse.code, 'idle-member-behind');
-  return { behind, owed, gap: checkGap('catch-up', excuse.code, excuse.detail) };
+  countExcuse(world, exemption.code, 'idle-member-behind');
+  return { behind, owed, gap: checkGap('catch-up', exemption.code, exemption.detail) };
 }
 
 /**
- * Those of the members `behind` that have rejected no damaged entry. If all such members are no
- * quorum, the leader cannot commit, and they owe only what it has committed already.
+ * The lagging members that a damaged leader does not exempt, because they have rejected no damaged entry. If
+ * the unaffected members are not a quorum, the leader cannot commit, so they only have to reach its commit
+ * index.
  */
 function behindDespiteDamage(world: World, behind: readonly NodeId[]): readonly NodeId[] {
   const intact = membersOf(world).filter(
@@ -122,7 +133,7 @@ function behindDespiteDamage(world: World, behind: readonly NodeId[]): readonly 
     .map(({ id }) => id);
 }
 
-/** The running voters and learners of the leader's configuration. Without logs, the configuration never changes. */
+/** The running voters and learners of the leader's configuration. All running nodes if no leader is known. */
 function membersOf(world: World): readonly NodeView[] {
   const configuration = world.currentLeader()?.core.configuration;
   return liveServers(world).flatMap(({ id, core }) =>
@@ -130,26 +141,35 @@ function membersOf(world: World): readonly NodeView[] {
   );
 }
 
-/** A leader commits entries of earlier terms only with one of its own (5.4.2). */
+/**
+ * The highest index that a leader can commit without a new write. Older entries need one of its own term
+ * (paper 5.4.2).
+ */
 function committable({ checks }: World, leader: NodeView): LogIndex {
   const { options, log, currentTerm, commitIndex, lastApplied } = leader;
   if (checks.commands !== null) return options.noOp ? checks.commands.all.length : lastApplied;
   return options.noOp || log.lastTerm === currentTerm ? log.lastIndex : commitIndex;
 }
 
-/** What the leader has committed. A leader with an entry of its term also owes what earlier leaders have. */
+/**
+ * The index that members must have applied by the deadline: the leader's commit index. If the leader has an
+ * entry of its term, all that earlier leaders have committed counts too.
+ */
 function committed(world: World, members: readonly NodeView[]): LogIndex {
   if (!isReported(world.raft.about, 'status'))
     return Math.max(0, ...members.map(({ lastApplied }) => lastApplied));
   const leader = world.currentLeader()?.core;
   if (leader === undefined) return 0;
   const { log, currentTerm, commitIndex, lastApplied } = leader;
-  if (world.checks.commands !== null) return lastApplied;
+  if (!world.checks.reportsLog) return lastApplied;
   if (log.lastTerm < currentTerm) return commitIndex;
   return Math.max(commitIndex, Math.min(world.checker.committedIndex, log.lastIndex));
 }
 
-/** A library may show its state machine only commands, and its adapter the other entries with the next one. */
+/**
+ * Whether a node has applied the log up to `index`. Trailing no-ops and configurations only have to be
+ * committed, because a library may report them as applied only with the next command.
+ */
 function has({ lastApplied, commitIndex, log }: NodeView, index: LogIndex): boolean {
   if (lastApplied >= index) return true;
   if (commitIndex < index) return false;

@@ -1,5 +1,5 @@
-// Whether a cluster gets work done for its clients. The commit index does not tell, because it also
-// rises with each no-op.
+// Tracks whether a cluster commits clients' commands. The commit index does not show that, because no-ops
+// raise it too.
 
 import type { Entry, LogIndex } from '../../core/index.ts';
 import type { Listener } from '../listener.ts';
@@ -15,7 +15,7 @@ export class CommittedCommands implements Listener {
     this.lastIndex = world.checker.committedIndex;
   }
 
-  /** Rises whenever the first node applies a newly committed command. */
+  /** A progress counter that rises whenever a command is applied for the first time on any node. */
   get mark(): number {
     return this.world.checks.commands?.all.length ?? this.lastIndex;
   }

@@ -1,5 +1,6 @@
-// Whitewater's clients do not see a server's own answer, so they retry a write that the server has confirmed.
-// The retry would put a lost write back. So before a node takes it, a copy shows what happens without it.
+// Detects a confirmed write that is lost. The simulated clients do not see a whole server's own response, so
+// they retry a write that the server has confirmed, and the retry would hide the loss. So before a node gets
+// the retry, a copy of the cluster runs on without it.
 
 import { submit } from '../clients/simulated-clients.ts';
 import { commandAsk } from '../common/command.ts';

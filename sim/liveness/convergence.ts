@@ -1,7 +1,7 @@
-// The liveness check at the end of a test. All faults end and crashed nodes restart, except those
-// whose disk is wiped or damaged. Then the cluster must get through each phase (phases.ts) in time.
-// Where a fault or the settings make that impossible, the result is not a stall. This is checked at
-// the start and at the end, because damage may be discovered in between.
+// The final check: the liveness check at the end of a test. All faults end and crashed nodes restart, except
+// those whose disk is wiped or damaged. Then the cluster must complete each phase (phases.ts) in time. A
+// stall is exempt if lost data or the settings make recovery impossible. That is checked at the start and
+// again at the deadline, because a node may discover damage in between.
 
 import type { NodeId } from '../../core/index.ts';
 import { findRule } from '../checks/catalogue.ts';
@@ -37,15 +37,26 @@ const NO_OP_ASSUMED =
 const LEADER_UNNAMED =
   'if the library does not track its leader, let the adapter report the sender of the last AppendEntries that the node accepted in its term, or take `status` out of `reports`';
 
-/** Whether a reason for a stall says what the adapter may have to change. Even short reports show those. */
+/**
+ * Whether a line of a stall's explanation suggests a change to the adapter. Even short reports show such
+ * lines.
+ */
 export function isAdapterHint(reason: string): boolean {
   return reason === NO_OP_ASSUMED || reason === LEADER_UNNAMED;
 }
 
-/** `impossible`: a fault took away what a convergence needs, so it is not checked. */
+/**
+ * The state of the liveness check. `impossible`: even a correct Raft might not recover, so the run is exempt.
+ */
 export type ConvergenceState = 'running' | 'converged' | 'stalled' | 'impossible';
 
-/** Checks whether a world recovers. Call `advance` until it no longer returns `running`. */
+/**
+ * Checks whether a cluster recovers once all faults end. Call `advance` until it no longer returns `running`;
+ * from then on, the result stays. `reason` and `code` are set exactly if the result is `impossible`.
+ *
+ * The check advances the world that it is given. Every experiment, such as better timing or one node less,
+ * runs in a copy, so that it cannot change the run's hash.
+ */
 export class Convergence {
   private readonly world: World;
   private readonly recovery: Recovery;
@@ -57,12 +68,17 @@ export class Convergence {
   reason = '';
   /** The code of `reason`. */
   code: Excuse['code'] | undefined;
-  /** Whether this is the final check itself, and no trial in a copy. */
+  /**
+   * Whether this is the test's final check, as opposed to an experiment in a copy or a check of only some
+   * nodes.
+   */
   private readonly isFinal: boolean;
-  /** The check of a copy that has stalled with a better timing, too. Reports are about that one. */
+  /**
+   * Set if a copy of the cluster with better timing has stalled too. Reports then describe that copy's check.
+   */
   private retimed: Convergence | undefined;
   private isRetimed = false;
-  /** Whether only another check reads the result. */
+  /** Whether this is an experiment whose result only another `Convergence` reads. */
   private isTrial: boolean;
 
   /**
@@ -70,7 +86,10 @@ export class Convergence {
    * caller must keep the others from sending anything.
    */
   constructor(world: World, among?: readonly NodeId[] | null);
-  /** @internal For a copy of a world whose check has come to the new write. */
+  /**
+   * Starts at the write phase, in a copy of a world whose faults have already ended.
+   * @internal
+   */
   constructor(world: World, among: readonly NodeId[] | null, from: 'write');
   constructor(world: World, among: readonly NodeId[] | null = null, from?: 'write') {
     this.world = world;
@@ -125,7 +144,8 @@ export class Convergence {
     this.state = 'impossible';
     this.reason = detail;
     this.code = code;
-    if (this.world.checker.checks('convergence')) countExcuse(this.world, code, this.lack().rule);
+    if (this.world.checker.checks('convergence'))
+      countExcuse(this.world, code, this.stallViolation().rule);
     this.world.suspend('convergence', detail, code);
   }
 
@@ -159,7 +179,10 @@ export class Convergence {
     else if (this.recovery.deadline.hasPassed()) this.checkStall();
   }
 
-  /** How the check ends if it writes now. Tried in a copy. Any other failure counts as a stall. */
+  /**
+   * How the check would end if it sent its write now, tried in a copy. A violation or a crash there counts as
+   * a stall.
+   */
   private static tryWrite(world: World): ConvergenceState {
     const copy = world.copy();
     const rest = new Convergence(copy, null, 'write');
@@ -175,21 +198,22 @@ export class Convergence {
     const { world } = this;
     // A retimed copy has already held back the nodes whose shorter timeouts prevent an election, so
     // those timeouts explain no stall there.
-    const excuse: StallExcuse | undefined =
+    const exemption: StallExcuse | undefined =
       unrecoverable(world) ?? (this.isRetimed ? undefined : outrunExcuse(world));
     if (
-      excuse === undefined ||
-      exemptionFor(world, excuse.code, this.lack().rule) === undefined ||
-      this.stallsWithout(excuse.culprit) ||
-      this.stallsRetimed(excuse)
+      exemption === undefined ||
+      exemptionFor(world, exemption.code, this.stallViolation().rule) === undefined ||
+      this.stallsWithout(exemption.culprit) ||
+      this.stallsRetimed(exemption)
     ) {
-      // Only a run that would fail goes on, so that all others keep their hashes.
+      // Extend the deadline only for a run that would otherwise fail, so that all other runs keep their
+      // hashes.
       const isProven = world.halted || this.retimed !== undefined;
       if (isProven || !this.recovery.deadline.extendForLateLeader()) this.endAsStalled();
       if (!isProven && this.state === 'stalled' && this.awaitsRepair()) this.state = 'running';
     } else {
-      if (excuse.code === 'slow-messages') this.compareWithBuiltIn();
-      this.endAsImpossible(excuse);
+      if (exemption.code === 'slow-messages') this.compareWithBuiltIn();
+      this.endAsImpossible(exemption);
     }
   }
 
@@ -209,24 +233,31 @@ export class Convergence {
     world.checks.rules.stalledByDelays(this.missing(), ticks, trial);
   }
 
-  /** The disk is blamed last, and in no trial, so that only a run that would fail is affected. */
+  /**
+   * Ends the check as stalled, unless a slow disk exempts the run. That exemption is tried last, and never in
+   * an experiment, so that it affects only runs that would fail.
+   */
   private endAsStalled(): void {
     const { world, recovery } = this;
     this.state = 'stalled';
     const isProven = world.halted || this.retimed !== undefined;
     if (isProven || this.isTrial || !world.checker.checks('convergence')) return;
-    const excuse = slowDiskExcuse(world, (copy) => {
+    const exemption = slowDiskExcuse(world, (copy) => {
       const rest = new Convergence(copy, recovery.among);
       if (rest.finish() !== 'converged') return false;
       checkClientHistory(copy);
       return true;
     });
-    if (excuse === undefined) return;
-    world.checks.rules.stalledByDelays(this.missing(), world.now - this.startedAt, excuse.detail);
-    this.endAsImpossible(excuse);
+    if (exemption === undefined) return;
+    world.checks.rules.stalledByDelays(
+      this.missing(),
+      world.now - this.startedAt,
+      exemption.detail,
+    );
+    this.endAsImpossible(exemption);
   }
 
-  /** Whether the other nodes stall even without the one that an excuse blames. Tried in a copy. */
+  /** Whether the other nodes stall even without the node that an exemption blames. Tried in a copy. */
   private stallsWithout(culprit: NodeId | undefined): boolean {
     if (culprit === undefined) return false;
     const others = liveServers(this.world).flatMap(({ id }) => (id === culprit ? [] : id));
@@ -239,9 +270,11 @@ export class Convergence {
     return state === 'stalled';
   }
 
-  /** Whether the cluster stalls even without the timing that an excuse blames. Tried in a copy. */
-  private stallsRetimed(excuse: Excuse): boolean {
-    const copy = this.isRetimed ? undefined : retimedCopy(this.world, excuse);
+  /**
+   * Whether the cluster stalls even with better timing, if the exemption blames the timing. Tried in a copy.
+   */
+  private stallsRetimed(exemption: Excuse): boolean {
+    const copy = this.isRetimed ? undefined : retimedCopy(this.world, exemption);
     if (copy === undefined) return false;
     const rest = new Convergence(copy, this.recovery.among, 'write');
     rest.isRetimed = true;
@@ -251,12 +284,12 @@ export class Convergence {
     return this.retimed !== undefined;
   }
 
-  /** What is missing after a stall, in one sentence. */
+  /** One sentence on what a stalled cluster has not achieved. */
   missing(): string {
-    return (this.retimed ?? this).lack().message;
+    return (this.retimed ?? this).stallViolation().message;
   }
 
-  /** What is missing, as a stable code, with the facts that tell its causes apart. */
+  /** The code of the rule that a stall breaks, with the facts and details that tell its causes apart. */
   cause(): {
     readonly rule: string;
     readonly facts: readonly string[];
@@ -266,16 +299,19 @@ export class Convergence {
     if (this.retimed !== undefined) return this.retimed.cause();
     const { idle, write, deadline } = this.recovery;
     const facts = stallFacts(this.world, idle?.owed ?? write.index, deadline.traffic);
-    // Users see a stall, even if its rule is only a convention before the recovery.
-    const { rule, details: ofRun = [] } = this.lack();
+    // A stall is a user-visible failure, even if its rule counts only as a convention during the run.
+    const { rule, details: ofRun = [] } = this.stallViolation();
     const details = [...ofRun, ...stallDetails(this.world, deadline.traffic)];
     return { rule, facts, details, evidence: 'outcome' };
   }
 
-  /** The world whose nodes and events show the stall. Reads are tried in a copy. */
+  /**
+   * The world that a report of the stall should show. That is a copy if the stall was found with reads or
+   * with better timing.
+   */
   get stalledWorld(): World {
     if (this.retimed !== undefined) return this.retimed.stalledWorld;
-    const isOfReads = findRule(this.lack().rule)?.parts?.includes('final-reads') === true;
+    const isOfReads = findRule(this.stallViolation().rule)?.parts?.includes('final-reads') === true;
     return (isOfReads ? this.recovery.unread?.world : undefined) ?? this.world;
   }
 
@@ -284,7 +320,7 @@ export class Convergence {
     return this.retimed?.world;
   }
 
-  private lack() {
+  private stallViolation() {
     return this.world.checks.rules.firstFailure('stalled', this.recovery.stall);
   }
 
@@ -307,7 +343,7 @@ export class Convergence {
       return [...why, CURED, ...(isAssumed ? [NO_OP_ASSUMED] : [])];
     }
     const { read, unaware } = this.recovery.stall;
-    const isUnnamed = unaware.length > 0 && this.lack().rule === 'member-behind';
+    const isUnnamed = unaware.length > 0 && this.stallViolation().rule === 'member-behind';
     if (isUnnamed && this.world.raft.library !== undefined) return [...why, LEADER_UNNAMED];
     return read === undefined ? why : [read.why, ...why];
   }

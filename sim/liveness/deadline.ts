@@ -1,5 +1,5 @@
-// The time that a cluster without faults gets for a step of its recovery. It grows while the settings
-// or a backlog require that.
+// The deadline for one phase of the final check. It is extended if slow settings or a backlog require more
+// time.
 
 import type { Ask, Client } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
@@ -18,10 +18,13 @@ import { Repair } from './repair.ts';
 import { ticksToWinRace } from './term-race.ts';
 import { Traffic } from './traffic.ts';
 
-/** Elections add a few no-ops to the load of clients. More entries in a row without a command are no such load. */
+/**
+ * Elections explain a few no-ops. If more entries than this are committed without a command, they do not
+ * count as progress.
+ */
 const NO_OPS_MAX = 30;
 
-/** The nodes of the newest generation; with `among`, only these. */
+/** The nodes that must recover: those that `recover` has not replaced, limited to `among` if that is given. */
 export function recoveringServers(
   world: World,
   among: readonly NodeId[] | null = null,
@@ -31,35 +34,51 @@ export function recoveringServers(
   );
 }
 
-/** The deadline of one phase. Move the world with `tick`, and while the step is not done, ask `hasPassed` after each. */
+/**
+ * The deadline of one phase. Advance the world with `tick`, and ask `hasPassed` after each tick until the
+ * phase is done.
+ *
+ * Every extension must be bounded, or a livelock would keep the check running for ever. So an extension is
+ * either given once (`hasRaced`, `electedLateAt`), has a limit of its own (`repair`), or needs progress:
+ * `remaining`, `lacking` or `queue` must have shrunk, or clients' commands must have been committed.
+ */
 export class Deadline {
-  /** The tick in which the step must be done. */
+  /** The tick by which the phase must be done. */
   at: number;
-  /** What was sent in the last `listenTicks` before the deadline. Most clusters recover before then. */
+  /**
+   * The messages of the last `listenTicks` before the deadline, which explain a stall. Most clusters recover
+   * before then.
+   */
   readonly traffic = new Traffic();
   private readonly world: World;
   private readonly among: readonly NodeId[] | null;
   readonly startedAt: number;
   private readonly longestTimeout: number;
   private readonly listenTicks: number;
-  /** Watched from the same tick on as `traffic`. */
+  /** Tracks the progress of log repair. It starts together with `traffic`. */
   private repair: Repair | undefined;
   private isRepairWorthwhile: boolean | undefined;
-  /** Ticks of work that were left at the last deadline. */
+  /** The lowest estimate, at any earlier deadline, of the ticks that the cluster still needed. */
   private remaining = Infinity;
-  /** Entries that the logs lacked at the last deadline at which they had made progress. */
+  /** The total of entries that the logs lacked, as of the last deadline at which that total had fallen. */
   private lacking = Infinity;
-  /** The end of the longest log at the first deadline, until the second. */
+  /** The end of the longest log at the first deadline. Cleared at the second deadline. */
   private firstEnd: number | undefined;
-  /** The last tick in which the members had much left to copy, and what was committed then. */
+  /** The last tick in which the members had a replication backlog. `committedIndex` is from that tick. */
   private backlogAt = 0;
   private committedIndex = 0;
-  /** The fewest commands that clients were waiting for, when that was, and what was committed then. */
+  /**
+   * The fewest commands that clients have been waiting for so far, with the tick and the committed index at
+   * that time.
+   */
   private queue: { readonly length: number; readonly at: number; readonly committedIndex: number };
-  /** Watched from the first deadline on. */
+  /** Tracks whether commands are committed. It starts at the first deadline. */
   private commands: CommittedCommands | undefined;
   private hasRaced = false;
-  /** The last tick with a leader, and the first one after an election that took half of the usual time or more. */
+  /**
+   * The last tick with a leader. `electedLateAt` is the end of the first election that took over half of the
+   * usual time.
+   */
   private ledAt: number;
   private electedLateAt: number | undefined;
 
@@ -85,7 +104,10 @@ export class Deadline {
     this.ledAt = this.world.now;
   }
 
-  /** Moves a copy of the world through a phase, which yields for each tick that it needs. */
+  /**
+   * Runs a phase to its end, advancing the world by one tick each time that it yields, and returns its
+   * result.
+   */
   finish<Result>(phase: Generator<unknown, Result>): Result {
     for (;;) {
       const step = phase.next();
@@ -94,7 +116,10 @@ export class Deadline {
     }
   }
 
-  /** Gives the usual time to the leader of a long election, which has used up the time for the rest. Only one leader gets that. */
+  /**
+   * Restarts the deadline from the end of a long election, which has used up the time for the rest of the
+   * phase. Only the first such election counts. Returns whether the deadline moved.
+   */
   extendForLateLeader(): boolean {
     const { world, electedLateAt } = this;
     if (electedLateAt === undefined) return false;
@@ -105,8 +130,9 @@ export class Deadline {
   }
 
   /**
-   * Gives the usual time from the last step of a log repair that is still going on. `isWorthwhile` is
-   * asked once, so that in older editions a run that fails anyway ends in the same tick as ever.
+   * Restarts the deadline from the last step of a log repair that is still advancing. Returns whether it
+   * moved. `isWorthwhile` is asked once, so that in older editions a run that fails anyway keeps its last
+   * tick.
    */
   extendForRepair(isWorthwhile = (): boolean => true): boolean {
     const steppedAt = this.repair?.lastSteadyStep(this.listenTicks);
@@ -149,7 +175,10 @@ export class Deadline {
     this.committedIndex = committedIndex;
   }
 
-  /** Notes whether commits have shortened the queue of the clients' commands. The queue can shrink only so often, so the check ends. */
+  /**
+   * Records whether commits have reduced the number of waiting commands. That number cannot fall for ever, so
+   * the check ends.
+   */
   private noteQueue(): void {
     const { world, queue } = this;
     if (queue.length === 0 || world.edition.awaitsShrinkingQueue !== true) return;
@@ -177,7 +206,7 @@ export class Deadline {
     const damaged = servers.filter(({ condition }) => condition === 'corrupt');
     let from = Math.max(0, ...damaged.map(({ since }) => since));
     const remaining = remainingTicks(world, servers, world.now - this.startedAt);
-    // A cluster that makes progress needs less time at each deadline.
+    // Extend only if the cluster has less work left than at the previous deadline.
     if (
       !this.commitsOnlyNoOps() &&
       from + usual <= world.now &&
@@ -198,14 +227,17 @@ export class Deadline {
     return true;
   }
 
-  /** Whether the logs lack fewer entries than before. A new leader commits nothing until a quorum lacks none. */
+  /**
+   * Whether the logs lack fewer entries than at the last deadline. That is progress even without commits,
+   * because a new leader commits nothing until a quorum has caught up.
+   */
   private lacksFewer(servers: readonly Server[]): boolean {
     if (this.world.edition.awaitsUncommittedBacklog !== true) return false;
     const ends = servers.flatMap(({ core }) => core?.log.lastIndex ?? []);
     const longest = Math.max(...ends);
     const lackingUpTo = (last: number): number =>
       ends.reduce((sum, end) => sum + Math.max(0, last - end), 0);
-    // Retries may still be adding to the backlog. That is ignored only once, so that the check ends.
+    // Client retries may still lengthen the log. Those entries are ignored only once, so that the check ends.
     const isFewer = lackingUpTo(this.firstEnd ?? longest) < this.lacking;
     this.firstEnd = this.lacking === Infinity ? longest : undefined;
     if (isFewer) this.lacking = lackingUpTo(longest);
@@ -213,7 +245,7 @@ export class Deadline {
   }
 }
 
-/** The clients that wait for the result of such a request, apart from those of the checks. */
+/** The test's clients that are waiting for a request of this kind. The checks' own clients are left out. */
 export function waitingFor({ clients }: World, kind: Ask['kind']): readonly Client[] {
   return [...clients.values()].filter(
     ({ number, outstanding }) => !isProbe(number) && outstanding?.operation.ask.kind === kind,

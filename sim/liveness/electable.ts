@@ -1,4 +1,5 @@
-// Which running nodes the rules for votes allow to lead. Source: paper section 5.4.1, thesis chapter 4.
+// Which running nodes could win an election under Raft's voting rules (paper section 5.4.1, thesis chapter
+// 4).
 
 import type { NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
@@ -7,7 +8,7 @@ import type { World } from '../world.ts';
 import { isNewer } from '../checks/facts/elections/receivers.ts';
 import { isReplaced } from '../checks/facts/elections/rivals.ts';
 
-/** The nodes of the newest generation that run and are not paused. */
+/** The nodes that are running and not paused, without those that `recover` has replaced. */
 export function liveServers(world: World): readonly Server[] {
   return world.nodes.filter(({ isLive, generation }) => isLive && generation === world.generation);
 }
@@ -29,7 +30,7 @@ export function couldLead(server: Server, live: readonly Server[]): boolean {
   return hasMajority(newest.configuration, (id) => wouldSupport(id, server, live));
 }
 
-/** Whether a running node would vote for another, or follows it if it leads. */
+/** Whether node `id` is running and would vote for `candidate`, or would follow it if it already leads. */
 export function wouldSupport(id: NodeId, candidate: Server, live: readonly Server[]): boolean {
   const voter = live.find((server) => server.id === id);
   if (voter === undefined) return false;
@@ -38,7 +39,10 @@ export function wouldSupport(id: NodeId, candidate: Server, live: readonly Serve
   return candidate.core?.role.kind === 'leader' || !isAhead(voter, candidate);
 }
 
-/** Whether a log is more up to date than another: its node would refuse to vote (5.4.1). */
+/**
+ * Whether the log of `one` is more up to date than that of `other`, so that `one` would not vote for it
+ * (paper 5.4.1).
+ */
 export function isAhead(one: Server, other: Server): boolean {
   if (one.core === null || other.core === null) return false;
   const a = one.core.log;

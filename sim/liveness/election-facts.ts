@@ -1,4 +1,4 @@
-// Why a stalled cluster has no leader, as facts of its finding.
+// Diagnoses why a stalled cluster has no leader. The resulting facts tell different bugs apart.
 
 import type { NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
@@ -8,16 +8,19 @@ import { couldLead, isAhead, wouldSupport } from './electable.ts';
 import { isIdle } from './timing-requirement.ts';
 import type { Traffic } from './traffic.ts';
 
-/** How the election is stuck, and why. */
+/** Two facts about a cluster without a leader: how the election is stuck, and why. */
 export function electionFacts(world: World, live: readonly Server[], traffic: Traffic): string[] {
-  const able = live.filter((server) => couldLead(server, live));
-  if (able.length === 0) return ['no-node-can-win', obstacle(world, live)];
-  if (!isIdle(world, able)) return ['possible-winner-loses', defeat(able, live, traffic)];
-  const isLeaving = !able.some((server) => countsAsVoter(server, server.id));
+  const electable = live.filter((server) => couldLead(server, live));
+  if (electable.length === 0) return ['no-node-can-win', obstacle(world, live)];
+  if (!isIdle(world, electable)) return ['possible-winner-loses', defeat(electable, live, traffic)];
+  const isLeaving = !electable.some((server) => countsAsVoter(server, server.id));
   return ['possible-winner-does-not-campaign', isLeaving ? 'its-removal-is-open' : 'it-is-a-voter'];
 }
 
-/** What stops the committed voters with the best log. Of several, the one that gets furthest counts. */
+/**
+ * The fact that says why no node can win. It describes the committed voter with the best log that comes
+ * closest to winning.
+ */
 function obstacle({ checker }: World, live: readonly Server[]): string {
   const { configuration, index } = checker.committedConfiguration;
   if (configuration.voters.length === 0) return 'no-voters-left';
@@ -33,9 +36,9 @@ function obstacle({ checker }: World, live: readonly Server[]): string {
     : 'needs-voter-that-is-gone';
 }
 
-/** How far the nodes that could win get. */
-function defeat(able: readonly Server[], live: readonly Server[], traffic: Traffic): string {
-  const voters = able.filter((server) => countsAsVoter(server, server.id));
+/** The fact that says why the nodes that could win keep losing. */
+function defeat(electable: readonly Server[], live: readonly Server[], traffic: Traffic): string {
+  const voters = electable.filter((server) => countsAsVoter(server, server.id));
   if (voters.length === 0) return 'its-removal-is-open';
   const isKnown = (candidate: Server): boolean =>
     hasQuorum(candidate, (id) => {

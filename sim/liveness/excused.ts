@@ -1,5 +1,5 @@
-// Maps each reason why a cluster cannot recover to an exemption. A reason applies only if a broken
-// rule declares it. A reason that blames the timing is tried in a copy with a better one.
+// Maps each reason why a cluster cannot recover to an exemption, which a rule must have declared. If the
+// reason is the timing, a copy of the cluster must still recover with better timing.
 
 import { type ExemptionId, EXEMPTIONS } from '../checks/catalogue.ts';
 import type { Excuse } from '../common/findings/gaps.ts';
@@ -15,9 +15,9 @@ import { setOptions } from '../faults/index.ts';
 import { tripTicks, usualTicks } from './recovery-time.ts';
 
 /**
- * The exemption for a stall, if it has one. `rule` names the step of the final check at which the
- * time was over. A cluster that lacks a quorum, an intact log or a lasting leader may be at any
- * step then, so it gets the exemption for what it lacks.
+ * The exemption for a stall with the reason `code`, or undefined. `rule` is the rule of the phase that missed
+ * its deadline. A cluster without a quorum, an intact log or a lasting leader can be in any phase at that
+ * moment, so it may get another rule's exemption for what it lacks.
  */
 export function exemptionFor(
   world: World,
@@ -29,7 +29,10 @@ export function exemptionFor(
   return declared(isReported(world.raft.about, 'status') ? 'no-leader' : 'no-write', code);
 }
 
-/** Counts why a cluster cannot be expected to recover. Without `rule`, the cluster was not even asked for a write. */
+/**
+ * Records the exemption for a cluster that cannot be expected to recover. Omit `rule` if the check never
+ * began.
+ */
 export function countExcuse(world: World, code: Excuse['code'], rule = 'no-write'): void {
   const id = exemptionFor(world, code, rule);
   if (id !== undefined) world.checks.rules.waive(id);
@@ -41,9 +44,12 @@ function declared(rule: string, code: Excuse['code']): ExemptionId | undefined {
 }
 
 /**
- * If an excuse blames the timing: a copy with fast messages and writes, in which the slow ones are over. Only the
- * built-in Raft also gets varied timeouts and unlimited terms, because a library takes options only at its start.
- * A rival that outruns the possible winners waits for their election.
+ * A copy of the world with better timing, or undefined if the exemption does not blame the timing.
+ *
+ * - Messages and writes are fast, and the slow ones in flight have ended.
+ * - The built-in Raft also gets a wide range of election timeouts, and no `maxLeaderTicks`. A library does
+ *   not, because it takes options only at its start.
+ * - A node that keeps the possible winners behind in terms has its clock stopped until there is a leader.
  */
 export function retimedCopy(world: World, { code }: Excuse): World | undefined {
   if (EXCUSE_TERMS[code].blamesTiming !== true) return undefined;

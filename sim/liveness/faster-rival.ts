@@ -1,5 +1,6 @@
-// A candidate that cannot win must not keep a slower node from winning. It does if the requests that the slower
-// node rejects reset that node's election timer, which paper Figure 2 allows only for a granted vote.
+// Detects a common cause of stalls: a node resets its election timer when it rejects a RequestVote, which
+// Figure 2 of the paper allows only for a granted vote. A candidate that cannot win, but has a shorter
+// timeout, then keeps that node from ever campaigning.
 
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -13,17 +14,20 @@ export interface FasterRival {
   readonly rival: Server;
 }
 
-/** A node that cannot win, but has a shorter timeout than each that can, and asks each for its vote. If some of them campaign, only those count. */
+/**
+ * Finds a node that cannot win, has a shorter election timeout than every possible winner, and requests their
+ * votes. If some possible winners campaign, only those are compared.
+ */
 export function fasterRival(world: World, traffic: Traffic): FasterRival | undefined {
   if (world.currentLeader() !== undefined) return undefined;
   const live = liveServers(world);
-  const able = live.filter((server) => couldLead(server, live));
-  const asking = able.filter(({ id }) =>
+  const electable = live.filter((server) => couldLead(server, live));
+  const asking = electable.filter(({ id }) =>
     traffic.from(id).some(({ kind }) => kind === 'vote-request'),
   );
-  const hopeful = asking.length > 0 ? asking : able;
+  const hopeful = asking.length > 0 ? asking : electable;
   const rival = live
-    .filter((server) => !able.includes(server))
+    .filter((server) => !electable.includes(server))
     .find(({ id, options }) =>
       hopeful.every(
         (one) =>

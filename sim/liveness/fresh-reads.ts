@@ -1,5 +1,5 @@
-// Whether a recovered cluster serves reads: the leader must answer one, and every member must
-// answer or refuse. The reads are sent in a copy, so the world and its hash do not change.
+// Checks that a recovered cluster serves reads: the leader must answer one, and other members must answer or
+// reject one. The reads are sent in a copy, so the world and its hash do not change.
 
 import { NOBODY, type NodeId } from '../../core/index.ts';
 import { clientOf, submit } from '../clients/simulated-clients.ts';
@@ -30,8 +30,8 @@ export interface MissingRead {
 }
 
 /**
- * Sends a read to the leader and to some members. Undefined when all were answered within `ticks`.
- * Members other than the leader may refuse.
+ * Sends a read to the leader and to some members, and returns the first that is not served within `ticks`, or
+ * undefined. Members other than the leader may reject their read.
  */
 export function missingReads(
   world: World,
@@ -61,7 +61,10 @@ function ruleOf({ isAtLeader, isRefused }: MissingRead) {
   return isRefused ? 'leader-refuses-read' : 'leader-ignores-read';
 }
 
-/** A read that is missing time after time, although each leader lasts for as long as nobody reads. */
+/**
+ * Retries the reads after a leader change. Returns the unserved read if every retry fails, although each
+ * leader stays in place in a copy without reads. The reads themselves are then the problem.
+ */
 function missingAgain(copy: World, ticks: number): MissingRead | undefined {
   let missing: MissingRead | undefined;
   for (let count = 0; count < REPEATS; count++) {
@@ -121,7 +124,7 @@ function whySilent({ name, reads, core }: Server, probe: number): string {
   return `${name} does not know yet which entry it must apply before it answers; ${role}`;
 }
 
-/** Whether a node runs, in the newest generation, as a member of the leader's configuration. */
+/** Whether a node of the current cluster is running, and is a member of the leader's configuration. */
 export function isServing(world: World, id: NodeId): boolean {
   const { core, condition, generation } = world.node(id);
   const configuration = world.leader()?.core.configuration;
@@ -129,7 +132,10 @@ export function isServing(world: World, id: NodeId): boolean {
   return generation === world.generation && isMember(configuration, id);
 }
 
-/** Sends a read to a node. Returns a function that says how it ended; undefined until then. */
+/**
+ * Sends a read to a node. Returns a function that gives the read's status, or undefined while the read is
+ * open.
+ */
 function readAt(world: World, to: NodeId, probe: number): () => string | undefined {
   const ask = { kind: 'read', query: 'converged', manner: 'index' } as const;
   const sequence = submit(world, probe, { ask, to, redirects: false });

@@ -1,6 +1,6 @@
-// A phase of the final check before its write: the leader must end a committed joint configuration by
-// itself. A write would make a leader try again that has given up, and so hide that.
-// Source: paper section 6, "it is now safe for the leader to create a log entry describing C-new".
+// A phase of the final check: the leader must leave a committed joint configuration without a new write. A
+// write could wake a leader that has given up, and so hide that bug. Source: paper section 6, "it is now safe
+// for the leader to create a log entry describing C-new".
 
 import { isJoint } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
@@ -9,10 +9,16 @@ import type { World } from '../world.ts';
 import type { Deadline } from './deadline.ts';
 import { patientCopy, takeOutcome } from './trials.ts';
 
-/** The time that a leader gets even if it came shortly before the deadline, in longest election timeouts. */
+/**
+ * The least time that a leader gets to leave a joint configuration, even if elected late, in longest election
+ * timeouts.
+ */
 const LED_TIMEOUTS = 4;
 
-/** Lets an idle world end its joint configuration. Returns the leader that has not begun to, and for how many ticks. */
+/**
+ * Waits for the leader to append C-new. If it does not in time, returns that leader and how many ticks it
+ * had.
+ */
 export function* leavingJoint(world: World, deadline: Deadline) {
   let leader;
   for (;;) {
@@ -29,7 +35,7 @@ export function* leavingJoint(world: World, deadline: Deadline) {
   return undefined;
 }
 
-/** Whether a leader leads for so many more ticks without ending its joint configuration. Tried in a copy. */
+/** Whether a leader keeps leading for `ticks` more without appending C-new. Tried in a copy. */
 function keepsOwing(world: World, { currentTerm }: NodeView, ticks: number): boolean {
   const copy = patientCopy(world);
   const owes = (): boolean => {
@@ -40,7 +46,7 @@ function keepsOwing(world: World, { currentTerm }: NodeView, ticks: number): boo
   return !takeOutcome(world, copy, 'a longer wait') && owes();
 }
 
-/** Whether a leader has a joint configuration to end. */
+/** Whether a node is in a joint configuration that must end without an operator's request. */
 export function isChanging({ configuration }: NodeView): boolean {
   return isJoint(configuration) && configuration.staysJoint !== true;
 }
@@ -50,7 +56,10 @@ export function owesEnd(leader: NodeView): boolean {
   return isChanging(leader) && !awaitsWrite(leader) && changesNotInEffect(leader).length === 0;
 }
 
-/** Without a no-op, a leader may wait for a write, because it changes no members before it has committed in its term (thesis 4.1). */
+/**
+ * Whether a leader without a no-op needs a write before it can leave its joint configuration. It may not
+ * change the configuration before it has committed an entry of its term (thesis 4.1).
+ */
 export function awaitsWrite(leader: NodeView): boolean {
   const { options, log, currentTerm } = leader;
   return isChanging(leader) && !options.noOp && log.lastTerm !== currentTerm;

@@ -22,22 +22,22 @@ import type { World } from '../world.ts';
  */
 export type IsolatedQuorumState = 'recovered' | 'stalled' | 'violated' | 'impossible';
 
-/** The result of the check. */
+/** The result of checking whether a majority recovers without the other nodes. */
 export interface IsolatedQuorumResult {
   readonly state: IsolatedQuorumState;
   /** The copy at the end of the check; the world itself when the check did not start. */
   readonly world: World;
   /** How long the check took. */
   readonly ticks: number;
-  /** Why it is impossible, or what is missing after a stall; empty otherwise. */
+  /** Why recovery is impossible, or what a stalled majority has not achieved; otherwise empty. */
   readonly reason: string;
-  /** Why it is impossible, as a code. */
+  /** The code of the exemption, if recovery is impossible. */
   readonly excuse?: Excuse['code'];
-  /** What kind of stall it is. */
+  /** For a stall: the rule that it breaks, with its facts. */
   readonly cause?: ReturnType<Convergence['cause']>;
   /** The reasons for a stall. */
   readonly why: readonly string[];
-  /** The same as data. */
+  /** The reasons of `why`, as structured data. */
   readonly reasons?: ReturnType<Convergence['reasons']>;
 }
 
@@ -140,7 +140,7 @@ export function drawIsolatedQuorum(
 ): readonly NodeId[] | null {
   const draw = (fits: (server: Server) => boolean) =>
     drawAmong(world, candidatesOf(world, fits), salt, ordinal);
-  // Edition 0.5 chooses other nodes only if these are no majority.
+  // Edition 0.5 prefers nodes with pre-vote, check-quorum and no unapplied change, if those are a majority.
   const isSettled = (server: Server): boolean =>
     server.options.preVote && server.options.checkQuorum && !hasUnknownChange(world, server);
   return (world.edition.prefersSettledQuorums ? draw(isSettled) : null) ?? draw(() => true);
@@ -167,10 +167,13 @@ function drawAmong(
   return chosen.sort((one, other) => one - other);
 }
 
-/** How often a node is included that is not needed for a majority. */
+/** The chance, in percent, of including a node that the majority does not need. */
 const EXTRA_PERCENT = 25;
 
-/** The nodes that can serve among the members of all configurations active in their logs. */
+/**
+ * The usable nodes from which a majority is drawn. Their logs may name further members, so this repeats until
+ * no more appear.
+ */
 function candidatesOf(world: World, fits: (server: Server) => boolean): readonly Server[] {
   let count = -1;
   let servers: readonly Server[] = [];

@@ -12,7 +12,10 @@ import type { World } from '../world.ts';
 export class NewWrite {
   /** What all members must apply: the committed index when the write succeeded. 0 before. */
   index = 0;
-  /** The client that writes, and the number of its request. */
+  /**
+   * The final check's own client, which sends the write. `sequence` numbers its request, and is 0 before the
+   * first.
+   */
   private probe = PROBE;
   private sequence = 0;
   private readonly world: World;
@@ -25,27 +28,31 @@ export class NewWrite {
     this.longestTimeout = longestTimeout;
   }
 
-  /** Does what the write needs in this tick. */
+  /** Called in each tick: sends the write to the leader, repeats it if necessary, and records its success. */
   sendTo({ id, core, roleSince }: RunningServer): void {
     const { world } = this;
     const leadersTakeTurns = world.nodes.some(({ options }) => options.maxLeaderTicks > 0);
     if (this.needsOtherWrite(core) && this.hasEnded) {
-      // If leaders take turns, the index stays, because the members might never reach a moving one.
+      // With `maxLeaderTicks`, keep the target index: members might never reach one that moves with each
+      // leader.
       if (!leadersTakeTurns) this.index = 0;
       this.submit(id);
     }
-    // By following redirects alone, the probe might reach every leader too late.
+    // Send to a new leader directly. By following redirects, the client might reach every leader too late.
     if (leadersTakeTurns && roleSince === world.now) repeatRequest(world, this.probe, id);
     if (this.index === 0) this.pursue(id);
   }
 
-  /** `sendTo`, if the log is not reported. The client finds a node that accepts its write. */
+  /**
+   * Replaces `sendTo` if the log is not reported. The client itself looks for a node that accepts the write.
+   */
   sendToAny(live: readonly Server[], isApplied: () => boolean): void {
     const { world } = this;
     const { id } = live.find((server) => server === presumedLeader(world)) ?? live[0];
     if (this.index === 0) this.pursue(id);
     if (this.index === 0 || isApplied()) return;
-    // Without a no-op, a later leader may need a write of its own, and nothing shows when.
+    // Without a no-op, a new leader may need a write of its own. That cannot be seen here, so write
+    // periodically.
     const isDue = (world.now - this.startedAt) % (2 * this.longestTimeout) === 0;
     if (isDue && live.some(({ options }) => !options.noOp) && this.hasEnded) this.submit(id);
   }
@@ -65,7 +72,10 @@ export class NewWrite {
     return commitIndex < this.index || (hasWork && log.lastTerm < currentTerm);
   }
 
-  /** Sends the write, or takes its result. If the client's session was forgotten, another client tries. */
+  /**
+   * Sends the write, or records its success. If the write has failed, as after a session expires, a new
+   * client tries.
+   */
   private pursue(to: NodeId): void {
     const { world } = this;
     if (this.sequence === 0) return this.submit(to);

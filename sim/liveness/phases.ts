@@ -17,38 +17,53 @@ import { catchingUp, catchUpInCopy, hasCaughtUp } from './catch-up.ts';
 import { isMember } from '../common/majority.ts';
 
 /**
- * `missing`: if `Recovery.deadline` has passed, this is a stall, unless it has an excuse. `waiting`: the
- * phase watches its deadline itself. `stalled`: the phase has failed.
+ * A running phase. It yields once for each tick:
+ *
+ * - `missing`: the phase is not done. After `Recovery.deadline`, that is a stall, unless an exemption
+ *   applies.
+ * - `waiting`: the phase is not done, and watches its deadline itself.
+ * - `stalled`: the phase has failed.
  */
 export type Ticks = Generator<'missing' | 'waiting' | 'stalled', void>;
 
-/** How the check would end if it wrote now, in a copy of this world. */
+/** Tells how the check would end if it sent its write now. It tries that in a copy of the world. */
 type TryWrite = (world: World) => ConvergenceState;
 
 type Phase = (recovery: Recovery, tryWrite: TryWrite) => Ticks;
 
-/** A trial in a copy, such as that of a majority alone, begins with the write. */
+/**
+ * The phases of a liveness check, in order. A check other than the final one, as of a majority alone, begins
+ * with the write.
+ */
 export function phasesOf({ raft }: World, isFinal: boolean): readonly Phase[] {
   if (leavesOut(raft.about, 'clients')) return [follow, isFinal ? answer : answerOverdue];
   return isFinal ? [elect, catchUp, leaveJoint, write, read, answer] : [write, read, answerOverdue];
 }
 
-/** If the log is not reported, any running node may be the leader. Later phases come back here if they lose theirs. */
+/**
+ * Waits for a leader. If the log is not reported, any running node may be one. Later phases call this again.
+ */
 function* elect(recovery: Recovery): Ticks {
   const { world } = recovery;
   const mayHaveLeader = (): boolean =>
-    world.checks.commands === null
+    world.checks.reportsLog
       ? world.currentLeader() !== undefined
       : recovery.servers.some(({ isLive }) => isLive);
   while (!mayHaveLeader()) yield 'missing';
 }
 
-/** At a stage without clients, the members only have to follow one leader. */
+/**
+ * Waits until all members follow one leader. That is all that a Raft must do whose stage has no client
+ * requests yet.
+ */
 function* follow(recovery: Recovery): Ticks {
   while (!recovery.hasEqualLogs()) yield 'missing';
 }
 
-/** Older editions write at once, unless that would hide a failure: such a run then fails as in the newest edition. */
+/**
+ * Waits until all members have caught up without a new write. Older editions skip this phase to keep their
+ * hashes, unless a copy shows that the write would hide a failure.
+ */
 function* catchUp(recovery: Recovery, tryWrite: TryWrite): Ticks {
   const { world } = recovery;
   if (!world.checker.checks('convergence') || hasCaughtUp(world)) return;
@@ -65,7 +80,7 @@ function* catchUp(recovery: Recovery, tryWrite: TryWrite): Ticks {
   if (world.halted || recovery.idle !== undefined) yield 'stalled';
 }
 
-/** Tries the catch-up in a copy. */
+/** Whether a copy of the cluster fails to catch up without a new write. */
 function failsWhileIdle(world: World): boolean {
   const copy = world.copy();
   return unlessCrashed(true, () => {
@@ -77,12 +92,15 @@ function failsWhileIdle(world: World): boolean {
   });
 }
 
-/** Older editions write at once, and wait in a copy. */
+/**
+ * Waits until the leader leaves a joint configuration by itself. Older editions wait in a copy, to keep their
+ * hashes.
+ */
 function* leaveJoint(recovery: Recovery, tryWrite: TryWrite): Ticks {
   const { world } = recovery;
   yield* elect(recovery);
   const leader = world.currentLeader()?.core;
-  if (leader === undefined || world.checks.commands !== null) return;
+  if (leader === undefined || !world.checks.reportsLog) return;
   if (awaitsWrite(leader)) world.checks.rules.waive('idle-joint/no-entry-in-term');
   if (!owesEnd(leader) || !world.checker.checks('convergence')) return;
   const idle = world.edition.failsOnIdleJoint ? world : world.copy();
@@ -92,7 +110,8 @@ function* leaveJoint(recovery: Recovery, tryWrite: TryWrite): Ticks {
   const stuck = idle === world ? yield* steps : deadline.finish(steps);
   if (idle === world) recovery.deadline = new Deadline(world);
   else takeWaivers(world, idle);
-  // If a write would not help either, the cluster is not healthy, or has a worse failure that comes next.
+  // Report this only if a write would end the stall. Otherwise the next phase finds a worse failure, or an
+  // exemption.
   if (stuck !== undefined && tryWrite(idle) === 'converged') {
     // No message has caused the violation.
     world.cause = -1;
@@ -106,7 +125,7 @@ function* write(recovery: Recovery): Ticks {
   for (;;) {
     yield* elect(recovery);
     const leader = world.currentLeader();
-    if (leader !== undefined && world.checks.commands === null) recovery.write.sendTo(leader);
+    if (leader !== undefined && world.checks.reportsLog) recovery.write.sendTo(leader);
     else {
       const live = recovery.servers.filter(({ isLive }) => isLive);
       recovery.write.sendToAny(live, () => recovery.hasEqualLogs());
@@ -116,7 +135,7 @@ function* write(recovery: Recovery): Ticks {
   }
 }
 
-/** Failed reads are repeated after the longest election timeout, if all members still have the write. */
+/** Waits until the cluster serves reads. Failed reads are retried after the longest election timeout. */
 function* read(recovery: Recovery): Ticks {
   const { world, longestTimeout } = recovery;
   const makeCopy = (): World => (recovery.readCopy = patientCopy(world));
@@ -131,7 +150,10 @@ function* read(recovery: Recovery): Ticks {
   }
 }
 
-/** Everything that still waits must end: an adapter's operations, overdue requests, and the clients' requests. */
+/**
+ * Waits for everything that is still open: an adapter's operations, overdue requests, and the clients'
+ * requests.
+ */
 function* answer(recovery: Recovery): Ticks {
   const { world } = recovery;
   const recoveredAt = world.now;
@@ -140,7 +162,10 @@ function* answer(recovery: Recovery): Ticks {
   checkWaitingClients(world, world.now === recoveredAt ? recovery.readCopy : undefined);
 }
 
-/** Where a late answer was only a warning, one that never comes is still a failure. */
+/**
+ * Waits for overdue answers. Even in a run where a late answer only warns, an answer that never comes is a
+ * failure.
+ */
 function* answerOverdue({ world, among, servers }: Recovery): Ticks {
   if (world.failOn === 'convention' || among !== null) return;
   const { requests } = world.checks;
@@ -149,7 +174,10 @@ function* answerOverdue({ world, among, servers }: Recovery): Ticks {
   requests.closeOverdue();
 }
 
-/** An adapter's operation may wait for a quorum, so it must return only now, and only on a member. */
+/**
+ * Waits for adapter-defined operations. They may need a quorum, so they must return only after recovery, and
+ * only on members.
+ */
 function* endOperations(world: World): Ticks {
   const owes = ({ id, operations, hasOpaqueDisk }: Server): boolean =>
     operations.length > 0 &&

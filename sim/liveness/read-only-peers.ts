@@ -6,7 +6,7 @@ import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isServing } from './fresh-reads.ts';
 
-/** Stopped members that a read-only peer can try one after the other within the bound. */
+/** How many stopped members a read-only peer has time to try as its source before the deadline. */
 const STOPPED_MAX = 10;
 
 /** Whether every read-only peer that can get the new write has it. */
@@ -20,7 +20,8 @@ export function arePeersUpToDate(
     if (core?.role.kind !== 'read-only' || core.commitIndex >= target) return true;
     const { source, members } = core.role;
     if (world.nodes.at(source)?.condition === 'up') return !hasSource(world, server);
-    // The peer looks for another source, but cannot try too many stopped members in time.
+    // The peer's source is down. It is exempt if it knows no running member, or too many stopped ones to try
+    // in time.
     const serving = members.filter((id) => isServing(world, id));
     return serving.length === 0 || members.length - serving.length > STOPPED_MAX;
   });

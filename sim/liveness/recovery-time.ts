@@ -11,33 +11,47 @@ import type { AppliedCommands } from '../checks/facts/replication/applied-comman
 import { isBlockedByWrite } from '../checks/hold-ups.ts';
 import { backlogOf } from '../checks/facts/leadership/transfers.ts';
 
-/** The usual bound, in longest election timeouts. */
+/** The usual deadline for recovery, in longest election timeouts. */
 const BOUND_TIMEOUTS = 20;
-/** The bound for a world that only looks for suspects. */
+/** The shorter deadline with `setup.impatient`, for searches that only look for suspected stalls. */
 const IMPATIENT_TIMEOUTS = 6;
 
-/** More messages and writes in sequence than an election, a write and a read need. */
+/**
+ * An upper bound on the sequential messages, each with its write, that an election, a write and a read need
+ * together.
+ */
 const TRIPS = 24;
 
-/** A request for a vote, entries and a snapshot may each wait for one that a fault has lost. */
+/**
+ * How many RPC timeouts a recovery may need: a RequestVote, an AppendEntries and a snapshot may each wait
+ * behind a lost RPC.
+ */
 const RPC_WAITS = 3;
 
-/** Elections drawn to see how often they tie. */
+/** How many elections are sampled to estimate the chance of a split vote. */
 const ELECTIONS_DRAWN = 400;
 
-/** The bound allows for so many ties in a row that only one cluster in this many has more. */
+/**
+ * The deadline allows for so many split votes in a row that only one correct cluster in this many exceeds it.
+ */
 const UNLUCKIEST = 1_000_000_000;
 
-/** When fewer of 100 elections are decided, there is no bound for the time until one is. */
+/**
+ * If a smaller percentage of elections has a winner, no deadline allows for the split votes, and a stall may
+ * be exempt.
+ */
 export const DECIDED_PERCENT_MIN = 20;
 
 /** Conflicting terms in a follower's log that the usual bound allows for. */
 const TERMS_MAX = 10;
 
-/** A follower may need the snapshot in transit, a newer one, and an earlier leader's. */
+/**
+ * How many snapshots a follower may need to catch up: the one in transit, a newer one, and an earlier
+ * leader's.
+ */
 const SNAPSHOTS = 3;
 
-/** What a command takes in a library's own snapshot besides its text, in characters. */
+/** The assumed size of a command in a library's snapshot, beyond its text, in characters. */
 const COMMAND_OVERHEAD = 30;
 
 /** Ticks that a message, and the write that follows it, take at most by the settings. */
@@ -45,7 +59,7 @@ export function tripTicks({ network, settings }: World): number {
   return network.latency.max + settings.diskLatency.max;
 }
 
-/** Ticks in which a healthy cluster usually recovers, elections and requests included. */
+/** The usual deadline for a phase of the recovery, in ticks, before any extension. */
 export function usualTicks(world: World, servers: readonly Server[]): number {
   if (world.setup.impatient === true)
     return Math.max(IMPATIENT_TIMEOUTS * longestTimeout(servers), TRIPS * tripTicks(world));
@@ -53,7 +67,10 @@ export function usualTicks(world: World, servers: readonly Server[]): number {
   return waits + Math.max(BOUND_TIMEOUTS * longestTimeout(servers), TRIPS * tripTicks(world));
 }
 
-/** Far more ticks than a write and then a read through a lagging follower need. `longest`: the longest election timeout. */
+/**
+ * A generous time limit for a write followed by a read at a lagging follower. `longest` is the longest
+ * election timeout.
+ */
 export function requestTicks(world: World, longest: number): number {
   return 2 * longest + TRIPS * tripTicks(world);
 }
@@ -78,8 +95,8 @@ export function remainingTicks(world: World, servers: readonly Server[], elapsed
 }
 
 /**
- * A library that blocks on writes may give each entry of a batch its own write. These are the ticks
- * for all entries that a node lacks, if that node is writing now.
+ * Extra ticks for a node that is blocked by a write now: one write for each entry that it lacks, because a
+ * library that blocks may store a batch entry by entry.
  */
 function storingTicks(world: World, servers: readonly Server[]): number {
   if (world.edition.awaitsBlockedWrites !== true) return 0;
@@ -90,7 +107,7 @@ function storingTicks(world: World, servers: readonly Server[]): number {
   return Math.max(0, ...lacking) * world.settings.diskLatency.max;
 }
 
-/** How many elections may tie in a row by chance alone, when so many of 100 are decided. */
+/** How many split votes in a row the deadline allows for, if `decided` percent of elections have a winner. */
 function electionsNeeded(decided: number): number {
   if (decided < DECIDED_PERCENT_MIN) return 0;
   let elections = 0;
@@ -101,8 +118,8 @@ function electionsNeeded(decided: number): number {
 }
 
 /**
- * How many of 100 elections are decided: those in which enough voters have not campaigned yet when
- * the first request for votes arrives. Timeouts are drawn as nodes draw them.
+ * Estimates the percentage of elections without a split vote, by sampling the nodes' timeouts. An election
+ * has a winner if enough voters have not campaigned yet when the first RequestVote arrives.
  */
 export function decidedPercent(world: World, servers: readonly Server[]): number {
   const { voters } = world.checker.committedConfiguration.configuration;
@@ -133,14 +150,20 @@ function pendingTicksOf(world: World, server: Server): number {
   return Math.max(backlogOf(world, server), isWaiting ? timeoutLeft(core, timeoutGiven) : 0);
 }
 
-/** What is left of a timeout that a node was given. All of it, if the node does not show its timer. */
+/**
+ * The ticks left of an election timeout that the test has set. The whole timeout, if the node does not show
+ * its timer.
+ */
 function timeoutLeft(node: NodeView, given: number): number {
   const inside = insideOf(node);
   if (inside === undefined) return given;
   return inside.electionTimeout === given ? given - inside.electionElapsed : 0;
 }
 
-/** A round trip for each window of entries, piece of a snapshot, and conflicting term. */
+/**
+ * Estimates the ticks that all members need to catch up: a round trip for each window of entries, snapshot
+ * chunk and conflicting term.
+ */
 export function catchUpTicks(world: World, servers: readonly Server[]): number {
   const cores = servers.flatMap(({ core }) => core ?? []);
   const { commands } = world.checks;
@@ -153,9 +176,10 @@ export function catchUpTicks(world: World, servers: readonly Server[]): number {
   const lag = leader.log.lastIndex - committed;
   const readOnly = cores.filter(({ role }) => role.kind === 'read-only').length;
   const { latency } = world.network;
-  // A read-only peer asks for one batch after the other. Batches that overtake others are refused.
+  // Pipelining does not help a read-only peer, which fetches one batch at a time, or if batches can be
+  // reordered and rejected.
   const isPipelined = readOnly === 0 && latency.min === latency.max;
-  // A node that waits for each response may also look for the last common entry one by one.
+  // A leader that waits for each response may also probe for the last common entry one index at a time.
   const waits = rpcTicksOf(world, leader.options) > 0;
   const together = waits
     ? 1
@@ -186,7 +210,10 @@ export function turnTicks({ network, settings }: World): number {
   return 2 * Math.max(1, network.latency.max) + settings.diskLatency.max;
 }
 
-/** `catchUpTicks`, if logs are not reported. Any command that was proposed may be an entry that a node lacks. */
+/**
+ * Replaces `catchUpTicks` if logs are not reported. It assumes that a node may lack every proposed command
+ * that it has not applied.
+ */
 function opaqueCatchUpTicks(
   world: World,
   cores: readonly NodeView[],

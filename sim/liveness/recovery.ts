@@ -1,4 +1,4 @@
-// What the phases of one final check share, and the questions that they ask. No question changes the world.
+// The state that the phases of one liveness check share.
 
 import type { NodeId } from '../../core/index.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
@@ -14,9 +14,13 @@ import { NewWrite } from './new-write.ts';
 import { arePeersUpToDate } from './read-only-peers.ts';
 import { longestTimeout } from './recovery-time.ts';
 
-/** How far a cluster has come when its time is over. */
+/** What a cluster has and has not achieved when its deadline passes. */
 export type Stall = Readonly<Recovery['stall']>;
 
+/**
+ * The progress of one liveness check. The phases set the fields. The getters and methods must not change the
+ * world, because reports call them again after the check has ended.
+ */
 export class Recovery {
   readonly world: World;
   /** If set, only these nodes recover. */
@@ -29,7 +33,10 @@ export class Recovery {
   idle: { behind: readonly NodeId[]; owed: number; isCuredByWrite: boolean } | undefined;
   /** The read that was not served at the last attempt. */
   unread: MissingRead | undefined;
-  /** The copy that got those reads. To copy a library replays its calls, so the last phase goes on in this one. */
+  /**
+   * The copy of the world in which the reads were tried. The last phase reuses it, because copying a library
+   * replays all of its calls.
+   */
   readCopy: World | undefined;
 
   constructor(world: World, among: readonly NodeId[] | null) {
@@ -52,7 +59,7 @@ export class Recovery {
     return this.world.warnings.some(({ rule }) => rule === 'candidate-stays');
   }
 
-  /** What the phases still lack. The rules of the event `stalled` put that into words. */
+  /** What the cluster has achieved so far. The rules that listen to `stalled` turn this into a violation. */
   get stall() {
     const { world, write } = this;
     const leader = world.currentLeader();
@@ -67,7 +74,10 @@ export class Recovery {
       arePeersUpToDate: arePeersUpToDate(world, this.servers, write.index),
       /** A read that was not served, although all members have the new write. */
       read: this.hasEqualLogs() ? this.unread : undefined,
-      /** The members that name no leader, or another one, if nothing else is missing. */
+      /**
+       * The members that do not name the leader in their status, although all have its term and the new
+       * write.
+       */
       unaware: leader === undefined ? [] : this.unawareOf(leader),
       /** Whether the leader has a joint configuration to end. */
       isChanging: leader !== undefined && isChanging(leader.core),
@@ -87,7 +97,7 @@ export class Recovery {
   /** Whether the new write has reached every node that must get it, and no promotion is due. */
   isWritten(): boolean {
     if (this.write.index === 0 || !this.hasEqualLogs()) return false;
-    if (this.among !== null || this.world.checks.commands !== null) return true;
+    if (this.among !== null || !this.world.checks.reportsLog) return true;
     const { unpromoted, arePeersUpToDate: areUpToDate } = this.stall;
     return unpromoted.length === 0 && areUpToDate;
   }

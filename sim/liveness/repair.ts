@@ -17,21 +17,27 @@ import type { Listener } from '../listener.ts';
 import type { World } from '../world.ts';
 import { longestTimeout, turnTicks } from './recovery-time.ts';
 
-/** Each leader begins its own repair. Only so many count, or else endless elections would be progress. */
+/**
+ * Only the repairs of this many leaders count. Each leader starts over, so endless elections would look like
+ * progress.
+ */
 const LEADERS_MAX = 3;
 
 export class Repair implements Listener {
-  /** The ticks that had a step. */
+  /** The ticks in which the repair made progress. */
   private readonly steps: number[] = [];
-  /** The longest time for one step: a leader that lasts sends at least once in each election timeout. */
+  /**
+   * The most ticks that one step of a repair may take. A stable leader sends at least once in each election
+   * timeout.
+   */
   private readonly pace: number;
   private readonly world: World;
-  /** The end of the longest log when the watch began. */
+  /** The end of the longest log when tracking began. Later entries do not count. */
   private readonly end: LogIndex;
   /** No step counts after this tick. */
   private readonly until: number;
   private readonly records = new Map<string, number>();
-  /** Followers whose last response was a rejection. If such a log grows, it is not by a repair that works. */
+  /** The followers whose last response was a rejection. Growth of their logs does not count as progress. */
   private readonly rejecting = new Set<Endpoint>();
   private term: Term | undefined;
   private leaders = 0;
@@ -44,13 +50,14 @@ export class Repair implements Listener {
       ...nodes.map(({ core }) => core?.log.lastIndex ?? 0),
     );
     this.pace = longestTimeout(nodes) + turnTicks(world);
-    // An entry takes one step back and one forward.
+    // Each entry may take two steps: one to probe back past it, and one to send it.
     this.until = now + 2 * this.end * this.pace;
   }
 
   /**
-   * The tick of the last step, if the repair has kept its pace in the last `ticks`, and has gone on into
-   * their second half. A search that keeps starting over sets a record now and then, but only by luck.
+   * The tick of the repair's last step, or undefined unless it has advanced steadily: at its `pace` over the
+   * last `ticks`, and at least once in their second half. A probe that keeps starting over advances only now
+   * and then.
    */
   lastSteadyStep(ticks: number): number | undefined {
     const { now } = this.world;
@@ -62,7 +69,7 @@ export class Repair implements Listener {
   sent(packet: Packet): void {
     if (packet.kind === 'append-request' && packet.term === this.term) {
       const { to, entries, prevLogIndex } = packet;
-      // Some heartbeats name index 0 or the last match, wherever the probe is.
+      // Track heartbeats apart from probes: some have index 0 or the last match as their prevLogIndex.
       this.note(`${entries.length > 0 ? 'probe' : 'heartbeat'} ${to}`, -prevLogIndex);
     } else if (packet.kind === 'append-response' && packet.term === this.term) {
       if (!packet.success) return void this.rejecting.add(packet.from);
@@ -90,11 +97,14 @@ export class Repair implements Listener {
 
   /** The index up to which a node is known to have the leader's log. */
   private copiedBy({ log, lastApplied }: NodeView, leader: NodeView | undefined): LogIndex {
-    if (this.world.checks.commands !== null) return lastApplied;
+    if (!this.world.checks.reportsLog) return lastApplied;
     return leader?.log.holds(log.lastIndex, log.lastTerm) === true ? log.lastIndex : lastApplied;
   }
 
-  /** The first value of a record only says where the repair stands. */
+  /**
+   * Counts a step if `value` beats the best value of this measure so far. The first value only sets the
+   * baseline.
+   */
   private note(record: string, value: number): void {
     const { now } = this.world;
     const best = this.records.get(record);

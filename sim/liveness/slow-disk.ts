@@ -1,8 +1,13 @@
-// A simulated write can take a third of an election timeout, which no real disk needs. A correct Raft can stall on that:
-// 1. It saves for every heartbeat, or several times for each vote, and waits for each write.
-// 2. Messages arrive faster than writes end, so its queue grows for ever. Or each vote comes too late.
-// A race also vanishes on a faster disk. So the writes must explain the stall, and the trial goes on from
-// the stalled state, which keeps whatever a race has broken.
+// The exemption `slow-disk`. A simulated write can take a third of an election timeout, far more than on a
+// real disk. A correct Raft can stall on that:
+//
+// 1. The leader n0 sends a heartbeat in every tick.
+// 2. n1 saves its state for each heartbeat, and waits 3 ticks for the write.
+// 3. n1's queue grows for ever, so it never catches up.
+//
+// Likewise, a Raft that saves several times for each vote may send every vote too late. But a race condition
+// also vanishes on a faster disk. So queued writes must explain the stall, and the copy with fast disks
+// continues from the stalled state, which keeps whatever a race has broken.
 
 import { diskIdleAt, writeBursts } from '../checks/hold-ups.ts';
 import { isReported } from '../common/declared/model.ts';
@@ -17,22 +22,28 @@ import { usualTicks } from './recovery-time.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
 import { patientCopy, unlessCrashed } from './trials.ts';
 
-/** Fewer long bursts of writes may be chance. */
+/** How many long bursts of writes a node must have had for its disk to be blamed. Fewer may be chance. */
 const BURSTS_MIN = 3;
 
-/** Fewer early campaigns may come from ticks that have waited for a write. */
+/**
+ * How many campaigns in quick succession show a broken timer. Fewer may come from ticks that were queued
+ * behind a write.
+ */
 const CAMPAIGNS_MIN = 8;
 
-/** The excuse for a stalled world, if queued writes explain the stall, and a copy with fast disks `recovers`. */
+/**
+ * The exemption `slow-disk`, if queued writes explain a stall and a copy with fast disks `recovers`.
+ * Otherwise undefined.
+ */
 export function slowDiskExcuse(
   world: World,
   recovers: (copy: World) => boolean,
 ): Excuse | undefined {
   const { max } = world.settings.diskLatency;
-  // The built-in Raft never waits with one write for another.
+  // Only libraries are exempt: the built-in Raft never makes one write wait for another.
   if (max === 0 || world.raft.library === undefined) return undefined;
   const live = liveServers(world);
-  // The first half of the time may go to an election, before which there is little to save.
+  // Look only at the second half of the deadline. The first may go to an election, with few writes.
   const ticks = usualTicks(world, live) / 2;
   if (live.some((one) => campaignsEarly(world, one)) || floodsNoOps(world, ticks)) return undefined;
   const reason = backlogReason(live, ticks) ?? burstsReason(world, live, ticks);
@@ -54,12 +65,15 @@ export function slowDiskExcuse(
 function campaignsEarly({ now }: World, { campaigns, options }: Server): boolean {
   const first = campaigns.at(-CAMPAIGNS_MIN);
   if (first === undefined) return false;
-  // With pre-vote, one timeout can start two of these rounds.
+  // With pre-vote, one timeout can start two campaigns: the pre-vote and the vote.
   const timeouts = (options.preVote ? CAMPAIGNS_MIN / 2 : CAMPAIGNS_MIN) - 1;
   return now - first < timeouts * options.electionTimeoutTicksMin;
 }
 
-/** Whether a log ends with so many needless no-ops that they alone keep a disk busy for `ticks`. A term needs one, and so may a read. */
+/**
+ * Whether a log ends with enough needless no-ops to keep a disk busy for `ticks`. The first no-op of a term
+ * is needed, and so may be those for waiting reads.
+ */
 function floodsNoOps(world: World, ticks: number): boolean {
   if (waitingFor(world, 'read').length > 0) return false;
   return liveServers(world).some(({ core }) => {
@@ -79,8 +93,10 @@ function backlogReason(live: readonly Server[], ticks: number): string | undefin
 }
 
 /**
- * The timing requirement of `latencyReason`, with the measured time of a save in place of one write. Without the report
- * `writes`, each operation on a file may be a write. With it, a save is one write, and bursts may come from a livelock.
+ * Explains a stall by bursts of writes that make elections outlast their timeout, or returns undefined. This
+ * is `latencyReason` with a measured burst in place of one write. It applies only if `writes` is not
+ * reported, where one save can be many file operations. Otherwise a save is one write, and bursts may come
+ * from a livelock.
  */
 function burstsReason(world: World, live: readonly Server[], ticks: number): string | undefined {
   if (isReported(world.raft.about, 'writes') || hasSteadyLeader(world, live)) return undefined;

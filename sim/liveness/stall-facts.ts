@@ -1,5 +1,6 @@
-// What tells one cause of a stall from another, as stable codes without nodes, indexes or ticks.
-// The codes name where the cluster is stuck and what its nodes do about it, and leave out what chance decides.
+// Describes a stall by facts: stable codes that say where the cluster is stuck, and what its nodes keep
+// doing. They leave out node ids, indexes, ticks and all else that chance decides, so that one bug gives the
+// same facts.
 
 import type { AppendRequest, LogIndex, NodeId } from '../../core/index.ts';
 import { lagOf } from '../checks/facts/replication/lag.ts';
@@ -14,7 +15,7 @@ import { longestTimeout } from './recovery-time.ts';
 import { isRefusal, type Traffic } from './traffic.ts';
 import { reportsLess } from '../common/declared/model.ts';
 
-/** A leader is new for so many of the longest election timeouts. */
+/** A leader counts as newly elected for this many of the longest election timeouts. */
 const NEW_TIMEOUTS = 5;
 
 /** The facts of a stalled world, sorted. `target`: the index that all members must have applied. */
@@ -27,9 +28,12 @@ export function stallFacts(world: World, target: LogIndex, traffic: Traffic): re
 }
 
 /**
- * What else may have caused a stall: a snapshot that overlaps its receiver's log, or all entries that the leader sends.
- * Or a member that keeps refusing while the leader's requests begin before that member's snapshot, or a faster rival.
- * Or a member without PreVote and CheckQuorum in a later term, whose vote requests a leader with CheckQuorum ignores.
+ * The details of a stall, which name further possible causes:
+ *
+ * - A snapshot overlaps its receiver's log, or all the entries that the leader sends.
+ * - A member keeps rejecting requests that begin before its snapshot.
+ * - A node that cannot win has a shorter election timeout than those that can.
+ * - A member without pre-vote and check-quorum is in a later term, and a leader with check-quorum ignores it.
  */
 export function stallDetails(world: World, traffic: Traffic): readonly string[] {
   const leader = world.currentLeader();
@@ -55,7 +59,7 @@ export function stallDetails(world: World, traffic: Traffic): readonly string[] 
   ]);
 }
 
-/** Where messages or logs are not reported, little more is known than what clients get. */
+/** The coarser facts of a stall, for an adapter that does not report everything. */
 function reportedFacts(world: World, target: LogIndex, traffic: Traffic): readonly string[] {
   const { nodes } = world;
   const term = world.currentLeader()?.core.currentTerm;
@@ -93,7 +97,7 @@ function leaderFacts(
     const lags = members.flatMap((member) => factsOf(member, target));
     if (lags.length > 0) return lags;
   } else if (leader.commitIndex < log.lastIndex) {
-    // Only the voters without its last entry keep a leader from committing.
+    // Only the voters that lack the leader's last entry can keep it from committing.
     const holds = (node: NodeView): boolean =>
       node.currentTerm === leader.currentTerm && node.log.holds(log.lastIndex, log.lastTerm);
     const has = (voter: NodeId): boolean =>
@@ -113,7 +117,7 @@ function leaderFacts(
   return ['log-is-committed', target === 0 && (refuses ? 'leader-refuses' : 'leader-is-silent')];
 }
 
-/** What a member lacks, with what passes between it and its leader. */
+/** The facts of a lagging member: what it lacks, and which messages it keeps exchanging with its leader. */
 function withExchange(lag: string, member: NodeView, leader: NodeView, traffic: Traffic): Facts {
   const requests = traffic.from(leader.id, member.id);
   const answers = traffic.from(member.id, leader.id);

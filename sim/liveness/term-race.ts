@@ -1,7 +1,12 @@
-// A node without pre-vote that has missed a membership change campaigns without asking the new voter, which may
-// be the only node that can win. That voter learns each term from a rejection, and so starts behind. It wins once it
-// has drawn the shorter timeout often enough to campaign first, which takes far more elections than a tie does.
-// If the rival has the shorter timeout, it has begun another term whenever the next request arrives, and the race is lost.
+// A term race can delay or prevent an election in a correct Raft without pre-vote:
+//
+// 1. n1 has missed the addition of the voter n3. Only n3 can win, and it needs n1's vote.
+// 2. n1 keeps campaigning and raising its term, but never asks n3.
+// 3. So n3 learns each term only from n1's rejection, and starts behind.
+// 4. n3 wins once it has drawn the shorter timeout often enough to reach a new term first.
+//
+// That takes far more elections than a split vote does. If n1's timeouts are shorter than n3's, n1 has begun
+// another term whenever n3's next request arrives, and n3 never wins.
 
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -12,13 +17,16 @@ import type { Excuse } from '../common/findings/gaps.ts';
 import { mayVote } from '../common/majority.ts';
 import { timeoutOf } from './timing-requirement.ts';
 
-/** The bound for a race, in longest election timeouts. */
+/** How long a term race may take to elect a leader, in longest election timeouts. */
 const RACE_TIMEOUTS = 400;
 
-/** How far a candidate can fall behind a rival that rejects each of its requests. */
+/** How many terms a candidate can fall behind a rival that rejects each of its requests. */
 const TERMS_BEHIND_MAX = 3;
 
-/** The ticks until such a race elects a leader, tried in a copy. Undefined if there is none, or if it elects none. */
+/**
+ * The ticks until a term race elects a leader, tried in a copy. Undefined if there is no race, or if it
+ * elects nobody.
+ */
 export function ticksToWinRace(world: World, servers: readonly Server[]): number | undefined {
   if (world.setup.impatient === true || world.currentLeader() !== undefined) return undefined;
   const live = servers.filter(({ isLive }) => isLive);
@@ -41,7 +49,10 @@ function isRace(one: Server, rival: Server): boolean {
   return isUnasked(one, rival) && apart <= TERMS_BEHIND_MAX;
 }
 
-/** Whether one of a node's voters is a rival without pre-vote, which campaigns without asking it. */
+/**
+ * Whether the second node is a voter of the first, but campaigns without pre-vote and does not know the first
+ * as a voter.
+ */
 function isUnasked({ core: one }: Server, { core: rival, options }: Server): boolean {
   if (one === null || rival === null || options.preVote) return false;
   return (
@@ -51,20 +62,26 @@ function isUnasked({ core: one }: Server, { core: rival, options }: Server): boo
   );
 }
 
-/** Each node that could win, with each rival that outruns it. Empty if there is a leader, or if one has no such rival. */
+/**
+ * Pairs each possible winner with the rivals that stay ahead of it in terms. Empty if there is a leader, or
+ * if some possible winner has no such rival.
+ */
 export function lostRaces(world: World): readonly { one: Server; rival: Server }[] {
   if (world.currentLeader() !== undefined) return [];
   const live = liveServers(world);
-  const able = live.filter((server) => couldLead(server, live));
-  const races = able.map((one) =>
+  const electable = live.filter((server) => couldLead(server, live));
+  const races = electable.map((one) =>
     live
-      .filter((rival) => !able.includes(rival) && outruns(world, rival, one))
+      .filter((rival) => !electable.includes(rival) && outruns(world, rival, one))
       .map((rival) => ({ one, rival })),
   );
   return races.some(({ length }) => length === 0) ? [] : races.flat();
 }
 
-/** The excuse that the timeouts keep every possible winner behind a rival. */
+/**
+ * The exemption for a stall in which every possible winner stays behind the terms of a rival with shorter
+ * timeouts.
+ */
 export function outrunExcuse(world: World): Excuse | undefined {
   const race = lostRaces(world).at(0);
   if (race === undefined) return undefined;
@@ -73,7 +90,10 @@ export function outrunExcuse(world: World): Excuse | undefined {
   return { code: 'equal-timeouts', detail };
 }
 
-/** Whether a rival stays ahead. Both nodes must campaign, and the slower one must learn the rival's term from each rejection. */
+/**
+ * Whether `rival` stays ahead of `one` in terms only because its timeouts are shorter. Both must keep
+ * campaigning, and `one` must adopt the term of each rejection.
+ */
 function outruns(world: World, rival: Server, one: Server): boolean {
   if (one.core === null || rival.core === null || !isUnasked(one, rival)) return false;
   const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = rival.options;

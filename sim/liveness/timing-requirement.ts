@@ -53,7 +53,10 @@ export function hasSteadyLeader(world: World, servers: readonly Server[]): boole
   return leader !== undefined && world.now - leader.roleSince >= usualTicks(world, servers);
 }
 
-/** Why the slowest messages and writes break the timing requirement. Unlike the hold-up `slow-messages`, this counts a whole election. */
+/**
+ * Explains how the slowest messages and writes break the timing requirement, or returns undefined if they
+ * meet it. Unlike the hold-up `slow-messages`, this counts a whole election.
+ */
 export function latencyReason(world: World, servers: readonly Server[]): string | undefined {
   const message = world.network.latency.max;
   const write = world.settings.diskLatency.max;
@@ -74,13 +77,16 @@ export function latencyReason(world: World, servers: readonly Server[]): string 
   return undefined;
 }
 
-/** The terms in which votes that came too late are looked for. */
+/** How many of a candidate's latest terms are searched for votes that came too late. */
 const RECENT_TERMS = 3;
 
 /**
- * The excuse that a quorum grants its votes, but perhaps after the candidate's RPC or its longest election timeout has ended.
- * `rpcTimeout` is rounded. A library that blocks may start both before its own write, and its voters may store term and
- * vote separately. So may the handler of an RPC, even if the log is written concurrently.
+ * Explains a stall by votes that a quorum grants, but that may arrive after the candidate's RPC or longest
+ * election timeout has expired. Otherwise undefined.
+ *
+ * A vote can take two messages and three writes. A candidate that blocks may start both timers before its own
+ * write. A voter may store term and vote separately, if it blocks or handles the request as an RPC, even with
+ * concurrent log writes. `rpcTimeout` is rounded, so the real limit may be half an election timeout less.
  */
 function lateVotesReason(world: World, servers: readonly Server[]): string | undefined {
   const { rpcTimeout } = designOf(world.raft.about);
@@ -105,7 +111,10 @@ function lateVotesReason(world: World, servers: readonly Server[]): string | und
   return undefined;
 }
 
-/** The excuse that a leader may transfer leadership before a write can reach all members. */
+/**
+ * Explains a stall by a `maxLeaderTicks` so short that leadership moves before a write reaches all members.
+ * Otherwise undefined.
+ */
 function transferReason(world: World, servers: readonly Server[]): string | undefined {
   for (const { name, options } of servers) {
     const { heartbeatTicks, maxLeaderTicks } = options;
@@ -120,9 +129,9 @@ function transferReason(world: World, servers: readonly Server[]): string | unde
 const RECENT_TIMEOUTS = 10;
 
 /**
- * The excuse that two candidates requested votes before either received the other's request, and may do so
- * again and again. Either few elections are decided, or the timeouts of both vary by no more than
- * the time that a request takes.
+ * Explains a stall by repeated split votes, or returns undefined. Two candidates must have requested votes
+ * before either received the other's request, and be likely to do so again: either few elections have a
+ * winner, or the timeouts of both vary by no more than the time that a request takes.
  */
 function tieReason(
   world: World,
@@ -140,7 +149,7 @@ function tieReason(
     const own = recentCampaigns(one, world.now);
     const other = tying.find((each) => {
       const apart = isUnheard(one, each) ? one.options.electionTimeoutTicksMin : ticks;
-      // The campaigns of a black box cannot be seen, so they may have met.
+      // The campaigns of a black box cannot be seen, so assume that they have coincided.
       const isUnseen = !isReported(world.raft.about, 'status');
       return (
         each.id > one.id && (isUnseen || haveMet(own, recentCampaigns(each, world.now), apart))
@@ -175,8 +184,9 @@ export function timeoutOf({ options }: Server): string {
 }
 
 /**
- * The excuse that sending a snapshot takes longer than a node leads, because the next leader starts again with
- * its own. Leadership may just have changed, so every node that might send a snapshot counts.
+ * Explains a stall by a snapshot that takes longer to send than `maxLeaderTicks`, so that each leader starts
+ * over. Otherwise undefined. Leadership may just have changed, so every node that might send a snapshot
+ * counts.
  */
 function snapshotReason(servers: readonly Server[], message: number): string | undefined {
   const cores = servers.flatMap(({ core }) => (core === null ? [] : [core]));

@@ -1,13 +1,18 @@
-// What the nodes of a stalled cluster still say to each other. It shows which of them is stuck.
+// Records the messages that the nodes of a stalled cluster still exchange, which show where it is stuck.
 
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
 import type { Listener } from '../listener.ts';
 
-/** Packets that are kept for each link and kind. A stalled cluster repeats itself. */
+/**
+ * How many packets are kept for each link and kind. A few suffice, because a stalled cluster repeats itself.
+ */
 const KEPT = 4;
 
-/** The last packets of each kind. Requests with entries and refusals are kinds of their own here. */
+/**
+ * The last few packets of each link and kind. AppendEntries with entries, and rejections, are kept apart from
+ * heartbeats.
+ */
 export class Traffic implements Listener {
   private readonly packets = new Map<string, Packet[]>();
   private readonly counts = new Map<string, number>();
@@ -20,7 +25,10 @@ export class Traffic implements Listener {
     this.counts.set(key, (this.counts.get(key) ?? 0) + 1);
   }
 
-  /** How many such packets were sent in all, also before `clear`. */
+  /**
+   * How many packets of this kind were sent on a link since recording began. `clear` does not reset the
+   * count.
+   */
   count(from: Endpoint, to: Endpoint, kind: 'vote-request' | 'vote-response'): number {
     return this.counts.get(`${from} ${to} ${kind} false`) ?? 0;
   }
@@ -45,7 +53,10 @@ export class Traffic implements Listener {
   }
 }
 
-/** Whether heartbeats and their answers would crowd a packet out. */
+/**
+ * Whether a packet carries entries or rejects them. Heartbeats and their responses must not evict such
+ * packets.
+ */
 function isRare(packet: Packet): boolean {
   return packet.kind === 'append-request' ? packet.entries.length > 0 : isRefusal(packet);
 }

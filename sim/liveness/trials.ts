@@ -1,4 +1,4 @@
-// Copies of a world in which the final check tries something out.
+// Helpers for the final check's experiments, which run in copies of the world.
 
 import type { NodeId } from '../../core/index.ts';
 import { ImplementationFailure } from '../common/declared/implementation.ts';
@@ -9,7 +9,10 @@ import { crashNode } from '../server/server-lifecycle.ts';
 import { dropInFlight } from '../faults/messages.ts';
 import { silenceOperators } from '../clients/operators.ts';
 
-/** A copy without the rules that would stop it early, and so hide what it fails to do. */
+/**
+ * Copies a world, without the rules about late answers and stalled commits. They would end an experiment
+ * before it shows its result.
+ */
 export function patientCopy(world: World): World {
   const copy = world.copy();
   copy.checker.suspend('responsiveness');
@@ -17,7 +20,10 @@ export function patientCopy(world: World): World {
   return copy;
 }
 
-/** Takes over what a copy went on past, and the violation that stopped it. Returns whether there is one. */
+/**
+ * Carries a copy's results over to the original world: the violations that the copy continued after, and the
+ * one that halted it. Returns whether one halted it. `tried` names the experiment in the report.
+ */
 export function takeOutcome(world: World, copy: World, tried: string): boolean {
   takeTolerated(world, copy);
   if (copy.violation === undefined) return false;
@@ -41,7 +47,10 @@ export function runUntil(world: World, tick: number, isOver: () => boolean): voi
   while (!isOver() && world.now < tick && !world.halted) world.tick();
 }
 
-/** Crashes all other nodes for good: to the rest, a frozen node looks like a crashed one. */
+/**
+ * Crashes all nodes except `ids`, and keeps them from restarting. To their peers, that is the same as
+ * freezing them.
+ */
 export function freezeOthers(world: World, ids: readonly NodeId[]): void {
   world.rejoining.clear();
   for (const server of world.nodes) {
@@ -55,7 +64,9 @@ export function freezeOthers(world: World, ids: readonly NodeId[]): void {
   world.noteFault(WORLD, `alone ${endpointCodes(ids)}`, text);
 }
 
-/** Messages from frozen nodes must not arrive, and operators must not add frozen nodes. */
+/**
+ * Drops the messages in flight from all nodes except `ids`, and stops operators, who could add a frozen node.
+ */
 export function silenceOthers(world: World, ids: readonly NodeId[]): void {
   dropInFlight(world, { from: world.nodes.map(({ id }) => id).filter((id) => !ids.includes(id)) });
   silenceOperators(world);

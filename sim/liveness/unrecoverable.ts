@@ -18,25 +18,30 @@ import { isReplaced } from '../checks/facts/elections/rivals.ts';
 import { timingExcuse } from './timing-requirement.ts';
 import type { World } from '../world.ts';
 
-/** An excuse for a stall. With a `culprit`, it holds only if the others recover without that node. */
+/**
+ * The reason why a stall is exempt. With a `culprit`, it applies only if the other nodes recover without that
+ * node.
+ */
 export interface StallExcuse extends Excuse {
   readonly culprit?: NodeId;
 }
 
 /** Why no correct implementation could be sure to recover here; undefined if one could. */
 export function unrecoverable(world: World): StallExcuse | undefined {
-  // No fault removes the last voter. The implementation has accepted that change.
+  // An empty configuration is never exempt: no fault causes it, so the implementation has accepted that
+  // change.
   if (world.checker.committedConfiguration.configuration.voters.length === 0) return undefined;
   const live = liveServers(world);
-  const able = live.filter((server) => couldLead(server, live));
-  const isStuck = able.length === 0;
+  const electable = live.filter((server) => couldLead(server, live));
+  const isStuck = electable.length === 0;
   const countsOnApply = world.raft.about.membersCountOn === 'apply';
-  // With members that count once applied, a node may lead with earlier ones until it has caught up.
+  // If changes take effect on apply, a node may lead under an outdated configuration, so check the quorum
+  // even then.
   if (isStuck || countsOnApply) {
     const missing = missingQuorum(world, world.checker.committedConfiguration.configuration);
     if (missing !== undefined) return { code: 'no-majority', detail: missing };
   }
-  // Timing and disturbers explain nothing if no node could win anyway.
+  // If no node could win anyway, neither the timing nor a disruptive node explains the stall.
   if (isStuck) {
     return countsOnApply
       ? excuseOf('no-known-majority', knownQuorumReason(world, live))
@@ -46,18 +51,24 @@ export function unrecoverable(world: World): StallExcuse | undefined {
   // could have won it.
   const isDecided = world.currentLeader() !== undefined;
   const candidates = live.filter(
-    (server) => isDecided || able.includes(server) || !server.options.preVote,
+    (server) => isDecided || electable.includes(server) || !server.options.preVote,
   );
   return (
     damageExcuse(world, live) ??
     timingExcuse(world, live, candidates) ??
-    disturbanceExcuse(world, live, able)
+    disturbanceExcuse(world, live, electable)
   );
 }
 
 /**
- * That the newest members that any running node knows to be committed have no running quorum. If one
- * node knows of later members, it could tell the others, so that is no excuse.
+ * Explains a stall in which the newest configuration that any running node knows to be committed has no
+ * running quorum (`no-known-majority`). Otherwise undefined. Here, changes take effect on apply:
+ *
+ * 1. n0 leads {0 1} and appends its own removal, which n1 stores.
+ * 2. n0 commits the removal, and loses its disk before n1 learns of the commit.
+ * 3. n1 still uses {0 1}, so it needs n0's vote for ever.
+ *
+ * If one running node knew of the commit, it could tell the others, and the stall would not be exempt.
  */
 function knownQuorumReason(world: World, live: readonly Server[]): string | undefined {
   const commitIndex = Math.max(...live.map(({ core }) => core?.commitIndex ?? 0));
@@ -75,7 +86,14 @@ function knownQuorumReason(world: World, live: readonly Server[]): string | unde
   return `${endpointName(replaced[0])} lost its disk and was added again, but no running node knows it yet (${members})`;
 }
 
-/** That members which are in some log, and not committed, have no running quorum. */
+/**
+ * Explains a stall in which an uncommitted configuration in some log has no running quorum (`open-change`).
+ * Otherwise undefined.
+ *
+ * 1. The sole voter n0 appends the addition of n1, which takes effect at once.
+ * 2. n1 loses its disk before it gets the entry, and does not return.
+ * 3. n0 now needs n1 for every commit and every election.
+ */
 function openQuorumReason(world: World, live: readonly Server[]): string | undefined {
   for (const { configuration, index, holder } of activeConfigurations(world, live)) {
     const missing = missingQuorum(world, configuration);
@@ -86,9 +104,9 @@ function openQuorumReason(world: World, live: readonly Server[]): string | undef
 }
 
 /**
- * That a node could win with the committed members, but its log has an uncommitted change (thesis
- * 4.1), and a voter that it needs for that has a newer log. Only nodes that are not running could
- * replace the change.
+ * Explains a stall in which a node could win under the committed configuration, but its log has an
+ * uncommitted change (thesis 4.1), under which it needs a voter with a newer log. Only nodes that are not
+ * running could replace the change. Otherwise undefined.
  */
 function openChangeReason(world: World, live: readonly Server[]): string | undefined {
   const committed = world.checker.committedConfiguration;
@@ -111,19 +129,20 @@ function openChangeReason(world: World, live: readonly Server[]): string | undef
 }
 
 /**
- * That a removed node campaigns without pre-vote. It cannot win, but each campaign starts a new
- * term, so other elections may fail (thesis 4.2.3). `able`: the nodes that could lead.
+ * The exemption for a stall in which a removed node campaigns without pre-vote. It cannot win, but each
+ * campaign starts a new term, so other elections may fail (thesis 4.2.3). `electable` has the nodes that could
+ * lead.
  */
 function disturbanceExcuse(
   world: World,
   live: readonly Server[],
-  able: readonly Server[],
+  electable: readonly Server[],
 ): StallExcuse | undefined {
   for (const { id, campaigned, configurations, options } of live) {
     if (options.preVote || campaigned === null || campaigned.isOrdered) continue;
     if (world.now - campaigned.tick > 2 * options.electionTimeoutTicksMax) continue;
     const newest = configurations.at(-1);
-    const departure = departureOf(world, id, newest?.index ?? 0, able);
+    const departure = departureOf(world, id, newest?.index ?? 0, electable);
     if (departure === undefined) continue;
     const knows =
       newest?.index === departure.index
@@ -144,21 +163,24 @@ function departureOf(
   world: World,
   id: NodeId,
   known: LogIndex,
-  able: readonly Server[],
+  electable: readonly Server[],
 ): ConfigurationAt | undefined {
   const { committedConfiguration: committed } = world.checker;
   if (known < committed.index && !mayVote(committed.configuration, id)) return committed;
-  return able
+  return electable
     .flatMap(({ configurations }) => configurations.slice(-1))
     .find(({ configuration, index }) => index >= known && !isMember(configuration, id));
 }
 
-/** That a fault damaged an entry of the leader, so that a follower refuses it. */
+/**
+ * The exemption for a stall in which a fault has corrupted an entry of the leader, so that a follower rejects
+ * it.
+ */
 function damageExcuse(world: World, live: readonly Server[]): StallExcuse | undefined {
   const leader = world.currentLeader();
   if (leader === undefined || leader.damagedIndex === 0) return undefined;
-  const excuse = excuseOf('damaged-leader', damageReason(leader, live));
-  return excuse && { ...excuse, culprit: leader.id };
+  const exemption = excuseOf('damaged-leader', damageReason(leader, live));
+  return exemption && { ...exemption, culprit: leader.id };
 }
 
 function damageReason(leader: Server, live: readonly Server[]): string | undefined {
@@ -167,7 +189,7 @@ function damageReason(leader: Server, live: readonly Server[]): string | undefin
       continue;
     return `entry ${appendRefused.index} of ${leader.name}, the leader, is damaged, and ${name} rejects it`;
   }
-  // Where leaders with the same damage take turns, the newest may not have sent its entry yet.
+  // If several leaders in turn have the same corrupt entry, the newest may not have sent it yet.
   const { damagedIndex } = leader;
   const stuck = live.find(
     ({ core, eventCounts }) =>

@@ -1,5 +1,6 @@
-// The last phase of the final check: the writes and reads for which clients still wait must end too. The check's own
-// requests prove only that some get through. The clients wait in a copy, so the world and its hash do not change.
+// The last phase of the final check: the writes and reads for which clients still wait must get a result too.
+// The check's own requests prove only that some requests get through. The clients retry in a copy, so the
+// world and its hash do not change.
 
 import { clientEndpoint } from '../common/endpoint.ts';
 import type { Ask, Client } from '../../core/client/index.ts';
@@ -20,13 +21,19 @@ import { unrecoverable } from './unrecoverable.ts';
 import { CommittedCommands } from './committed-commands.ts';
 import { waitingFor } from './deadline.ts';
 
-/** A busy cluster is watched for so many rounds, and one more for each client. */
+/**
+ * The most rounds of retries, plus one for each waiting client. A cluster that is still busy then is reported
+ * as not checked.
+ */
 const ROUNDS_MAX = 40;
 
-/** Elections may tie for a long time, but not for so many rounds. */
+/**
+ * This many rounds in a row without serving a client count as a livelock. Split votes alone do not last that
+ * long.
+ */
 const FRUITLESS_ROUNDS_MAX = 30;
 
-/** Every library must take a command of so many characters. */
+/** Every library must accept a command of up to this many characters. */
 const SHORT_COMMAND = 64;
 
 export function checkWaitingClients(world: World, readCopy: World | undefined): void {
@@ -35,9 +42,11 @@ export function checkWaitingClients(world: World, readCopy: World | undefined): 
 }
 
 /**
- * A backlog may take any time, so only rounds without a commit or an election count against the deadline.
- * But elections and no-ops serve no client: a leader that campaigns whenever it gets a certain write is
- * never idle. So the check also ends after many rounds in a row without a command or an answer.
+ * Lets the waiting clients retry in `copy`, round by round, and reports to `world` if they get no result.
+ *
+ * A backlog may take any time, so only rounds without a commit or an election count against the deadline. But
+ * elections and no-ops serve no client: a leader that campaigns whenever it gets a certain write is never
+ * idle. So the check also ends after many rounds in a row without a committed command or a result.
  */
 function serve(world: World, copy: World, isRetimed: boolean): void {
   const round = requestTicks(copy, longestTimeout(copy.nodes));
@@ -65,7 +74,7 @@ function serve(world: World, copy: World, isRetimed: boolean): void {
     if (waiting.every((one) => isTooLong(copy, one, traffic))) return omit(world, 'long-command');
     idleTicks = isLivelock ? fruitless * round : idleTicks + round;
     if (idleTicks <= usualTicks(copy, copy.nodes) + catchUpTicks(copy, liveServers(copy))) continue;
-    // What excuses the check's own write excuses the clients' requests, on the same terms.
+    // The exemptions for the final check's own write also apply to the clients' requests.
     const excuse = unrecoverable(copy) ?? slowDiskExcuse(copy, servesAll);
     const exemption = excuse && exemptionFor(copy, excuse.code, 'no-write');
     if (excuse === undefined || exemption === undefined) {
@@ -108,13 +117,16 @@ function isTooLong(copy: World, { number, outstanding }: Client, traffic: Traffi
   return lengthOf(outstanding?.operation.ask) > longest && possibleLeaders(copy).some(rejects);
 }
 
-/** Any node of a black box may lead. */
+/** The current leader, or all running nodes if the adapter does not report roles. */
 function possibleLeaders(copy: World): readonly Server[] {
   const isBlackBox = !isReported(copy.raft.about, 'status');
   return liveServers(copy).filter((server) => isBlackBox || server === copy.currentLeader());
 }
 
-/** Without a no-op, a new leader answers reads only after a write (paper section 8), and no client has one. */
+/**
+ * Whether reads are legally stuck: a leader without a no-op serves them only after a write (paper section 8),
+ * and no client has one.
+ */
 function awaitsWrite(copy: World): boolean {
   const leader = copy.currentLeader()?.core;
   const needsWrite = leader?.options.noOp === false && leader.log.lastTerm !== leader.currentTerm;
