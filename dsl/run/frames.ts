@@ -1,5 +1,5 @@
-// The place of a test in its text: the blocks that are being executed, one inside the other. Plain data and references to the
-// immutable tree, so that a running test can be copied.
+// The interpreter's call stack: the nested blocks that a test is executing. It holds only plain data and
+// references to the immutable syntax tree, so that a running test can be copied.
 
 import type { Operand, Statement } from '../syntax/ast.ts';
 import type { Variables } from '../syntax/test-case.ts';
@@ -10,13 +10,13 @@ export interface Place {
   readonly statement: Statement;
   readonly file: string;
   readonly variables: Variables;
-  /** For a statement that acts later: the line of the test's file that its effects are traced with. */
+  /** For a deferred statement: the line in the test's own file to which the trace attributes its effects. */
   readonly line?: number;
   /** Whether a random run generated it. Such a statement is skipped if it cannot be carried out. */
   readonly isGenerated?: boolean;
-  /** Whether it is carried out between two events. */
+  /** Whether a trigger such as `when` or `at tick` runs the statement, which then cannot let time pass. */
   readonly isInside?: boolean;
-  /** Errors that its requests may end with. */
+  /** The errors that the statement's requests may end with, without failing the test. */
   readonly allowed?: readonly string[];
 }
 
@@ -27,13 +27,12 @@ export interface Frame {
   variables: Variables;
   /** Offset of the next statement. */
   next: number;
-  /** Rounds left after this one. */
+  /** How many iterations of a `repeat` remain after the current one. */
   rounds: number;
-  /** For a random run, the source of its statements, and its own line. */
+  /** For `run random`: the generator of its statements, and the `run random` line itself. Otherwise null. */
   readonly random: { readonly stream: RandomStream; readonly place: Place } | null;
 }
 
-/** A frame for a block. */
 export function frameOf(
   statements: readonly Statement[],
   file: string,
@@ -43,7 +42,6 @@ export function frameOf(
   return { statements, file, variables, next: 0, rounds, random: null };
 }
 
-/** A frame for a random run. */
 export function randomFrame(stream: RandomStream, place: Place): Frame {
   return { ...frameOf([], place.file, place.variables), random: { stream, place } };
 }
@@ -69,12 +67,10 @@ export class FrameStack {
     this.frames = [...frames];
   }
 
-  /** The number of frames. */
   get depth(): number {
     return this.frames.length;
   }
 
-  /** The innermost frame. */
   get top(): Frame | undefined {
     return this.frames.at(-1);
   }
@@ -123,9 +119,13 @@ export class FrameStack {
     return caller === undefined ? 0 : (begunIn(caller)?.span.line ?? 0);
   }
 
-  /** A place that keeps its line in `file` after the call of its definition has returned. */
+  /**
+   * Stores the current line of `file` in the place, for a statement that acts after its definition has
+   * returned.
+   */
   pin(file: string, place: Place): Place {
-    // In V8, a spread with a new field gets a new shape each time, which slows every reader down.
+    // Not a spread: V8 would give each result a new hidden class, which slows down all code that reads a
+    // `Place`.
     return Object.assign({}, place, { line: this.lineIn(file, place) });
   }
 
@@ -140,7 +140,6 @@ export class FrameStack {
   }
 }
 
-/** The statement of a frame that began last. */
 function begunIn({ statements, next }: Frame): Statement | undefined {
   return statements[Math.max(0, next - 1)];
 }

@@ -1,5 +1,6 @@
-// Counts what a run costs, in work instead of time, so that a budget ends at the same step on every machine and in every
-// thread. It sees only the simulated world, so remembered answers and guesses change nothing.
+// Measures the cost of a run in units of work instead of time, so that a budget ends at the same step on every
+// machine and thread. The meter sees only the simulated world, so cached and speculative adapter calls do not
+// affect the count.
 
 import type { Listener, World, WorldView } from '../../sim/index.ts';
 import type { TestResult } from './results/result.ts';
@@ -7,31 +8,31 @@ import type { TestResult } from './results/result.ts';
 /** What each step costs. The unit is a tick of one node. */
 const WORK = {
   tick: 2,
-  /** Behind an adapter. The fast path of the built-in Raft shows no messages to listeners. */
+  /** Charged only with an adapter, because the built-in Raft's fast path does not show messages to listeners. */
   message: 4,
-  /** For each node of a new or a copied world. */
+  /** Charged for each node when a world is created or copied. */
   node: 60,
-  /** An adapter that has crashed starts again. */
+  /** The cost of restarting an adapter process that has crashed. */
   restart: 6_000,
-  /** An adapter that does not answer is awaited twice. */
+  /** The cost of an adapter that hangs, whose timeout has to expire twice. */
   silence: 400_000,
 };
 
 const REPEATS_PER_WORK = 3;
 
-/** Leaves a run from wherever it is, even from a `settle` or a copied world. */
+/** Thrown to abort a run that exceeds its work limit, even inside a `settle` or a copied world. */
 class Exhausted extends Error {}
 
-/** Measures one run and its copies, and ends it once it takes more than `most`. */
+/** Counts the work of one run and its copies, and aborts the run when the work exceeds `most`. */
 export class Meter implements Listener {
   work = 0;
-  /** It may change while the run goes on. */
+  /** The work limit. The caller may change it during the run. */
   most: number;
-  /** Whether it has ended the run, whose result then means nothing. */
+  /** Whether the meter has aborted the run. If so, the run's result must be ignored. */
   isExhausted = false;
   private readonly world: World;
 
-  /** Listens to a world from now on. */
+  /** Creates a meter that counts the work of `world` from now on. */
   static of(world: World, most = Infinity): Meter {
     const meter = new (world.raft.library === undefined ? Meter : MessageMeter)(world, most);
     world.listen(meter);
@@ -53,7 +54,7 @@ export class Meter implements Listener {
     return this;
   }
 
-  /** What the end of the run costs besides. */
+  /** The extra work to charge if the run ended with a crashed or hung adapter. */
   aftermathOf({ verdict, failure }: TestResult): number {
     if (this.isExhausted || failure === undefined || this.world.raft.library === undefined)
       return 0;
@@ -76,7 +77,7 @@ class MessageMeter extends Meter {
     this.add(WORK.message);
   }
 
-  /** An adapter copies a node by repeating its calls. */
+  /** An adapter copies a node by replaying its calls, so the cost of a copy grows with the messages so far. */
   override copy(world: WorldView): Listener {
     this.work += Math.floor(this.messages / REPEATS_PER_WORK);
     return super.copy(world);

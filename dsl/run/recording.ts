@@ -1,5 +1,5 @@
-// A recording of a run: its statements in the order in which they were carried out, including generated ones, without variables
-// and blocks. Run as a plan, it comes to the same hash.
+// A recorded run: all statements in execution order, including generated ones, with variables substituted and
+// blocks unrolled. Replaying it gives the same hash.
 
 import { DEFAULT_EDITION, type EditionName, type Strictness } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
@@ -12,14 +12,13 @@ import { withValues } from './with-values.ts';
 
 /** The statements that a run carried out. */
 export interface Recording extends Strictness {
-  /** The seed of its random draws. */
   readonly seed: string;
-  /** Default: that of its test. */
+  /** The edition of the run. Default: the test's edition. */
   readonly edition?: EditionName;
   readonly statements: readonly Statement[];
 }
 
-/** How a recording is written down. */
+/** Options for printing a recorded run. */
 export interface RecordingText {
   /** Comments at the top, without their `#`. Each can be any text, also of several lines. */
   readonly comments?: readonly string[];
@@ -29,7 +28,7 @@ export interface RecordingText {
   readonly withoutPlan?: boolean;
 }
 
-/** A recording as a file with one test, a plan. */
+/** Prints a recorded run as a scenario file. */
 export function recordingText(
   test: TestCase,
   recording: Recording,

@@ -1,5 +1,5 @@
-// The nodes that a word names. A role, such as `followers`, picks among the members. A group, such
-// as `running`, is about processes, and also has those that were removed.
+// Resolves a selector word to nodes. A role, such as `followers`, picks among the cluster's members. A group,
+// such as `running`, picks among all processes, including removed members.
 
 import {
   type Edition,
@@ -13,7 +13,7 @@ import { fewOf, SELECTOR_ALIASES } from '../syntax/vocabulary.ts';
 
 const OF_STATUS: readonly string[] = ['leader', 'old-leader', 'followers', 'candidates'];
 
-/** `word` is in lower case. */
+/** The nodes that a lower-case selector word, such as `leader` or `running`, matches now. */
 export function nodesCalled(word: string, world: World, edition: Edition): readonly Server[] {
   if (OF_STATUS.includes(word)) requireReport(world.raft.about, 'status');
   switch (word) {
@@ -47,8 +47,8 @@ export function nodesInRole(role: string, world: World, edition: Edition): reado
 }
 
 /**
- * A member of the newest committed configuration counts. So does a new voter that campaigns or leads
- * before its addition is committed, because the cluster would otherwise seem to have no leader.
+ * Whether a role can select the node. Members of the newest committed configuration count. So does a new voter
+ * that campaigns or leads before its addition is committed, or the cluster would seem to have no leader.
  */
 export function countsAsMember({ id, core, generation }: Server, world: World): boolean {
   if (generation !== world.generation) return false;
@@ -94,8 +94,8 @@ function oldLeader(world: World, edition: Edition): readonly Server[] {
 }
 
 /**
- * `a follower`: the first of its role on which a fault matters. Nodes that are down, paused or cut
- * off come last, and before them those that have no vote or are about to lose it.
+ * Resolves a selector such as `a follower`, preferring nodes on which a fault matters. Healthy nodes that keep
+ * their membership come first, then other healthy nodes, and last those that are down, paused or cut off.
  */
 function someOf(word: string, world: World, edition: Edition): readonly Server[] {
   const plural = SELECTOR_ALIASES.get(word);

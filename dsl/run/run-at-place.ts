@@ -1,4 +1,4 @@
-// What a statement gets of its test. It is a class, because closures for every statement cost time.
+// The `Run` that each statement receives. It is a class because creating closures for every statement is slow.
 
 import type { Trial } from '../../sim/explore/index.ts';
 import type { Statement } from '../syntax/ast.ts';
@@ -35,7 +35,7 @@ export class RunAtPlace implements Run {
   }
 
   noteRole(word: string): void {
-    // In a condition, other nodes matter only if they give another result.
+    // Conditions are handled separately: they get a warning only if edition 1.1 would change their result.
     if (!('condition' in this.place.statement.action))
       this.outcome.warnings.laterMeanings.lookedUp(this.place, word);
   }

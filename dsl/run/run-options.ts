@@ -21,7 +21,6 @@ export interface Invariant {
   check(world: World): string | undefined;
 }
 
-/** How a test is run. */
 export interface RunOptions {
   /** The seed of tests without a `seed` line. Default '1'. */
   readonly seed?: string;
@@ -29,27 +28,33 @@ export interface RunOptions {
   readonly edition?: EditionName | undefined;
   /** Keep the trace, so that a failure has the events before it. */
   readonly trace?: boolean;
-  /** Record which situations occur, for `TestResult.coverage`. */
+  /** Record which coverage points the run reaches, for `TestResult.coverage`. */
   readonly coverage?: boolean;
   /** Ids of properties that are not checked, to test the checks. */
   readonly disabled?: readonly string[];
   /** Report the implementation's own assertions without stopping the run. The default for a test that expects a planted bug to violate a property. */
   readonly lenient?: boolean;
-  /** @internal For the shrinker, which confirms each result without it. See `Setup.impatient`. */
+  /**
+   * @internal Saves time for the shrinker, which confirms each result without this option. See
+   * `Setup.impatient`.
+   */
   readonly impatient?: boolean;
-  /** Rules and expectations that are known to break. The run goes on past them, and lists them in `TestResult.tolerated`. */
+  /** Known bugs to accept. The run continues past them, and lists them in `TestResult.tolerated`. */
   readonly known?: readonly FindingPattern[] | undefined;
   /** The weakest evidence that fails the test. Weaker findings are in `TestResult.warnings`. Default: what the adapter asks for, or `convention`. */
   readonly failOn?: EvidenceKind | undefined;
   /** Codes of rules that do not apply. Outcomes cannot be waived. */
   readonly waive?: readonly string[] | undefined;
-  /** How far the Raft is written. A test that needs more is skipped. Default: everything is tested. */
+  /**
+   * How much of Raft is implemented. A test that needs a later stage is skipped. Default: everything is
+   * tested.
+   */
   readonly stage?: Stage | undefined;
   /** Run the test as if it had no `expect violation` line. */
   readonly ignoreExpectedViolation?: boolean;
   /** Skip statements that cannot be carried out, as a `plan` line does. */
   readonly plan?: boolean;
-  /** Go on without a statement that the implementation turns out to refuse, as a random run does. */
+  /** Skip only the statement, not the test, if it turns out to be unsupported, as a random run does. */
   readonly skipsLacks?: boolean;
   /** Skip the test if it names a fault or a cluster size outside the library's model, as the suite does. */
   readonly staysInModel?: boolean | undefined;
@@ -63,7 +68,7 @@ export interface RunOptions {
   readonly onLastStatement?: () => void;
   /** Generates the statements of `run random`. Without it, such a line ends the test. */
   readonly random?: RandomPort;
-  /** How `explore` searches, and what hears that a search starts or is refused. */
+  /** Limits for `explore`, and callbacks for when a search starts or cannot start. */
   readonly explore?: Pick<ExploreOptions, 'megabytes' | 'worlds'> & {
     readonly onStart?: (search: Exploration) => void;
     readonly onRefusal?: (refusal: Refusal) => void;

@@ -13,20 +13,26 @@ import type { Scope } from './scope.ts';
 import type { Wait } from './actions/waits.ts';
 import type { Watcher } from './watcher.ts';
 
-/** What the parts of a run share. */
+/**
+ * The state that the interpreter, the watcher and the outcome of one run share. A copy of the run gets its own
+ * `world` and `frames`, and shares all other values, so those must be replaced and never mutated.
+ */
 export interface RunState {
-  /** A session replaces it by later forms, with more statements. */
+  /** A `Session` replaces the test whenever more statements are added. */
   test: TestCase;
   frames: FrameStack;
-  /** The variables of its `let` lines. They outlast the frames of a session. */
+  /**
+   * The variables that `let` has bound. They are kept here because a `Session` replaces `frames` for each
+   * input.
+   */
   remembered?: Variables;
-  /** The events before the last written line that did more than wait, check or show. */
+  /** The event counts just before the last user's line that did more than wait, check or show. */
   eventsBeforeAction?: EventTallies;
   readonly options: RunOptions;
   /** Whether statements that cannot be carried out are skipped. */
   readonly isPlan: boolean;
   readonly world: World;
-  /** Random runs begun so far. Each draws differently. */
+  /** How many `run random` lines have begun. The count gives each of them different draws. */
   randomRuns: number;
 }
 
@@ -39,12 +45,15 @@ export interface Run extends Scope {
   readonly watcher: Watcher;
   /** A copy of the test as it is now, in which further lines can be tried. */
   trial(): Trial;
-  /** The statement in a line that the program itself wrote. */
+  /** Parses a line that Whitewater itself has generated, and that must be valid. */
   parse(line: string): Statement;
-  /** Lets no statement follow before this is over. */
+  /** Blocks the next statement, and lets time pass, until the wait is over. */
   wait(what: Wait): void;
-  /** Ends the test with a failure of this statement, even in a plan. */
+  /** Fails the test at this statement, even in a recorded run. */
   fail(problem: Problem, verdict?: 'failed' | 'broken'): void;
-  /** Carries out another statement in its place, which may end with the `allowed` errors. Returns the client that gets the answer, or a problem. */
+  /**
+   * Executes a nested statement, whose requests may end with the `allowed` errors. Returns a problem, or for
+   * an operator's request the client that gets the response.
+   */
   perform(statement: Statement, allowed?: readonly string[]): number | Problem | undefined;
 }

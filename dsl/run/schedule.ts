@@ -1,5 +1,5 @@
-// What happens by the clock, between two ticks: faults with `for N` end, and then the statements of `at tick`, `after` and
-// `every` run.
+// Runs what is scheduled between two ticks: first faults with `for N` end, and then the statements of
+// `at tick`, `after` and `every` run.
 
 import type { Operand, Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
@@ -9,7 +9,7 @@ import { withValues } from './with-values.ts';
 import type { Run, RunState } from './run.ts';
 import { ticksOf } from './scope.ts';
 
-/** A change that ends by itself. */
+/** The undo record of a fault with `for N`, which is due `ticks` ticks after the fault began. */
 interface TimedChange extends Change {
   readonly place: Place;
   readonly since: number;
@@ -29,10 +29,13 @@ interface Timer {
 /** The timed faults and statements of one run. */
 export class Schedule {
   private readonly state: RunState;
-  /** By key, the oldest first. The newest is in effect. */
+  /**
+   * The active timed faults on each piece of state, oldest first. No list is empty, and its last fault is the
+   * one in effect. Copies of a run share the lists, so they are replaced and never mutated.
+   */
   private changes = new Map<unknown, readonly TimedChange[]>();
   private timers: readonly Timer[] = [];
-  /** How many nodes `changes` knows of. */
+  /** Nodes with an id below this count already have undo records for the faults that they inherited. */
   private nodeCount = 0;
 
   constructor(state: RunState) {
@@ -63,7 +66,10 @@ export class Schedule {
     ];
   }
 
-  /** Notes what a statement is about to change. Without a duration, the change outlasts earlier timed ones. */
+  /**
+   * Call before a statement changes the world. With a duration, schedules the undo. Without one, the change is
+   * permanent, and cancels any pending undo of the same state.
+   */
   note(changes: () => readonly Change[], duration: Operand | null, run: Run): void {
     if (duration === null) {
       if (this.changes.size === 0) return;
@@ -103,7 +109,7 @@ export class Schedule {
     );
   }
 
-  /** Ends the faults whose time is over, each under the line of its statement. */
+  /** Ends the faults that have expired. The trace attributes each end to the line that injected the fault. */
   endFaults(): void {
     const { world } = this.state;
     const { trace } = world;
@@ -133,7 +139,15 @@ export class Schedule {
     return due.map(({ place, statement }) => ({ ...place, statement }));
   }
 
-  /** Removes the changes whose time is over. Returns those that were in effect. */
+  /**
+   * Removes the expired faults, and returns those that must be undone now. Faults on the same state can
+   * overlap:
+   *
+   * 1. `lose 10% for 20` saves the rate 0%.
+   * 2. `lose 50% for 30` saves the rate 10%.
+   * 3. The first fault expires. It is not in effect, so nothing is undone, but the second takes over its undo.
+   * 4. The second fault expires, and restores 0%.
+   */
   private takeEnded(): readonly TimedChange[] {
     const { world } = this.state;
     const isOver = ({ beganAt, since, ticks }: TimedChange): boolean =>
@@ -144,7 +158,7 @@ export class Schedule {
       const kept: TimedChange[] = [];
       let over: TimedChange | undefined;
       for (const change of changes) {
-        // If the change before it is over, this one must put back what was there before both.
+        // If the previous fault has expired, this one must restore the value from before both.
         const { undo, heirs } = over ?? change;
         const next: TimedChange = { ...change, undo, heirs };
         over = isOver(change) ? next : undefined;

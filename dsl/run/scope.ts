@@ -1,4 +1,4 @@
-// The nodes, numbers and ranges that a running statement names.
+// Evaluates a statement's operands to nodes, numbers and ranges.
 
 import type { NodeId } from '../../core/index.ts';
 import {
@@ -20,13 +20,13 @@ import { nodesCalled } from './roles.ts';
 export interface Scope {
   readonly world: World;
   readonly variables: Variables;
-  /** @internal Gives the words the meaning of another edition, for a trial that must not change the world. */
+  /** @internal Evaluates operands as this edition would, for comparison only, so the world must not change. */
   readonly laterEdition?: Edition;
   /** @internal Called with each role or group that is looked up. */
   noteRole?(word: string): void;
 }
 
-/** The edition that says what the words mean. */
+/** The edition under which operands are evaluated. */
 export function editionOf({ world, laterEdition }: Scope): Edition {
   return laterEdition ?? world.edition;
 }
@@ -41,7 +41,7 @@ export function nodesOf(selector: Operand, scope: Scope): readonly NodeId[] {
   const { world } = scope;
   const index = operand.kind === 'number' ? operand.value : nodeIndex(operand.text);
   if (index !== undefined) {
-    // The test names nodes before they join. It was checked that they do.
+    // A test can name a node before it joins. The parser has checked that some line adds the node.
     if (index < NODES_MAX && scope.laterEdition === undefined) world.makeRoom(index);
     return index < world.nodes.length ? [index] : [];
   }
@@ -50,7 +50,7 @@ export function nodesOf(selector: Operand, scope: Scope): readonly NodeId[] {
   return nodesCalled(word, world, editionOf(scope)).map((server) => server.id);
 }
 
-/** Nodes, or the one client `c1`, as ends of links. */
+/** Like `nodesOf`, but also resolves clients such as `c1`, which can be ends of links. */
 export function endpointsOf(selector: Operand, scope: Scope): readonly Endpoint[] {
   const operand = resolved(selector, scope.variables);
   if (operand.kind === 'set') {
@@ -74,7 +74,10 @@ export function coveredBy(selector: Operand, scope: Scope): readonly Endpoint[] 
   return [...new Set([...ends, ...faults.everyNode(scope.world)])];
 }
 
-/** The same for several selectors. `all` includes a new node that another of them names. */
+/**
+ * `coveredBy` for each selector. Resolving one may create a node, and `all` is then resolved again to include
+ * it.
+ */
 export function coveredByEach(
   selectors: readonly Operand[],
   scope: Scope,
@@ -89,7 +92,7 @@ export function textOf(operand: Operand, { variables }: Pick<Scope, 'variables'>
   return valueText(resolved(operand, variables));
 }
 
-/** The value of a number. Other operands were refused before the test ran. */
+/** The value of a number. Other operands were rejected before the test ran. */
 export function numberOf(operand: Operand, scope: Pick<Scope, 'variables'>): number {
   const value = resolved(operand, scope.variables);
   return value.kind === 'number' ? value.value : 0;

@@ -1,4 +1,4 @@
-// `cluster of … with …` and `set …`: from the words of the language to the settings of the world.
+// Translates `cluster of … with …` and `set …` into settings of the simulated world.
 
 import { type Options, optionProblems, DEFAULT_OPTIONS } from '../../core/index.ts';
 import type { WorldSetup } from '../../sim/index.ts';
@@ -58,7 +58,7 @@ export function setupProblems(setup: ClusterSetup): readonly string[] {
   return optionProblems({ ...DEFAULT_OPTIONS, ...setup.options });
 }
 
-/** The options that setting a property means. */
+/** The Raft options that `set PROPERTY VALUE` changes. `electionTimeout` sets both ends of the range. */
 export function optionsOf(
   property: string,
   operand: Operand,

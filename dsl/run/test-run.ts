@@ -47,7 +47,7 @@ import { Watcher } from './watcher.ts';
 
 /** The most steps that one call of `advance` takes. */
 const STEPS_PER_ADVANCE = 10_000;
-/** Ticks between two checks whether a test has ended. */
+/** How many ticks `runOnce` simulates in each call of `advance`. */
 const STRIDE = 10_000;
 /** Families of statements that wait, check or show. */
 const PASSIVE: ReadonlySet<string | undefined> = new Set(['time', 'conditions', 'showing']);
@@ -81,11 +81,17 @@ function runOnce(test: TestCase, options: RunOptions): TestResult {
   return run.result();
 }
 
-/** One run of one test. Call `advance` until it returns true, then `result`. */
+/**
+ * The interpreter for one run of one test. Call `advance` until it returns true, then `result`.
+ *
+ * A run first executes its statements, then checks that the cluster recovers (`convergence` is set), and last
+ * checks the client history. While `waiting` is set, ticks pass and the next statement does not begin. All
+ * progress is kept in fields, none on the call stack, so a run can pause or be copied without changing its
+ * hash.
+ */
 export class TestRun {
-  /** The seed that its random draws follow. */
   readonly seed: string;
-  /** Whether a refusal that arrives inside a block is reported only after that block. */
+  /** Whether a request that is rejected during a block fails the test only after the block has ended. */
   finishesBlocks = false;
   private readonly state: RunState;
   private readonly outcome: Outcome;
@@ -97,8 +103,8 @@ export class TestRun {
   private convergence: Convergence | null = null;
   /** Statements carried out so far. */
   private executed = 0;
-  /** Events taken so far. */
-  private taken = 0;
+  /** How many trace events `takeEvents` has handed out. */
+  private eventsTaken = 0;
   private recorded: Statement[] = [];
   /** Whether more statements may follow the last one. */
   private isOpen: boolean;
@@ -218,7 +224,7 @@ export class TestRun {
     this.outcome.hasEnded = true;
   }
 
-  /** A separate run in the same state, which goes on the same way. Not during the final recovery. */
+  /** An independent run in the same state, with the same future. Throws during the final recovery. */
   copy(): TestRun {
     if (this.convergence !== null && !this.hasEnded) {
       throw new Error('a run cannot be copied during its final recovery');
@@ -229,7 +235,7 @@ export class TestRun {
     copy.waiting = this.waiting;
     copy.recorded = [...this.recorded];
     copy.executed = this.executed;
-    copy.taken = this.taken;
+    copy.eventsTaken = this.eventsTaken;
     return copy;
   }
 
@@ -239,7 +245,7 @@ export class TestRun {
     this.watcher.check();
   }
 
-  /** Gives more statements to an open run that has none left, and the later form of its test that has them. */
+  /** Gives more statements to an open run that has none left. `test` is the extended test that contains them. */
   continueWith(test: TestCase, statements: readonly Statement[]): void;
   /** @deprecated Pass the statements. */
   continueWith(test: TestCase, done: number, upTo: number): void;
@@ -285,8 +291,8 @@ export class TestRun {
   takeEvents(): readonly TraceEvent[] {
     const { trace } = this.state.world;
     if (trace === null) return [];
-    const events = trace.since(this.taken);
-    this.taken = trace.count;
+    const events = trace.since(this.eventsTaken);
+    this.eventsTaken = trace.count;
     if (!showsTrace(this.state.test)) trace.forget();
     return events;
   }
@@ -298,7 +304,10 @@ export class TestRun {
     return this.convergence === null && this.state.frames.isDone;
   }
 
-  /** Carries out one statement, or waits for it. `busy`: it has spent some milliseconds on a search. */
+  /**
+   * Executes one statement, or continues its wait. Returns `busy` if a search has taken a while and should
+   * yield.
+   */
   private step(until: number): 'busy' | void {
     const { world, frames } = this.state;
     if (world.halted) return this.outcome.reportViolation();
@@ -306,7 +315,8 @@ export class TestRun {
     if (this.outcome.unreached !== undefined) return this.leaveOutRest();
     if (this.waiting !== null) return this.continueWaiting(until);
     const frame = frames.top;
-    // The operator still sends what the lines have asked for, under the test's faults.
+    // After the last line, time passes with the faults still active until the operator has sent its queued
+    // requests.
     if (frame === undefined && world.carefulOperator?.hasBacklog === true) return void this.tick();
     if (frame === undefined) return this.finishStatements();
     const place = frame.random === null ? frames.next(frame) : this.generate(frame.random);
@@ -327,7 +337,7 @@ export class TestRun {
     return statement === null || statement === 'busy' ? statement : generated(statement, place);
   }
 
-  /** A copy that takes lines on behalf of the statement at `place`. */
+  /** A copy of the run in which `explore` can try lines. Failures are attributed to the statement at `place`. */
   private trial(place: Place): Trial {
     const copy = this.copy();
     const { world } = copy.state;
@@ -373,12 +383,15 @@ export class TestRun {
     return false;
   }
 
-  /** Carries out a statement. Those inside a `when` or `at event` are recorded with it. */
+  /**
+   * Executes and records a statement. One `inside` a trigger such as `when` is already recorded with that
+   * trigger.
+   */
   private execute(place: Place, where: 'here' | 'inside' = 'here'): void {
     const { world, options, test, frames } = this.state;
     const { statement, variables } = place;
     if (options.without?.has(statement) === true) return;
-    // Random runs are limited by their ticks.
+    // Generated statements do not count towards the limit, because a random run is bounded in ticks.
     if (place.isGenerated !== true && !this.count(place)) return;
     if (world.trace !== null) world.trace.line = frames.lineIn(test.file, place);
     world.cause = -1;
@@ -405,9 +418,11 @@ export class TestRun {
     if (!isRandom && !PASSIVE.has(kind?.family))
       state.eventsBeforeAction = eventTallies(state.world);
     const mayBeSkipped = isRandom || state.options.open;
+    const mayLackFeatures = (state.options.raft ?? state.world.setup.stage) !== undefined;
+    const findLack = isRandom ? lackForStatement : lackForWritten;
     const lack =
-      mayBeSkipped === true && (state.options.raft ?? state.world.setup.stage) !== undefined
-        ? (isRandom ? lackForStatement : lackForWritten)(
+      mayBeSkipped === true && mayLackFeatures
+        ? findLack(
             action,
             state.world.raft.about,
             state.world.edition,
@@ -421,11 +436,11 @@ export class TestRun {
         watcher.schedule.note(kind.changes.bind(kind, action, run), duration, run);
     }
     try {
-      const departure = (isRandom ? departureOf : writtenDepartureOf)(
+      const excludedFault = (isRandom ? departureOf : writtenDepartureOf)(
         action,
         state.world.raft.about,
       );
-      if (departure !== undefined) faults.noteDeparture(state.world, departure);
+      if (excludedFault !== undefined) faults.noteDeparture(state.world, excludedFault);
       const watch = outcome.warnings.beginFault(kind?.effect, action, run);
       const watchSubstitutes = outcome.warnings.beginSubstitutes(kind, action, run);
       const answer = kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;
@@ -474,7 +489,7 @@ export class TestRun {
     return !this.state.world.halted && !this.hasEnded && this.outcome.unreached === undefined;
   }
 
-  /** After a line of the suite that could not be done, the cluster must still recover. */
+  /** Skips the remaining lines of an inconclusive suite test. The final recovery is still checked. */
   private leaveOutRest(): void {
     this.waiting = null;
     this.state.frames = new FrameStack();
@@ -501,7 +516,7 @@ export class TestRun {
     this.outcome.checkAnswers();
     if (world.halted || this.hasEnded || progress === 'running') return;
     const isStalled = progress === 'stalled' && world.checker.checks('convergence');
-    // A change of the last lines may only now have been put off, and must not end in silence.
+    // A late rejection may have put a membership change back in the operator's queue. Wait for its outcome.
     if (!isStalled && world.carefulOperator?.hasBacklog === true) return world.tick();
     if (!isStalled) return this.outcome.checkHistory();
     const ticks = convergence.deadline - convergence.startedAt;
@@ -520,7 +535,7 @@ export class TestRun {
   }
 }
 
-/** A statement that another one has generated. Reports name the line of that one. */
+/** Wraps a generated statement, so that reports point at the line that generated it. */
 function generated({ action }: Statement, { statement, file, variables }: Place): Place {
   return { statement: { action, span: statement.span }, file, variables, isGenerated: true };
 }
@@ -540,7 +555,7 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
     coverage: options.coverage === true || waitsForCoverage(test),
     impatient: options.impatient,
     lenient: options.lenient ?? (IS_PLANTED && expected !== undefined && expected !== 'assertion'),
-    // A test that expects a violation must see it.
+    // A test that expects a violation ignores the caller's known bugs and waivers, which could hide it.
     ...(expected === undefined || options.ignoreExpectedViolation
       ? { known: options.known, ...joinedStrictness(options, test) }
       : {
@@ -563,7 +578,7 @@ function copyOf(state: RunState): RunState {
   return { ...state, world: state.world.copy(), frames: state.frames.copy() };
 }
 
-/** Statements that only lead to others, which are recorded instead. */
+/** Whether a statement only runs other statements. A recording has those instead of the block. */
 function isBlock({ kind }: Action): boolean {
   return kind === 'repeat' || kind === 'call' || kind === 'runRandom' || kind === 'explore';
 }

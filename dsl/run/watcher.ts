@@ -1,4 +1,5 @@
-// What is checked during a test: `always`, `never`, `when`, `whenever` and custom invariants after every event, `at event` before it.
+// Evaluates `always`, `never`, `when`, `whenever` and custom invariants after every event, and runs the
+// statement of `at event` just before its event.
 
 import { type Asker, isAnyKnown, markEvents, question, observe } from '../conditions/evaluate.ts';
 import { evidenceOfClaim } from '../conditions/evidence.ts';
@@ -26,7 +27,7 @@ interface Watch {
   isSpent?: boolean;
 }
 
-/** A statement that is carried out before a certain event. */
+/** An `at event` statement, which runs just before event number `event` of tick `tick`. */
 export interface Appointment {
   readonly place: Place;
   readonly event: number;
@@ -34,7 +35,10 @@ export interface Appointment {
   readonly statement: Statement;
 }
 
-/** The watches, appointments and invariants of one run. */
+/**
+ * The watched conditions, `at event` statements and custom invariants of one run. Whatever adds or removes one
+ * must call `attach`, because the world has only the hooks that are needed at the moment.
+ */
 export class Watcher {
   readonly schedule: Schedule;
   private readonly state: RunState;
@@ -44,12 +48,15 @@ export class Watcher {
   /** Null unless a random run aims faults at events. */
   private aimed: AimedEvents | null = null;
   private watches: readonly Watch[] = [];
-  private appointments: readonly Appointment[] = [];
+  private eventTriggers: readonly Appointment[] = [];
   private invariants: readonly Invariant[] = [];
-  /** Whether a statement is being carried out inside an event. Its own events are not checked. */
+  /** Whether a triggered statement is running. Nothing is checked meanwhile, so triggers cannot nest. */
   private isInside = false;
 
-  /** `execute` carries out a statement in the middle of a tick. `record` puts one before the statement that is running. */
+  /**
+   * `execute` runs a statement in the middle of a tick. `record` inserts a `when` into the recording, above
+   * the running statement.
+   */
   constructor(
     state: RunState,
     outcome: Outcome,
@@ -70,26 +77,28 @@ export class Watcher {
 
   /** Whether an event may start a statement. */
   get hasRules(): boolean {
-    return this.appointments.length > 0 || this.watches.some(({ kind }) => kind.startsWith('when'));
+    return (
+      this.eventTriggers.length > 0 || this.watches.some(({ kind }) => kind.startsWith('when'))
+    );
   }
 
   /** Copies everything to another run. */
   copyTo(copy: Watcher): void {
     copy.watches = this.watches.map(
       ({ kind, condition, place, marks, isUndecided, isSpent = false }) => ({
-        ...copy.watching(kind, condition, place, marks),
+        ...copy.createWatch(kind, condition, place, marks),
         isUndecided,
         isSpent,
       }),
     );
     this.schedule.copyTo(copy.schedule);
-    copy.appointments = this.appointments;
+    copy.eventTriggers = this.eventTriggers;
     copy.invariants = this.invariants;
     copy.aimed = this.aimed?.copy() ?? null;
     copy.attach();
   }
 
-  /** Before each statement: whether it comes from a random run that aims faults at events. */
+  /** Call before each statement. `isAiming`: whether its generator wants to react to events while it runs. */
   beginStatement(isAiming: boolean): void {
     this.aimed?.clear();
     if (isAiming === (this.aimed !== null)) return;
@@ -101,11 +110,11 @@ export class Watcher {
   watch(kind: Watch['kind'], condition: Condition, place: Place): void {
     const marks = markEvents(condition, this.state.world);
     const pinned = this.state.frames.pin(this.state.test.file, place);
-    this.watches = [...this.watches, this.watching(kind, condition, pinned, marks)];
+    this.watches = [...this.watches, this.createWatch(kind, condition, pinned, marks)];
     this.attach();
   }
 
-  private watching(
+  private createWatch(
     kind: Watch['kind'],
     condition: Condition,
     place: Place,
@@ -132,16 +141,13 @@ export class Watcher {
     this.attach();
   }
 
-  /** Forgets timed faults, and ends the rules that would inject faults again and again. */
+  /** Forgets timed faults, and ends each `every` and `whenever` that injects a fault. */
   clearFaults(): void {
     this.schedule.clearFaults();
-    this.watches = this.watches.filter(
-      ({
-        place: {
-          statement: { action },
-        },
-      }) => action.kind !== 'whenever' || !isFault(action.statement),
-    );
+    this.watches = this.watches.filter(({ place }) => {
+      const { action } = place.statement;
+      return action.kind !== 'whenever' || !isFault(action.statement);
+    });
     this.attach();
   }
 
@@ -151,23 +157,24 @@ export class Watcher {
     this.attach();
   }
 
-  appoint(appointment: Appointment): void {
-    this.appointments = [...this.appointments, appointment];
+  appoint(trigger: Appointment): void {
+    this.eventTriggers = [...this.eventTriggers, trigger];
     this.attach();
   }
 
-  /** Ends all watches and appointments. An appointment that was missed fails the test. */
+  /** Stops watching after the last statement. A scheduled statement that never ran fails the test. */
   end(): void {
-    const [missed] = this.appointments;
+    const [missed] = this.eventTriggers;
     for (const { place, condition, marks } of this.watches.filter((one) => one.isUndecided)) {
       const scope = { world: this.state.world, variables: place.variables };
       this.outcome.warnings.addNeverKnown(place, observe(condition, scope, marks).join('; '));
     }
     this.watches = [];
-    this.appointments = [];
+    this.eventTriggers = [];
     this.attach();
     const { now } = this.state.world;
-    if (missed !== undefined) this.miss(missed, `the statements of the test ended at tick ${now}`);
+    if (missed !== undefined)
+      this.failMissedTrigger(missed, `the statements of the test ended at tick ${now}`);
     const { waiting } = this.schedule;
     if (waiting === undefined || this.state.isPlan) return;
     this.outcome.fail('failed', waiting.place, {
@@ -206,20 +213,26 @@ export class Watcher {
     }
   }
 
-  /** After a tick, does what is scheduled. Reports appointments of this or earlier ticks: their events cannot happen any more. */
+  /**
+   * Runs the scheduled statements after a tick, and reports an `at event` whose tick has passed without its
+   * event.
+   */
   endOfTick(): void {
-    if (!this.schedule.isEmpty) this.keepSchedule();
-    if (this.appointments.length === 0) return;
+    if (!this.schedule.isEmpty) this.runSchedule();
+    if (this.eventTriggers.length === 0) return;
     const { now, eventOrdinal } = this.state.world;
-    const missed = this.appointments.find(({ tick }) => tick <= now);
+    const missed = this.eventTriggers.find(({ tick }) => tick <= now);
     if (missed === undefined) return;
-    this.appointments = this.appointments.filter((appointment) => appointment !== missed);
+    this.eventTriggers = this.eventTriggers.filter((trigger) => trigger !== missed);
     this.attach();
     const wasNow = missed.tick === now;
-    this.miss(missed, wasNow ? `tick ${now} had ${eventOrdinal} events` : `it is tick ${now}`);
+    this.failMissedTrigger(
+      missed,
+      wasNow ? `tick ${now} had ${eventOrdinal} events` : `it is tick ${now}`,
+    );
   }
 
-  private keepSchedule(): void {
+  private runSchedule(): void {
     const isOver = (): boolean => this.state.world.halted || this.outcome.hasEnded;
     if (isOver()) return;
     this.isInside = true;
@@ -233,7 +246,7 @@ export class Watcher {
     }
   }
 
-  private miss({ place, event, tick }: Appointment, observed: string): void {
+  private failMissedTrigger({ place, event, tick }: Appointment, observed: string): void {
     if (this.state.isPlan) return;
     const expected = `event ${event} of tick ${tick}`;
     this.outcome.fail('failed', place, {
@@ -247,16 +260,17 @@ export class Watcher {
   private attach(): void {
     const { world } = this.state;
     world.afterEvent = this.hasConditions ? () => this.check() : null;
-    // Aimed faults are too rare to give up the look-ahead for them.
+    // Aimed faults also change the world in mid-tick, but too rarely to be worth turning off the adapter's
+    // look-ahead.
     world.isOnlyWatched = !this.hasRules;
     world.onEvent = this.aimed?.note.bind(this.aimed) ?? null;
     world.beforeEvent =
-      this.appointments.length === 0
+      this.eventTriggers.length === 0
         ? null
-        : (ordinal, packet) => this.keepAppointments(ordinal, packet !== null);
+        : (ordinal, packet) => this.runEventTriggers(ordinal, packet !== null);
   }
 
-  /** An `always` has become false, or the condition of a `never`, `when` or `whenever` true. */
+  /** Fails the test for a broken `always` or `never`, or runs the statement of a `when` or `whenever`. */
   private react(watch: Watch): void {
     const { kind, condition, place, marks } = watch;
     const { action } = place.statement;
@@ -269,7 +283,7 @@ export class Watcher {
     const { world } = this.state;
     if (action.kind === 'whenever') {
       this.executeInside({ ...place, statement: action.statement });
-      const next = this.watching(kind, condition, place, markEvents(condition, world));
+      const next = this.createWatch(kind, condition, place, markEvents(condition, world));
       next.isSpent = next.holds();
       this.watches = this.watches.map((each) => (each === watch ? next : each));
       return;
@@ -287,16 +301,16 @@ export class Watcher {
       unexpected: unexpected(condition, !isAlways, scope, marks),
       why: why(condition, !isAlways, scope, marks),
     });
-    // It was only a warning, which is given once.
+    // The suite has turned the failure into a warning. Stop watching, so that it is not repeated.
     if (!this.outcome.hasEnded) this.drop(place.statement);
   }
 
-  /** Before an event: carries out what is appointed for it. Returns false to drop its message. */
-  private keepAppointments(ordinal: number, isDelivery: boolean): boolean {
+  /** Runs the `at event` statements for the event that is about to happen. Returns false to drop its message. */
+  private runEventTriggers(ordinal: number, isDelivery: boolean): boolean {
     const { now } = this.state.world;
-    const due = this.appointments.filter(({ tick, event }) => tick === now && event === ordinal);
+    const due = this.eventTriggers.filter(({ tick, event }) => tick === now && event === ordinal);
     if (due.length === 0) return true;
-    this.appointments = this.appointments.filter((appointment) => !due.includes(appointment));
+    this.eventTriggers = this.eventTriggers.filter((trigger) => !due.includes(trigger));
     let passes = true;
     for (const { statement, place } of due) {
       if (statement.action.kind !== 'dropIt') this.executeInside({ ...place, statement });
@@ -316,7 +330,7 @@ export class Watcher {
     });
   }
 
-  /** Carries out the statement after a colon. */
+  /** Executes a triggered statement, and then restores the trace's current line and cause. */
   executeInside(place: Place): void {
     const { world } = this.state;
     const { trace, cause } = world;

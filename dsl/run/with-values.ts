@@ -1,4 +1,4 @@
-// Statements without variables, in a form that can be written down.
+// Substitutes values for a statement's variables, so that the statement can be printed and parsed again.
 
 import type { Operand, Statement } from '../syntax/ast.ts';
 import { checkStatement } from '../syntax/check-statement.ts';
@@ -20,7 +20,8 @@ export function withValues(statement: Statement, variables: Variables): Statemen
     ([name, { kind }]) => kind === 'word' && written.includes(JSON.stringify(name)),
   );
   if (words.length === 0 || readsBack(plain)) return plain;
-  // A command such as `and` needs quotes where its variable needed none, but `leader` as a node must not get any.
+  // The printed line parses differently, so try quotes. A command named `and` needs them, but the selector
+  // `leader` must not get any.
   const quoting = (chosen: typeof words): Statement => {
     const strings = chosen.map(
       ([name, word]) => [name, { ...word, kind: 'string' } as Operand] as const,

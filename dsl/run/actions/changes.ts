@@ -17,29 +17,35 @@ import type { Link, Operand } from '../../syntax/ast.ts';
 import { eachLink } from './links.ts';
 import { coveredByEach, endpointsOf, type Scope } from '../scope.ts';
 
-/** One thing that a statement is about to change. */
+/**
+ * An undo record for one piece of state, such as a link's latency. It must be created before the statement
+ * acts, because it captures the previous value. Copies of a run share it, so it must not hold on to a world.
+ */
 export interface Change {
-  /** Equal for all changes of the same thing. */
+  /** Identifies the piece of state, so that overlapping faults on it can be matched up. */
   readonly key: unknown;
-  /** Puts back what was there before. It gets the world, because a copy of the run has its own. */
+  /** Restores the previous value. The world is a parameter because each copy of the run has its own. */
   readonly undo: (world: World) => unknown;
   /**
-   * For a change of `LATER`, the stand-in for nodes that join later: the same change for a node
-   * that has joined and inherited it.
+   * For a fault that also covers future nodes (`LATER`): returns the undo records for node `id`, which has
+   * joined and inherited the fault.
    */
   readonly heirs?: ((id: Endpoint) => readonly Change[]) | undefined;
-  /** Puts the end into the hash and the trace, unless `undo` does. Called once for all changes of a statement. */
+  /** Records the fault's end in the hash and the trace, if `undo` does not. Called once for each statement. */
   readonly note?: (world: World, text: string) => void;
-  /** For a fault that begins later than its statement: the tick in which it did, or Infinity. */
+  /**
+   * For a delayed fault, such as a crash before the next sync: the tick in which it began, or Infinity until
+   * then.
+   */
   readonly beganAt?: (world: World) => number;
 }
 
-/** The usual `note` of a change. */
+/** Records in the hash and the trace that a timed fault has ended. */
 export function noteEnd(world: World, text: string): void {
   world.noteFault(WORLD, 'end-fault', text);
 }
 
-/** The changes of all selected nodes. */
+/** Creates undo records by calling each of `changes` on each selected node. */
 export function ofNodes(
   selectors: readonly Operand[],
   scope: Scope,
@@ -49,7 +55,7 @@ export function ofNodes(
   return ids.flatMap((id) => changes.flatMap((change) => change(scope.world.node(id))));
 }
 
-/** A node stops. It is not restarted if another statement has restarted or wiped it meanwhile. */
+/** Undoes a crash by restarting the node, unless another statement has restarted or wiped it meanwhile. */
 export function downtime({ id, core, incarnation }: Server): readonly Change[] {
   if (core === null) return [];
   const undo = (world: World): void => {
@@ -64,12 +70,11 @@ export function downtime({ id, core, incarnation }: Server): readonly Change[] {
   return [{ key: `crash ${id} ${incarnation}`, undo, beganAt }];
 }
 
-/** A node is paused. */
 export function pausing({ id, isLive }: Server): readonly Change[] {
   return isLive ? [{ key: `pause ${id}`, undo: (world) => faults.resume(world, id) }] : [];
 }
 
-/** A change of one node. If `id` is `LATER`, each new node inherits the change. */
+/** An undo record for a node's state. If `id` is `LATER`, each node that joins inherits a record. */
 function ofNode(what: string, id: Endpoint, undo: (world: World, id: Endpoint) => unknown): Change {
   return {
     key: `${what} ${id}`,
@@ -78,7 +83,7 @@ function ofNode(what: string, id: Endpoint, undo: (world: World, id: Endpoint) =
   };
 }
 
-/** The same for a link. */
+/** An undo record for one direction of a link. If an end is `LATER`, each node that joins inherits records. */
 function ofLink(
   what: string,
   link: Direction,
@@ -93,14 +98,12 @@ function ofLink(
   };
 }
 
-/** A state machine is paused. */
 export function applyPause({ id, applier: { pausedSince } }: Server): Change {
   return ofNode('pause apply', id, (world, node) =>
     pausedSince < 0 ? faults.resumeApply(world, node, true) : faults.pauseApply(world, node),
   );
 }
 
-/** Goroutines wait at a place. */
 export function goroutinePause({ id, goroutines }: Server, place: string): Change {
   const before = goroutines.wanted.get(place) ?? 'none';
   return ofNode(`pause goroutines ${place}`, id, (world, node) =>
@@ -108,43 +111,38 @@ export function goroutinePause({ id, goroutines }: Server, place: string): Chang
   );
 }
 
-/** The lag of a state machine. */
 export function applyLag({ id, applier: { lag } }: Server): Change {
   return ofNode('lag', id, (world, node) => faults.lagApply(world, node, lag));
 }
 
-/** The speed of a clock. */
 export function clockRate({ id, clock: { ratePercent } }: Server): Change {
   return ofNode('clock', id, (world, node) => faults.setClockRate(world, node, ratePercent));
 }
 
-/** The speed of a disk. */
 export function diskLatency({ id, disk: { latency } }: Server): Change {
   return ofNode('slow', id, (world, node) => faults.slowDisk(world, node, latency));
 }
 
-/** Whether a disk is full. */
 export function diskSpace({ id, disk: { fullSince } }: Server): Change {
   const change = ofNode('full', id, (world, node) => (world.node(node).disk.fullSince = fullSince));
   return { ...change, note: noteEnd };
 }
 
-/** Whether a disk fails all writes. */
 export function diskFailure({ id, disk: { failingSince } }: Server): Change {
   return ofNode('fails', id, failingSince < 0 ? faults.acceptWrites : faults.failAllWrites);
 }
 
-/** A rule for messages. */
+/** Ends the `drop` or `hold` rule with this filter. */
 export function rule(filter: PacketFilter): Change {
   return { key: filter, undo: (world) => faults.endRule(world, filter) };
 }
 
-/** The latency of some messages. */
+/** Ends the extra latency of the messages that match the filter. */
 export function slowKind(filter: PacketFilter): Change {
   return { key: filter, undo: ({ network }) => network.setDelayOf(filter, null), note: noteEnd };
 }
 
-/** Whether some links are cut. */
+/** Restores each link to its present state, cut or connected. */
 export function cuts(links: readonly Direction[], { world }: Scope): readonly Change[] {
   return links.map((link) =>
     ofLink('cut', link, world.network.hasCut(link) ? cutAgain : mend, faults.noteEndOfCut),
@@ -156,7 +154,7 @@ const cutAgain = ({ network, now }: World, { from, to }: Direction): void =>
 const mend = ({ network, now }: World, { from, to }: Direction): void =>
   network.mendLink(from, to, now);
 
-/** A chance or the delay, on some links or without them on the whole network. */
+/** Restores the latency, or a rate such as message loss, on the links `on`. Null means the whole network. */
 export function travel(what: Chance | 'delay', on: Link | null, scope: Scope): readonly Change[] {
   const { network } = scope.world;
   return (on === null ? [null] : coveredLinks(on, scope)).map((link) => {
@@ -166,7 +164,7 @@ export function travel(what: Chance | 'delay', on: Link | null, scope: Scope): r
   });
 }
 
-/** Each direction that a link of the language names now. */
+/** Expands a link expression, such as `0 <-> followers`, to the directed links that it matches now. */
 export function linksOf(link: Link, scope: Scope): readonly Direction[] {
   return coveredLinks(link, scope, [endpointsOf(link.from, scope), endpointsOf(link.to, scope)]);
 }

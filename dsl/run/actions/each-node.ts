@@ -1,4 +1,4 @@
-// Carries something out on every node that a selector matches, and explains why not.
+// Applies an action to every node that a statement selects, and describes the problem if that is impossible.
 
 import type { NodeId } from '../../../core/index.ts';
 import {
@@ -16,7 +16,7 @@ import { operandText, resolved } from '../../syntax/operands.ts';
 import type { Problem, Why } from '../results/result.ts';
 import { coveredBy, endpointsOf, namesAll, nodesOf, type Scope } from '../scope.ts';
 
-/** Does something to every selected node. It cannot fail, except that no node matches. */
+/** Calls `act` on every selected node. Returns a problem only if a selector matches no node. */
 export function always(
   selectors: readonly Operand[],
   scope: Scope,
@@ -29,8 +29,8 @@ export function always(
 }
 
 /**
- * Does something to every selected node. `act` returns whether it could. `state` says what a node must be for that, such as
- * `runs`, and `why` explains why a node is not.
+ * Calls `act` on every selected node, and returns the first problem. `act` returns false if the node is in the
+ * wrong state. `state` completes the message "this needs a node that …", and `why` explains the node's state.
  */
 export function eachNode(
   selectors: readonly Operand[],
@@ -60,7 +60,9 @@ export function eachNode(
   return problem;
 }
 
-/** Like `always`, for a lasting fault or its repair, which may also cover nodes that join later. */
+/**
+ * Calls `act` on every selected node, and for `all` also on future nodes. For lasting faults and their repair.
+ */
 export function cover(
   selectors: readonly Operand[],
   scope: Scope,
@@ -71,7 +73,7 @@ export function cover(
   return problem;
 }
 
-/** The nodes that `all` covers beyond those that it matches now. */
+/** The nodes that a fault on `all` covers although they have not joined yet. Empty if no selector is `all`. */
 export function yetToJoin(selectors: readonly Operand[], scope: Scope): readonly NodeId[] {
   const all = selectors.find((selector) => namesAll(selector, scope));
   if (all === undefined) return [];
@@ -79,7 +81,7 @@ export function yetToJoin(selectors: readonly Operand[], scope: Scope): readonly
   return coveredBy(all, scope).filter((id) => !matched.has(id));
 }
 
-/** Like `eachNode`, for an operation that nodes can refuse. `errorOf` names the error of a running node that does. */
+/** Like `eachNode`, for an operation that a node can reject. `errorOf` gives a running node's error code. */
 export function instruct(
   selectors: readonly Operand[],
   scope: Scope,
@@ -103,7 +105,7 @@ export function whyOfRole(world: World, server: Server): Why {
   return whyNode(world, server.id, 'role');
 }
 
-/** A node's state after `is`: `a follower that knows no leader`, `down`. */
+/** Completes the sentence "n0 is …", as with "down" or "a follower that knows no leader". */
 function describeState(server: Server, { raft }: World): string {
   if (server.pausedSince >= 0) return 'paused';
   if (server.core === null) return server.state;
@@ -112,7 +114,6 @@ function describeState(server: Server, { raft }: World): string {
   return `a ${server.state}${server.state === 'follower' ? knows : ''}`;
 }
 
-/** The problem that no node matches. */
 export function noMatch(selector: Operand, scope: Scope): Problem {
   const observed = noMatchSentence(selector, scope);
   const { world, variables } = scope;
@@ -126,7 +127,7 @@ export function noMatch(selector: Operand, scope: Scope): Problem {
   };
 }
 
-/** The problem that one of some selectors matches no node or client, if that is so. */
+/** Returns a problem if a selector matches no node or client, in editions that treat this as a failure. */
 export function anyUnmatched(
   selectors: readonly (Operand | null)[],
   scope: Scope,

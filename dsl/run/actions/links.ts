@@ -1,4 +1,4 @@
-// Doing something to links and messages.
+// Resolves the links and message filters that network statements name.
 
 import {
   type Endpoint,
@@ -20,7 +20,7 @@ interface SingleLink {
   readonly bothWays: boolean;
 }
 
-/** Does something to every link between some ends. */
+/** Calls `act` for each pair of endpoints that a link expression matches. Returns a problem if there is none. */
 export function eachLink(
   link: Link,
   scope: Scope,
@@ -43,7 +43,7 @@ export function eachLink(
   return undefined;
 }
 
-/** Does something to every link between some ends, or to the whole network without a link. */
+/** Calls `act` for each matching link. If `link` is null, calls it once with null, for the whole network. */
 export function onNetwork(
   link: Link | null,
   scope: Scope,
@@ -54,7 +54,7 @@ export function onNetwork(
   return undefined;
 }
 
-/** The messages that a filter means at this moment. */
+/** Resolves a statement's message filter: roles and variables become their current nodes and values. */
 export function packetFilter(filter: MessageFilter, scope: Scope): PacketFilter {
   const name = filter.message?.text.toLowerCase();
   const term = filter.contents.find((content) => content.kind === 'term');
@@ -67,7 +67,7 @@ export function packetFilter(filter: MessageFilter, scope: Scope): PacketFilter 
   };
 }
 
-/** So many messages; the next one if nothing is said. */
+/** The number of messages that a statement affects: 1 by default, and Infinity for `all`. */
 export function howMany(amount: Amount | null, scope: Scope): number {
   if (amount?.kind === 'all') return Infinity;
   return amount === null || amount.count === null ? 1 : numberOf(amount.count, scope);

@@ -1,4 +1,4 @@
-// Nodes of statements about members, which may name nodes that do not exist yet.
+// Resolves the nodes in membership statements, which may name nodes that do not exist yet.
 
 import type { NodeId } from '../../../core/index.ts';
 import { endpointName } from '../../../sim/index.ts';
@@ -20,13 +20,13 @@ export function namedNodes(operand: Operand, scope: Scope): readonly NodeId[] {
   return index === undefined ? nodesOf(operand, scope) : [index];
 }
 
-/** The one node of an operand, also one that does not exist yet. */
+/** The first node that an operand names, which need not exist yet. Returns a problem if it names none. */
 export function oneNode(operand: Operand, scope: Scope): NodeId | Problem {
   const [node] = namedNodes(operand, scope);
   return node ?? noMatch(operand, scope);
 }
 
-/** Does something to one node after the other, up to the first problem. */
+/** Calls `act` on each selected node in turn, and stops at the first problem. */
 export function eachMember(
   nodes: Operand,
   scope: Scope,
@@ -39,7 +39,7 @@ export function eachMember(
   return problem;
 }
 
-/** The problem that something cannot be done with a node. `error` is its name for `expect error`. */
+/** Describes an operation that is not possible on node `id`. `error` is the code that `expect error` matches. */
 export function refusal(id: NodeId, wanted: string, observed: string, error = 'refused'): Problem {
   const name = endpointName(id);
   return {

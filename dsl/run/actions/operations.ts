@@ -1,4 +1,4 @@
-// What becomes of the operations of a test. A refusal is a failure, and an unknown outcome is a warning.
+// Checks how the requests of a test end. A rejection fails the test, and an unknown outcome gives a warning.
 
 import type { Ask, Ended, Refusal } from '../../../core/client/index.ts';
 import type { NodeId, RequestId } from '../../../core/index.ts';
@@ -22,7 +22,11 @@ import type { Problem } from '../results/result.ts';
 import type { RunState } from '../run.ts';
 import { numberOf, textOf } from '../scope.ts';
 
-/** Follows the requests of one run, except those of plans and random runs. */
+/**
+ * Tracks each request from its statement to its outcome, so that a rejection that arrives many ticks later is
+ * reported at the right line. Requests of recorded and random runs may fail, and are not tracked. Copies of a
+ * run share the arrays, so those are replaced and never mutated.
+ */
 export class Operations {
   /** The last statement that did more than wait, check or show. */
   lastAction: Statement | null = null;
@@ -31,11 +35,13 @@ export class Operations {
   private pending = new PendingRequests();
   /** Transfers that have begun, and whose target has not led since. */
   private transfers: readonly { readonly target: NodeId; readonly place: Place }[] = [];
-  /** In the suite, by client: what a leader has refused with a right to, and has not done since. */
+  /**
+   * By client: the last request that a leader legally rejected, until that client succeeds. Used by the suite.
+   */
   private refusals = new Map<number, LegalRefusal>();
-  /** The line of each request of an operator. Replaced, never changed. */
+  /** The statement behind each membership change and leadership transfer. */
   private orders: readonly (RequestId & { readonly place: Place })[] = [];
-  /** How many incidents of the operator have been examined. */
+  /** How many entries of `incidents` have been checked. */
   private incidentsSeen = 0;
 
   constructor(state: RunState, warnings: Warnings) {
@@ -64,7 +70,7 @@ export class Operations {
     return this.state.world.carefulOperator?.incidents ?? [];
   }
 
-  /** What the library has refused to do for the test, although Raft allows that. */
+  /** The reason to skip a suite test, if the library has rejected a request that Raft allows it to reject. */
   get lack(): Lack | undefined {
     return [...this.refusals.values()].find((refusal) => stands(refusal, this.state.world))?.lack;
   }
@@ -132,7 +138,7 @@ export class Operations {
     this.transfers = this.transfers.filter(({ target }) => world.nodes[target]?.state !== 'leader');
   }
 
-  /** An operator that is refused asks again until its time is over. */
+  /** Notes rejections of requests that are still pending, because an operator retries until it times out. */
   private noteRepeatedRequests(): void {
     for (const client of this.pending.clientNumbers) {
       const outstanding = this.state.world.clients.get(client)?.outstanding;
@@ -175,9 +181,9 @@ export class Operations {
     }
   }
 
-  /** The line to write if a statement is meant to be refused with an error. */
+  /** A hint that shows how to expect or allow `error`, in case the rejection is intended. */
   hintFor(error: string, place: Place): string {
-    // Nothing can wait between two events.
+    // `expect error` waits for the response, which a statement that runs in the middle of a tick cannot do.
     const canWait = place.statement.action.kind !== 'allowError' && place.isInside !== true;
     if (canWait && this.lastAction === place.statement) return this.hint('expect', error, place);
     const hint = this.hint('allow', error, place);

@@ -1,8 +1,9 @@
-// Membership changes and transfers. Those that a test's author has written go to the careful operator,
-// and those of a random run are sent at once, so that they overlap and repeat.
+// Submits membership changes and leadership transfers. Those that a test's author wrote go to
+// `CarefulOperator`, which keeps them in order. Those of a random run are sent at once, so that they overlap
+// and repeat.
 //
-// A recorded run can have both kinds, and must come to the same hash. It allows every error anyway, so
-// `allow error` is free to mark the written lines there: such a line waits for its turn, unless it
+// A recorded run can have both kinds, and must replay with the same hash. Since a recorded run allows every
+// error anyway, it uses `allow error` to mark the author's lines: a marked line waits for its turn, unless it
 // allows `change-in-progress`.
 
 import type { MemberChange } from '../../../core/client/index.ts';
@@ -15,12 +16,12 @@ import { oneNode } from './members.ts';
 
 const OVERLAP = 'change-in-progress';
 
-/** Asks one node, or the leader if none is named. Returns the client that gets the answer. */
+/** Submits a change or transfer through `node`, or else the leader. Returns the client that gets the response. */
 export function order(ask: Order['ask'], node: Operand | null, run: Run): number | Problem {
   const { world, place } = run;
   const through = node === null ? null : oneNode(node, run);
   if (typeof through === 'object' && through !== null) return through;
-  // It may be a node that only a later line adds.
+  // The named node may not exist yet, if a later line adds it.
   if (through !== null) world.makeRoom(through);
   const { allowed = [] } = place;
   const isRecorded = run.state.test.plan;
@@ -34,7 +35,7 @@ export function order(ask: Order['ask'], node: Operand | null, run: Run): number
   return world.carefulOperator.take({ ask, through, overlaps });
 }
 
-/** The same for a change of one node. */
+/** Submits a membership change that concerns a single node. Returns the client that gets the response. */
 export function changeMembers(
   node: Operand,
   through: Operand | null,
@@ -47,7 +48,7 @@ export function changeMembers(
     : id;
 }
 
-/** A written statement in the form that means the same in a recorded run. */
+/** Marks an author's change or transfer with `allow error`, so that it keeps its ordering in a recorded run. */
 export function asRecorded(statement: Statement): Statement {
   const { action, span } = statement;
   const allowing = (text: string, inner: Statement): Statement => ({

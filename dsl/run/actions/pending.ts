@@ -8,21 +8,21 @@ import type { Problem } from '../results/result.ts';
 /** A request that a statement has made. */
 export interface Asked {
   readonly place: Place;
-  /** The index of the committed configuration at that time. */
+  /** The log index of the committed configuration when the request was made. */
   readonly configuration: number;
-  /** Whether it may first remove a wiped node, so that its operator makes another request afterwards. */
+  /** Whether the operator may need two requests: one removes a wiped node, and the next adds it again. */
   readonly isRejoin: boolean;
 }
 
 /** The pending requests of one client. */
 interface OfClient {
-  /** How many of its outcomes were taken. */
+  /** How many entries of the client's `ended` list have been processed. */
   taken: number;
-  /** By sequence number. Retries share one. */
+  /** The requests by sequence number. A retry has the same number as the original. */
   readonly asked: Map<number, readonly Asked[]>;
 }
 
-/** The pending requests of one run. */
+/** The pending requests of one run. `clients` has an entry only while that client has a pending request. */
 export class PendingRequests {
   private readonly clients = new Map<number, OfClient>();
 
@@ -30,7 +30,6 @@ export class PendingRequests {
     return this.clients.size === 0;
   }
 
-  /** All of them, each with its client. */
   list(): readonly (Asked & { readonly client: number })[] {
     return [...this.clientNumbers].flatMap((client) =>
       this.of(client).map((each) => ({ ...each, client })),
@@ -45,7 +44,6 @@ export class PendingRequests {
     return [...(this.clients.get(client)?.asked.values() ?? [])].flat();
   }
 
-  /** Adds a request that was just made. */
   add(world: World, client: number, sequence: number, place: Place): void {
     const taken = clientOf(world, client).ended.length;
     const known: OfClient = this.clients.get(client) ?? { taken, asked: new Map() };
@@ -99,12 +97,12 @@ export function errorOf(
   world: World,
 ): string | undefined {
   if (outcome.status !== 'ok') return outcome.reason;
-  // After several attempts, a client must assume that an earlier one made the change. The simulator knows.
+  // A client that retried and got `no-change` reports success, since an earlier attempt may have made the
+  // change. The simulator can see whether the configuration really changed.
   const isUnchanged = world.checker.committedConfiguration.index === configuration;
   return refusal?.reason === 'no-change' && isUnchanged ? 'no-change' : undefined;
 }
 
-/** The problem that a request was refused with an error. */
 export function refusalOf(ended: Ended, error: string, { isRejoin }: Asked): Problem {
   const { operation, outcome, refusal, answeredBy, endedAt } = ended;
   const reason =

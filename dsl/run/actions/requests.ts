@@ -8,14 +8,14 @@ import type { Problem } from '../results/result.ts';
 import type { Run } from '../run.ts';
 import { nodesOf, numberOf } from '../scope.ts';
 
-/** What every request of a client says. */
+/** The fields that all client statements share: the client, the node to ask, and whether to follow redirects. */
 export interface Request {
   readonly client: NumberOperand;
   readonly to: Operand | null;
   readonly redirects: boolean;
 }
 
-/** Queues what a client asks for. */
+/** Queues a client request. Returns a problem if its target matches no node. */
 export function ask(request: Request, run: Run, asked: Ask, isPinned = false): Problem | undefined {
   const { world } = run;
   const client = numberOf(request.client, run);
@@ -27,19 +27,19 @@ export function ask(request: Request, run: Run, asked: Ask, isPinned = false): P
   return undefined;
 }
 
-/** Where the answer to a request will come that a client is about to make. */
+/** Locates the future outcome of a request: it will be at `ended + position` in the client's `ended` list. */
 export interface Awaited {
   readonly client: number;
-  /** Requests of the client that have ended. */
+  /** How many of the client's requests had ended when this one was made. */
   readonly ended: number;
-  /** Position of the awaited one among those that end from now on, from 0. */
+  /** How many more of the client's requests will end before this one. */
   readonly position: number;
   readonly since: number;
-  /** The index of the committed configuration at that time. */
+  /** The log index of the committed configuration when the request was made. */
   readonly configuration: number;
 }
 
-/** Everything queued before ends first. A retried request goes ahead of the queue. */
+/** Locates the outcome of the client's next request, which ends after all queued ones unless it is a retry. */
 export function nextAnswer(client: number, world: World, isRetry = false): Awaited {
   const { ended, outstanding, queue } = clientOf(world, client);
   const running = outstanding === null ? 0 : 1;

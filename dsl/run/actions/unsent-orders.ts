@@ -11,7 +11,10 @@ import {
 } from '../../../sim/index.ts';
 import type { Problem } from '../results/result.ts';
 
-/** `overlapping` is the hint for a line that is meant to overlap. Undefined if the incident is no failure. */
+/**
+ * Returns a problem if the operator gave up on a request, and undefined for other incidents. `overlapping` is
+ * the hint on how to let the line overlap with an earlier change.
+ */
 export function unsentProblem(
   { kind, request, earlier }: Incident,
   world: World,

@@ -27,12 +27,11 @@ import { boundOf } from '../scope.ts';
 import { NOTHING } from '../../syntax/vocabulary.ts';
 
 /**
- * Called after every tick until it is over, or returns a problem. It gets the world and the notes because a copy of the run waits for the
- * same in a world of its own.
+ * A blocked statement's poll function, called after every tick until it returns `over` or a problem. The world
+ * and the notes are parameters because copies of the run share the function.
  */
 export type Wait = (world: World, notes?: LaterMeanings) => 'over' | 'waiting' | Problem;
 
-/** Waits until a tick. */
 export function untilTick(tick: number): Wait {
   return (world) => (world.now >= tick ? 'over' : 'waiting');
 }
@@ -83,7 +82,7 @@ export function untilRefused(error: string, awaited: Awaited): Wait {
     const { outcome } = answered;
     const refusal = errorOf(answered, awaited, world);
     if (refusal === error) return 'over';
-    // A node that its library has shut down at its removal serves no client either.
+    // Some libraries shut a node down when it is removed. A timeout on such a node counts as `not-leader`.
     const asked = world.nodes.at(answered.operation.to ?? world.nodes.length);
     const hasLeft = asked?.condition === 'down' && asked.reason === STOPPED_AT_REMOVAL;
     if (error === 'not-leader' && refusal === 'timed-out' && hasLeft) return 'over';
@@ -152,7 +151,7 @@ function untilAnswered(
 const REDIRECTED =
   'the client followed a redirect to the leader; to prevent that, write for example `client 1 sends foo to 2 without redirects`';
 
-/** `c1.1 (foo) succeeded: n0, the leader, answered it`. */
+/** Describes how a request ended, as in "c1.1 (foo) succeeded: n0, the leader, answered it". */
 function endingText({ request, operation, outcome }: Ended, world: World): string {
   const what = `${requestName(request)} (${askText(operation.ask)})`;
   if (outcome.status !== 'ok') return `${what} ended with ${outcome.reason}`;

@@ -1,9 +1,10 @@
-// What depends on the host: late applies, partial writes, storage errors, other options, shutdowns and load.
+// Random faults of the host: late applies, partial writes, storage errors, changed options, shutdowns and
+// load.
 
 import type { Implementation } from '../../../sim/index.ts';
 import type { FaultRecord } from './record.ts';
 
-/** The options that nodes restart with other values of. */
+/** The options that the fault `other-options` may change when it restarts a node. */
 export const VARIED_OPTIONS = [
   'preVote',
   'checkQuorum',

@@ -16,14 +16,17 @@ export interface FaultRecord {
   readonly family: FaultFamily;
   /** How many runs use this kind, in percent. */
   readonly likelihood: number;
-  /** How often this kind occurs in these runs, compared with other kinds. */
+  /** How often this kind is drawn in a run that uses it, relative to the other kinds. */
   readonly weight: number;
   /** Whether this kind is several faults in a row. */
   readonly isSequence?: boolean;
   /** What an implementation must be able to do for this kind to have its effect. */
   readonly needs?:
     readonly Requirement[] | ((about: Implementation, edition: World['edition']) => boolean);
-  /** A library whose model excludes one of these faults gets this kind only if a test names it. */
+  /**
+   * The classes of faults that this kind causes. If a library's fault model excludes one of them, the kind is
+   * drawn only when a test names it.
+   */
   readonly causes?: readonly ExcludableFault[];
   /** The first edition that draws this kind. A test of any edition can name the kind. */
   readonly since?: EditionName;

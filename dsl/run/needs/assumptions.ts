@@ -1,5 +1,6 @@
-// What the numbers in a test take for granted about the design of an implementation. A test can be
-// written for any design, so only a number that makes no sense in the others counts.
+// Infers the capabilities that a test assumes from the terms and indexes in its conditions. For example,
+// waiting for `all.commitIndex is 1` before any write assumes that a new leader appends a no-op. A number
+// counts only if it makes no sense in any other design.
 
 import type { Capability } from '../../../sim/index.ts';
 import { nodeProperty } from '../../conditions/properties.ts';
@@ -8,12 +9,12 @@ import type { Action, Statement, Predicate } from '../../syntax/ast.ts';
 
 type Comparison = Extract<Predicate, { kind: 'compare' }>;
 
-/** No leader has a lower term if terms are mapped: see docs/reference/protocol.md. */
+/** The lowest term that a leader can have if the adapter maps terms. See docs/reference/protocol.md. */
 const MAPPED_TERM_MIN = 100;
-/** Families of statements that can lead to an entry. */
+/** Families of statements that can append a log entry. */
 const APPENDING: readonly string[] = ['clients', 'membership', 'random runs', 'recovery'];
 
-/** By statement, what it assumes. The statements are those of one test, in order. */
+/** Returns the capabilities that each statement assumes. `statements` must be those of one test, in order. */
 export function assumptionsOf(statements: readonly Statement[]): readonly Capability[][] {
   let mayHaveEntries = false;
   return statements.map(({ action }) => {
@@ -35,13 +36,16 @@ function comparisonsIn(action: Action): Comparison[] {
   });
 }
 
-/** `all.commitIndex is 1` */
+/** Whether the comparison expects a commit index of exactly 1, as in `all.commitIndex is 1`. */
 function isFirstCommit({ names, comparison, right }: Comparison): boolean {
   const isOne = comparison === 'is' && right.kind === 'number' && right.value === 1;
   return isOne && nodeProperty(names[0]?.text ?? '')?.topic === 'commit';
 }
 
-/** `0.term is 2`, `0.log is [1 1 2]` */
+/**
+ * Whether the comparison expects a term too small to be a mapped one, as in `0.term is 2` or
+ * `0.log is [1 1 2]`.
+ */
 function namesPlainTerm({ names, comparison, right }: Comparison): boolean {
   const name = nodeProperty(names[0]?.text ?? '')?.name;
   const last = right.kind === 'list' ? right.items.at(-1) : right;

@@ -1,5 +1,5 @@
-// The faults that a statement names and that a library's model can exclude. Those of links and options depend on what
-// happens in the run, so the simulator notes them itself.
+// Finds statements that inject a fault which the library's fault model excludes. Faults of links and options
+// depend on what happens in the run, so the simulator detects those itself.
 
 import { type ExcludableFault, type Implementation, isOutside } from '../../../sim/index.ts';
 import type { Action } from '../../syntax/ast.ts';
@@ -12,7 +12,7 @@ const CAUSED_BY: Partial<Record<ExcludableFault, RegExp>> = {
   clients: /^(client|keepBusy)/,
 };
 
-/** How a statement, or the one after its colon, leaves the model of an implementation. Undefined if it does not. */
+/** The excluded fault that a statement, or the statement after its colon, injects. Undefined if there is none. */
 export function departureOf(action: Action, about: Implementation): ExcludableFault | undefined {
   if (about.model?.excludes === undefined) return undefined;
   const faults = Object.keys(CAUSED_BY) as ExcludableFault[];
@@ -20,8 +20,9 @@ export function departureOf(action: Action, about: Implementation): ExcludableFa
 }
 
 /**
- * `departureOf` for a line that a user has written. A server without files cannot restart, but a node may crash and
- * stay down. And without power cuts, a crash before a sync loses no write, although such a line expects that.
+ * Like `departureOf`, for a line that a user wrote. Crashes of a whole server differ in two ways. An in-memory
+ * server cannot restart, but its nodes may crash and stay down. And a crash before a sync counts as a disk
+ * fault: the line expects a write to be lost, which takes a simulated power cut.
  */
 export function writtenDepartureOf(
   action: Action,
@@ -40,7 +41,7 @@ export function causes(action: Action, fault: ExcludableFault): boolean {
   return CAUSED_BY[fault]?.test(nameOf(action)) === true;
 }
 
-/** The kind of a statement, unless that does not tell what it does. */
+/** The name to match against `CAUSED_BY`: the statement's kind, except for torn writes and latency settings. */
 function nameOf(action: Action): string {
   if (action.kind === 'crash' && (action.kept || action.how === 'with torn tail')) return 'torn';
   if (action.kind !== 'set') return action.kind;

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../core/index.ts';
 import { isFounder, Unsupported, type World } from '../../../sim/index.ts';
 
-/** Errors: throws `Unsupported` if the node leads already because it has founded the cluster. */
+/** Throws `Unsupported` if the node already leads because it bootstrapped the cluster. */
 export function requireElection(world: World, id: NodeId): void {
   const { state, core, initialConfiguration } = world.node(id);
   const leadsFirstTerm = state === 'leader' && core?.currentTerm === 1;

@@ -1,5 +1,5 @@
-// What an adapter must report so that the words in a statement mean something: `leader`, `0.term`, `vote-request`.
-// What the statement itself needs is in its `needs`.
+// Works out what an adapter must report (status, messages or writes) for words such as `leader`, `0.term` and
+// `vote-request` to be evaluated. What a statement needs in order to act is in its own `needs`.
 
 import type { Report } from '../../../sim/index.ts';
 import { nodeProperty } from '../../conditions/properties.ts';
@@ -8,10 +8,10 @@ import { traitsOf } from '../../syntax/traits.ts';
 
 const ROLES = /\b(?:leader|follower|candidate|read-only)s?$/i;
 
-/** The host causes these itself. */
+/** Events that the host causes, so the adapter need not report anything for them. */
 const OWN_EVENTS: readonly string[] = ['node-crashed', 'node-started', 'read-requested'];
 
-/** Other events that are not listed need `writes`. */
+/** The report from which each event is derived. Events that are not listed need `writes`. */
 const EVENTS: Readonly<Record<string, Report>> = {
   'campaign-started': 'status',
   'stepped-down': 'status',
@@ -28,18 +28,21 @@ const EVENTS: Readonly<Record<string, Report>> = {
   'append-refused': 'messages',
 };
 
-/** Answers that follow from the state of a node. */
+/** Client errors that the host infers from a node's state, and the report that each needs. */
 const ERRORS: Readonly<Record<string, Report>> = { 'not-leader': 'status', superseded: 'writes' };
 
-/** Variables are not resolved, so a run may still meet a selector that needs the status. */
+/**
+ * The reports that a statement needs. Variables are not resolved, so a role in a variable shows only at run
+ * time.
+ */
 export function reportsNeeded(action: Action): readonly Report[] {
-  // The statements of a block are asked one by one.
+  // The caller visits the statements inside a block separately.
   if (action.kind === 'repeat' || action.kind === 'define') return [];
   const selectors = [...traitsOf(action).nodes] as Operand[];
   return [
     ...(selectors.some(namesRole) ? (['status'] as const) : []),
     ...(action.kind === 'expectError' ? ofError(action.error.text) : []),
-    // Its target is written, not read.
+    // `set` writes its property and does not read it, so that needs no report.
     ...(action.kind === 'set' ? [] : partsOf(action).flatMap(ofPart)),
   ];
 }
@@ -65,7 +68,10 @@ function ofFilter({ message, contents }: MessageFilter): readonly Report[] {
   return isOpaque && contents.length === 0 ? [] : ['messages'];
 }
 
-/** Without a log, a command counts as committed on a node once that has applied it. */
+/**
+ * The reports that `has …` needs. `has committed` needs none: without a reported log, applied counts as
+ * committed.
+ */
 function ofStage(stage: unknown): readonly Report[] {
   if (stage === 'acknowledged') return ['messages', 'writes'];
   return stage === null ? ['writes'] : [];
@@ -75,7 +81,7 @@ function ofPath(path: Path & { readonly right?: Operand }): readonly Report[] {
   if ('text' in path.selector && /^stateMachine$/i.test(path.selector.text)) return [];
   const property = nodeProperty(path.names.at(0)?.text ?? '');
   if (property === undefined || property.report === null) return [];
-  // The host knows whether a node is down.
+  // `0.state is down` needs no report, because the host knows which nodes run.
   if (property.name === 'state' && path.right?.kind === 'word' && !namesRole(path.right)) return [];
   return [property.report ?? 'writes'];
 }
@@ -95,7 +101,7 @@ function ofPredicate(predicate: Predicate): readonly Report[] {
       return OWN_EVENTS.includes(event) ? [] : [EVENTS[event] ?? 'writes'];
     }
     case 'client': {
-      // The statement `client` has the same kind.
+      // The statement `client` has the same `kind` as this predicate, but no field `asked`.
       const { asked } = predicate as Partial<typeof predicate>;
       return asked?.kind === 'got' && asked.answer.kind === 'word'
         ? ofError(asked.answer.text)

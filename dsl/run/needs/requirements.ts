@@ -40,8 +40,8 @@ import { stageLackOfAction, stageLackOfTest } from './stage-lacks.ts';
 type Edition = World['edition'];
 
 /**
- * What an implementation lacks for a test, in the order of the text. A plan goes on without what cannot be
- * carried out, so only its `needs` lines count, and the logs that its nodes start with.
+ * Yields each feature that the test needs and the implementation lacks, in source order. A recorded run
+ * (`isPlan`) skips unsupported statements, so only its stage, `needs` lines and initial logs count.
  */
 export function* lacksFor(
   test: TestCase,
@@ -60,7 +60,8 @@ export function* lacksFor(
     if (hasLogs) yield* at(test.clusterSpan, missing(['given-logs']));
     return;
   }
-  // The violation may be one that only a rule sees which is off.
+  // Unless the expected violation is user-visible, the rule that detects it may need any of the adapter's
+  // reports.
   if (test.expectedViolation !== null)
     yield* at(
       test.expectedViolation.span,
@@ -74,7 +75,8 @@ export function* lacksFor(
   let mayBeDown = false;
   for (const [offset, { action, span }] of statements.entries()) {
     mayBeDown ||= ['crash', 'shutDown', 'wipe'].includes(action.kind);
-    // A node that is down gets its options as it starts, so only the run can tell.
+    // A crashed node gets new options when it restarts. So after a crash, only the run can tell whether the
+    // library must change options at run time.
     const needs = needsOf(action, about, edition).filter(
       (need) => need !== 'changing-options' || !mayBeDown,
     );
@@ -91,7 +93,10 @@ export function* lacksFor(
   }
 }
 
-/** The one to report. What the stage leaves out comes first, because no change of the adapter would help. */
+/**
+ * The reason to give for skipping a test. A limit of the stage comes first, because no change to the adapter
+ * would help.
+ */
 export function firstLackFor(...given: Parameters<typeof lacksFor>) {
   const lacks = lacksFor(...given);
   if (given[1].stage === undefined) return lacks.next().value;
@@ -119,7 +124,10 @@ function adviceFor({ code }: Lack, action: Action): string | undefined {
   return `\`elect ${node}\` chooses the leader with any implementation`;
 }
 
-/** No adapter reports that a learner has caught up, but its log shows that. `offset` is that of the line with the lack. */
+/**
+ * Adds a hint to wait with `follow leader`, because no adapter reports the event `learner-caught-up`. `offset`
+ * is the position of the statement that uses the event.
+ */
 function withPortableWait(
   lack: Lack | undefined,
   statements: readonly Statement[],
@@ -136,7 +144,7 @@ function isOutcome(property: string): boolean {
   return findProperty(property)?.level === 'harm';
 }
 
-/** The cluster of a test, without the options that are asked for `if possible` and are not. */
+/** The test's cluster setup, without those `if possible` options that the implementation does not support. */
 export function setupFor(test: TestCase, about: Implementation | undefined): ClusterSetup {
   if (about === undefined) return clusterSetup(test);
   const { cluster, variables } = test;
@@ -165,7 +173,7 @@ export function withoutLacks(test: TestCase, about: Implementation): TestCase {
   };
 }
 
-/** What `withoutLacks` leaves out. */
+/** Lists the unsupported options and statements that `withoutLacks` removes, for the report's "not checked". */
 export function gapsWithoutLacks(test: TestCase, about: Implementation): readonly Gap[] {
   const statements = test.statements.flatMap(
     ({ action }) => lackForStatement(action, about, editionOf(test)) ?? [],
@@ -176,7 +184,7 @@ export function gapsWithoutLacks(test: TestCase, about: Implementation): readonl
   ];
 }
 
-/** By option of the `cluster of` line. */
+/** For each option of the `cluster of` line: why it is unsupported, or undefined if it is supported. */
 function optionLacks({ cluster, variables, edition }: TestCase, about: Implementation) {
   const { fitsClusters, fitsTimeouts = false } = EDITIONS[edition ?? DEFAULT_EDITION];
   return cluster.options.map((option) =>
@@ -208,7 +216,10 @@ export function lackForStatement(
   );
 }
 
-/** What an implementation lacks for a user's statement. A node that `mayBeDown` can get other options as it starts. */
+/**
+ * Why the implementation cannot run a user's statement, or undefined if it can. If a node `mayBeDown`, setting
+ * an option is allowed, because the option can take effect at the restart.
+ */
 export function lackForWritten(
   action: Action,
   about: Implementation,
@@ -233,7 +244,7 @@ function needsOf(action: Action, about: Implementation, edition: Edition): reado
   return reportsLess(about) ? [...own, ...reportsNeeded(action)] : own;
 }
 
-/** The one further report with which nothing would be lacking for a test, if there is one. */
+/** The one additional adapter report, such as `status`, that would let the test run, if there is one. */
 export function stepFor(
   test: TestCase,
   about: Implementation,
@@ -268,7 +279,8 @@ function lackOfOption(
   for (const [name, value] of Object.entries(options)) {
     const option = name as keyof Options;
     if (about.options === null || about.options.has(option)) continue;
-    // As by default, twice the shortest timeout stands for the range that a library chooses itself.
+    // A maximum of twice the minimum timeout is the default ratio, and stands for whatever range the library
+    // uses.
     const isDouble =
       option === 'electionTimeoutTicksMax' && value === 2 * (options.electionTimeoutTicksMin ?? 0);
     if (isDouble && scales) continue;
@@ -280,7 +292,7 @@ function lackOfOption(
   return undefined;
 }
 
-/** What an implementation does not report of the events and properties in conditions. */
+/** Finds an event or property in the statement's conditions that the implementation does not report. */
 function lackOfTerms(action: Action, about: Implementation): Lack | undefined {
   for (const leaf of leavesOf(action)) {
     const predicate = 'value' in leaf ? (leaf.value as Predicate) : undefined;

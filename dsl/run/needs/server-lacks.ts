@@ -13,7 +13,10 @@ export function serverLackOf(action: Action, { server }: Implementation): Lack |
   return server && lackOf(action, server);
 }
 
-/** A written test expects linearizable reads. A random run takes local reads too, and leaves them out of its history. */
+/**
+ * Skips a test that expects linearizable reads from a server that reads locally. Random runs do send such
+ * reads, but leave them out of the checked history.
+ */
 export function lackOfReads(action: Action, about: Implementation): Lack | undefined {
   if ('statement' in action) return lackOfReads(action.statement.action, about);
   if (
@@ -25,7 +28,7 @@ export function lackOfReads(action: Action, about: Implementation): Lack | undef
   return { code: 'server-reads', reason: 'it reads locally, so a read may be stale' };
 }
 
-/** `mayBeDown`: whether a node may have crashed before. */
+/** Skips a restart on a server that has no disk. `mayBeDown`: whether an earlier line may have crashed a node. */
 export function lackOfRestarts(
   action: Action,
   about: Implementation,

@@ -1,4 +1,5 @@
-// What a test needs that its stage leaves out, besides capabilities. A node may crash at every stage, if it stays down.
+// Finds tests and statements that need a later stage than an unfinished Raft has reached, such as a restart
+// before `persistence`. A crash without a restart is allowed at every stage.
 
 import {
   type Implementation,
@@ -25,7 +26,10 @@ export function stageLackOfTest(test: TestCase, about: Implementation): Lack | u
   return stage === 'elections' ? lackOf(['status'], about) : undefined;
 }
 
-/** `mayBeDown`: whether a node may have crashed before. */
+/**
+ * Why a statement needs a later stage, if it does. `mayBeDown`: whether an earlier line may have crashed a
+ * node.
+ */
 export function stageLackOfAction(
   action: Action,
   about: Implementation,

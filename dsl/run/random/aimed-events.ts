@@ -1,6 +1,8 @@
-// Lets a random run answer an event in the middle of one of its statements, such as a wait. The answer is a `when` statement,
-// which is recorded before the statement that was running. There it fires at the same moment, because a random run hears only
-// of the first event of each kind on each node since that statement began.
+// Lets the generator react to an event in the middle of a statement, for example by crashing a node just as it
+// is elected during `tick 20`. The reaction is recorded as a `when` statement above that `tick 20`.
+//
+// On replay, the `when` fires at the first matching event. That is the same moment, because the generator is
+// shown only the first event of each kind on each node since the statement began.
 
 import type { NodeEvent } from '../../../sim/index.ts';
 import type { Statement } from '../../syntax/ast.ts';
@@ -10,17 +12,17 @@ import type { RunState } from '../run.ts';
 /** The events during one statement of a random run. */
 export class AimedEvents {
   private events: NodeEvent[] = [];
-  /** How many of them the random run has heard of. */
-  private told = 0;
+  /** How many of `events` the generator has seen. */
+  private seenCount = 0;
 
   get hasNews(): boolean {
-    return this.told < this.events.length;
+    return this.seenCount < this.events.length;
   }
 
-  /** Another statement begins. */
+  /** Forgets all events. Called before each statement. */
   clear(): void {
     if (this.events.length > 0) this.events = [];
-    this.told = 0;
+    this.seenCount = 0;
   }
 
   note(event: NodeEvent): void {
@@ -33,19 +35,19 @@ export class AimedEvents {
    * the source position of the statement that began the random run.
    */
   answerNext({ frames, world, test }: RunState): readonly Place[] {
-    const event = this.events[this.told];
-    this.told += 1;
+    const event = this.events[this.seenCount];
+    this.seenCount += 1;
     const random = frames.top?.random;
     if (!random) return [];
     const place = { ...frames.pin(test.file, random.place), isGenerated: true };
-    const answers: readonly Statement[] = random.stream.aimAt?.(event, world) ?? [];
-    return answers.map((statement) => ({ ...place, statement }));
+    const reactions: readonly Statement[] = random.stream.aimAt?.(event, world) ?? [];
+    return reactions.map((statement) => ({ ...place, statement }));
   }
 
   copy(): AimedEvents {
     const copy = new AimedEvents();
     copy.events = this.events.slice();
-    copy.told = this.told;
+    copy.seenCount = this.seenCount;
     return copy;
   }
 }

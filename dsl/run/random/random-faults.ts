@@ -7,7 +7,10 @@ import type { FaultRecord } from '../fault-records/record.ts';
 import { FAULT_SEQUENCES } from '../fault-records/sequences.ts';
 import { SINGLE_FAULTS } from '../fault-records/single.ts';
 
-/** The place of a kind decides what a seed draws for it, so new kinds go at the end of the last group, or into a new one. */
+/**
+ * A kind's position determines its random draws. Add new kinds only at the very end, so old seeds keep their
+ * runs.
+ */
 const RECORDS = {
   ...SINGLE_FAULTS,
   ...FAULT_SEQUENCES,

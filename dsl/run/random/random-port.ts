@@ -14,32 +14,31 @@ export const RANDOM_PROFILES = [
   'everything',
 ] as const;
 
-/** The name of such a set. */
 export type RandomProfile = (typeof RANDOM_PROFILES)[number];
 
 /** What one `run random` line asks for. */
 export interface RandomOrder {
-  /** The seed that draws follow at this moment. */
+  /** The run's current seed. */
   readonly seed: string;
-  /** Random runs of this test before this one. */
+  /** How many random runs this test has begun before this one. */
   readonly ordinal: number;
-  /** Tick in which it begins. */
+  /** The tick in which the random run begins. */
   readonly from: number;
-  /** Tick in which it ends; null when it ends as soon as everything is covered. */
+  /** The tick in which the random run ends, or null for `run random until covered`. */
   readonly until: number | null;
-  /** Profiles and faults, in lower case, each known; empty for `everything`. */
+  /** The validated, lower-case names of the profiles and faults to draw from. Empty means `everything`. */
   readonly words: readonly string[];
 }
 
-/** A stream of statements that depends on the order and on the world alone. */
+/** Generates the statements of one random run. They must depend only on the `RandomOrder` and the world. */
 export interface RandomStream {
-  /** The next statement, in view of the world; null when the random run is over, `busy` if it needs another call. */
+  /** The next statement, given the world's state. Null ends the random run, and `busy` asks for another call. */
   next(world: World): Statement | null | 'busy';
-  /** @internal Whether it wants to hear of events while its last statement runs. */
+  /** @internal Whether to call `aimAt` for the events that occur while the last statement runs. */
   readonly isAiming?: boolean;
   /** @internal `when` statements for an event that has just happened, which are carried out at once. */
   aimAt?(event: NodeEvent, world: World): readonly Statement[];
-  /** A stream that goes on the same way. */
+  /** An independent stream that generates the same statements from here on. */
   copy(): RandomStream;
 }
 

@@ -1,4 +1,4 @@
-// The level of a failure, and what known findings match it by.
+// Gives a failure its level, and the signature by which lists of known bugs match it.
 
 import {
   evidenceOf,
@@ -12,7 +12,7 @@ import {
 import type { TestCase } from '../../syntax/test-case.ts';
 import type { Failure, Problem, Verdict } from './result.ts';
 
-/** How a test has failed. `id`: the property, if one broke. */
+/** How a test has failed. `id` is the violated property, if there is one. */
 interface Failing extends Pick<Failure, 'file' | 'span' | 'statement'> {
   readonly verdict: Verdict;
   readonly id: PropertyId | undefined;
@@ -36,7 +36,7 @@ export function classify(
     return { level: levelOf(id, finding.rule), evidence: evidenceOf(problem), finding, ...earlier };
   }
   if (verdict === 'broken') return earlier;
-  // A custom invariant, or an implementation that does not answer.
+  // Only a violated custom invariant or a hung implementation gets here. Both are user-visible failures.
   if (verdict !== 'failed') return { level: 'harm', evidence: 'outcome', ...earlier };
   const occurrence = occurrenceOf(failing, test);
   const facts = [
@@ -48,15 +48,21 @@ export function classify(
   return { level: 'expectation', ...(evidence && { evidence }), finding, ...earlier };
 }
 
-/** How a violation ends a test. An assertion of the built-in Raft is our error, and so is its livelock, but not a library's. */
+/**
+ * The verdict for a violation. A failed assertion or livelock is `broken`, an error in Whitewater, on the
+ * built-in Raft. In a library, it is `violated`.
+ */
 export function verdictOf({ property, rule, about }: Violation, { raft }: World): Verdict {
-  // A crash names a node if that node's library has stopped it.
+  // A library's crash always names its node, so a crash without one is Whitewater's own.
   const isOwnCrash = rule === 'crash' && about === undefined;
   const isOurs = property === 'assertion' && (raft.library === undefined || isOwnCrash);
   return isOurs ? 'broken' : 'violated';
 }
 
-/** Which of the equal lines of its test a line is, from 1. Unlike its number, that survives most edits. */
+/**
+ * Returns n if the failed line is the nth with this text in its test. Unlike a line number, n survives most
+ * edits.
+ */
 function occurrenceOf({ file, span, statement }: Failing, test: TestCase): number {
   const first = file === test.file && test.line <= span.line ? test.line : 1;
   const lines = (test.sources.get(file) ?? '').split(/\r\n|\n|\r/).slice(first - 1, span.line - 1);

@@ -1,4 +1,4 @@
-// A wait for an event that has already come, during an earlier wait.
+// A hint for a wait that timed out because its event had already happened, during an earlier wait.
 
 import type { World } from '../../../sim/index.ts';
 import { holds } from '../../conditions/evaluate.ts';
@@ -14,8 +14,8 @@ export function eventTallies({ nodes }: World): EventTallies {
 }
 
 /**
- * What to write if a failed wait would be over, had it counted the events since the test's last action. Older events
- * get no hint: after `elect 0` and `crash 0`, `check event elected` would pass without any successor.
+ * Returns a hint if the awaited event happened after the test's last action, but before the wait began. Older
+ * events get no hint: after `elect 0` and `crash 0`, `check event elected` would pass without any successor.
  */
 export function earlyEventHints(
   condition: Condition,

@@ -1,4 +1,4 @@
-// The reasons of a problem, as a failure keeps them: as sentences, and as data.
+// Collects the explanations of a problem for its `Failure`, both as sentences and as data.
 
 import {
   harmless,
@@ -22,7 +22,7 @@ export function explained(
   const given = problem.why ?? (problem.isOfCluster === true ? whyStalled(world) : []);
   const signs = world.nodes.flatMap(({ adapterSign }) => adapterSign ?? []).slice(0, 1);
   const reasons = typeof given === 'function' ? given() : given;
-  // A refusal explains why something has not happened, and never why a safety rule broke.
+  // A rejected request can explain a lack of progress, but never a safety violation.
   const isOfProgress = property === undefined || property === 'convergence';
   const found = [
     ...signs,
@@ -60,7 +60,10 @@ function missingSync(
   ];
 }
 
-/** That a follower refuses is usual, so its words come last. */
+/**
+ * Adds the last rejection of a client to the reasons: first if a leader sent it, and otherwise last, because
+ * followers reject requests routinely.
+ */
 function withRefusal<Reason>(
   reasons: readonly Reason[],
   world: World,

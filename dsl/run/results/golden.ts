@@ -43,7 +43,7 @@ export function firstDifference(
 /** Equal lines that are kept around a difference. */
 const CONTEXT = 3;
 
-/** In larger texts, lines are not compared one by one. */
+/** The largest table for a diff. Beyond it, all old lines are shown as removed and all new ones as added. */
 const PAIRS_MAX = 1_000_000;
 
 /**

@@ -1,29 +1,36 @@
-// Requests that Raft lets a library refuse, although the built-in Raft carries them out. No adapter declares that, so it
-// shows only in the answers. A test of the suite that fails for want of such a request is skipped.
+// Recognizes requests that Raft allows a library to reject, although the built-in Raft accepts them. Adapters
+// do not declare this, so it shows only in responses. A suite test that fails after such a rejection is
+// skipped.
 
 import type { Ask, MemberChange, Refusal } from '../../../core/client/index.ts';
 import type { NodeId } from '../../../core/index.ts';
 import type { Lack, World } from '../../../sim/index.ts';
 
-/** What a leader has refused. */
+/** A rejection that Raft allows: the leader that sent it, and the reason to give for skipping the test. */
 export interface LegalRefusal {
   readonly by: NodeId;
   readonly lack: Lack;
 }
 
-/** An operator can transfer leadership first (thesis 4.2.2). */
+/** A leader may reject its own removal, because the operator can transfer leadership first (thesis 4.2.2). */
 const OWN_REMOVAL: Lack = {
   code: 'refuses-own-removal',
   reason: 'its leader refuses to remove itself',
 };
 
-/** The leader of the thesis (3.10) first brings the target up to date. An operator can wait for that as well. */
+/**
+ * A leader may reject a transfer to a lagging follower. In the thesis (3.10), the leader first brings the
+ * target up to date, but the operator can wait for that instead.
+ */
 const LAGGING_TARGET: Lack = {
   code: 'refuses-lagging-target',
   reason: 'its leader rejects a leadership transfer to a follower that is behind',
 };
 
-/** Call it in the tick in which the answer arrives. Undefined if the node had no such reason. */
+/**
+ * Classifies a rejection as legal, or returns undefined. Reads the nodes' state, so call it in the response's
+ * tick.
+ */
 export function legalRefusalOf(
   ask: Ask,
   by: NodeId,
@@ -39,7 +46,9 @@ export function legalRefusalOf(
   return isBehind ? { by, lack: LAGGING_TARGET } : undefined;
 }
 
-/** Whether the leader has not begun its removal after all. It may have refused only for a while. */
+/**
+ * Whether the rejection still applies. A leader that rejected its own removal may have accepted a retry since.
+ */
 export function stands({ by, lack }: LegalRefusal, { nodes }: World): boolean {
   const votersOf = ({ core }: World['nodes'][number]) => core?.configuration.voters ?? [];
   const hasBegun = nodes.map(votersOf).some((ids) => ids.length > 0 && !ids.includes(by));

@@ -48,7 +48,7 @@ const BUSY_LOOP = 'a Raft that polls in a busy loop cannot be simulated';
 const SILENT =
   'if it loops or waits for ever, `run --debugger` lets a debugger hold it; if it is only slow, raise --adapter-timeout';
 
-/** A request of a client, its statement, and all requests before it. */
+/** A linked list of client requests, newest first, each with the statement that made it. */
 interface Requested {
   readonly client: number;
   readonly sequence: number;
@@ -56,9 +56,15 @@ interface Requested {
   readonly before: Requested | null;
 }
 
-/** Collects what a run comes to. The first failure ends the test, unless it can be skipped. */
+/**
+ * Collects the verdict, failure and output of a run.
+ *
+ * `failure` keeps the first failure, because later ones usually follow from it. Only a violation or an
+ * internal error replaces it. A failure also sets `hasEnded`, with one exception: after golden lines differ,
+ * the run continues, so that `--update` gets the output of every `show`.
+ */
 export class Outcome {
-  /** Whether nothing more is carried out. */
+  /** Whether the run is over, so that no further statement executes. */
   hasEnded = false;
   /**
    * Whether an exception has ended the run. Then not even a run that is open for more statements,
@@ -76,7 +82,7 @@ export class Outcome {
   private readonly state: RunState;
   private output: { line: number; text: readonly string[] }[] = [];
   private golden: GoldenUpdate[] = [];
-  /** A chain, so that copies cost nothing. */
+  /** A linked list, which copies of the run can share. */
   private lastRequest: Requested | null = null;
 
   constructor(state: RunState) {
@@ -111,22 +117,30 @@ export class Outcome {
     return textAt(this.state.test.sources.get(file) ?? '', span);
   }
 
-  /** Ends the test with a failure. In the suite, a failed line may have milder consequences. */
+  /** Ends the test with a failure. In the suite, a failed line may instead give a warning or a skip. */
   fail(verdict: Verdict, place: Place | null, problem: Problem): void {
-    if (verdict === 'failed' && place !== null && this.isSpared(place, problem)) return;
+    if (verdict === 'failed' && place !== null && this.downgradeInSuite(place, problem)) return;
     const unreported =
       verdict === 'failed' &&
       place !== null &&
       unreportedValueIn(place.statement, this.state.world);
-    this.keep(verdict, place, unreported ? { ...unreported, observed: problem.observed } : problem);
+    this.recordFailure(
+      verdict,
+      place,
+      unreported ? { ...unreported, observed: problem.observed } : problem,
+    );
     this.hasEnded = true;
   }
 
-  /** Whether a failed line leaves a test of the suite without a failure. Notes what follows instead. */
-  private isSpared({ file, statement: { span } }: Place, problem: Problem): boolean {
+  /**
+   * In a suite test, turns a failed line into a warning, a skip or an inconclusive result. Returns whether it
+   * did.
+   */
+  private downgradeInSuite({ file, statement: { span } }: Place, problem: Problem): boolean {
     const { test, world } = this.state;
     if (test.suite === undefined || this.failure !== null) return false;
-    // What earlier lines still watch or wait for counted on the lines that are left out.
+    // Once the rest of the test is skipped, earlier watches and requests may fail only for lack of those
+    // lines.
     if (this.unreached !== undefined || this.skipped !== undefined) return true;
     const at = { file, line: span.line, statement: this.textOf(span, { file }) };
     const failing = { ...at, span, verdict: 'failed', id: undefined, problem } as const;
@@ -146,14 +160,20 @@ export class Outcome {
     return consequence !== 'fails';
   }
 
-  /** Ends the test because a statement cannot be carried out. In plans and random runs, it is skipped. */
+  /**
+   * Fails the test because a statement cannot be executed. Recorded and random runs skip the statement
+   * instead.
+   */
   failOrSkip(place: Place, problem: Problem): void {
     const { isPlan, world } = this.state;
     if (isPlan || place.isGenerated === true) world.remark('note', `skipped: ${problem.message}`);
     else this.fail('failed', place, problem);
   }
 
-  /** The implementation cannot do what the test needs, which ends the test. Random runs go on without it. */
+  /**
+   * Handles an unsupported statement. Random and recorded runs skip the statement, an open run fails, and any
+   * other test is skipped as a whole.
+   */
   lack(place: Place, lack: Lack): void {
     const { reason } = lack;
     const { isPlan, world, test, options } = this.state;
@@ -177,7 +197,7 @@ export class Outcome {
     this.hasEnded = true;
     // A skip must not hide a line that has failed before it.
     if (this.failure !== null) return;
-    // Whoever types or programs a test must know at once.
+    // In the REPL and the API, a skip would go unnoticed, so report an error.
     if (this.state.options.open === true) {
       this.fail('broken', null, this.lackProblem(lack.reason));
       return;
@@ -193,7 +213,7 @@ export class Outcome {
   }
 
   /** Ends a run that cannot continue. The answers that clients have got until then are still checked. */
-  private breakOff(lack: Lack): void {
+  private abandon(lack: Lack): void {
     const { world, test, frames, options } = this.state;
     const place = frames.current();
     if (this.failure === null) checkClientHistory(world);
@@ -227,7 +247,7 @@ export class Outcome {
     this.hasBrokenDown = true;
     if (error instanceof ImplementationFailure) return this.reportImplementation(error);
     if (error instanceof CannotContinue && error !== this.state.world.startFailure)
-      return this.breakOff(error.lack);
+      return this.abandon(error.lack);
     if (error instanceof Unsupported) {
       return this.skip({ ...lackIn(error), line: this.state.test.clusterSpan.line });
     }
@@ -251,7 +271,7 @@ export class Outcome {
     });
   }
 
-  /** Ends the test because the implementation failed by itself. Silence breaks no property. */
+  /** Ends the test because the library or its adapter crashed or hung. A hang is `stalled`, not a violation. */
   private reportImplementation(failure: ImplementationFailure): void {
     const { message, lastOutput, isSilent, ownWords, isOfAdapter, panic, lastLines } = failure;
     const world =
@@ -284,7 +304,7 @@ export class Outcome {
     if (isSilent) this.fail('stalled', this.state.frames.current(), silence);
     else this.violate('violated', 'assertion', { ...problem, ...(panic && { panic }) }, { world });
     if (!failure.isKilled || this.failure === null) return;
-    // That says nothing about the library, so no list of known findings takes it.
+    // A killed process says nothing about the library. Without a `finding`, no list accepts it as a known bug.
     const { finding: _finding, ...rest } = this.failure;
     this.failure = rest;
   }
@@ -303,8 +323,8 @@ export class Outcome {
     if (golden.length === 0) return;
     const { line, ...facts } = firstDifference(golden, lines);
     const message = '`show` now prints something else';
-    if (this.isSpared(place, { evidence: 'convention', message, ...facts })) return;
-    this.keep('failed', place, {
+    if (this.downgradeInSuite(place, { evidence: 'convention', message, ...facts })) return;
+    this.recordFailure('failed', place, {
       message,
       ...facts,
       ...(this.state.options.raft !== undefined && {
@@ -325,20 +345,20 @@ export class Outcome {
     this.lastRequest = { client, sequence, place, before: this.lastRequest };
   }
 
-  /** The same for the request of an operator, which may have to wait before it gets its number. */
+  /** Like `noteRequest`, for an operator's request, which may still be queued behind earlier ones. */
   noteOrder(client: number, place: Place): void {
     const waiting = this.state.world.carefulOperator?.waiting;
     const order = waiting?.find(({ request }) => request.client === client);
     this.noteRequest(client, place, order?.request.sequence);
   }
 
-  /** Ends the test if a request was refused since the last call, unless the test allows that. */
+  /** Ends the test if a request was rejected since the last call, unless the test allows that. */
   checkAnswers(): void {
     if (this.operations.isIdle || this.hasEnded || this.state.world.halted) return;
     this.operations.check((place, problem) => this.fail('failed', place, problem));
   }
 
-  /** The last check of a test: whether the answers of all clients fit together. */
+  /** The last check of a test: whether the clients' history is linearizable. */
   checkHistory(): void {
     this.operations.end();
     checkClientHistory(this.state.world);
@@ -358,7 +378,9 @@ export class Outcome {
     });
   }
 
-  /** Ends the test because a property was violated. `world` is where, if not in the world of the run. */
+  /**
+   * Ends the test because a property was violated. Pass `world` if that happened in a copy of the run's world.
+   */
   violate(
     verdict: Verdict,
     id: PropertyId,
@@ -376,7 +398,7 @@ export class Outcome {
       return;
     }
     const at = place === undefined ? this.state.frames.current() : place;
-    this.keep(verdict, at, problem, { id, property: { name, statement, source }, world });
+    this.recordFailure(verdict, at, problem, { id, property: { name, statement, source }, world });
   }
 
   /** Ends the test because a custom invariant does not hold. */
@@ -384,7 +406,7 @@ export class Outcome {
     const headline = `Invariant violated: ${name}`;
     const problem = { headline, message, expected: name, observed: message, isOfCluster: true };
     const property = { name, statement: 'a custom invariant', source: 'the test' };
-    this.keep('violated', this.state.frames.current(), problem, { property });
+    this.recordFailure('violated', this.state.frames.current(), problem, { property });
     this.hasEnded = true;
   }
 
@@ -398,7 +420,7 @@ export class Outcome {
   result(seed: string): TestResult {
     const { test, world, options } = this.state;
     const tolerated = [...world.tolerated, ...world.toleratedInCopies];
-    // A status may have shown first what an act has then proved.
+    // A rule may first warn on weak evidence and later fail on stronger evidence. Report only the failure.
     const warned = world.warnings.filter(({ rule }) => rule !== this.failure?.finding?.rule);
     const { about } = world.raft;
     const hasSnapshot = world.nodes.some(({ disk }) => disk.snapshot !== null);
@@ -441,14 +463,17 @@ export class Outcome {
     };
   }
 
-  /** A finding says which kind of host it may depend on. */
+  /** For a violation, a note on the settings and host behaviours that the bug may depend on. */
   private hostNotes(): readonly string[] {
     const { hostTraits } = this.state.world;
     if (this.failure?.property === undefined || hostTraits.length === 0) return [];
     return [`this run has these settings and host behaviours: ${hostTraits.join('; ')}`];
   }
 
-  /** Ends the test well, unless a violation was expected. */
+  /**
+   * Ends a test that ran to completion. It still fails if it read an unknown `own` value or expected a
+   * violation.
+   */
   private end(): void {
     this.hasEnded = true;
     const unreported = firstUnreportedValue(this.state.test, this.state.world);
@@ -479,7 +504,7 @@ export class Outcome {
   }
 
   /** Keeps the first failure, with everything a report needs. */
-  private keep(
+  private recordFailure(
     verdict: Verdict,
     place: Place | null,
     problem: Problem,

@@ -1,4 +1,4 @@
-// What a test says that it expects, so that no warning tells its author the same.
+// Collects what a test explicitly expects, so that an expected outcome gets no warning.
 
 import type { Condition, Predicate } from '../../syntax/ast.ts';
 import { reachable } from '../../syntax/each-statement.ts';

@@ -35,27 +35,30 @@ import type { Span } from '../../syntax/diagnostics.ts';
 export type Verdict =
   'passed' | 'failed' | 'violated' | 'stalled' | 'broken' | 'skipped' | 'interrupted';
 
-/** Reasons, and hints in words. */
+/** Explanations of a problem: structured reasons, and hints as plain text. */
 export type Why = readonly (Reason | string)[];
 
 /** What keeps a statement from being carried out, or a test from passing. */
 export interface Problem {
-  /** Of a property: see `Violation`. */
+  /** The code of the violated rule. See `Violation`, also for `facts` and `details`. */
   readonly rule?: string;
   readonly facts?: readonly string[];
   readonly details?: readonly string[];
-  /** Also of a failed claim. A line without it could not be done. */
+  /** How directly a violation or a failed assertion shows. Absent if a line merely could not be executed. */
   readonly evidence?: EvidenceKind;
-  /** See `Violation`. */
+  /** The report's title. See `Failure`, also for `story`. */
   readonly headline?: string;
   readonly story?: string;
-  /** One sentence. */
+  /** What went wrong, in one sentence. */
   readonly message: string;
   readonly expected: string;
   readonly observed: string;
   /** Reasons, the most important first. As a function, they are computed only if the problem is reported. */
   readonly why?: Why | (() => Why);
-  /** See `Failure`. `node` is where a property broke. */
+  /**
+   * These three fields are copied to the `Failure`, which describes them. `node` is where a property was
+   * violated.
+   */
   readonly symptom?: string;
   readonly unexpected?: string;
   readonly about?: Subjects;
@@ -64,7 +67,7 @@ export interface Problem {
   readonly isOfCluster?: boolean;
   /** Golden lines and what was printed instead, see `goldenDifference`. */
   readonly difference?: readonly string[];
-  /** If an operation was refused, the error as `expect error` names it. */
+  /** If an operation was rejected, the error as `expect error` names it. */
   readonly refusal?: string;
   /** The place to show, if it is not the statement. */
   readonly span?: Span;
@@ -76,25 +79,25 @@ export interface Problem {
 
 /** Why a test did not pass, with everything a report needs. */
 export interface Failure {
-  /** How much it matters; absent if the test reached a limit, or Whitewater failed. */
+  /** The failure's severity. Absent if the test reached a limit, or Whitewater itself failed. */
   readonly level?: Level;
-  /** What shows it; absent unless a rule broke or a claim failed. */
+  /** How directly the failure shows. Present only for a violated rule or a failed assertion. */
   readonly evidence?: EvidenceKind;
-  /** What known findings are matched by; absent if it cannot be accepted as known. */
+  /** The signature that lists of known bugs match. Absent if no list can accept this failure. */
   readonly finding?: Finding;
-  /** The known rules and expectations that broke before it; absent if none did. */
+  /** The known bugs that were accepted earlier in the run. Absent if there were none. */
   readonly after?: readonly Tolerated[];
   /** The file of the failing statement, which can be one that the test uses. */
   readonly file: string;
   /** The place of the failing statement. */
   readonly span: Span;
-  /** Its text. */
+  /** The source text of the failing statement. */
   readonly statement: string;
-  /** Present if it failed in the final check, and no line had failed. The statement is then `cluster of`. */
+  /** Present if every line passed and the final check failed. `statement` is then the `cluster of` line. */
   readonly inFinalCheck?: true;
   /** What happened, in a few words. Absent if that follows from the rule or the line. */
   readonly headline?: string;
-  /** The same in a sentence or two, if a user of the cluster would not put it as `message` does. */
+  /** What happened from the point of view of the cluster's users, if that differs from `message`. */
   readonly story?: string;
   /** One sentence: what went wrong. */
   readonly message: string;
@@ -102,9 +105,9 @@ export interface Failure {
   readonly observed: string;
   /** Reasons, the most important first. */
   readonly why: readonly string[];
-  /** The clauses of each of them, with a code, nodes and an event. Hints have the code `remark`. */
+  /** `why` as data: each reason's clauses, with a code, nodes and an event. Hints have the code `remark`. */
   readonly reasons?: readonly (readonly ToldClause[])[];
-  /** The nodes, the entry and the term that it is about. */
+  /** The nodes, the entry and the term that the failure is about. */
   readonly about?: Subjects;
   /** If a condition failed: the message with that condition in place of `this`. */
   readonly symptom?: string;
@@ -118,9 +121,9 @@ export interface Failure {
   };
   /** Golden lines and what `show` printed instead, see `goldenDifference`; absent for other failures. */
   readonly difference?: readonly string[];
-  /** The error of a refused operation, as `expect error` names it; absent for other failures. */
+  /** The error of a rejected operation, as `expect error` names it; absent for other failures. */
   readonly refusal?: string;
-  /** Present if the run suggests that the Raft is not written this far. */
+  /** Present if the Raft looks unfinished: the earlier stage at which to test it. */
   readonly suggestedStage?: StageSuggestion;
   /** The kind of warning that failed a strict run; absent for other failures. */
   readonly doubt?: Warning['kind'];
@@ -132,7 +135,7 @@ export interface Failure {
   readonly request?: RequestId;
   /** The library's panic as data; absent for other failures, and before version 4 of the protocol. */
   readonly panic?: Panic;
-  /** Where the library called its adapter as it broke the rule; absent without a trace, or if its adapter does not say. */
+  /** The library's stack traces at the violation. Absent without a trace, or if the adapter reports none. */
   readonly stacks?: readonly NodeStack[];
   /** Where the adapter reported the violation of a rule of its own; absent for other failures. */
   readonly reportedAt?: ReportedAt;
@@ -149,11 +152,11 @@ export interface BlamedLine {
 
 /** What to delete from a test so that it passes. The test was run with exactly that text. */
 export interface Edit {
-  /** Whole lines. */
+  /** The lines to delete. */
   readonly lines: readonly BlamedLine[];
-  /** Options of `cluster of`. */
+  /** The options of `cluster of` to delete. */
   readonly options: readonly BlamedLine[];
-  /** Whole lines that fail once those are gone, so that they must go as well. */
+  /** Further lines to delete, because they fail without `lines` and `options`. */
   readonly dependent: readonly BlamedLine[];
 }
 
@@ -161,23 +164,23 @@ export interface Edit {
 export interface Cause {
   /** What went wrong, and what changed tests have shown about it, if anything. */
   readonly sentence: string;
-  /** The start of that sentence, which says what went wrong. */
+  /** The first part of `sentence`, which says what went wrong. */
   readonly symptom?: string;
-  /** The rest of that sentence; absent if there is none. */
+  /** The second part of `sentence`, which names the cause. Absent if none was found. */
   readonly blame?: string;
-  /** The clauses of the failure's reasons that the sentence makes needless. */
+  /** Clauses of the failure's reasons that `sentence` already includes, so that a report need not repeat them. */
   readonly covered?: readonly string[];
-  /** The other findings in words, each with its label. */
+  /** Further lines for the report, each with a label such as `also` or `hint`. */
   readonly facts: readonly (readonly [label: string, text: string])[];
   /** The lines that are responsible; empty if none is. */
   readonly lines: readonly BlamedLine[];
-  /** Whether removing any one of them prevents the failure, or all must go. */
+  /** Whether removing any one of `lines` prevents the failure, or all must be removed. */
   readonly remove: 'any' | 'all';
   /** Each edit of the text with which the whole test passes, the likeliest first. Absent in results of earlier releases. */
   readonly edits?: readonly Edit[];
   /** Less likely causes: removing any one of them also prevents the failure. */
   readonly others: readonly BlamedLine[];
-  /** The same as edits. */
+  /** `others`, in the form of edits. */
   readonly otherEdits?: readonly Edit[];
   /** Lines that fail once `lines` are removed, so that they must go as well. */
   readonly broken: readonly BlamedLine[];
@@ -191,9 +194,9 @@ export interface Cause {
   readonly seeds: { readonly tried: number; readonly passing: readonly string[] } | null;
   /** Where the run first differs from the one without `lines`. */
   readonly divergence: Divergence | null;
-  /** How the built-in Raft does, if another one or a planted bug is tested. */
+  /** The built-in Raft's result on this test, if a library or a planted bug failed it. */
   readonly reference: Reference | null;
-  /** The way to the failure, in at most five steps. */
+  /** The events that led to the failure, in at most five steps. */
   readonly steps: readonly Step[];
   /** The changes that the budget did not allow, such as `without each pair of lines`. */
   readonly untried: readonly string[];
@@ -202,23 +205,26 @@ export interface Cause {
   readonly budget: number;
 }
 
-/** What the built-in Raft makes of a test that fails on something else. */
+/** The built-in Raft's result on a test that a library or a planted bug fails. */
 export interface Reference {
   readonly passes: boolean;
-  /** `same`: it breaks the same rule, or fails at the same line. Absent in results of earlier releases. */
+  /**
+   * `same` means that the built-in Raft violates the same rule, or fails at the same line. Absent in results
+   * of earlier releases.
+   */
   readonly outcome?: 'passes' | 'skips' | 'same' | 'other';
-  /** That in a few words, such as `the built-in Raft rejects line 4 (no-voters)`. */
+  /** The outcome in a few words, such as `the built-in Raft rejects line 4 (no-voters)`. */
   readonly text?: string;
-  /** How it fails; absent if it does not. */
+  /** How the built-in Raft fails. Absent if it does not. */
   readonly failure?: BlamedLine & { readonly message: string; readonly refusal?: string };
   readonly divergence: Divergence | null;
 }
 
-/** A line of a suite test that could not be done on this implementation. */
+/** The setup line at which a suite test became inconclusive, because the implementation did not get there. */
 export interface Unreached {
   readonly file: string;
   readonly line: number;
-  /** Its text. */
+  /** The line's source text. */
   readonly statement: string;
   readonly message: string;
   readonly observed: string;
@@ -239,12 +245,15 @@ export interface TestResult {
   readonly ticks: number;
   /** A hash of everything that happened, 16 hex digits. */
   readonly hash: string;
-  /** Absent if everything was tested. */
+  /** The stage at which an unfinished Raft was tested. Absent if it was tested as a complete one. */
   readonly stage?: Stage;
-  /** @internal Present if a library applied a write, which refutes the stage `elections` that another run suggests. */
+  /**
+   * @internal Present if the library applied a write. Reports then ignore other runs that suggest the stage
+   * `elections`.
+   */
   readonly appliedWrite?: true;
   readonly failure?: Failure;
-  /** The known rules and expectations that the run went on past; absent if there are none. */
+  /** The known bugs that occurred and were accepted, so that the run continued. Absent if there are none. */
   readonly tolerated?: readonly Tolerated[];
   /** The rules that broke with weaker evidence than `failOn`, each once; absent if there are none. */
   readonly warnings?: readonly RuleWarning[];
@@ -259,13 +268,13 @@ export interface TestResult {
   };
   /** In the suite: the line below which nothing was carried out. Unless something failed, the verdict is `skipped`. */
   readonly unreached?: Unreached;
-  /** What was skipped, excused or unchecked. Absent if everything was tested. */
+  /** What was not checked, because it was skipped, exempt or not observable. Absent if everything was checked. */
   readonly gaps?: readonly Gap[];
-  /** The rules that let something pass, each as `rule/waiver`. Absent if there are none. */
+  /** The exemptions and waivers that this run used, each as `rule/name`. Absent if there are none. */
   readonly waived?: readonly string[];
   /** All events; present only if the run kept its trace. */
   readonly trace?: readonly TraceEvent[];
-  /** The situations that occurred; present only if the run recorded them. */
+  /** The coverage points that the run reached. Present only if it measured coverage. */
   readonly coverage?: CoverageData;
   /** What `show` printed, in order. */
   readonly output: readonly { readonly line: number; readonly text: readonly string[] }[];
@@ -273,7 +282,10 @@ export interface TestResult {
   readonly golden: readonly GoldenUpdate[];
   /** Lines of `show`s with golden lines that a failing test did not reach, so they cannot be updated. */
   readonly unshown: readonly number[];
-  /** Lines that tested less than they appear to, which `notes` has as text. Absent if there are none, or something else failed. */
+  /**
+   * Warnings about lines that tested less than they appear to. `notes` has them as text. Absent if there are
+   * none, or if the test failed for another reason.
+   */
   readonly doubts?: readonly Warning[];
   /** Notes for every report, such as properties that cannot be checked because of a fault. */
   readonly notes: readonly string[];

@@ -1,4 +1,5 @@
-// Which findings fail a test. Options, the lines above the test and the adapter can each say so.
+// Strictness (`failOn`, `waive` and `stage`) decides which violations fail a test. This file merges and
+// validates the values from the options, the test's header lines and the adapter.
 
 import {
   atStage,
@@ -16,7 +17,10 @@ import {
 } from '../../../sim/index.ts';
 import { type Hint, nearestHint } from '../../syntax/diagnostics.ts';
 
-/** The `failOn` of the first that has one, the waivers of both, and the earlier stage. Has no field without a value. */
+/**
+ * Merges two settings: `first.failOn` wins, the waivers add up, and the earlier stage applies. Omits empty
+ * fields.
+ */
 export function joinedStrictness(first: Strictness, second: Strictness = {}): Strictness {
   const failOn = first.failOn ?? second.failOn;
   const waive = [...new Set([...(first.waive ?? []), ...(second.waive ?? [])])].sort();
@@ -36,7 +40,10 @@ export function usualFailOn(
   return (about && atStage(about, stage).failOn) ?? 'convention';
 }
 
-/** What a saved run must say to end the same way again. It leaves out `convention` where that is the default. */
+/**
+ * The settings that a saved run needs to replay with the same verdict. Omits `convention` where it is the
+ * default.
+ */
 export function recordedStrictness(given: Strictness, about?: Implementation): Strictness {
   const usual = usualFailOn(about, given.stage);
   const { failOn = usual, waive, stage } = given;
@@ -44,7 +51,7 @@ export function recordedStrictness(given: Strictness, about?: Implementation): S
   return joinedStrictness({ failOn: isPlain ? undefined : failOn, waive, stage });
 }
 
-/** The lines above a `cluster of` that say the same. */
+/** Prints the settings as header lines of a scenario. */
 export function strictnessLines({ failOn, waive = [], stage }: Strictness): string[] {
   return [
     ...(stage === undefined ? [] : [`stage ${stage}`]),

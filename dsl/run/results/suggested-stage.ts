@@ -12,13 +12,17 @@ import {
 } from '../../../sim/index.ts';
 import type { Failure } from './result.ts';
 
-/** Undefined for the built-in Raft, and if the run has shown that the Raft is further. */
+/**
+ * The earlier stage to suggest after a failure. Undefined for the built-in Raft, and if nothing looks
+ * unimplemented.
+ */
 export function suggestedStage(world: World, failure: Failure): StageSuggestion | undefined {
   const { about, library } = world.raft;
   if (library === undefined) return undefined;
   if (!isBeyond(about, 'clients') && neverWrites(world, failure))
     return electionsSuggestion(isReported(about, 'status'));
-  // A server that declares power cuts has files, and lacks a sync.
+  // A server that is tested with power cuts does write files. If it loses data, it lacks an fsync, not
+  // persistence.
   if (about.server !== undefined && about.unseenSyncs === undefined) return undefined;
   if (isBeyond(about, 'durability') || !needsDisk(world, failure)) return undefined;
   const observed = isReported(about, 'writes')
@@ -33,7 +37,9 @@ export function suggestedStage(world: World, failure: Failure): StageSuggestion 
   return observed && hasBegun && !isWriting ? { stage: 'replication', observed } : undefined;
 }
 
-/** False for the built-in Raft, which gets no suggestion. */
+/**
+ * Whether the library has applied a write. Always false for the built-in Raft, which needs no suggested stage.
+ */
 export function hasAppliedWrite({ raft, checks, nodes }: World): boolean {
   if (raft.library === undefined) return false;
   if (checks.commands !== null) return checks.commands.all.length > 0;
@@ -54,7 +60,7 @@ function neverWrites(world: World, failure: Failure): boolean {
   if (rule === 'no-write' || failure.refusal === 'refused') return true;
   if (rule === 'crash') return isOfStub(`${failure.message} ${failure.observed}`);
   if (leader === undefined) return false;
-  // A line has timed out, although nothing was in the way.
+  // Otherwise, require that a line failed with a request still pending under a stable leader and no faults.
   const calmTicks = now - Math.max(world.lastFaultAt, leader.roleSince);
   return (
     failure.property === undefined &&

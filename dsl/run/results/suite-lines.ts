@@ -1,5 +1,6 @@
-// What a failed line means in a test of the suite. That test was written without the library in mind, so it fails only at
-// a claim, and only with evidence that is strong enough. In all other tests, every line fails.
+// Decides what a failed line means in the suite. A suite test was written without the library in mind, so it
+// fails only at an assertion whose evidence is strong enough. In any other test, every failed line fails the
+// test.
 
 import {
   fails,
@@ -11,10 +12,12 @@ import {
 import type { Problem, TestResult, Unreached } from './result.ts';
 import type { RunState } from '../run.ts';
 
-/** A line of the test's text. */
 type Line = Pick<Unreached, 'file' | 'line' | 'statement'>;
 
-/** Whether a failed line fails its test, skips it, is a warning, or leaves out the lines below it. `lack`: see `Operations`. */
+/**
+ * Whether a failed line fails the test, skips it, gives a warning, or leaves out the lines below it. `lack` is
+ * set if the library has legally rejected one of the test's requests.
+ */
 export function consequenceOf(
   { test, world }: RunState,
   { evidence }: Problem,
@@ -22,18 +25,20 @@ export function consequenceOf(
   lack: Lack | undefined,
 ): 'fails' | 'skips' | 'warns' | 'leaves-out' {
   if (test.suite === undefined) return 'fails';
-  // It ends its test as it did when it was listed, so that nothing behind it comes up.
+  // A line that is listed as a known bug still ends the test, so that later lines cannot raise unlisted
+  // failures.
   if (finding && test.suite.knownLines.some((known) => matchesFinding(known, finding)))
     return 'fails';
   if (lack !== undefined) return 'skips';
   if (world.failOn === 'convention') return 'fails';
   if (evidence === undefined) return 'leaves-out';
   if (!fails(evidence, world.failOn)) return 'warns';
-  // Which entries a node has may rest on a role or term that an earlier claim did not find. An outcome does not.
+  // An assertion about logs may depend on an earlier one about roles or terms, which has failed with a
+  // warning. A user-visible outcome never does.
   return evidence === 'act' && world.warnings.some(isOfClaim) ? 'leaves-out' : 'fails';
 }
 
-/** Notes a failed claim, as the world does for a rule: in the trace, and the first of its kind in the result. */
+/** Records a failed assertion as a warning. The trace gets every one, and the result the first of each kind. */
 export function warnOfClaim({ world }: RunState, at: Line, problem: Problem): void {
   const { evidence = 'convention' } = problem;
   const rule = evidence === 'convention' ? 'status-claim' : 'log-claim';
@@ -51,12 +56,17 @@ export function unreachedText({ line, statement, message, observed }: Unreached)
   return `line ${line}, \`${statement}\`: ${message}${observed === '' ? '' : ` (${observed})`}`;
 }
 
-/** Whether a line could not be done, and nothing else went wrong. With `convention`, the test has failed by that. */
+/**
+ * Whether a setup line failed, and nothing else went wrong. Under `fail on convention`, the verdict is then
+ * `failed`.
+ */
 export function isInconclusive({ unreached, verdict }: TestResult): boolean {
   return unreached !== undefined && (verdict === 'skipped' || verdict === 'failed');
 }
 
-/** Whether the test would end otherwise outside the suite: at a line that it went past, or was skipped for. */
+/**
+ * Whether the result depends on the suite's leniency, so that a plain `run` of the test would end differently.
+ */
 export function isOnlyOfSuite(result: TestResult): boolean {
   const { unreached, verdict, warnings = [], gaps = [] } = result;
   if (gaps.some(({ code }) => /^test\/(refuses|model)-/.test(code))) return true;

@@ -1,4 +1,5 @@
-// A misspelt name after `own`. Only a run can tell, because nodes report their values as they go.
+// Detects a misspelt name in `0.own.NAME`. The parser cannot, because nodes report their custom values at run
+// time.
 
 import type { World } from '../../../sim/index.ts';
 import { isOwn } from '../../conditions/own-values.ts';
@@ -33,7 +34,10 @@ export function unreportedValueIn({ action }: Statement, { raft }: World): Probl
   };
 }
 
-/** The first such statement of a test that has passed, as `check 0.own.trem is not 1` does. */
+/**
+ * Finds the first statement that reads a value which no node reported. Otherwise, a typo such as
+ * `check 0.own.trem is not 1` could pass.
+ */
 export function firstUnreportedValue(
   test: TestCase,
   world: World,
